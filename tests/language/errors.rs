@@ -281,7 +281,7 @@ fn several_errors_are_reported_at_once() {
 #[test]
 fn try_and_expect_refused_need_an_instruction() {
     let words = Scenario::parse("try zzz").expect_err("there is no such word").0.remove(0).words;
-    assert_eq!((words.first(), words.last()), (Some(&"option"), Some(&"compact")));
+    assert_eq!((words.first(), words.last()), (Some(&"timeout"), Some(&"follow-raft")));
 }
 
 #[test]

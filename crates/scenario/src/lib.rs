@@ -16,6 +16,7 @@ mod print;
 mod quiz;
 mod reasons;
 mod replayed;
+mod servers;
 
 mod complete;
 

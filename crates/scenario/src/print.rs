@@ -10,6 +10,7 @@ use sim::{
 
 use crate::names::{ANSWERS, COMPARISONS, KINDS, ROLES, SERVERS, name_of};
 use crate::parse::PATIENCE;
+use crate::servers::Verb;
 use crate::{
     Claim, ClientFact, Compare, Condition, Decision, Fact, Instruction, Line, Measure, MemberChange, Party,
     Pick, Quantity, QuizAnswer, QuizLine, Route, Scenario, Selection, ServerFact, Servers, Statement, Text,
@@ -201,21 +202,14 @@ impl Display for Instruction {
             |f: &mut Formatter<'_>, via: &Option<Who>| via.map_or(Ok(()), |via| write!(f, " via {via}"));
         match self {
             Instruction::Servers(action, servers) => match action {
-                ServerAction::TimeOut => write!(f, "timeout {servers}"),
-                ServerAction::Campaign => write!(f, "campaign {servers}"),
-                ServerAction::Crash => write!(f, "crash {servers}"),
-                ServerAction::CrashSynced => write!(f, "crash {servers} synced"),
-                ServerAction::CrashTorn => write!(f, "crash {servers} torn"),
-                ServerAction::CrashLossy => write!(f, "crash {servers} lossy"),
-                ServerAction::Restart => write!(f, "restart {servers}"),
-                ServerAction::Pause => write!(f, "pause {servers}"),
-                ServerAction::Resume => write!(f, "resume {servers}"),
-                ServerAction::WipeDisk => write!(f, "wipe {servers}"),
-                ServerAction::Compact => write!(f, "compact {servers}"),
                 ServerAction::SetDiskLatency(span) => write!(f, "disk {servers} {}", Range(*span)),
                 ServerAction::SetClock(rate) => write!(f, "clock {servers} {}", Percent(rate.get().into())),
                 ServerAction::SetState(state) => write_state(state, *servers, f),
                 ServerAction::Set(setting) => write_setting(*setting, Some(*servers), f),
+                plain => {
+                    let [verb, ending] = Verb::of(plain).expect("each action has a verb").words;
+                    f.write_str(format!("{verb} {servers} {ending}").trim_end())
+                }
             },
             Instruction::SpreadTimers => f.write_str("timers spread"),
             Instruction::LineUpTimers => f.write_str("timers together"),

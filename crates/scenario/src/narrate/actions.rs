@@ -4,33 +4,20 @@ use raft::ServerSet;
 use sim::{Action, ClusterAction, LinkAction, Links, MessageAction, MessageId, ServerAction};
 
 use super::words::{client_name, list, millis, to_do};
-use super::{Sentence, disks, interception, membership, plain};
+use super::{Sentence, interception, membership, plain};
 use crate::Instruction;
+use crate::servers::Verb;
 
 pub(super) fn tell(action: &Action) -> Sentence {
-    match *action {
-        Action::Cluster(ClusterAction::Intercept(pattern, how)) => return interception::begins(pattern, how),
-        Action::Cluster(ClusterAction::StopIntercepting(pattern)) => return interception::ends(pattern),
-        Action::Server(server, ServerAction::CrashTorn) => {
-            return disks::tell_crash(
-                server,
-                "Its disk finished half of the pending writes, and tore the next one.",
-            );
-        }
-        Action::Server(server, ServerAction::CrashLossy) => {
-            return disks::tell_crash(
-                server,
-                "Its disk loses the last write that it had already reported as durable. Raft assumes that this never happens.",
-            );
-        }
-        _ => {}
-    }
     let (server, headline, detail) = match action {
-        Action::Server(server, ServerAction::TimeOut) => {
-            (Some(*server), format!("{server}'s election timer expires"), "")
+        Action::Cluster(ClusterAction::Intercept(pattern, how)) => {
+            return interception::begins(*pattern, *how);
         }
-        Action::Server(server, ServerAction::Campaign) => {
-            (Some(*server), format!("{server} is told to start an election"), "")
+        Action::Cluster(ClusterAction::StopIntercepting(pattern)) => return interception::ends(*pattern),
+        Action::Server(server, action)
+            if let Some(Verb { sentence: [does, detail], .. }) = Verb::of(action) =>
+        {
+            (Some(*server), format!("{server}{does}"), *detail)
         }
         Action::Cluster(ClusterAction::Request { client, via, operation }) => {
             let via_server = via.map_or(String::new(), |server| format!(", via {server}"));
@@ -38,31 +25,11 @@ pub(super) fn tell(action: &Action) -> Sentence {
                 format!("New request for {}: {}{via_server}", client_name(*client), to_do(*operation));
             return Sentence { server: *via, ..plain(headline, "") };
         }
-        Action::Server(server, ServerAction::Crash) => (
-            Some(*server),
-            format!("{server} crashes"),
-            "It keeps what its disk holds of its term, vote and log. Its commit index and timers are lost.",
-        ),
-        Action::Server(server, ServerAction::Restart) => (Some(*server), format!("{server} restarts"), ""),
-        Action::Server(server, ServerAction::WipeDisk) => (
-            Some(*server),
-            format!("{server}'s disk is wiped"),
-            "It forgets its vote and the entries that it acknowledged. Raft assumes that this never happens.",
-        ),
         Action::Server(server, ServerAction::SetState(_)) => (
             Some(*server),
             format!("{server}'s state is set by hand"),
             "It starts from the given state, which it did not reach by itself.",
         ),
-        Action::Server(server, ServerAction::Pause) => (
-            Some(*server),
-            format!("{server} is paused"),
-            "It does nothing until it resumes, but keeps its memory.",
-        ),
-        Action::Server(server, ServerAction::Resume) => (Some(*server), format!("{server} resumes"), ""),
-        Action::Server(server, ServerAction::Compact) => {
-            (Some(*server), format!("{server} is told to compact its log"), "")
-        }
         Action::Links(links, LinkAction::Cut) => (None, links_are(*links, "cut"), ""),
         Action::Links(links, LinkAction::Heal) => (None, links_are(*links, "healed"), ""),
         Action::Message(MessageId(id), action) => {

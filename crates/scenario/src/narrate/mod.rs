@@ -5,7 +5,6 @@
 
 mod actions;
 mod contradiction;
-mod disks;
 mod elections;
 mod flaws;
 mod interception;
@@ -26,6 +25,7 @@ use raft::{ClientId, ServerId, Term};
 use sim::{Answer, Endpoint, Event, EventKind, LossCause, MessageId, Operation, Packet};
 
 use crate::Prediction;
+use crate::servers::tell_fault;
 pub use contradiction::{narrate_contradiction, narrate_exchange};
 pub use flaws::{flaw_does, rule_broken_by};
 pub use lines::{narrate_failure, narrate_line};
@@ -101,7 +101,6 @@ pub fn narrate(event: &Event) -> Option<Sentence> {
             let sentence = narrate_mistake(*server, *mistake);
             Sentence { detail: format!("{} This is line {line} of the trace.", sentence.detail), ..sentence }
         }
-        EventKind::CutOff { server, torn } => disks::tell_cut_off(*server, torn),
         EventKind::GaveUp { client, serial, operation } => narrate_giving_up(*client, *serial, *operation),
         EventKind::Returned { client, answer: Answer::NoSession, .. } => plain(
             format!("{} is told that it has no session", client_subject(*client)),
@@ -118,14 +117,9 @@ pub fn narrate(event: &Event) -> Option<Sentence> {
             format!("{} is told that it's done", client_subject(*client)),
             format!("This answers request {serial}."),
         ),
-        EventKind::Sent { .. }
-        | EventKind::Arrived { .. }
-        | EventKind::Wrote { .. }
-        | EventKind::Synced { .. }
-        | EventKind::Applied { .. }
-        | EventKind::Restored { .. }
-        | EventKind::Returned { answer: Answer::SessionOpened { .. } | Answer::NotLeader { .. }, .. } => {
-            return None;
+        other => {
+            let (server, headline, detail) = tell_fault(other)?;
+            Sentence { server: Some(server), ..plain(headline, detail) }
         }
     };
     Some(Sentence { weight, ..sentence })

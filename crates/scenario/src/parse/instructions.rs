@@ -6,101 +6,84 @@ use sim::{
     SetupError, World,
 };
 
+use super::values;
 use super::words::{Wish, Words};
-use super::{INSTRUCTIONS, values};
+use crate::servers::VERBS;
 use crate::{Instruction, MemberChange, Party, Pick, Route, ScenarioError, Selection, Servers, names};
 
 type Parsed<T> = Result<T, ScenarioError>;
 
-/// Instructions that only need servers.
-static OF_SERVERS: [(&str, ServerAction); 7] = [
-    ("timeout", ServerAction::TimeOut),
-    ("campaign", ServerAction::Campaign),
-    ("restart", ServerAction::Restart),
-    ("pause", ServerAction::Pause),
-    ("resume", ServerAction::Resume),
-    ("wipe", ServerAction::WipeDisk),
-    ("compact", ServerAction::Compact),
+/// Reads what follows a verb.
+type Read = fn(&mut Words<'_>) -> Parsed<Instruction>;
+
+/// The instructions that need more than servers. The others are in [`VERBS`].
+static OTHERS: &[(&str, Read)] = &[
+    ("option", |words| words.setting(Words::option)),
+    ("flaw", |words| words.setting(Words::flaw)),
+    ("disk", |words| words.on_servers("disk", |words| words.span().map(ServerAction::SetDiskLatency))),
+    ("clock", |words| words.on_servers("clock", |words| words.clock_rate().map(ServerAction::SetClock))),
+    ("timers", |words| words.timers()),
+    ("state", |words| words.on_servers("state", Words::state)),
+    ("cut", |words| Ok(Instruction::Links(LinkAction::Cut, words.route()?))),
+    ("heal", |words| words.on_links(|_| Ok(LinkAction::Heal))),
+    ("partition", |words| words.groups().map(Instruction::Partition)),
+    ("latency", |words| words.on_links(|words| words.span().map(LinkAction::SetLatency))),
+    ("loss", |words| words.on_links(|words| words.permille().map(LinkAction::SetLoss))),
+    ("duplication", |words| words.on_links(|words| words.permille().map(LinkAction::SetDuplication))),
+    ("reordering", |words| words.on_links(|words| words.permille().map(LinkAction::SetReordering))),
+    ("drop", |words| words.on_messages(|_| Ok(MessageAction::Drop))),
+    ("hold", |words| words.on_messages(|_| Ok(MessageAction::Hold))),
+    ("release", |words| words.on_messages(|_| Ok(MessageAction::Release))),
+    ("delay", |words| words.on_messages(|words| words.duration().map(MessageAction::Delay))),
+    ("duplicate", |words| words.on_messages(|_| Ok(MessageAction::Duplicate))),
+    ("deliver", |words| words.on_messages(|_| Ok(MessageAction::Deliver))),
+    ("intercept", |words| words.intercept()),
+    ("request", |words| words.request()),
+    ("give-up", |words| words.give_up()),
+    ("add", |words| words.change(Words::add)),
+    ("remove", |words| words.change(|words| words.who().map(MemberChange::Remove))),
+    ("demote", |words| words.change(|words| words.who().map(MemberChange::Demote))),
+    ("replace", |words| words.change(Words::replace)),
+    ("transfer", |words| Ok(Instruction::Transfer { to: words.who()?, via: words.via()? })),
+    ("follow-raft", |_| Ok(Instruction::FollowRaft)),
 ];
 
-/// Instructions that only need messages.
-static OF_MESSAGES: [(&str, MessageAction); 5] = [
-    ("drop", MessageAction::Drop),
-    ("hold", MessageAction::Hold),
-    ("release", MessageAction::Release),
-    ("duplicate", MessageAction::Duplicate),
-    ("deliver", MessageAction::Deliver),
-];
+/// The words that can start an instruction.
+pub(super) fn verbs() -> Vec<&'static str> {
+    let plain = VERBS.iter().filter(|verb| verb.words[1].is_empty());
+    plain.map(|verb| verb.words[0]).chain(names::words_of(OTHERS)).collect()
+}
 
 impl Words<'_> {
     /// An instruction, if the next word starts one.
     pub(super) fn instruction(&mut self) -> Parsed<Option<Instruction>> {
-        let verb = self.peek();
-        if !INSTRUCTIONS.contains(&verb.text) {
+        if let Some(read) = self.take_if(|word| names::value_of(OTHERS, word)) {
+            return read(self).map(Some);
+        }
+        let Some(verb) = self.take_if(|word| VERBS.iter().find(|verb| verb.words == [word, ""])) else {
             return Ok(None);
-        }
-        self.next();
-        if let Some(action) = names::value_of(&OF_SERVERS, verb.text) {
-            return Ok(Some(Instruction::Servers(action, self.servers()?)));
-        }
-        if let Some(action) = names::value_of(&OF_MESSAGES, verb.text) {
-            return Ok(Some(Instruction::Message(action, self.pick()?)));
-        }
-        Ok(Some(match verb.text {
-            "crash" => self.crash()?,
-            "disk" => {
-                let servers = self.servers()?;
-                Instruction::Servers(ServerAction::SetDiskLatency(self.span()?), servers)
+        };
+        let plain = |words: &mut Self| {
+            let endings = names::words_of(&endings(verb.words[0]));
+            if endings.is_empty() || words.at_end() {
+                Ok(verb.action.clone())
+            } else {
+                Err(words.expected(&endings))
             }
-            "clock" => {
-                let servers = self.servers()?;
-                Instruction::Servers(ServerAction::SetClock(self.clock_rate()?), servers)
-            }
-            "timers" => self.timers()?,
-            "state" => self.state()?,
-
-            "cut" => Instruction::Links(LinkAction::Cut, self.route()?),
-            "heal" | "latency" | "loss" | "duplication" | "reordering" => {
-                let route = self.route_or_all()?;
-                Instruction::Links(self.change_of_links(verb.text)?, route)
-            }
-            "partition" => Instruction::Partition(self.groups()?),
-
-            "delay" => {
-                let pick = self.pick()?;
-                Instruction::Message(MessageAction::Delay(self.duration()?), pick)
-            }
-            "intercept" => self.intercept()?,
-
-            "request" => self.request()?,
-            "give-up" => {
-                let client = self.take_client();
-                let client = client.ok_or_else(|| self.wrong("expected a client, such as C1"))?;
-                Instruction::GiveUp(client)
-            }
-            "add" | "remove" | "demote" | "replace" => {
-                let change = self.change_of_members(verb.text)?;
-                Instruction::Change { change, via: self.via()? }
-            }
-            "transfer" => Instruction::Transfer { to: self.who()?, via: self.via()? },
-            "follow-raft" => Instruction::FollowRaft,
-            "option" => self.setting(Words::option)?,
-            _ => self.setting(Words::flaw)?,
-        }))
+        };
+        self.on_servers(verb.words[0], plain).map(Some)
     }
 
-    fn crash(&mut self) -> Parsed<Instruction> {
+    // ── Servers ──
+
+    /// Servers, and then one of the verb's endings, or else what `read` accepts.
+    fn on_servers(
+        &mut self,
+        verb: &str,
+        read: impl Fn(&mut Self) -> Parsed<ServerAction>,
+    ) -> Parsed<Instruction> {
         let servers = self.servers()?;
-        let how = [
-            ("synced", ServerAction::CrashSynced),
-            ("torn", ServerAction::CrashTorn),
-            ("lossy", ServerAction::CrashLossy),
-        ];
-        let how = how.into_iter().find(|(word, _)| self.take(word));
-        let action = how.map_or(ServerAction::Crash, |(_, action)| action);
-        if action == ServerAction::Crash && !self.at_end() {
-            return Err(self.expected(&["synced", "torn", "lossy"]));
-        }
+        let action = self.take_named(&endings(verb)).map_or_else(|| read(self), Ok)?;
         Ok(Instruction::Servers(action, servers))
     }
 
@@ -110,8 +93,7 @@ impl Words<'_> {
         named.ok_or_else(|| self.expected(&["spread", "together"]))
     }
 
-    fn state(&mut self) -> Parsed<Instruction> {
-        let servers = self.servers()?;
+    fn state(&mut self) -> Parsed<ServerAction> {
         self.expect("term")?;
         let term = self.term()?;
         let voted_for = if self.take("vote") { Some(self.server()?) } else { None };
@@ -125,8 +107,7 @@ impl Words<'_> {
         let snapshot = self.index_after("snapshot")?;
         let commit = self.index_after("commit")?;
         let membership = self.membership()?;
-        let state = PlacedState { term, voted_for, log, snapshot, commit, membership };
-        Ok(Instruction::Servers(ServerAction::SetState(state), servers))
+        Ok(ServerAction::SetState(PlacedState { term, voted_for, log, snapshot, commit, membership }))
     }
 
     fn index_after(&mut self, word: &'static str) -> Parsed<LogIndex> {
@@ -174,22 +155,12 @@ impl Words<'_> {
         Ok(Route { from, to: self.any_servers()?, both_ways })
     }
 
-    /// Links, or all links if none are named.
-    fn route_or_all(&mut self) -> Parsed<Route> {
-        if self.at_end() || self.peek().text.starts_with(|c: char| c.is_ascii_digit()) {
-            return Ok(Route { from: Servers::All, to: Servers::All, both_ways: false });
-        }
-        self.route()
-    }
-
-    fn change_of_links(&mut self, verb: &str) -> Parsed<LinkAction> {
-        Ok(match verb {
-            "heal" => LinkAction::Heal,
-            "latency" => LinkAction::SetLatency(self.span()?),
-            "loss" => LinkAction::SetLoss(self.permille()?),
-            "duplication" => LinkAction::SetDuplication(self.permille()?),
-            _ => LinkAction::SetReordering(self.permille()?),
-        })
+    /// Links, or all links if none are named, and what happens to them.
+    fn on_links(&mut self, read: fn(&mut Self) -> Parsed<LinkAction>) -> Parsed<Instruction> {
+        let is_all = self.at_end() || self.peek().text.starts_with(|c: char| c.is_ascii_digit());
+        let all = Route { from: Servers::All, to: Servers::All, both_ways: false };
+        let route = if is_all { all } else { self.route()? };
+        Ok(Instruction::Links(read(self)?, route))
     }
 
     fn groups(&mut self) -> Parsed<Vec<Servers>> {
@@ -204,6 +175,11 @@ impl Words<'_> {
     }
 
     // ── Messages ──
+
+    fn on_messages(&mut self, read: fn(&mut Self) -> Parsed<MessageAction>) -> Parsed<Instruction> {
+        let pick = self.pick()?;
+        Ok(Instruction::Message(read(self)?, pick))
+    }
 
     fn pick(&mut self) -> Parsed<Pick> {
         if let Some(id) = self.take_if(|text| values::digits(text.strip_prefix('#')?)) {
@@ -295,9 +271,9 @@ impl Words<'_> {
 
     fn operation(&mut self) -> Parsed<Operation> {
         let verb = self.peek();
-        const VERBS: [&str; 4] = ["set", "add", "cas", "get"];
-        if !VERBS.contains(&verb.text) {
-            return Err(self.expected(&VERBS));
+        let verbs = ["set", "add", "cas", "get"];
+        if !verbs.contains(&verb.text) {
+            return Err(self.expected(&verbs));
         }
         self.next();
         let key = self.key()?;
@@ -309,30 +285,34 @@ impl Words<'_> {
         })
     }
 
-    fn change_of_members(&mut self, verb: &str) -> Parsed<MemberChange> {
-        Ok(match verb {
-            "add" => {
-                let server = self.any_server()?;
-                if self.take("learner") {
-                    MemberChange::AddLearner(server)
-                } else {
-                    MemberChange::Add(server)
-                }
-            }
-            "remove" => MemberChange::Remove(self.who()?),
-            "demote" => MemberChange::Demote(self.who()?),
-            _ => {
-                let voters = self.any_server_list()?;
-                if self.take("learners") {
-                    MemberChange::Reconfigure { voters, learners: self.any_server_list()? }
-                } else {
-                    MemberChange::Replace(voters)
-                }
-            }
-        })
+    fn give_up(&mut self) -> Parsed<Instruction> {
+        self.take_client().map(Instruction::GiveUp).ok_or_else(|| self.wrong("expected a client, such as C1"))
+    }
+
+    fn change(&mut self, read: fn(&mut Self) -> Parsed<MemberChange>) -> Parsed<Instruction> {
+        Ok(Instruction::Change { change: read(self)?, via: self.via()? })
+    }
+
+    fn add(&mut self) -> Parsed<MemberChange> {
+        let server = self.any_server()?;
+        Ok(if self.take("learner") { MemberChange::AddLearner(server) } else { MemberChange::Add(server) })
+    }
+
+    fn replace(&mut self) -> Parsed<MemberChange> {
+        let voters = self.any_server_list()?;
+        if !self.take("learners") {
+            return Ok(MemberChange::Replace(voters));
+        }
+        Ok(MemberChange::Reconfigure { voters, learners: self.any_server_list()? })
     }
 
     fn via(&mut self) -> Parsed<Option<crate::Who>> {
         if self.take("via") { self.who().map(Some) } else { Ok(None) }
     }
+}
+
+/// The words that can follow a verb's servers, with their actions.
+fn endings(verb: &str) -> Vec<(&'static str, ServerAction)> {
+    let rows = VERBS.iter().filter(|row| row.words[0] == verb && !row.words[1].is_empty());
+    rows.map(|row| (row.words[1], row.action.clone())).collect()
 }

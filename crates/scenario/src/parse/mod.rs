@@ -25,74 +25,12 @@ use crate::{
 pub(crate) const PATIENCE: Duration = Duration::from_millis(10_000);
 
 /// All words that can start a statement.
-pub(crate) const STATEMENTS: [&str; 57] = [
-    // The setup.
-    "title",
-    "servers",
-    "seed",
-    "start",
-    "trace",
-    "option",
-    "flaw",
-    // Servers.
-    "timeout",
-    "campaign",
-    "crash",
-    "restart",
-    "pause",
-    "resume",
-    "wipe",
-    "disk",
-    "clock",
-    "timers",
-    "state",
-    // Links.
-    "cut",
-    "heal",
-    "partition",
-    "latency",
-    "loss",
-    "duplication",
-    "reordering",
-    // Messages.
-    "drop",
-    "hold",
-    "release",
-    "delay",
-    "duplicate",
-    "deliver",
-    "intercept",
-    // The cluster.
-    "request",
-    "give-up",
-    "add",
-    "remove",
-    "demote",
-    "replace",
-    "transfer",
-    "follow-raft",
-    "compact",
-    // Control flow.
-    "elect",
-    "try",
-    "wait",
-    "until",
-    "at",
-    "say",
-    "expect",
-    "never",
-    "goal",
-    "solution",
-    "ask",
-    "choice",
-    "reply",
-    "decide",
-    "repeat",
-    "end",
-];
-
-/// The words that can start an instruction.
-const INSTRUCTIONS: &[&str] = STATEMENTS.split_at(41).0.split_at(5).1;
+fn statements() -> Vec<&'static str> {
+    let setup = ["title", "servers", "seed", "start", "trace"];
+    let flow = ["elect", "try", "wait", "until", "at", "say", "expect", "never", "goal", "solution"];
+    [&setup[..], &instructions::verbs(), &flow, &["ask", "choice", "reply", "decide", "repeat", "end"]]
+        .concat()
+}
 
 impl Scenario {
     /// The maximum size of a scenario, in bytes.
@@ -135,10 +73,10 @@ impl Scenario {
     #[must_use]
     pub fn is_meant(text: &str) -> bool {
         let verbs = text.lines().filter_map(|line| line.split_whitespace().next());
-        let (mut all, mut known) = (0, 0);
+        let (statements, mut all, mut known) = (statements(), 0, 0);
         for verb in verbs.filter(|verb| !verb.starts_with('#')).take(50) {
             all += 1;
-            known += usize::from(nearest(verb, &STATEMENTS).is_some());
+            known += usize::from(nearest(verb, &statements).is_some());
         }
         0 < known && all <= 2 * known
     }
@@ -325,13 +263,13 @@ impl Words<'_> {
             "" => return Err(self.wrong("expected a statement")),
             _ => {
                 let error = self.wrong_at(verb, "unknown statement");
-                return Err(error.with_words(&STATEMENTS));
+                return Err(error.with_words(&statements()));
             }
         })
     }
 
     fn tried(&mut self, or_else: &str) -> Result<Instruction, ScenarioError> {
-        self.instruction()?.ok_or_else(|| self.wrong(or_else).with_words(INSTRUCTIONS))
+        self.instruction()?.ok_or_else(|| self.wrong(or_else).with_words(&instructions::verbs()))
     }
 
     fn elect(&mut self) -> Result<Statement, ScenarioError> {

@@ -1,0 +1,77 @@
+//! The words for what happens to a server. Parsing, printing, completion and narration all read them here.
+
+use raft::{DiskWrite, ServerId};
+use sim::{EventKind, ServerAction};
+
+/// An action that needs nothing but servers.
+pub(crate) struct Verb {
+    pub(crate) action: ServerAction,
+    /// The statement: the word before the servers, and the one after them, if any.
+    pub(crate) words: [&'static str; 2],
+    /// The headline after the server's name, and the detail.
+    pub(crate) sentence: [&'static str; 2],
+}
+
+macro_rules! verbs {
+    ($($action:ident = $words:expr, $sentence:expr;)*) => {
+        pub(crate) static VERBS: &[Verb] =
+            &[$(Verb { action: ServerAction::$action, words: $words, sentence: $sentence }),*];
+
+        // A new action needs a row, or a parser and a printer of its own.
+        const _: fn(&ServerAction) = |action| {
+            use ServerAction::*;
+            let ($($action)|* | SetDiskLatency(_) | SetClock(_) | SetState(_) | Set(_)) = action;
+        };
+    };
+}
+
+verbs! {
+    TimeOut = ["timeout", ""], ["'s election timer expires", ""];
+    Campaign = ["campaign", ""], [" is told to start an election", ""];
+    Crash = ["crash", ""], [" crashes",
+        "It keeps what its disk holds of its term, vote and log. Its commit index and timers are lost."];
+    CrashSynced = ["crash", "synced"], [" crashes", "Its disk finishes the pending writes first."];
+    CrashTorn = ["crash", "torn"], [" crashes", "Its disk finished half of the pending writes, and tore the next one."];
+    CrashLossy = ["crash", "lossy"], [" crashes",
+        "Its disk loses the last write that it had already reported as durable. Raft assumes that this never happens."];
+    Restart = ["restart", ""], [" restarts", ""];
+    Pause = ["pause", ""], [" is paused", "It does nothing until it resumes, but keeps its memory."];
+    Resume = ["resume", ""], [" resumes", ""];
+    WipeDisk = ["wipe", ""], ["'s disk is wiped",
+        "It forgets its vote and the entries that it acknowledged. Raft assumes that this never happens."];
+    Compact = ["compact", ""], [" is told to compact its log", ""];
+}
+
+impl Verb {
+    /// The row of an action. None if the action has a value.
+    pub(crate) fn of(action: &ServerAction) -> Option<&'static Verb> {
+        VERBS.iter().find(|verb| verb.action == *action)
+    }
+}
+
+/// What a fault leads to: the server, the headline and the detail. None for other events.
+pub(crate) fn tell_fault(event: &EventKind) -> Option<(ServerId, String, String)> {
+    match *event {
+        EventKind::CutOff { server, ref torn } => Some((
+            server,
+            format!("{server} discards a torn write"),
+            format!(
+                "It crashed while its disk was writing {}. It had not acknowledged this write to any server, so nothing is lost.",
+                written(torn)
+            ),
+        )),
+        _ => None,
+    }
+}
+
+fn written(write: &DiskWrite) -> String {
+    match write {
+        DiskWrite::Vote { term, .. } => format!("term {term} and its vote"),
+        DiskWrite::Entries(entries) => match entries.first() {
+            Some(entry) => format!("entry {}", entry.index),
+            None => "entries".to_owned(),
+        },
+        DiskWrite::Truncate(from) => format!("the deletion of its log from entry {from} on"),
+        DiskWrite::Snapshot(snapshot) => format!("its snapshot up to entry {}", snapshot.index()),
+    }
+}
