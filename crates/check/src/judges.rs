@@ -122,13 +122,12 @@ impl Judges {
                     self.clients.on_give_up(*client, *serial, *operation);
                 }
                 EventKind::Acted(action) => self.on_action(action, world),
-                EventKind::Synced { .. }
-                | EventKind::Restored { .. }
-                | EventKind::Arrived { .. }
-                | EventKind::Intercepted { .. }
-                | EventKind::Mistook { .. }
-                | EventKind::CutOff { .. }
-                | EventKind::Lost { .. } => {}
+                // A server that has stopped by itself has only what is on its disk.
+                other => {
+                    if let Some(server) = other.server().filter(|server| world.server(*server).is_none()) {
+                        self.picture.look_again(server, world);
+                    }
+                }
             }
         }
         if let Some(Event { at, step, .. }) = happened.last() {

@@ -112,10 +112,7 @@ fn is_about(happened: &EventKind, server: ServerId) -> bool {
         EventKind::Lost { packet, .. } | EventKind::Intercepted { packet, .. } => {
             [packet.from(), packet.to()].contains(&Endpoint::Server(server))
         }
-        EventKind::CutOff { server: whose, .. } | EventKind::Mistook { server: whose, .. } => {
-            *whose == server
-        }
-        _ => false,
+        other => other.server() == Some(server),
     }
 }
 

@@ -71,17 +71,6 @@ pub(crate) fn is_seen(event: &Event) -> bool {
         ),
         // The sender and the receiver explain what they do, so the message itself doesn't count.
         EventKind::Sent { .. } | EventKind::Arrived { .. } => false,
-        EventKind::Acted(_)
-        | EventKind::Lost { .. }
-        | EventKind::Intercepted { .. }
-        | EventKind::Wrote { .. }
-        | EventKind::Synced { .. }
-        | EventKind::Applied { .. }
-        | EventKind::Restored { .. }
-        | EventKind::Called { .. }
-        | EventKind::GaveUp { .. }
-        | EventKind::CutOff { .. }
-        | EventKind::Mistook { .. }
-        | EventKind::Returned { .. } => true,
+        _ => true,
     }
 }

@@ -106,7 +106,7 @@ impl Watchers {
                     self.timeline.mark(MarkKind::Mistake(*server, *line, *mistake), moment);
                     self.landmarks.note(Landmark::Violation, moment);
                 }
-                _ => {}
+                other => leader_may_change |= other.server().is_some_and(|id| world.server(id).is_none()),
             }
         }
         if is_change {

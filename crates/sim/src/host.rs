@@ -1,12 +1,13 @@
-//! A host that runs one server, with a disk, a clock and a state machine.
+//! A host that runs one server, with a disk, a clock and a state machine, and the actions on it.
 
 use raft::{
-    Chunked, ClientId, Command, Config, Dice, Entry, Leader, Log, LogIndex, Mark, Membership, Message,
-    Recovered, Role, Server, ServerId, Snapshot, State, Term, Time,
+    ClientId, Command, Config, Dice, Leader, LogIndex, Mark, Membership, Message, Role, Server, ServerId,
+    Snapshot, State, Term, Time,
 };
 
 use crate::clock::Clock;
-use crate::{ClockRate, Disk, Key, KeyValue, Span, purpose};
+use crate::refused::is_news;
+use crate::{ClockRate, Disk, HostLog, Key, KeyValue, Refused, Setting, Span, purpose};
 
 /// A host that runs one server, or did until it crashed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -62,85 +63,153 @@ impl Status {
     }
 }
 
-/// A server's log in memory or on disk.
-#[derive(Clone, Copy, Debug)]
-pub enum HostLog<'a> {
-    /// The log of a running server.
-    InMemory(&'a Log),
-    /// The disk of a crashed server.
-    OnDisk(&'a Recovered),
+/// An action on a server.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum ServerAction {
+    /// Fire its election timer now.
+    TimeOut,
+    /// Start an election now, without a Pre-Vote.
+    Campaign,
+    /// Crash. Everything not yet on disk is lost.
+    Crash,
+    /// Crash, but complete all pending disk writes.
+    CrashSynced,
+    /// Restart from the contents of the disk.
+    Restart,
+    /// Pause. The server processes nothing until it is resumed, but loses nothing.
+    Pause,
+    /// Resume, starting with the messages that arrived during the pause.
+    Resume,
+    /// Erase the disk of a crashed server. Raft does not tolerate this in general.
+    WipeDisk,
+    /// Take a snapshot and drop the applied entries.
+    Compact,
+    /// Set the latency of its disk writes.
+    SetDiskLatency(Span),
+    /// Set the speed of its clock.
+    SetClock(ClockRate),
+    /// Restart with the given state instead of its own.
+    SetState(PlacedState),
+    /// Change a setting on this server only.
+    Set(Setting),
+    /// Crash during a disk write. The first half of the pending data reaches the disk, and the next record is
+    /// torn. The restart detects and discards it.
+    CrashTorn,
+    /// Crash and lose the last write that the disk reported as durable, which is everything one step wrote.
+    /// Raft does not tolerate this in general.
+    CrashLossy,
 }
 
-impl<'a> HostLog<'a> {
-    /// An iterator over the entries after the snapshot.
-    pub fn iter(self) -> impl DoubleEndedIterator<Item = &'a Entry> + ExactSizeIterator {
-        self.entries().iter()
-    }
+/// A given state for a server, such as one from the paper's figures.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct PlacedState {
+    /// The term on its disk.
+    pub term: Term,
+    /// The vote on its disk.
+    pub voted_for: Option<ServerId>,
+    /// The terms of the entries, starting with index 1.
+    pub log: Vec<Term>,
+    /// The last index covered by a snapshot, or 0 for no snapshot.
+    pub snapshot: LogIndex,
+    /// The server's commit index, which is not stored on disk.
+    pub commit: LogIndex,
+    /// The configuration before the first entry. If none, the one the server was created with.
+    pub membership: Option<Membership>,
+}
 
-    fn entries(self) -> &'a Chunked<Entry> {
+impl ServerAction {
+    /// The action that ends this fault. None if it is no fault, or has a value.
+    #[must_use]
+    pub const fn cure(&self) -> Option<ServerAction> {
+        use ServerAction::*;
         match self {
-            HostLog::InMemory(log) => log.entries(),
-            HostLog::OnDisk(held) => &held.entries,
+            Crash | CrashSynced | CrashTorn | CrashLossy => Some(Restart),
+            Pause => Some(Resume),
+            _ => None,
         }
     }
+}
 
-    /// The number of entries after the snapshot.
-    #[must_use]
-    pub fn len(self) -> usize {
-        self.entries().len()
+// ── Actions ──
+
+impl Host {
+    /// The actions that give a new host the same conditions. Each has the same place for all hosts.
+    pub fn conditions(&self) -> impl Iterator<Item = Option<ServerAction>> + use<> {
+        [
+            self.server.is_none().then_some(ServerAction::Crash),
+            self.paused.then_some(ServerAction::Pause),
+            self.disk_latency.map(ServerAction::SetDiskLatency),
+            (self.clock.rate != ClockRate::TRUE).then_some(ServerAction::SetClock(self.clock.rate)),
+        ]
+        .into_iter()
     }
 
-    /// Whether there is no entry after the snapshot.
-    #[must_use]
-    pub fn is_empty(self) -> bool {
-        self.len() == 0
-    }
-
-    /// The last index covered by the snapshot, or zero if there is none.
-    #[must_use]
-    pub fn base_index(self) -> LogIndex {
-        match self {
-            HostLog::InMemory(log) => log.base_index(),
-            HostLog::OnDisk(held) => held.snapshot.as_ref().map_or(LogIndex::ZERO, Snapshot::index),
-        }
-    }
-
-    /// The index of the last entry, or of the snapshot if no entry follows it.
-    #[must_use]
-    pub fn last_index(self) -> LogIndex {
-        self.entries().last().map_or(self.base_index(), |entry| entry.index)
-    }
-
-    /// The term of the last entry, or of the snapshot if no entry follows it.
-    #[must_use]
-    pub fn last_term(self) -> Term {
-        self.term_at(self.last_index()).unwrap_or_default()
-    }
-
-    /// The entry at `index`, if the log contains it.
-    #[must_use]
-    pub fn entry(self, index: LogIndex) -> Option<&'a Entry> {
-        match self {
-            HostLog::InMemory(log) => log.entry(index),
-            HostLog::OnDisk(held) => {
-                let first = held.entries.first()?.index;
-                held.entries.get(index.0.checked_sub(first.0)? as usize)
+    /// Checks whether an action is possible, as far as the host knows.
+    pub(crate) fn check(&self, action: &ServerAction) -> Result<(), Refused> {
+        let needs = |holds: bool, or: fn(ServerId) -> Refused| if holds { Ok(()) } else { Err(or(self.id)) };
+        match *action {
+            ServerAction::TimeOut | ServerAction::Campaign => {
+                needs(!self.awake()?.is_leader(), Refused::Leads)?;
+                needs(self.awake()?.deadline().is_some(), Refused::DoesNotVote)
             }
+            ServerAction::Crash | ServerAction::CrashSynced => self.running().map(|_| ()),
+            ServerAction::CrashTorn => {
+                self.running().and(needs(0 < self.disk.writing(), Refused::NothingToTear))
+            }
+            ServerAction::CrashLossy => {
+                self.running().and(needs(self.disk.can_lose(), Refused::NothingToLose))
+            }
+            ServerAction::Restart | ServerAction::WipeDisk => {
+                needs(self.server.is_none(), Refused::IsRunning)
+            }
+            ServerAction::Pause => self.awake().map(|_| ()),
+            ServerAction::Resume => self.running().and(needs(self.paused, Refused::IsNotPaused)),
+            ServerAction::Compact => {
+                let state = self.awake()?.state();
+                needs(state.log().base_index() < state.last_applied(), Refused::NothingToCompact)
+            }
+            ServerAction::SetDiskLatency(span) => span.validate().map_err(Refused::BadSetting),
+            ServerAction::SetClock(rate) => is_news(self.clock.rate != rate),
+            ServerAction::SetState(_) | ServerAction::Set(_) => Ok(()),
         }
     }
 
-    /// The term of the entry at `index`, which may be the last one covered by the snapshot.
-    #[must_use]
-    pub fn term_at(self, index: LogIndex) -> Option<Term> {
-        let held = match self {
-            HostLog::InMemory(log) => return log.term_at(index),
-            HostLog::OnDisk(held) => held,
-        };
-        let covered = held.snapshot.as_ref().map(|snapshot| &snapshot.meta);
-        let covered = covered.filter(|meta| meta.last_included_index == index);
-        self.entry(index).map(|entry| entry.term).or(covered.map(|meta| meta.last_included_term))
+    /// Carries out what an action changes on the host. The world does what needs events or the queue.
+    pub(crate) fn undergo(&mut self, action: &ServerAction, now: Time) {
+        match *action {
+            ServerAction::Crash | ServerAction::SetState(_) => self.crash(now),
+            ServerAction::CrashSynced => self.crash_after(Disk::sync_all, now),
+            ServerAction::CrashTorn => self.crash_after(Disk::tear, now),
+            ServerAction::CrashLossy => self.crash_after(Disk::lose_last_write, now),
+            ServerAction::Pause => self.paused = true,
+            ServerAction::Resume => self.paused = false,
+            ServerAction::WipeDisk => self.disk = Disk::empty(self.membership),
+            ServerAction::SetDiskLatency(span) => self.disk_latency = Some(span),
+            ServerAction::SetClock(rate) => self.clock = self.clock.with_rate(now, rate),
+            ServerAction::TimeOut
+            | ServerAction::Campaign
+            | ServerAction::Restart
+            | ServerAction::Compact
+            | ServerAction::Set(_) => {}
+        }
+    }
+
+    fn crash_after(&mut self, last: fn(&mut Disk), now: Time) {
+        last(&mut self.disk);
+        self.crash(now);
+    }
+
+    fn running(&self) -> Result<&Server, Refused> {
+        self.server().ok_or(Refused::IsCrashed(self.id))
+    }
+
+    pub(crate) fn awake(&self) -> Result<&Server, Refused> {
+        let running = self.running()?;
+        if self.paused { Err(Refused::IsPaused(self.id)) } else { Ok(running) }
     }
 }
+
+// ── State ──
 
 impl Host {
     pub(crate) fn new(id: ServerId, membership: Membership, seed: u64) -> Host {
@@ -350,10 +419,6 @@ impl Host {
         self.membership
     }
 
-    pub(crate) fn wipe(&mut self) {
-        self.disk = Disk::empty(self.membership);
-    }
-
     /// Returns the message if it can be sent now. Otherwise, keeps it until the write `after` is durable.
     pub(crate) fn hold_until_durable(&mut self, message: Message, after: Mark) -> Option<Message> {
         if after <= self.durable {
@@ -385,7 +450,8 @@ impl Host {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Action, ClusterAction, Operation, ServerAction, Setup, World};
+    use crate::{Action, ClusterAction, Operation, Setup, World};
+    use raft::Entry;
 
     /// A cluster of one server with three entries, the first of them compacted.
     fn compacted() -> World {

@@ -23,6 +23,7 @@ mod digest;
 mod disk;
 mod history;
 mod host;
+mod host_log;
 mod interception;
 mod machine;
 mod mistake;
@@ -31,14 +32,13 @@ mod order;
 mod packet;
 mod purpose;
 mod record;
+mod refused;
 mod setting;
 mod setup;
 mod trace;
 mod world;
 
-pub use action::{
-    Action, ClusterAction, LinkAction, Links, MessageAction, PlacedState, Refused, ServerAction,
-};
+pub use action::{Action, ClusterAction, LinkAction, Links, MessageAction};
 pub use client::{Call, Client};
 pub use digest::Digest;
 pub use disk::Disk;
@@ -46,7 +46,8 @@ pub use history::{
     Branch, BranchError, BranchId, Comparison, Detail, Difference, History, Moment, Observer, Side, Target,
     Thinned, TimedAction,
 };
-pub use host::{Host, HostLog, Status};
+pub use host::{Host, PlacedState, ServerAction, Status};
+pub use host_log::HostLog;
 pub use interception::{Interception, MessageKind, MessagePattern};
 pub use machine::{Key, KeyValue, Operation, OperationError};
 pub use mistake::{HarmlessMistake, Mistake};
@@ -54,6 +55,7 @@ pub use network::Link;
 pub use order::sorted_places;
 pub use packet::{Answer, Ask, Endpoint, Flight, MessageId, Packet};
 pub use record::{Event, EventKind, LossCause};
+pub use refused::Refused;
 pub use setting::{ClockRate, Permille, Setting, SetupError, Span};
 pub use setup::Setup;
 pub use trace::{Letter, LogLine, Report, Says, Seen, SeenCommand, SeenLog, SeenRole, Sent, Told, Trace};

@@ -128,6 +128,25 @@ pub enum EventKind {
     },
 }
 
+impl EventKind {
+    /// The server on which it happened. None for actions, messages and clients.
+    #[must_use]
+    pub const fn server(&self) -> Option<ServerId> {
+        use EventKind::*;
+        match *self {
+            Explained { server, .. }
+            | Wrote { server, .. }
+            | Synced { server, .. }
+            | Applied { server, .. }
+            | Restored { server, .. }
+            | CutOff { server, .. }
+            | Mistook { server, .. } => Some(server),
+            Acted(_) | Sent { .. } | Arrived { .. } | Lost { .. } | Intercepted { .. } => None,
+            Called { .. } | Returned { .. } | GaveUp { .. } => None,
+        }
+    }
+}
+
 /// Why a message was lost.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum LossCause {

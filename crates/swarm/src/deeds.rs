@@ -9,7 +9,7 @@ use sim::{
     Status, World,
 };
 
-use crate::plan::{FRESH, Kind, Plan, one_in, pick, span};
+use crate::plan::{FRESH, Kind, Plan, Target, one_in, pick, span};
 
 /// Chooses random actions and their times.
 #[derive(Clone, Debug)]
@@ -85,15 +85,6 @@ impl Deeds {
 
     fn action(&mut self, kind: Kind, world: &World) -> Option<Action> {
         Some(match kind {
-            Kind::TimeOut => Action::Server(self.any_server(world), ServerAction::TimeOut),
-            Kind::Campaign => Action::Server(self.any_server(world), ServerAction::Campaign),
-            Kind::Crash => Action::Server(self.victim(world), ServerAction::Crash),
-            Kind::CrashSynced => Action::Server(self.victim(world), ServerAction::CrashSynced),
-            Kind::Restart => {
-                Action::Server(self.host(world, |host| host.server().is_none())?, ServerAction::Restart)
-            }
-            Kind::Pause => Action::Server(self.victim(world), ServerAction::Pause),
-            Kind::Resume => Action::Server(self.host(world, Host::is_paused)?, ServerAction::Resume),
             Kind::DiskLatency => Action::Server(
                 self.victim(world),
                 ServerAction::SetDiskLatency(span(&mut self.dice, Deeds::SLOWEST_DISK)),
@@ -147,13 +138,8 @@ impl Deeds {
                 via: self.via(world),
                 to: self.any_server(world),
             }),
-            Kind::Compact => Action::Server(self.victim(world), ServerAction::Compact),
             Kind::Set => Action::Set(self.setting()),
             Kind::SetLease => Action::Set(self.lease_setting(world)),
-            Kind::CrashTorn => {
-                let writes = |host: &Host| host.server().is_some() && 0 < host.disk().writing();
-                Action::Server(self.host(world, writes)?, ServerAction::CrashTorn)
-            }
             Kind::Intercept => {
                 Action::Cluster(ClusterAction::Intercept(self.pattern(world), self.interception(world)))
             }
@@ -165,6 +151,11 @@ impl Deeds {
             Kind::GiveUp => Action::Cluster(ClusterAction::GiveUp(self.waiting(world)?)),
             Kind::Return => self.next_of_return(world)?,
             Kind::SetOwn => Action::Server(self.victim(world), ServerAction::Set(self.own_setting())),
+            _ => match kind.on_server()? {
+                (action, Target::Any) => Action::Server(self.any_server(world), action),
+                (action, Target::Victim) => Action::Server(self.victim(world), action),
+                (action, Target::Such(such)) => Action::Server(self.host(world, such)?, action),
+            },
         })
     }
 

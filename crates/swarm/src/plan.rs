@@ -1,7 +1,7 @@
 //! Random plans: a cluster, its settings, and the mix of faults.
 
 use raft::{ClientId, Config, Dice, Duration};
-use sim::{Setup, Span, World};
+use sim::{Host, ServerAction, Setup, Span, World};
 
 /// A cluster, and how often each kind of action is applied to it.
 ///
@@ -148,6 +148,23 @@ impl Kind {
         Kind::SetOwn,
     ];
 
+    /// The action and its target, for the kinds that only need a server.
+    pub(crate) fn on_server(self) -> Option<(ServerAction, Target)> {
+        let writes = |host: &Host| host.server().is_some() && 0 < host.disk().writing();
+        Some(match self {
+            Kind::TimeOut => (ServerAction::TimeOut, Target::Any),
+            Kind::Campaign => (ServerAction::Campaign, Target::Any),
+            Kind::Crash => (ServerAction::Crash, Target::Victim),
+            Kind::CrashSynced => (ServerAction::CrashSynced, Target::Victim),
+            Kind::CrashTorn => (ServerAction::CrashTorn, Target::Such(writes)),
+            Kind::Restart => (ServerAction::Restart, Target::Such(|host| host.server().is_none())),
+            Kind::Pause => (ServerAction::Pause, Target::Victim),
+            Kind::Resume => (ServerAction::Resume, Target::Such(Host::is_paused)),
+            Kind::Compact => (ServerAction::Compact, Target::Victim),
+            _ => return None,
+        })
+    }
+
     /// The kind that reverses this one, so that the cluster does not stay down.
     const fn undone_by(self) -> Option<Kind> {
         match self {
@@ -159,6 +176,14 @@ impl Kind {
             _ => None,
         }
     }
+}
+
+/// How the server for an action is chosen.
+pub(crate) enum Target {
+    Any,
+    /// The leader more often than the others.
+    Victim,
+    Such(fn(&Host) -> bool),
 }
 
 /// Combinations that are harmful only together. Chosen independently, they would rarely coincide.

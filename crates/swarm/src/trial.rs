@@ -179,8 +179,12 @@ impl<C: Cluster> Trial<C> {
         let (latency, disk_latency) = (self.world().setup().latency, self.world().setup().disk_latency);
         let servers: Vec<ServerId> = self.world().hosts().iter().map(sim::Host::id).collect();
         for server in servers {
-            self.act(Action::Server(server, ServerAction::Resume))?;
-            self.act(Action::Server(server, ServerAction::Restart))?;
+            // The restart comes last: a server can stop while it recovers from another fault.
+            let faults = self.world().host(server).into_iter().flat_map(Host::conditions).flatten();
+            let cures = faults.filter_map(|fault| fault.cure()).filter(|cure| *cure != ServerAction::Restart);
+            for cure in cures.chain([ServerAction::Restart]).collect::<Vec<_>>() {
+                self.act(Action::Server(server, cure))?;
+            }
             self.act(Action::Server(server, ServerAction::SetClock(ClockRate::TRUE)))?;
             let slow = |deed: &Deed| match deed.action {
                 Action::Server(which, ServerAction::SetDiskLatency(_)) => which == server,

@@ -3,8 +3,8 @@
 use raft::{Duration, Membership, ServerId, ServerSet, Term};
 use scenario::{Claim, Condition, Fact, Instruction, Route, Scenario, ServerFact, Servers, Statement, Who};
 use sim::{
-    Action, ClockRate, ClusterAction, Host, Link, LinkAction, Links, Permille, PlacedState, ServerAction,
-    Setting, Setup, Span, World,
+    Action, ClusterAction, Host, Link, LinkAction, Links, Permille, PlacedState, ServerAction, Setting,
+    Setup, Span, World,
 };
 
 /// A cluster that has what this one has at the moment: the same servers, options, links, disks and clocks, and a leader
@@ -65,9 +65,10 @@ fn among(line: &Statement, servers: ServerSet) -> Option<Statement> {
     };
     match line {
         Statement::Do(
-            Instruction::Servers(ServerAction::Crash | ServerAction::Pause | ServerAction::SetState(_), _)
+            Instruction::Servers(ServerAction::SetState(_), _)
             | Instruction::Links(LinkAction::Cut | LinkAction::Heal, _),
         ) => None,
+        Statement::Do(Instruction::Servers(action, _)) if action.cure().is_some() => None,
         Statement::Do(Instruction::Servers(action, named)) => {
             Some(Statement::Do(Instruction::Servers(action.clone(), there(*named)?)))
         }
@@ -173,14 +174,10 @@ fn conditions(world: &World) -> Vec<Statement> {
             lines.push(on_servers(action, servers));
         }
     };
-    on(ServerAction::Crash, every(&|host| host.server().is_none()));
-    on(ServerAction::Pause, every(&Host::is_paused));
-    for disk in distinct(world.hosts().iter().filter_map(Host::disk_latency)) {
-        on(ServerAction::SetDiskLatency(disk), every(&|host| host.disk_latency() == Some(disk)));
-    }
-    for clock in distinct(world.hosts().iter().map(Host::clock_rate)) {
-        if clock != ClockRate::TRUE {
-            on(ServerAction::SetClock(clock), every(&|host| host.clock_rate() == clock));
+    for place in 0..world.hosts()[0].conditions().count() {
+        let of = |host: &Host| host.conditions().nth(place).flatten();
+        for action in distinct(world.hosts().iter().filter_map(of)) {
+            on(action.clone(), every(&|host| of(host).as_ref() == Some(&action)));
         }
     }
     let usual = world.setup().latency;

@@ -50,10 +50,6 @@ impl Topic {
             | EventKind::Called { .. }
             | EventKind::Returned { .. }
             | EventKind::GaveUp { .. } => Topic::Clients,
-            EventKind::Acted(_)
-            | EventKind::Lost { .. }
-            | EventKind::Intercepted { .. }
-            | EventKind::Mistook { .. } => Topic::Faults,
             EventKind::Wrote { .. }
             | EventKind::Synced { .. }
             | EventKind::CutOff { .. }
@@ -61,6 +57,7 @@ impl Topic {
             EventKind::Sent { .. } | EventKind::Arrived { .. } | EventKind::Applied { .. } => {
                 Topic::Replication
             }
+            _ => Topic::Faults,
         }
     }
 

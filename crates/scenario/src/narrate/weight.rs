@@ -16,7 +16,7 @@ pub enum Weight {
     Decision,
     /// The cluster changes course: an election starts, or a server deletes entries.
     Turn,
-    /// There is a new leader, or a visitor or scenario has acted.
+    /// There is a new leader, a visitor or scenario has acted, or a fault has its effect.
     Change,
     /// A `say` line of a scenario.
     Said,
@@ -29,7 +29,9 @@ pub enum Weight {
 pub fn weigh(event: &Event) -> Option<Weight> {
     match &event.kind {
         EventKind::Explained { reason, .. } => Some(weigh_reason(reason)),
-        EventKind::Acted(action) => Some(weigh_action(action)),
+        EventKind::Acted(
+            Action::Server(_, ServerAction::TimeOut) | Action::Cluster(ClusterAction::Request { .. }),
+        ) => Some(Weight::Step),
         // The action that dropped it has its own sentence.
         EventKind::Lost { cause: LossCause::Dropped, .. } => None,
         EventKind::Lost { .. } | EventKind::Intercepted { .. } => Some(Weight::Routine),
@@ -48,6 +50,8 @@ pub fn weigh(event: &Event) -> Option<Weight> {
         | EventKind::Applied { .. }
         | EventKind::Restored { .. }
         | EventKind::Returned { answer: Answer::SessionOpened { .. } | Answer::NotLeader { .. }, .. } => None,
+        // Other actions, and what faults lead to.
+        _ => Some(Weight::Change),
     }
 }
 
@@ -68,14 +72,5 @@ pub(super) fn weigh_reason(reason: &Reason) -> Weight {
         Reason::StartedElection { .. } | Reason::DeletedConflict { .. } => Weight::Turn,
         Reason::BecameLeader { .. } | Reason::HeardRivalLeader { .. } => Weight::Change,
         _ => Weight::Minor,
-    }
-}
-
-fn weigh_action(action: &Action) -> Weight {
-    match action {
-        Action::Server(_, ServerAction::TimeOut) | Action::Cluster(ClusterAction::Request { .. }) => {
-            Weight::Step
-        }
-        _ => Weight::Change,
     }
 }

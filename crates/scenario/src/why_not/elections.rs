@@ -1,14 +1,15 @@
 //! Why a server is not the leader, and why it doesn't start an election.
 
 use raft::{
-    Body, Candidate, Command, Config, Entry, Flaw, LogIndex, Role, Rule, Server, ServerId, ServerSet, Term,
+    Body, Candidate, Command, Config, Entry, Flaw, LogIndex, Role, Rule, Server, ServerId, ServerSet,
 };
 use sim::{Host, World};
 
 use super::Prediction;
 use super::because;
 use super::facts::{
-    Part, Talk, awaited, each, is_slow, left, on_its_way, predictions, reach, row, silence, when,
+    Part, Talk, awaited, each, last, left, on_its_way, predictions, reach, row, silence, times_out,
+    unfit_disk,
 };
 use crate::narrate::words::{configuration, in_votes, list, millis, still_needed, tally};
 use crate::narrate::{Sentence, Source};
@@ -163,12 +164,6 @@ fn timer(world: &World, host: &Host, server: &Server) -> String {
     }
 }
 
-/// What [`timer`] predicts. A paused server's timer waits.
-fn times_out(world: &World, host: &Host, server: &Server) -> Option<Prediction> {
-    let deadline = server.deadline().filter(|_| !host.is_paused())?;
-    Some(Prediction::TimesOut { server: host.id(), at: when(world, host, deadline) })
-}
-
 fn waits(world: &World, host: &Host, server: &Server) -> Sentence {
     let s = host.id();
     let mut predictions: Vec<Prediction> = times_out(world, host, server).into_iter().collect();
@@ -309,9 +304,8 @@ fn not_electable(world: &World, host: &Host) -> Vec<Sentence> {
         return told;
     }
     told.extend(log_behind(world, host));
-    if is_slow(world, s, host) {
-        let headline = format!("{s} can't win an election, because its disk is too slow");
-        let detail = "A candidate must write its new term and its own vote to disk before it asks for votes. Its election timer runs out earlier, so it has to start again.";
+    if let Some((is, detail)) = unfit_disk(world, host) {
+        let headline = format!("{s} can't win an election, because its disk is {is}");
         told.push(because(Rule::PersistentState, headline, detail).predicting([Prediction::CannotWin(s)]));
     }
     if !membership.is_quorum(reached) {
@@ -331,11 +325,6 @@ fn not_electable(world: &World, host: &Host) -> Vec<Sentence> {
         told.push(up_to_date(headline, detail).predicting([Prediction::CannotWin(s)]));
     }
     told
-}
-
-fn last(host: &Host) -> (Term, LogIndex) {
-    let log = host.log();
-    (log.last_term(), log.last_index())
 }
 
 /// Whether a voter's log is more up-to-date than a candidate's (§5.4.1).

@@ -3,7 +3,7 @@
 //! All explanations ask here who reaches whom, so that none of them forgets a part of the world. `could.rs` tries out in a
 //! copy of the world what this says about elections, and a test compares the two.
 
-use raft::{Body, Duration, ServerId, ServerSet, Time};
+use raft::{Body, Duration, LogIndex, Server, ServerId, ServerSet, Term, Time};
 use sim::{Endpoint, Flight, Host, Interception, MessageId, MessageKind, MessagePattern, Packet, World};
 
 use super::Prediction;
@@ -189,9 +189,15 @@ fn separated(
     (with(None), gaps.collect())
 }
 
+/// What is wrong with a server's disk if that keeps it from winning an election, and why it does.
+pub(super) fn unfit_disk(world: &World, host: &Host) -> Option<(&'static str, &'static str)> {
+    let slow = "A candidate must write its new term and its own vote to disk before it asks for votes. Its election timer runs out earlier, so it has to start again.";
+    is_slow(world, host.id(), host).then_some(("too slow", slow))
+}
+
 /// Whether a server's disk is too slow for an election: a vote must be durable before it is told (Figure 2), and by then the
 /// candidate has started the next election.
-pub(super) fn is_slow(world: &World, candidate: ServerId, voter: &Host) -> bool {
+fn is_slow(world: &World, candidate: ServerId, voter: &Host) -> bool {
     let Some(candidate) = world.host(candidate) else { return false };
     // It can repeat a vote that is on its disk.
     if voter.vote() == Some(candidate.id()) && candidate.term() < voter.term() {
@@ -203,6 +209,12 @@ pub(super) fn is_slow(world: &World, candidate: ServerId, voter: &Host) -> bool 
     // Earlier writes come first.
     let backlog = voter.disk().busy_until().since(world.now());
     timeout <= latency.min.as_micros() || 10 * timeout <= backlog.as_micros()
+}
+
+/// The end of the log with which a server takes part in elections.
+pub(super) fn last(host: &Host) -> (Term, LogIndex) {
+    let log = host.log();
+    (log.last_term(), log.last_index())
 }
 
 /// Whether a request or reply is in flight between two servers.
@@ -339,8 +351,14 @@ pub(super) fn left(world: &World, host: &Host, deadline: Time) -> Duration {
     Duration::from_micros(left.as_micros() * 1_000 / u64::from(host.clock_rate().get()))
 }
 
+/// When a server's election timer runs out. A paused server's timer waits.
+pub(super) fn times_out(world: &World, host: &Host, server: &Server) -> Option<Prediction> {
+    let deadline = server.deadline().filter(|_| !host.is_paused())?;
+    Some(Prediction::TimesOut { server: host.id(), at: when(world, host, deadline) })
+}
+
 /// When a server's own clock shows a time.
-pub(super) fn when(world: &World, host: &Host, deadline: Time) -> Time {
+fn when(world: &World, host: &Host, deadline: Time) -> Time {
     world.now() + left(world, host, deadline)
 }
 

@@ -5,6 +5,7 @@ use raft::{Change, Duration, Input, Membership, Server, ServerId, ServerSet, Ter
 use super::World;
 use super::placed::{MOST_PLACED, placed};
 use crate::interception::Rules;
+use crate::refused::is_news;
 use crate::{
     Action, Client, ClusterAction, Endpoint, Event, EventKind, Flight, Host, Interception, Link, LinkAction,
     Links, LossCause, MessageAction, MessageId, MessagePattern, PlacedState, Refused, ServerAction, Setting,
@@ -56,84 +57,32 @@ impl World {
 
     #[inline(never)]
     fn check_server(&self, server: ServerId, action: &ServerAction) -> Result<(), Refused> {
+        self.existing(server)?.check(action)?;
         match *action {
-            ServerAction::TimeOut | ServerAction::Campaign => self.check_timer(server),
-            ServerAction::Crash | ServerAction::CrashSynced => self.running(server).map(|_| ()),
-            ServerAction::Restart | ServerAction::WipeDisk => match self.existing(server)?.server() {
-                None => Ok(()),
-                Some(_) => Err(Refused::IsRunning(server)),
-            },
-            ServerAction::CrashTorn => {
-                self.running(server)?;
-                let writes = 0 < self.existing(server)?.disk().writing();
-                if writes { Ok(()) } else { Err(Refused::NothingToTear(server)) }
-            }
-            ServerAction::CrashLossy => {
-                self.running(server)?;
-                let can = self.existing(server)?.disk().can_lose();
-                if can { Ok(()) } else { Err(Refused::NothingToLose(server)) }
-            }
-            ServerAction::Pause => self.awake(server).map(|_| ()),
-            ServerAction::Resume => match self.running(server) {
-                Ok(_) if !self.existing(server)?.is_paused() => Err(Refused::IsNotPaused(server)),
-                running => running.map(|_| ()),
-            },
-            ServerAction::Compact => {
-                let state = self.awake(server)?.state();
-                let news = state.log().base_index() < state.last_applied();
-                if news { Ok(()) } else { Err(Refused::NothingToCompact(server)) }
-            }
-            ServerAction::SetDiskLatency(span) => {
-                self.existing(server)?;
-                span.validate().map_err(Refused::BadSetting)
-            }
-            ServerAction::SetClock(rate) => is_news(self.existing(server)?.clock_rate() != rate),
             ServerAction::SetState(ref state) => self.check_state(server, state),
-            ServerAction::Set(setting) => {
-                self.existing(server)?;
-                self.check_setting(setting, |setup| setup.set_own(server, setting))
-            }
+            ServerAction::Set(setting) => self.check_setting(setting, |setup| setup.set_own(server, setting)),
+            _ => Ok(()),
         }
     }
 
     #[inline(never)]
     fn do_to_server(&mut self, server: ServerId, action: ServerAction, out: &mut Vec<Event>) {
         let now = self.now;
+        self.host_mut(server).undergo(&action, now);
         match action {
             ServerAction::TimeOut => self.input(server, Input::TimeOut, out),
             ServerAction::Campaign => self.input(server, Input::Campaign, out),
-            ServerAction::Crash => self.host_mut(server).crash(now),
-            ServerAction::CrashSynced => {
-                self.host_mut(server).disk_mut().sync_all();
-                self.host_mut(server).crash(now);
-            }
-            ServerAction::CrashTorn => {
-                self.host_mut(server).disk_mut().tear();
-                self.host_mut(server).crash(now);
-            }
-            ServerAction::CrashLossy => {
-                self.host_mut(server).disk_mut().lose_last_write();
-                self.host_mut(server).crash(now);
-            }
             ServerAction::Restart => self.restart(server, out),
-            ServerAction::Pause => self.host_mut(server).paused = true,
             ServerAction::Resume => self.resume(server, out),
-            ServerAction::WipeDisk => self.host_mut(server).wipe(),
             ServerAction::Compact => self.compact(server, out),
-            ServerAction::SetDiskLatency(span) => {
-                self.host_mut(server).disk_latency = Some(span);
-                self.hasten_writes(server, span.max);
-            }
-            ServerAction::SetClock(rate) => {
-                let host = self.host_mut(server);
-                host.clock = host.clock.with_rate(now, rate);
-                self.schedule_wake(server);
-            }
+            ServerAction::SetDiskLatency(span) => self.hasten_writes(server, span.max),
+            ServerAction::SetClock(_) => self.schedule_wake(server),
             ServerAction::SetState(state) => self.set_state(server, &state, out),
             ServerAction::Set(setting) => {
                 self.setup.set_own(server, setting);
                 self.reconfigure(server);
             }
+            _ => {}
         }
     }
 
@@ -265,27 +214,14 @@ impl World {
         self.host(server).ok_or(Refused::NoSuchServer(server))
     }
 
-    fn running(&self, server: ServerId) -> Result<&Server, Refused> {
-        self.existing(server)?.server().ok_or(Refused::IsCrashed(server))
-    }
-
     fn awake(&self, server: ServerId) -> Result<&Server, Refused> {
-        let running = self.running(server)?;
-        if self.existing(server)?.is_paused() { Err(Refused::IsPaused(server)) } else { Ok(running) }
+        self.existing(server)?.awake()
     }
 
     /// The server that receives a request for the leader.
     fn asked(&self, via: Option<ServerId>) -> Result<ServerId, Refused> {
         let server = via.or_else(|| self.leader()).ok_or(Refused::NoLeader)?;
         self.awake(server).map(|_| server)
-    }
-
-    fn check_timer(&self, server: ServerId) -> Result<(), Refused> {
-        match self.awake(server)? {
-            running if running.is_leader() => Err(Refused::Leads(server)),
-            running if running.deadline().is_none() => Err(Refused::DoesNotVote(server)),
-            _ => Ok(()),
-        }
     }
 
     fn check_state(&self, server: ServerId, state: &PlacedState) -> Result<(), Refused> {
@@ -413,9 +349,8 @@ impl World {
     /// Resumes a server. It handles completed disk writes and waiting messages first, then expired timers.
     fn resume(&mut self, server: ServerId, out: &mut Vec<Event>) {
         let now = self.now;
-        self.host_mut(server).paused = false;
         if let Some(mark) = self.host_mut(server).unheard.take() {
-            self.on_durable(server, mark, out);
+            self.hear_disk(server, mark, out);
         }
         let at_its_door = |flight: &Flight| flight.waits && flight.packet.to() == Endpoint::Server(server);
         let waiting: Vec<MessageId> =
@@ -458,7 +393,6 @@ impl World {
     fn set_state(&mut self, server: ServerId, state: &PlacedState, out: &mut Vec<Event>) {
         let (now, sessions) = (self.now, self.setup.config.sessions);
         let host = self.host_mut(server);
-        host.crash(now);
         let held = placed(state, host.first_membership(), sessions);
         host.disk_mut().replace(held, now);
         self.restart(server, out);
@@ -538,10 +472,6 @@ impl Flight {
             self.arrives = (self.arrives + stood).max(now);
         }
     }
-}
-
-fn is_news(news: bool) -> Result<(), Refused> {
-    if news { Ok(()) } else { Err(Refused::NothingToChange) }
 }
 
 /// Whether two servers are in the same group. Servers in no group form one of their own.

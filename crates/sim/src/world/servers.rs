@@ -107,11 +107,12 @@ impl World {
         if host.paused {
             host.unheard = Some(mark);
         } else {
-            self.on_durable(server, mark, out);
+            self.hear_disk(server, mark, out);
         }
     }
 
-    pub(super) fn on_durable(&mut self, server: ServerId, mark: Mark, out: &mut Vec<Event>) {
+    /// A server learns what became of its writes up to `mark`.
+    pub(super) fn hear_disk(&mut self, server: ServerId, mark: Mark, out: &mut Vec<Event>) {
         for message in self.host_mut(server).on_durable(mark) {
             self.send(Packet::Raft(message), out);
         }

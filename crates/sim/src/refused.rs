@@ -1,0 +1,88 @@
+//! Why an action is not possible.
+
+use std::fmt;
+
+use raft::{ClientId, Duration, ServerId};
+
+use crate::{MessageId, SetupError};
+
+/// Why an action is not possible now.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Refused {
+    /// There is no such server.
+    NoSuchServer(ServerId),
+    /// The server is crashed.
+    IsCrashed(ServerId),
+    /// The server is running.
+    IsRunning(ServerId),
+    /// The server is paused.
+    IsPaused(ServerId),
+    /// The server is not paused.
+    IsNotPaused(ServerId),
+    /// The server is the leader, which has no election timer.
+    Leads(ServerId),
+    /// The server is not a voter, so it has no election timer.
+    DoesNotVote(ServerId),
+    /// No running server has an election timer.
+    NoTimers,
+    /// The message was delivered, lost or never sent.
+    NotInFlight(MessageId),
+    /// The message is already held.
+    IsHeld(MessageId),
+    /// The message is not held.
+    IsNotHeld(MessageId),
+    /// There is no rule with this pattern, or no rule at all.
+    NoSuchRule,
+    /// The maximum number of rules is reached.
+    TooManyRules,
+    /// There is no leader to ask.
+    NoLeader,
+    /// The action would change nothing.
+    NothingToChange,
+    /// The duration exceeds [`Setup::LONGEST`](crate::Setup::LONGEST).
+    TooLong(Duration),
+    /// The disk has no pending write that could be torn.
+    NothingToTear(ServerId),
+    /// The disk has reported no write as durable that it could lose.
+    NothingToLose(ServerId),
+    /// The server has applied no entry since its last snapshot.
+    NothingToCompact(ServerId),
+    /// There is no such client. Requests can be sent as `C1` to `C9`.
+    NoSuchClient(ClientId),
+    /// The client has too many requests waiting.
+    ClientIsBusy(ClientId),
+    /// The client is not waiting for an answer.
+    ClientIsIdle(ClientId),
+    /// The new server's number is not the next one, or the cluster is full.
+    NotTheNextServer(ServerId),
+    /// A server appears in two groups.
+    InTwoGroups(ServerId),
+    /// The terms in the log decrease or exceed the server's term (§5.3).
+    TermsOutOfOrder(ServerId),
+    /// The given log has more than 1,000 entries.
+    LogTooLong(ServerId),
+    /// The snapshot or the commit index is beyond the end of the log.
+    BeyondLog(ServerId),
+    /// A server is both voter and learner, or one half of a joint configuration has no voters.
+    NoSuchMembership(ServerId),
+    /// The servers can't work with this setting.
+    BadSetting(SetupError),
+    /// The setting must be the same on all servers, so it can't change after the first entry.
+    TooLate,
+    /// The maximum number of branches is reached.
+    TooManyBranches,
+}
+
+/// Prints the variant's name. `scenario::narrate_refusal` turns it into a sentence.
+impl fmt::Display for Refused {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Debug::fmt(self, f)
+    }
+}
+
+impl std::error::Error for Refused {}
+
+/// Refuses an action that would change nothing.
+pub(crate) fn is_news(news: bool) -> Result<(), Refused> {
+    if news { Ok(()) } else { Err(Refused::NothingToChange) }
+}
