@@ -7,6 +7,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
+import { unversioned } from "./version.mjs";
 
 const [directory, last] = process.argv.slice(2);
 
@@ -24,7 +25,8 @@ function measure(path) {
     [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
   };
   return {
-    name: relative(directory, path),
+    // The name of the folder changes with its content.
+    name: unversioned(relative(directory, path)),
     raw: bytes.length,
     gzip: gzipSync(bytes, { level: 9 }).length,
     brotli: brotliCompressSync(bytes, { params }).length,
