@@ -1,4 +1,4 @@
-//! Tells the linker to note which functions use which data. `xtask/split.mjs` reads this when it splits the program.
+//! Tells the linker to note where the program uses which constant, for `xtask/data.mjs`.
 
 use std::env;
 

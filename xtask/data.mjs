@@ -1,117 +1,75 @@
-// Finds the constant data that the first part of the program needs. Nothing is guessed: the linker has noted which functions
-// and data contain the address of which data (build.rs).
-import { Reader, SECTION, functionNames, list, sections, signed, sized } from "./wasm.mjs";
+// Finds the constants, such as texts and tables, that the first part of the program needs. Nothing is guessed: the linker has
+// noted which numbers in the code and in the constants are the address of which constant (build.rs). docs/size.md says what
+// this saves.
+import { CODE, addresses, write } from "./instructions.mjs";
+import { Reader, SECTION, list, number, sections, sized } from "./wasm.mjs";
 
 /** The linker's notes: the table of symbols, what a symbol can be, and its flags. */
 const [SYMBOLS, DATA, CUSTOM, UNDEFINED, NAMED] = [8, 1, 3, 0x10, 0x40];
 /** The kinds of notes about an address of data. Only these are followed by an offset. */
 const ADDRESSES = [3, 4, 5];
-/** Constants are in the first segment. */
-const CONSTANTS = 0;
-/** A shorter gap takes less space than another segment. */
-const SHORTEST_GAP = 8;
-
-/** Who needs a constant. */
-const [FIRST, REST, UNUSED] = [0, 1, 2];
+/** Bytes that the first part lacks (1). A few others between them (0) take less space than another segment. */
+const GAP = /1(0{0,8}1)*/g;
 
 /**
- * Splits the program's data section into that of the first part and that of the rest. `linked` is the program as the linker
- * wrote it, and `needsFirst` tells whether a function, by its name there, needs an address in the first part.
+ * Splits the program's data section into that of the first part, which has these functions, and that of the rest. `linked`
+ * is the program as the linker wrote it.
  */
-export function splitData(section, linked, needsFirst) {
+export function splitData(section, linked, bodies) {
   const found = sections(linked);
-  const all = new Map(found.filter(([id]) => id !== SECTION.custom));
+  const all = new Map(found);
   const custom = found.filter(([id]) => id === SECTION.custom).map(([, bytes]) => new Reader(bytes));
   const notes = new Map(custom.map((reader) => [reader.name(), reader]));
   if (!notes.has("linking")) throw new Error("the linker has left no notes: see build.rs.");
   if (!section.equals(all.get(SECTION.data))) throw new Error("the linked program has other data.");
-  const symbols = dataSymbols(notes.get("linking"));
-  const { start: base, from, bytes } = firstSegment(section);
 
-  /** The symbols that each constant refers to. */
-  const uses = new Map([...symbols.keys()].map((symbol) => [symbol, []]));
-  for (const { at, symbol } of addresses(notes.get("reloc.DATA"))) {
-    for (const [holder, { start, end }] of symbols) if (start <= at - from && at - from < end) uses.get(holder).push(symbol);
-  }
-  /** The first part that needs each byte. */
-  const parts = new Uint8Array(bytes.length).fill(UNUSED);
-  const known = new Map();
-  const need = (symbol, part) => {
-    if (!symbols.has(symbol) || known.get(symbol) <= part) return;
-    known.set(symbol, part);
-    const { start, end } = symbols.get(symbol);
-    for (let at = start; at < end; at += 1) parts[at] = Math.min(parts[at], part);
-    for (const other of uses.get(symbol)) need(other, part);
-  };
-  const names = functionNames(found);
-  const imported = new Reader(all.get(SECTION.import)).number();
-  const code = new Reader(all.get(SECTION.code));
-  const ends = code.list(() => (code.piece(), code.at));
-  let f = 0;
-  for (const { at, symbol } of addresses(notes.get("reloc.CODE"))) {
-    while (ends[f] <= at) f += 1;
-    const address = new Reader(code.bytes.subarray(at)).number();
-    need(symbol, needsFirst(names.get(imported + f), address) ? FIRST : REST);
-  }
-
-  const first = Buffer.from(section);
-  for (const [at, part] of parts.entries()) if (part !== FIRST) first[from + at] = 0;
-  return [first, list(pieces(parts).map(([start, end]) => segment(base + start, bytes.subarray(start, end))))];
-}
-
-/** Where the data of the rest is, as [start, end]. What is in a short gap is the same in both parts. */
-function pieces(parts) {
-  const found = [];
-  for (const [at, part] of parts.entries()) {
-    if (part !== REST) continue;
-    if (at - found.at(-1)?.[1] < SHORTEST_GAP) found.at(-1)[1] = at + 1;
-    else found.push([at, at + 1]);
-  }
-  return found;
-}
-
-const segment = (address, bytes) => Buffer.concat([Buffer.from([0, 0x41]), signed(address), Buffer.from([0x0b]), sized(bytes)]);
-
-/** The address of the first segment, where its bytes begin in the section, and the bytes. */
-function firstSegment(section) {
+  // The constants are the first segment. Its address follows the number of segments, its kind and an instruction.
   const reader = new Reader(section);
-  reader.number();
-  reader.take(2);
-  const start = reader.number();
-  reader.take(1);
+  const [, , , base] = Array.from({ length: 5 }, () => reader.number());
   const bytes = reader.piece();
-  return { start, from: reader.at - bytes.length, bytes };
+  const from = reader.at - bytes.length;
+  const constants = symbols(notes.get("linking"));
+  const inData = references(notes.get("reloc.DATA"));
+  const used = new Set(bodies.flatMap(addresses));
+  const isUsed = ({ at }) => used.has(new Reader(all.get(SECTION.code).subarray(at)).number());
+  const needed = new Set(references(notes.get("reloc.CODE")).filter(isUsed).map(({ symbol }) => symbol));
+
+  const first = Buffer.from(section).fill(0, from, reader.at);
+  // A set also goes through what is added on the way.
+  for (const symbol of needed) {
+    if (!constants[symbol]) continue;
+    const [start, end] = constants[symbol].map((at) => from + at);
+    section.copy(first, start, start, end);
+    for (const { at, symbol } of inData) if (start <= at && at < end) needed.add(symbol);
+  }
+  const lacks = bytes.map((byte, at) => Number(byte !== first[from + at]));
+  const segments = [...lacks.join("").matchAll(GAP)].map(({ index, 0: gap }) =>
+    Buffer.concat([number(0), write(CODE.constant, base + index), write(CODE.end), sized(bytes.subarray(index, index + gap.length))]),
+  );
+  return [first, list(segments)];
 }
 
-/** The constants, by the number of their symbol: where they start and end in the first segment. */
-function dataSymbols(linking) {
+/** For each symbol that is a constant, where it starts and ends in the first segment. */
+function symbols(linking) {
   linking.number();
   while (linking.number() !== SYMBOLS) linking.piece();
   const table = new Reader(linking.piece());
-  const found = new Map();
-  table.list((symbol) => {
+  return table.list(() => {
     const [kind, flags] = [table.number(), table.number()];
-    if (kind === DATA) {
-      table.name();
-      if (flags & UNDEFINED) return;
-      const [segment, start, size] = [table.number(), table.number(), table.number()];
-      if (segment === CONSTANTS) found.set(symbol, { start, end: start + size });
-    } else {
-      table.number();
-      if (kind !== CUSTOM && (!(flags & UNDEFINED) || flags & NAMED)) table.name();
-    }
+    if (kind !== DATA) table.number();
+    if (kind === DATA || (kind !== CUSTOM && (!(flags & UNDEFINED) || flags & NAMED))) table.name();
+    if (kind !== DATA || flags & UNDEFINED) return null;
+    const [segment, start, size] = [table.number(), table.number(), table.number()];
+    return segment === 0 ? [start, start + size] : null;
   });
-  return found;
 }
 
 /** The addresses of data in a section: where they are, and of which symbol. */
-function addresses(notes) {
+function references(notes) {
   notes.number();
   const all = notes.list(() => {
     const [kind, at, symbol] = [notes.number(), notes.number(), notes.number()];
-    const isAddress = ADDRESSES.includes(kind);
-    if (isAddress) notes.number();
-    return { at, symbol, isAddress };
+    return ADDRESSES.includes(kind) && { at, symbol, offset: notes.number() };
   });
-  return all.filter(({ isAddress }) => isAddress);
+  return all.filter(Boolean);
 }

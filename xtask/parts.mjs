@@ -1,73 +1,50 @@
-// Decides which code and data are in the first part of the program: what runs on the first visit (startup.mjs).
-import { addressesIn, cut, joined } from "./instructions.mjs";
-import { withoutRare } from "./rare.mjs";
-import { functionType } from "./wasm.mjs";
+// Decides which code is in the first part of the program: what runs on the first visit (startup.mjs).
+import { CODE, calls, changed, instructions, write } from "./instructions.mjs";
 
-/** Our own functions, except for sentences. */
-const OURS = /\b(raft_playground|homework|lessons|scenario(?!::narrate)|experiment|trace|sim|check|raft)::/;
-/** These run when keys are compared or memory is freed, which depends on chance. */
-const ANY_TIME = /hashbrown|indexmap|^core::ptr::drop_in_place/;
-/** What the browser may call at any time, and what happens if a function is missing. */
-const ALWAYS = /^abandon$|^__wbg_\w+_free|closures::.*invoke|\braft_playground::platform::panic::/;
-/** Moving less code out of a function does not pay. */
+/** Hash tables compare keys only when their hashes happen to be alike. */
+const HASHING = ["hashbrown", "indexmap"];
+/** In these crates, chance decides which code runs: addresses and hash values, for example. */
+const LIBRARIES = ["core", "alloc", "std", "dlmalloc", "__rustc", ...HASHING];
+/** Shorter code stays although it did not run, because it may depend on the time or on the size of the window. */
 const LEAST_BYTES = 100;
+/** The rest has a shortened function once more, so it only pays if at most this share of it is left. */
+const MOST_LEFT = 0.4;
 
 /**
- * Returns the functions of the first part. Rare code of a function becomes a function of its own, in the rest. `ran` comes
- * from startup.mjs.
+ * The code of the first part, by the number of its function. `ran` comes from startup.mjs, and `missing` is the function to
+ * call instead of code that was left out.
  */
-export function firstPart(program, ran) {
-  const { bodies, names, table, imported } = program;
+export function firstPart({ bodies, names, table }, ran, missing) {
   if (names.size === 0) throw new Error("the program has no names: see [profile.page] in Cargo.toml.");
-  const always = [...bodies.keys()].filter((f) => ALWAYS.test(names.get(f)));
-  const anyTime = table.functions.filter((f) => ANY_TIME.test(names.get(f)));
-  const first = new Set([...imported.keys(), ...always, ...anyTime, ...ran.keys()]);
+  // Methods of primitive types and the compiler's own functions name no crate.
+  const crateOf = (f) => names.get(f)?.match(/^<?(\w+)(\[\w+\])?::/)?.[1] ?? "core";
+  const isLibrary = (f) => bodies[f] && LIBRARIES.includes(crateOf(f));
+  const first = new Map(table.filter((f) => HASHING.includes(crateOf(f))).map((f) => [f, bodies[f]]));
+  const stop = Buffer.concat([write(CODE.call, missing), write(CODE.unreachable)]);
   for (const [f, pieces] of ran) {
-    // In other libraries, chance decides what is rare: hash values, for example.
-    const isSteady = OURS.test(names.get(f)) || /\byew::/.test(names.get(f));
-    if (isSteady && !always.includes(f)) moveRare(program, f, (piece) => !pieces.has(piece));
+    const short = isLibrary(f) ? bodies[f] : shortened(bodies[f], pieces, stop, LEAST_BYTES);
+    first.set(f, short.length <= MOST_LEFT * bodies[f].length ? short : bodies[f]);
   }
-  // What these functions call in libraries depends on chance, too. A set also goes through what is added on the way.
-  const isOther = (f) => !OURS.test(names.get(f)) && !program.moved.has(f);
-  for (const f of first) for (const called of bodies[f]?.called.filter(isOther) ?? []) first.add(called);
+  // A map also goes through what is added on the way.
+  for (const body of first.values()) for (const { operand: f } of calls(body)) if (isLibrary(f)) first.set(f, bodies[f]);
   return first;
 }
 
-/** Moves rare code of a function to functions in the rest. */
-function moveRare({ bodies, typeOf, signatures, moved }, f, isRare) {
-  const add = (type, code) => {
-    const added = bodies.push(cut(code)) - 1;
-    typeOf.push(typeNumber(signatures, type));
-    moved.add(added);
-    return added;
-  };
-  bodies[f] = cut(withoutRare(joined(bodies[f]), {
-    type: signatures[typeOf[f]],
-    typeOfCall: (number, isType) => signatures[isType ? number : typeOf[number]],
-    isRare,
-    least: LEAST_BYTES,
-    add,
-  }));
-}
-
-function typeNumber(signatures, { takes, gives }) {
-  const bytes = functionType(takes, gives);
-  const known = signatures.findIndex((one) => one.bytes.equals(bytes));
-  return known < 0 ? signatures.push({ takes, gives, bytes }) - 1 : known;
-}
-
 /**
- * Returns whether a function of the linked program needs an address in the first part. wasm-bindgen writes names in another
- * way, but keeps the hash that Rust adds. The data of functions without one, such as those of the standard library, is
- * always there.
+ * A function with `stop` instead of the code that did not run, where that has at least this many bytes. No jump leads into
+ * the middle of a block, so if a piece did not run, neither did the rest of its block.
  */
-export function needsFirst({ bodies, names }, first) {
-  const hash = (name) => name?.match(/h[0-9a-f]{16}/)?.[0];
-  /** The addresses in the functions with this hash, as far as they are in the first part. */
-  const addresses = new Map();
-  for (const [f, name] of names) {
-    const found = first.has(f) && bodies[f] ? [...addressesIn(joined(bodies[f]))] : [];
-    addresses.set(hash(name), new Set([...(addresses.get(hash(name)) ?? []), ...found]));
+export function shortened(body, ran, stop, least) {
+  const gaps = [];
+  let [depth, gap] = [0, null];
+  for (const { code, from, piece } of instructions(body)) {
+    if (!ran.has(piece)) gap ??= { from, depth };
+    if (gap?.depth === depth && [CODE.end, CODE.else].includes(code)) {
+      if (least <= from - gap.from) gaps.push({ from: gap.from, to: from, bytes: stop });
+      gap = null;
+    }
+    if ([CODE.block, CODE.loop, CODE.if].includes(code)) depth += 1;
+    if (code === CODE.end) depth -= 1;
   }
-  return (name, address) => !hash(name) || (addresses.get(hash(name))?.has(address) ?? true);
+  return changed(body, gaps);
 }

@@ -2,10 +2,12 @@
 // Node.js.
 import { readFileSync } from "node:fs";
 import { pretendBrowser } from "./browser.mjs";
-import { cutAtForks } from "./instructions.mjs";
-import { Reader, SECTION, file, list, number, sections, signed, sized } from "./wasm.mjs";
+import { CODE, changed, instructions, write } from "./instructions.mjs";
+import { Reader, SECTION, file, list, number, sections, sized } from "./wasm.mjs";
 
 const PAGE_BYTES = 65_536;
+/** Writes 1 to the address on the stack. */
+const MARK = Buffer.concat([write(CODE.constant, 1), write(CODE.storeByte, 0, 0)]);
 const [, SEED] = readFileSync(new URL("../www/first-picture.html", import.meta.url), "utf8").match(/data-seed="(\d+)"/);
 /** The settings of index.html, with the seed of its first picture. */
 const QUERY = `load=250&seed=${SEED}`;
@@ -36,7 +38,8 @@ const STORED = [
 export async function firstRuns(whole, glue) {
   const { program, ran } = marking(whole);
   const browser = pretendBrowser();
-  const module = await import(`data:text/javascript,${encodeURIComponent(glue)}`);
+  // Without a name, each line of a stack trace would contain the whole script.
+  const module = await import(`data:text/javascript,${encodeURIComponent(`${glue}\n//# sourceURL=playground.js`)}`);
   const { memory } = await module.default({ module_or_path: program });
   module.number_instance(0);
   module.settings();
@@ -44,6 +47,8 @@ export async function firstRuns(whole, glue) {
     for (const [name, text] of Object.entries(stored)) localStorage[`raft-playground ${name}`] = text;
     await visit(module, browser);
   }
+  // www/parts.js calls this if a function is missing.
+  module.abandon();
   const runs = new Map();
   for (const [f, piece] of ran(memory)) runs.set(f, (runs.get(f) ?? new Set()).add(piece));
   return runs;
@@ -72,18 +77,18 @@ function marking(whole) {
   const outside = read(SECTION.import).number();
   /** The function of each piece, and its number there. */
   const known = [];
-  const marked = (place, piece, nth) => {
-    // i32.const ADDRESS, i32.const 1, i32.store8
-    const mark = [Buffer.from([0x41]), signed(pages * PAGE_BYTES + known.length), Buffer.from([0x41, 1, 0x3a, 0, 0])];
-    known.push([outside + place, nth]);
-    return [...mark, piece];
-  };
   const code = read(SECTION.code);
   const bodies = code.list((place) => {
-    const { locals, pieces } = cutAtForks(code.piece());
-    return sized(Buffer.concat([locals, ...pieces.flatMap((piece, nth) => marked(place, piece, nth))]));
+    const body = code.piece();
+    const marks = [];
+    for (const { from, piece } of instructions(body)) {
+      if (piece < marks.length) continue;
+      const address = pages * PAGE_BYTES + known.push([outside + place, piece]) - 1;
+      marks.push({ from, to: from, bytes: Buffer.concat([write(CODE.constant, address), MARK]) });
+    }
+    return sized(changed(body, marks));
   });
-  const changed = {
+  const own = {
     [SECTION.memory]: Buffer.concat([Buffer.from([1, 0]), number(pages + Math.ceil(known.length / PAGE_BYTES))]),
     [SECTION.code]: list(bodies),
   };
@@ -91,5 +96,5 @@ function marking(whole) {
     const marks = new Uint8Array(buffer, pages * PAGE_BYTES, known.length);
     return known.filter((_, place) => marks[place]);
   };
-  return { program: file(all.map(([id, bytes]) => [id, changed[id] ?? bytes])), ran };
+  return { program: file(all.map(([id, bytes]) => [id, own[id] ?? bytes])), ran };
 }

@@ -90,6 +90,3 @@ export const sized = (bytes) => Buffer.concat([number(bytes.length), bytes]);
 
 /** Things after their count. */
 export const list = (items) => Buffer.concat([number(items.length), ...items]);
-
-/** The type of a function. */
-export const functionType = (takes, gives) => Buffer.concat([Buffer.from([0x60]), list(takes.map(number)), list(gives.map(number))]);

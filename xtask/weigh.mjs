@@ -1,13 +1,11 @@
-// What each crate weighs in the page's wasm, as the text of docs/size.md.
+// What each crate weighs in the page's wasm, as the tables of docs/size.md.
 //
-//     node xtask/weigh.mjs FILE_WITH_NAMES.wasm ITS_SCRIPT.js > docs/size.md
+//     node xtask/weigh.mjs FILE_WITH_NAMES.wasm
 //
 // The names must be Rust's newer ones (`symbol-mangling-version=v0`), which say for which types a
 // generic function was made.
 import { readFileSync } from "node:fs";
 import { brotliCompressSync, constants } from "node:zlib";
-import { cutAtForks } from "./instructions.mjs";
-import { firstRuns } from "./startup.mjs";
 import { Reader, SECTION, functionNames, sections } from "./wasm.mjs";
 
 /// Who is asked first: a function counts for the first group with a crate in its name.
@@ -15,6 +13,7 @@ const GROUPS = [
   ["page components, compiled into Yew's functions", (crates) => isPage(crates) && crates[0] === "yew"],
   ["the page", isPage],
   ["homework", has("homework")],
+  ["catch", has("catch")],
   ["trials", has("trials")],
   ["explore", has("explore")],
   ["swarm", has("swarm")],
@@ -84,7 +83,7 @@ function read(name) {
   return [crates.length > 0 || isMethod ? crates : ["playground"], name.replaceAll(/\[[0-9a-f]+\]/g, "")];
 }
 
-const [program, script] = process.argv.slice(2);
+const [program] = process.argv.slice(2);
 const file = readFileSync(program);
 const all = sections(file);
 const only = (id) => all.filter(([section]) => section === id).map(([, bytes]) => bytes);
@@ -119,20 +118,13 @@ function functionsRow(name, isIt) {
   return row(name, thousands(functions.length - others.length), [...rest, ...bodies(others), ...data]);
 }
 
-/// The functions of the first part, with the bytes that run there, most first.
-const running = [...(await firstRuns(file, readFileSync(script, "utf8")))].map(([f, ran]) => {
-  const { name, bytes } = functions[f - first];
-  return { name, ran: length(cutAtForks(bytes).pieces.filter((_, piece) => ran.has(piece))) };
-});
-running.sort((a, b) => b.ran - a.ran);
-
 const byLength = [...functions].sort((a, b) => b.bytes.length - a.bytes.length);
 const head = (what) => [`| ${what} | functions | bytes | share | brotli |`, "| --- | ---: | ---: | ---: | ---: |"];
 const lines = [
-  "# Size",
+  "## Crates",
   "",
-  "What each crate contributes to the WebAssembly file. `cargo xtask weigh` generates this page from a build",
-  "with function names, so don't edit it by hand. `cargo xtask dist` prints the size of the whole download.",
+  "What each crate contributes to the WebAssembly file. `cargo xtask weigh` generates the rest of this page",
+  "from a build with function names, so don't edit it by hand.",
   "",
   "Each function counts toward the first crate in this table that its name mentions: `Vec<raft::Entry>::push`",
   "counts toward raft. Inlined code counts toward its caller. The last column shows how much smaller the",
@@ -155,19 +147,8 @@ const lines = [
   "| bytes | function |",
   "| ---: | --- |",
   ...byLength.slice(0, 40).map(({ name, bytes }) => `| ${thousands(bytes.length)} | \`${shortened(name)}\` |`),
-  "",
-  "## The first part",
-  "",
-  "These functions have the most code that runs on the first visit. It has to be in `playground_bg.wasm`. Most of their",
-  "other code is moved to the other part.",
-  "",
-  "| bytes that run | function |",
-  "| ---: | --- |",
-  ...running.slice(0, 25).map(({ name, ran }) => `| ${thousands(ran)} | \`${shortened(name)}\` |`),
 ];
 console.log(lines.join("\n"));
-// The program that was tried may still wait for something.
-process.exit();
 
 /// Without the paths of the libraries' modules, and not endless.
 function shortened(name) {

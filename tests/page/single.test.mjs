@@ -133,7 +133,7 @@ test("it has the whole program", async () => {
   const packed = html.match(/<script type="application\/gzip;base64"[^>]*>([^<]+)</)[1];
   const program = new WebAssembly.Module(gunzipSync(Buffer.from(packed, "base64")));
   // See xtask/split.mjs.
-  assert.ok(WebAssembly.Module.imports(program).every(({ module }) => module !== "rest"));
+  assert.ok(WebAssembly.Module.imports(program).every(({ module }) => module !== "parts"));
 });
 
 test("its policy only allows its own content", async () => {

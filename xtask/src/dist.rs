@@ -154,10 +154,12 @@ pub fn weigh(tools: &mut Toolbox) -> Result<()> {
     run::pass_through(tools.command("wasm-bindgen").args(bindgen).arg(&folder).arg(linked()))?;
     say("measuring each crate, usually 1 min …");
     let wasm = folder.join("playground_bg.wasm");
-    let script = folder.join("playground.js");
-    let text = run::answer(tools.command("node").arg("xtask/weigh.mjs").args([&wasm, &script]))
+    let tables = run::answer(tools.command("node").arg("xtask/weigh.mjs").arg(&wasm))
         .ok_or_else(|| format!("`node xtask/weigh.mjs {}` failed.", wasm.display()))?;
-    fs::write(WEIGHTS, text + "\n").map_err(|why| format!("can't write {WEIGHTS}: {why}."))?;
+    let old = fs::read_to_string(WEIGHTS).map_err(|why| format!("can't read {WEIGHTS}: {why}."))?;
+    let by_hand = old.split("## Crates").next().unwrap_or_default();
+    fs::write(WEIGHTS, format!("{by_hand}{tables}\n"))
+        .map_err(|why| format!("can't write {WEIGHTS}: {why}."))?;
     say(&format!("{WEIGHTS} is up to date."));
     Ok(())
 }
