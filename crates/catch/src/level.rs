@@ -24,7 +24,6 @@ pub struct Level {
 
 impl Level {
     /// All levels, in an order in which each one needs little more than those before it.
-    #[inline(never)]
     pub fn all() -> impl Iterator<Item = Level> {
         LEVELS.split(HEAD).skip(1).filter_map(Level::read)
     }

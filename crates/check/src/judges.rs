@@ -288,7 +288,6 @@ impl Judges {
     /// contradict each other from the start are not checked either: servers accept entries after a common
     /// one (AppendEntries 2), and then commit and apply everything before it. A commit index that is too
     /// high is checked, because its consequences are the reason to set one.
-    #[inline(never)]
     fn on_state_set(&mut self, server: ServerId, world: &World) {
         self.forgive(server, world);
         self.begin_with(world);

@@ -236,7 +236,6 @@ impl Operations {
     }
 
     /// Searches the operations that contradict an impossible answer.
-    #[inline(never)]
     pub(crate) fn contradict(&mut self, misplaced: &Misplaced, moment: Moment) {
         let key = misplaced.operation.key();
         let of_key: Vec<&Arc<Asked>> = self.iter().filter(|asked| asked.operation.key() == key).collect();

@@ -16,7 +16,6 @@ impl Code {
     /// The code for a text that catches flaws ([`Suite`]). It contains the scenarios that are needed for that, without titles
     /// and comments, so [`check`](crate::check()) can replay them. None if they catch nothing.
     #[must_use]
-    #[inline(never)]
     pub fn of_caught(number: &Number, suite: &Suite) -> Option<Code> {
         let catching: Vec<&Test> = Flaw::ALL.into_iter().filter_map(|flaw| suite.catches(flaw)).collect();
         let needed = suite.tests.iter().filter(|test| catching.iter().any(|other| other.line == test.line));

@@ -77,7 +77,6 @@ impl Code {
     /// The same for every scenario: `name` is the name of a lesson, or the [`own_name`](crate::own_name) of an own text.
     /// `variant` is the text of the student's [`Variant`].
     #[must_use]
-    #[inline(never)]
     pub fn of_named(
         name: &str,
         number: &Number,

@@ -52,7 +52,6 @@ impl Variant {
     }
 }
 
-#[inline(never)]
 fn nth(lesson: &str, round: u64, works: fn(&Outcome) -> bool) -> Variant {
     let seeds = (0..MOST_SEEDS).map(|attempt| round.wrapping_mul(MOST_SEEDS).wrapping_add(attempt) + 1);
     let others = seeds.clone().map(|seed| with_seed(&renamed(lesson, seed), seed));

@@ -39,7 +39,6 @@ impl Practice {
 
     /// A question, as a scenario. Higher levels have more servers and a longer history.
     #[must_use]
-    #[inline(never)]
     pub fn question(self, level: u64, seed: u64) -> String {
         let mut dice = Dice::keyed(seed, &[self as u64, level]);
         let servers = [3, 5, 5, 7, 7][level.min(Practice::HARDEST) as usize];

@@ -10,7 +10,6 @@ use crate::{
 };
 
 /// Handles a snapshot chunk from a leader, and replies.
-#[inline(never)]
 pub(crate) fn receive(
     state: &mut State,
     leader: ServerId,

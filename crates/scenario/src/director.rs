@@ -355,7 +355,6 @@ impl Director {
     }
 
     /// Starts a statement. One that takes no time is also finished.
-    #[inline(never)]
     fn carry_out(&mut self, statement: Statement, world: &World, judges: &Judges) -> Option<Next> {
         let now = world.now();
         match statement {
@@ -533,7 +532,6 @@ impl Director {
         Some(next)
     }
 
-    #[inline(never)]
     fn wait_for(
         &mut self,
         condition: Condition,
@@ -555,7 +553,6 @@ impl Director {
         next
     }
 
-    #[inline(never)]
     fn go_to(&mut self, time: Time, event: Option<u64>, world: &World) -> Option<Next> {
         let (now, events) = (world.now(), world.events());
         if time < now {
@@ -589,7 +586,6 @@ impl Director {
 
     // ── Elections ──
 
-    #[inline(never)]
     fn elect(&mut self, mut election: Election, world: &World) -> Option<Next> {
         while let Some(id) = election.unwanted.pop() {
             if world.flight(id).is_some() {

@@ -74,7 +74,6 @@ impl History {
         self.go_on(place, call, left, answer, event)
     }
 
-    #[inline(never)]
     pub(super) fn withdraw(&mut self, client: ClientId, serial: u64, event: u64) -> Option<Misplaced> {
         let (place, call) = self.find(client, serial)?;
         let left = if call.operation.is_read() {

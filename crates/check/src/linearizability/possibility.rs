@@ -107,7 +107,6 @@ impl Possibilities {
 
 impl Possibility {
     /// Lets each of the other open commands take effect, if the required answer is possible afterwards.
-    #[inline(never)]
     fn advance(
         &self,
         open: &[Open],

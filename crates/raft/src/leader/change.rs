@@ -6,7 +6,6 @@ use crate::{Change, ChangeRefusal, Command, Flaw, Membership, Reason, State};
 
 impl Leader {
     /// Starts a configuration change, if it is allowed now.
-    #[inline(never)]
     pub(crate) fn change_membership(&mut self, state: &mut State, change: Change, turn: &mut Turn<'_>) {
         match self.check_change(state, change) {
             Ok(membership) => self.configure(state, membership, turn),

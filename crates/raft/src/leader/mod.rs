@@ -146,7 +146,6 @@ impl Leader {
     }
 
     /// RegisterClient 2: "Append register command to log, replicate and commit it" (thesis figure 6.1).
-    #[inline(never)]
     pub(crate) fn open_session(&mut self, state: &mut State, client: ClientId, turn: &mut Turn<'_>) {
         let batches = self.append(state, Command::OpenSession(client), turn);
         self.replicate(state, batches, turn);
@@ -232,7 +231,6 @@ impl Leader {
     }
 
     /// Handles a follower's reply to a snapshot chunk (§7).
-    #[inline(never)]
     pub(crate) fn on_install_reply(
         &mut self,
         state: &mut State,

@@ -53,7 +53,6 @@ impl Leader {
 
     /// ClientQuery 2 (thesis figure 6.1): "Wait until last committed entry is from this leader's term". Until
     /// then it may not know the latest commit index.
-    #[inline(never)]
     pub(crate) fn read(&mut self, state: &State, client: ClientId, serial: u64, turn: &mut Turn<'_>) {
         if state.has_committed_in_term() || state.has(Flaw::ReadBeforeOwnCommit) {
             self.begin_read(state, client, serial, turn);

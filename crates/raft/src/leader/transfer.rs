@@ -37,7 +37,6 @@ impl Transfer {
 impl Leader {
     /// "The prior leader stops accepting new client requests" and "fully updates the target
     /// server's log to match its own" (thesis 3.10).
-    #[inline(never)]
     pub(crate) fn transfer_to(&mut self, state: &mut State, to: ServerId, turn: &mut Turn<'_>) {
         if let Err(because) = self.check_transfer(state, to) {
             turn.explain(Reason::RefusedTransfer { to, because });

@@ -55,7 +55,6 @@ impl World {
 
     // ── Servers ──
 
-    #[inline(never)]
     fn check_server(&self, server: ServerId, action: &ServerAction) -> Result<(), Refused> {
         self.existing(server)?.check(action)?;
         match *action {
@@ -65,7 +64,6 @@ impl World {
         }
     }
 
-    #[inline(never)]
     fn do_to_server(&mut self, server: ServerId, action: ServerAction, out: &mut Vec<Event>) {
         let now = self.now;
         self.host_mut(server).undergo(&action, now);
@@ -88,7 +86,6 @@ impl World {
 
     // ── Links ──
 
-    #[inline(never)]
     fn check_link_action(&self, links: Links, action: LinkAction) -> Result<(), Refused> {
         if let LinkAction::SetLatency(span) = action {
             span.validate().map_err(Refused::BadSetting)?;
@@ -102,7 +99,6 @@ impl World {
 
     // ── Messages ──
 
-    #[inline(never)]
     fn check_message(&self, id: MessageId, action: MessageAction) -> Result<(), Refused> {
         let flight = self.flight(id).ok_or(Refused::NotInFlight(id))?;
         match action {
@@ -121,7 +117,6 @@ impl World {
         }
     }
 
-    #[inline(never)]
     fn do_to_message(&mut self, id: MessageId, action: MessageAction, out: &mut Vec<Event>) {
         let now = self.now;
         match action {
@@ -260,7 +255,6 @@ impl World {
         if Links::ALL.from.contains(server) { Ok(()) } else { Err(Refused::NoSuchServer(server)) }
     }
 
-    #[inline(never)]
     fn check_partition(&self, groups: &[ServerSet]) -> Result<(), Refused> {
         let mut named = ServerSet::EMPTY;
         for &group in groups {
@@ -274,7 +268,6 @@ impl World {
         is_news(Links::ALL.iter().any(differs))
     }
 
-    #[inline(never)]
     fn check_rule(&self, pattern: MessagePattern, how: Interception) -> Result<(), Refused> {
         for end in [pattern.from, pattern.to].into_iter().flatten() {
             match end {
@@ -297,7 +290,6 @@ impl World {
         is_news(known != Some(how))
     }
 
-    #[inline(never)]
     fn check_change(&self, change: Change) -> Result<(), Refused> {
         if let Change::Remove(server) | Change::Demote(server) = change {
             return self.existing(server).map(|_| ());
@@ -322,7 +314,6 @@ impl World {
         named.difference(ServerSet::first(self.hosts.len() as u8))
     }
 
-    #[inline(never)]
     fn check_setting(&self, setting: Setting, set: impl FnOnce(&mut Setup)) -> Result<(), Refused> {
         let mut next = self.setup.clone();
         set(&mut next);
@@ -372,7 +363,6 @@ impl World {
 
     /// Sets the election timers of all servers. `steps` maps a server's position to its timeout, counted in
     /// equal steps from the shortest timeout to the longest, which the last position reaches.
-    #[inline(never)]
     fn set_timers(&mut self, steps: impl Fn(u64) -> u64) {
         let servers: Vec<ServerId> = self.timers().collect();
         let (min, max) = (self.setup.config.election_timeout_min, self.setup.config.election_timeout_max);
@@ -401,7 +391,6 @@ impl World {
         });
     }
 
-    #[inline(never)]
     fn each_link(&mut self, links: Links, change: impl Fn(&mut Link)) {
         for (from, to) in links.iter() {
             change(self.network.link_mut(from, to));
@@ -423,7 +412,6 @@ impl World {
         }
     }
 
-    #[inline(never)]
     fn set(&mut self, setting: Setting) {
         self.setup.set(setting);
         for server in ServerSet::first(self.hosts.len() as u8).iter() {

@@ -110,7 +110,6 @@ impl World {
     }
 
     /// Replays what happened around the servers next. A fault shows, but only the trace tells what it led to.
-    #[inline(never)]
     fn surround(&mut self, kind: EventKind, out: &mut Vec<Event>) {
         self.record(kind.clone(), out);
         let EventKind::Acted(action) = kind else { return };
@@ -133,7 +132,6 @@ impl World {
     }
 
     /// Replays the next report.
-    #[inline(never)]
     pub(super) fn report(&mut self, out: &mut Vec<Event>) {
         let Some(replay) = &mut self.replay else {
             return;
