@@ -4,6 +4,10 @@
 //! returns its runs. Each one is a [`sim::Trace`]: what the servers reported, in an order in which causes come before
 //! their effects.
 //!
+//! A log goes through the folders in the order in which they are declared below. `input` cuts it into lines, `objects`
+//! finds the JSON in them, `events` reads what it says, and `runs` adds that to the draft of a run. When the run ends,
+//! `Draft::finish` has `infer` work out what the log left open and `order` sort the events. The result is in `output`.
+//!
 //! ```
 //! let log = br#"{"server":"a","state":"leader","currentTerm":1}
 //! ok
@@ -14,52 +18,80 @@
 //! # Ok::<(), trace::Problem>(())
 //! ```
 
-mod again;
-mod around;
-mod by_time;
-mod commands;
-mod draft;
-mod etcd;
-mod event;
-mod fields;
-mod file;
-mod found;
-mod groups;
-mod indexes;
-mod json;
-mod labels;
-mod lines;
-mod lists;
-mod lives;
-mod logs;
-mod merge;
-mod message;
-mod moved;
-mod names;
-mod order;
-mod own;
-mod problem;
 mod reader;
-mod remark;
-mod runs;
-mod second_names;
-mod sendings;
-mod servers;
-mod snapshots;
-mod spread;
-mod stage;
-mod survey;
-mod time;
-mod together;
 #[cfg(test)]
 mod transcript;
-mod wrapped;
 
-pub use again::LineProblem;
-pub use file::{File, Run, Source};
-pub use found::FoundField;
-pub use names::Names;
-pub use problem::{Damage, Problem};
+/// Which files belong to one run, and the lines in them.
+mod input {
+    pub(crate) mod file_outline;
+    pub(crate) mod file_sets;
+    pub(crate) mod lines;
+}
+
+/// The JSON objects in the lines, with the field names of `docs/trace.md`.
+mod objects {
+    pub(crate) mod field_names;
+    pub(crate) mod found_fields;
+    pub(crate) mod json;
+    pub(crate) mod multiline;
+    pub(crate) mod wrapped;
+}
+
+/// What each object says, in our format or in that of etcd/raft.
+mod events {
+    pub(crate) mod commands;
+    pub(crate) mod etcd;
+    pub(crate) mod fields;
+    pub(crate) mod our_format;
+    pub(crate) mod recognize;
+    pub(crate) mod rpc;
+    pub(crate) mod surroundings;
+    pub(crate) mod term_lists;
+    pub(crate) mod time;
+}
+
+/// The runs to which the events belong.
+mod runs {
+    pub(crate) mod collect;
+    pub(crate) mod draft;
+    pub(crate) mod groups;
+    pub(crate) mod kept_lines;
+    pub(crate) mod servers;
+}
+
+/// What a log doesn't say, once all events of a run are known.
+mod infer {
+    pub(crate) mod changed_addresses;
+    pub(crate) mod first_index;
+    pub(crate) mod hidden_snapshots;
+    pub(crate) mod log_offsets;
+    pub(crate) mod run_starts;
+    pub(crate) mod second_names;
+    pub(crate) mod server_labels;
+}
+
+/// The order in which causes come before their effects.
+mod order {
+    pub(crate) mod arrange;
+    pub(crate) mod election_stage;
+    pub(crate) mod joined_files;
+    pub(crate) mod merge;
+    pub(crate) mod missing_sends;
+}
+
+/// What the caller gets.
+mod output {
+    pub(crate) mod file;
+    pub(crate) mod problem;
+    pub(crate) mod remark;
+}
+
+pub use input::file_sets::{Opened, read_files};
+pub use objects::field_names::Names;
+pub use objects::found_fields::FoundField;
+pub use output::file::{File, Run, Source};
+pub use output::problem::{Damage, Problem};
+pub use output::remark::{Remark, Unclear};
 pub use reader::{Reader, read, reread};
-pub use remark::{Remark, Unclear};
-pub use together::{Opened, read_files};
+pub use runs::kept_lines::LineProblem;

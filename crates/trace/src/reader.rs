@@ -2,12 +2,14 @@
 
 use sim::{LogLine, Setup, Trace};
 
-use crate::again::{self, LineProblem};
-use crate::event::{Found, Line};
-use crate::lines::Lines;
-use crate::runs::Runs;
-use crate::survey::Survey;
-use crate::{File, Names, Problem, Run, Source, event, problem};
+use crate::events::recognize;
+use crate::events::recognize::{Found, Line};
+use crate::input::file_outline::Survey;
+use crate::input::lines::Lines;
+use crate::output::problem;
+use crate::runs::collect::Runs;
+use crate::runs::kept_lines::{self, LineProblem};
+use crate::{File, Names, Problem, Run, Source};
 
 impl Run {
     /// The setup of a world that replays it. A run called `seed 4`, as `raft-lab try` saves it, has that seed.
@@ -95,8 +97,8 @@ impl Reader {
     ///
     /// If it has no event.
     pub fn push_line(&mut self, number: u32, text: &str) -> Result<(), LineProblem> {
-        let Some(Found { what: Line::Event(_) | Line::Around(_), .. }) = event::read(text) else {
-            return Err(again::no_event(text));
+        let Some(Found { what: Line::Event(_) | Line::Around(_), .. }) = recognize::read(text) else {
+            return Err(kept_lines::no_event(text));
         };
         self.runs.current.is_one_run = true;
         self.runs.lines = number.saturating_sub(1);

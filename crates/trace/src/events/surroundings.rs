@@ -1,0 +1,55 @@
+//! Reads what happened around the servers: faults, and what the clients asked and were told. `raft-lab try` writes these
+//! lines.
+
+use raft::{ClientId, Time};
+use sim::{Answer, EventKind, Operation};
+
+use crate::events::fields::Fields;
+use crate::objects::json;
+
+/// What a line tells.
+pub(crate) enum Around {
+    /// A fault, in the scenario language, which this crate doesn't know.
+    Fault(String),
+    Client(EventKind),
+}
+
+type Timed<T> = Vec<(Time, T)>;
+
+/// What a line tells, if that is clear.
+pub(crate) fn read(fields: &Fields<'_>) -> Option<Around> {
+    let done = fields.done.and_then(json::text)?;
+    if fields.client.is_none() {
+        return Some(Around::Fault(done.into_owned()));
+    }
+    client(fields, &done).map(Around::Client)
+}
+
+/// A call, an answer, or that the client gave up.
+fn client(fields: &Fields<'_>, done: &str) -> Option<EventKind> {
+    let client = ClientId(u32::try_from(json::number(fields.client?)?).ok()?);
+    let serial = json::number(fields.number?)?;
+    let operation = Operation::parse(done).ok()?;
+    let answer = match fields.answer {
+        None => return Some(EventKind::Called { client, serial, operation }),
+        Some("\"none\"") => return Some(EventKind::GaveUp { client, serial, operation }),
+        Some("true") => Answer::Accepted,
+        Some("false") => Answer::Refused,
+        Some("null") => Answer::Done { value: None },
+        Some(value) => Answer::Done { value: Some(value.parse().ok()?) },
+    };
+    Some(EventKind::Returned { client, serial, operation, answer })
+}
+
+/// What happened around the servers of a run that began at this time: the faults, and then what clients saw.
+pub(crate) fn since(begin: Time, around: Vec<(Time, Around)>) -> (Timed<String>, Timed<EventKind>) {
+    let (mut faults, mut clients) = (Vec::new(), Vec::new());
+    for (at, what) in around {
+        let at = Time::ZERO + at.since(begin);
+        match what {
+            Around::Fault(fault) => faults.push((at, fault)),
+            Around::Client(event) => clients.push((at, event)),
+        }
+    }
+    (faults, clients)
+}

@@ -1,0 +1,86 @@
+//! Tells a mistake from a snapshot, if a list in `log` is shorter than what is committed and nothing says where it begins.
+
+use raft::{LogIndex, Term};
+use sim::{Report, Says, SeenLog, Told};
+
+use crate::events::rpc::last_new;
+use crate::order::merge::Handled;
+
+/// Whether the server in the report at this place has committed an entry that it has never had. Its last list had all entries,
+/// and so many.
+///
+/// It can only have got such an entry in a line that is missing, or with its leader's snapshot, which programs may not log.
+pub(crate) fn commits_what_it_lacks(reports: &[Report], handled: &[Handled], place: usize, had: u64) -> bool {
+    let report = &reports[place];
+    let Told::Handle { message, grants: Some(true) } = report.told else { return false };
+    let Handled { from: leader, letter } = &handled[message.0 as usize];
+    let Says::AppendEntries { prev_log_index, entries, .. } = &letter.says else { return false };
+    let last_new = last_new(*prev_log_index, entries);
+    let lacks = had < prev_log_index.0 || Some(LogIndex(had).max(last_new)) < report.after.commit;
+    // The leader still lists all its entries, so it has had no snapshot to send.
+    let is_whole = |later: &Report| {
+        list(later).is_some_and(|terms| {
+            later.after.commit.is_some_and(|commit| commit.max(last_new).0 <= terms.len() as u64)
+        })
+    };
+    let is_later =
+        |later: &&Report| later.server == *leader && report.at <= later.at && later.after.log.is_some();
+    !letter.partial
+        && is_short(report)
+        && lacks
+        && is_gapless(reports, place)
+        && reports[place..].iter().find(is_later).is_some_and(is_whole)
+}
+
+/// Whether the server in the report at this place restarts with an empty list that is its whole log. `has_start` is whether
+/// the line says that the list begins at the start of the log.
+pub(crate) fn restarts_empty(reports: &[Report], handled: &[Handled], place: usize, has_start: bool) -> bool {
+    let report = &reports[place];
+    if report.told != Told::Start || !list(report).is_some_and(<[Term]>::is_empty) {
+        return false;
+    }
+    let own = reports[place + 1..].iter().filter(|later| later.server == report.server);
+    let mut life = own.take_while(|later| later.told != Told::Start);
+    // “logStart” may be a constant that was copied with the logging function, so nothing else may look like a snapshot.
+    if has_start && report.after.commit == Some(LogIndex::ZERO) && !life.clone().any(is_short) {
+        return true;
+    }
+    // After a snapshot, it would not list the first entries of the log again.
+    life.find(|later| list(later).is_some_and(|terms| !terms.is_empty())).is_some_and(|later| {
+        let Told::Handle { message, grants: Some(true) } = later.told else { return false };
+        let letter = &handled[message.0 as usize].letter;
+        let Says::AppendEntries { prev_log_index: LogIndex::ZERO, entries, .. } = &letter.says else {
+            return false;
+        };
+        !letter.partial
+            && list(later).is_some_and(|terms| terms.len() as u64 == last_new(LogIndex::ZERO, entries).0)
+    })
+}
+
+/// Whether a list is shorter than what is committed.
+fn is_short(report: &Report) -> bool {
+    list(report).is_some_and(|terms| Some(LogIndex(terms.len() as u64)) < report.after.commit)
+}
+
+/// The entries of a list without its placeholder.
+fn list(report: &Report) -> Option<&[Term]> {
+    let Some(SeenLog::Terms(terms)) = &report.after.log else { return None };
+    Some(terms.strip_prefix(&[Term::ZERO]).unwrap_or(terms))
+}
+
+/// Whether the numbers show that no event is missing since the server's last list.
+fn is_gapless(reports: &[Report], place: usize) -> bool {
+    let Report { server, number: Some(to), .. } = reports[place] else { return false };
+    let is_event = |report: &Report| report.number.is_some() || !matches!(report.told, Told::Send(_));
+    let Some(last) = reports[..place].iter().rposition(|other| other.server == server && is_event(other))
+    else {
+        return false;
+    };
+    let Some(from) = reports[last].number.filter(|_| list(&reports[last]).is_some()) else { return false };
+    let are_shared = || {
+        let numbers: Vec<u64> = reports[..=place].iter().filter_map(|report| report.number).collect();
+        numbers.is_sorted_by(|one, next| one < next)
+            && numbers.iter().filter(|number| (from..to).contains(number)).count() as u64 == to - from
+    };
+    from + 1 == to || from < to && are_shared()
+}

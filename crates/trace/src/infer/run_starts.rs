@@ -1,0 +1,146 @@
+//! Finds out where a run begins if no line says so: all servers start in term 0 again.
+
+use raft::{ServerId, ServerSet, Term, Time};
+use sim::{Report, Told, sorted_places};
+
+use crate::order::joined_files::{NO_TIME, by_time};
+use crate::order::merge::index;
+
+/// The number of each report's run, or `None` if there is only one.
+///
+/// A server that starts in term 0 while another one goes on has lost its term. That is a mistake, and no new run.
+pub(crate) fn runs(reports: &[Report]) -> Option<Vec<u32>> {
+    let has_times = reports.iter().all(|report| report.at != NO_TIME);
+    let ignores_time = |runs: &Option<Vec<u32>>| match runs {
+        Some(runs) => !has_times || clocks_restart(reports, runs),
+        None => !has_times,
+    };
+    if are_joined(reports) {
+        let runs = lives(reports);
+        if ignores_time(&runs) {
+            return runs;
+        }
+    }
+    let by_line = runs_in(reports, (0..reports.len() as u32).collect());
+    if ignores_time(&by_line) { by_line } else { runs_in(reports, in_order(reports)) }
+}
+
+/// The same for reports in this order.
+fn runs_in(reports: &[Report], order: Vec<u32>) -> Option<Vec<u32>> {
+    let others = others_that_go_on(reports, &order);
+    let mut others = others.into_iter().rev().peekable();
+    let mut runs = vec![0; reports.len()];
+    let (mut run, mut seen, mut has_moved_on) = (0, ServerSet::EMPTY, ServerSet::EMPTY);
+    for place in order {
+        let Report { server, after, .. } = &reports[place as usize];
+        if let Some((_, others)) = others.next_if(|(start, _)| *start == place)
+            && has_moved_on.contains(*server)
+            && others.intersection(seen).is_empty()
+        {
+            run += 1;
+            (seen, has_moved_on) = (ServerSet::EMPTY, ServerSet::EMPTY);
+        }
+        seen.insert(*server);
+        if after.term > Some(Term::ZERO) {
+            has_moved_on.insert(*server);
+        }
+        runs[place as usize] = run;
+    }
+    (run != 0).then_some(runs)
+}
+
+/// Whether times count from the start of each run. Then the times of a server in one run overlap those in the next.
+fn clocks_restart(reports: &[Report], runs: &[u32]) -> bool {
+    /// The first and last time.
+    type Clock = Option<(Time, Time)>;
+    let mut clocks: Vec<Vec<Clock>> = Vec::new();
+    for (Report { server, at, .. }, run) in reports.iter().zip(runs) {
+        clocks.resize_with(clocks.len().max(*run as usize + 1), || vec![None; usize::from(ServerId::MAX)]);
+        let clock = &mut clocks[*run as usize][index(*server)];
+        let (first, last) = clock.unwrap_or((*at, *at));
+        *clock = Some((first.min(*at), last.max(*at)));
+    }
+    let overlaps = |(before, after): (&Clock, &Clock)| {
+        let (Some((first, last)), Some((next, end))) = (before, after) else { return false };
+        next < last && (first < end || first <= next)
+    };
+    clocks.windows(2).all(|runs| runs[0].iter().zip(&runs[1]).any(overlaps))
+}
+
+/// Whether the log has all events of one server after those of another.
+fn are_joined(reports: &[Report]) -> bool {
+    let servers: ServerSet = reports.iter().map(|report| report.server).collect();
+    let blocks = reports.chunk_by(|one, other| one.server == other.server).count();
+    1 < servers.len() && blocks == servers.len() as usize
+}
+
+/// The runs in such a log: how often each server has started in term 0 again. All have to do so equally often.
+fn lives(reports: &[Report]) -> Option<Vec<u32>> {
+    let mut runs = Vec::with_capacity(reports.len());
+    let mut last = None;
+    for block in reports.chunk_by(|one, other| one.server == other.server) {
+        let (mut run, mut has_moved_on) = (0, false);
+        for report in block {
+            run += u32::from(has_moved_on && is_fresh(report));
+            has_moved_on = !is_fresh(report) && (has_moved_on || report.after.term > Some(Term::ZERO));
+            runs.push(run);
+        }
+        if *last.get_or_insert(run) != run {
+            return None;
+        }
+    }
+    (last != Some(0)).then_some(runs)
+}
+
+/// Puts the starts at the end of a run into the next one, because some tests announce themselves after that. `None` if
+/// there are no such starts.
+pub(crate) fn last_starts(reports: &[Report]) -> Option<Vec<u32>> {
+    let mut runs = vec![0; reports.len()];
+    let mut done = ServerSet::EMPTY;
+    for (run, report) in runs.iter_mut().zip(reports).rev() {
+        if is_fresh(report) && !done.contains(report.server) {
+            *run = 1;
+        } else {
+            done.insert(report.server);
+        }
+    }
+    runs.contains(&1).then_some(runs)
+}
+
+/// Whether a server starts without anything.
+fn is_fresh(report: &Report) -> bool {
+    report.told == Told::Start && report.after.term == Some(Term::ZERO)
+}
+
+/// The places of the reports, by time.
+fn in_order(reports: &[Report]) -> Vec<u32> {
+    let order = by_time(reports).unwrap_or_else(|| (0..reports.len() as u32).collect());
+    // A clock that goes back doesn't change the order of its server's events.
+    let mut now = vec![Time::ZERO; usize::from(ServerId::MAX)];
+    let mut times = vec![Time::ZERO; reports.len()];
+    for place in &order {
+        let Report { server, at, .. } = &reports[*place as usize];
+        let now = &mut now[index(*server)];
+        *now = (*now).max(*at);
+        times[*place as usize] = *now;
+    }
+    sorted_places(order.iter().map(|place| times[*place as usize].as_micros()))
+        .map(|number| order[number])
+        .collect()
+}
+
+/// For each start in term 0, last one first, the servers that do something else next.
+fn others_that_go_on(reports: &[Report], order: &[u32]) -> Vec<(u32, ServerSet)> {
+    let mut go_on = ServerSet::EMPTY;
+    let mut starts = Vec::new();
+    for place in order.iter().rev() {
+        let report = &reports[*place as usize];
+        go_on = go_on.without(report.server);
+        if is_fresh(report) {
+            starts.push((*place, go_on));
+        } else {
+            go_on.insert(report.server);
+        }
+    }
+    starts
+}

@@ -1,0 +1,97 @@
+//! Notes which servers a file has, and how it begins and ends, so that files of one run can be found.
+
+use raft::Time;
+
+use crate::events::recognize::Event;
+use crate::objects::json;
+use crate::order::joined_files::NO_TIME;
+
+/// What decides whether a file belongs to another one.
+#[derive(Clone, Default)]
+pub(crate) struct Survey {
+    /// The servers that log events.
+    pub(crate) writers: Vec<Writer>,
+    /// The first and last time.
+    pub(crate) span: Option<(Time, Time)>,
+}
+
+/// A server that logs events, and its first and last state.
+#[derive(Clone)]
+pub(crate) struct Writer {
+    pub(crate) name: String,
+    first: State,
+    last: State,
+}
+
+/// The durable state of a server, as far as it is known.
+#[derive(Clone, Default)]
+struct State {
+    /// Whether it starts in term 0.
+    is_fresh: bool,
+    term: Option<u64>,
+    /// As it is written.
+    vote: Option<String>,
+}
+
+impl Survey {
+    pub(crate) fn note(&mut self, event: &Event, at: Time) {
+        if at != NO_TIME {
+            let (first, last) = self.span.unwrap_or((at, at));
+            self.span = Some((first.min(at), last.max(at)));
+        }
+        let (name, state) = match event {
+            Event::Etcd(event) => (event.server.clone(), State::default()),
+            Event::Own(fields, _) => {
+                let term = fields.current_term.and_then(json::number);
+                let vote = fields.voted_for.filter(|vote| !["null", "-1", "\"\""].contains(vote));
+                let state =
+                    State { is_fresh: event.starts_afresh().is_some(), term, vote: vote.map(str::to_owned) };
+                (fields.server.and_then(json::text).unwrap_or_default(), state)
+            }
+        };
+        match self.writers.iter_mut().find(|writer| writer.name == name) {
+            Some(writer) if writer.last.term.is_none() || state.term.is_some() => writer.last = state,
+            Some(_) => {}
+            None => self.writers.push(Writer { name: name.into_owned(), first: state.clone(), last: state }),
+        }
+    }
+
+    pub(crate) fn shares_writers(&self, other: &Survey) -> bool {
+        self.writers.iter().any(|writer| other.writers.iter().any(|other| writer.name == other.name))
+    }
+
+    /// Whether a file can go on where another one ends: in time, and with the state of each server.
+    pub(crate) fn follows(&self, earlier: &Survey) -> bool {
+        let is_later = match (earlier.span, self.span) {
+            (Some((begin, end)), Some((next, last))) => begin <= next && end <= last,
+            _ => true,
+        };
+        is_later
+            && self.writers.iter().all(|writer| {
+                let before = earlier.writers.iter().find(|other| writer.name == other.name);
+                before.is_none_or(|before| writer.first.follows(&before.last))
+            })
+    }
+
+    /// The survey of both files together.
+    pub(crate) fn add(&mut self, later: &Survey) {
+        for writer in &later.writers {
+            match self.writers.iter_mut().find(|known| known.name == writer.name) {
+                Some(known) => known.last = writer.last.clone(),
+                None => self.writers.push(writer.clone()),
+            }
+        }
+        self.span = match (self.span, later.span) {
+            (Some((begin, end)), Some((next, last))) => Some((begin.min(next), end.max(last))),
+            _ => None,
+        };
+    }
+}
+
+impl State {
+    fn follows(&self, before: &State) -> bool {
+        let (Some(term), Some(last)) = (self.term, before.term) else { return true };
+        let keeps_vote = || self.vote.is_none() || before.vote.is_none() || self.vote == before.vote;
+        self.is_fresh || last < term || last == term && keeps_vote()
+    }
+}

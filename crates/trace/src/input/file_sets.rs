@@ -1,0 +1,164 @@
+//! Reads several files, some of which belong to one run: each server may have a file, and logs are rotated.
+
+use crate::input::file_outline::Survey;
+use crate::{File, Names, Problem, Reader};
+
+/// What one or more files have.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Opened {
+    /// The names of the files, in order. Rotated ones begin with the oldest.
+    pub names: Vec<String>,
+    /// What is in them, or why they can't be read.
+    pub file: Result<File, Problem>,
+}
+
+/// Files that belong together.
+struct Part {
+    /// Their places, in order.
+    files: Vec<usize>,
+    survey: Survey,
+    /// All servers that they mention.
+    servers: Vec<String>,
+    /// Whether lines say where runs begin.
+    has_runs: bool,
+    /// What is in them, if it is only one file.
+    file: Result<File, Problem>,
+    why: &'static str,
+}
+
+/// Reads files with these names and contents. Those that belong to one run are read as one, and all others alone.
+///
+/// ```
+/// let files: [(&str, &[u8]); 2] = [
+///     ("a.log", br#"{"server":"a","state":"leader","currentTerm":1}"#),
+///     ("b.log", br#"{"server":"b","state":"follower","currentTerm":1}"#),
+/// ];
+/// let opened = trace::read_files(&files, &trace::Names::default());
+/// assert_eq!(opened.len(), 1);
+/// let file = opened[0].file.as_ref().expect("both have an event");
+/// assert_eq!(file.runs[0].servers, ["a", "b"]);
+/// assert_eq!(file.taken, ["a.log and b.log are one run: each has other servers"]);
+/// assert_eq!(file.place(2), (Some("b.log"), 1));
+/// ```
+#[must_use]
+pub fn read_files(files: &[(&str, &[u8])], names: &Names) -> Vec<Opened> {
+    let mut parts: Vec<Part> = (0..files.len()).map(|place| Part::read(files, place, names)).collect();
+    if 1 < files.len() {
+        join_rotated(&mut parts, files);
+        while let Some((one, other)) = pair(&parts, Part::belongs_to) {
+            let other = parts.remove(other);
+            parts[one].add(other, "each has other servers");
+        }
+    }
+    let several = 1 < files.len();
+    parts.into_iter().flat_map(|part| part.finish(files, names, several)).collect()
+}
+
+/// The first two parts that fit.
+fn pair(parts: &[Part], fits: impl Fn(&Part, &Part) -> bool) -> Option<(usize, usize)> {
+    (0..parts.len()).find_map(|one| {
+        let other = (one + 1..parts.len()).find(|other| fits(&parts[one], &parts[*other]))?;
+        Some((one, other))
+    })
+}
+
+/// Joins `raft.log.2.gz`, `raft.log.1` and `raft.log`, if each goes on where the one before ends.
+fn join_rotated(parts: &mut Vec<Part>, files: &[(&str, &[u8])]) {
+    let name = |part: &Part| rotated(files[part.files[0]].0);
+    let mut done: Vec<Part> = Vec::new();
+    while !parts.is_empty() {
+        let (stem, _) = name(&parts[0]);
+        let (mut same, rest): (Vec<Part>, Vec<Part>) =
+            std::mem::take(parts).into_iter().partition(|part| name(part).0 == stem);
+        *parts = rest;
+        let mut ordered: Vec<Part> = Vec::new();
+        while let Some(oldest) = (0..same.len()).min_by_key(|place| name(&same[*place]).1) {
+            ordered.push(same.remove(oldest));
+        }
+        let go_on = ordered
+            .windows(2)
+            .all(|pair| pair.iter().all(|part| part.file.is_ok()) && pair[1].survey.follows(&pair[0].survey));
+        let mut ordered = ordered.into_iter();
+        if go_on && let Some(mut first) = ordered.next() {
+            ordered.by_ref().for_each(|next| first.add(next, "they are parts of one log"));
+            done.push(first);
+        }
+        done.extend(ordered);
+    }
+    *parts = done;
+}
+
+/// The name of a log without what its rotation adds, and its age: older parts have lower numbers.
+fn rotated(name: &str) -> (&str, i64) {
+    let name = name.strip_suffix(".gz").unwrap_or(name);
+    let is_date = |suffix: &str| suffix.starts_with("20") && 8 <= suffix.len();
+    let split = name.rsplit_once('.').or_else(|| name.rsplit_once('-'));
+    let Some((stem, suffix)) = split else { return (name, i64::MAX) };
+    let digits: String = suffix.chars().filter(|letter| *letter != '-').collect();
+    match digits.parse::<i64>() {
+        Ok(date) if is_date(&digits) => (stem, date),
+        // The highest number is the oldest part.
+        Ok(number) if 0 < number && digits.len() < 4 && digits == suffix => (stem, i64::MAX - number),
+        _ => (name, i64::MAX),
+    }
+}
+
+impl Part {
+    fn read(files: &[(&str, &[u8])], place: usize, names: &Names) -> Part {
+        let mut reader = Reader::with_names(names.clone());
+        reader.push(files[place].1);
+        let (file, survey) = reader.finish_with_survey();
+        let runs = file.as_ref().map_or(&[][..], |file| &file.runs);
+        let servers = runs.iter().flat_map(|run| run.servers.iter().cloned()).collect();
+        let has_runs = runs.iter().any(|run| run.name.is_some());
+        Part { files: vec![place], survey, servers, has_runs, file, why: "" }
+    }
+
+    /// Whether two parts have different servers of one cluster at the same time.
+    fn belongs_to(&self, other: &Part) -> bool {
+        let is_run = |part: &Part| part.file.is_err() || part.has_runs;
+        if is_run(self) || is_run(other) || self.survey.shares_writers(&other.survey) {
+            return false;
+        }
+        let is_same_time = match (self.survey.span, other.survey.span) {
+            (Some((begin, end)), Some((next, last))) => begin <= last && next <= end,
+            _ => true,
+        };
+        // A log without messages mentions no other server.
+        let is_silent = |part: &Part| part.servers.len() == 1;
+        let is_known = self.servers.iter().any(|server| other.servers.contains(server));
+        is_same_time && (is_known || is_silent(self) && is_silent(other))
+    }
+
+    fn add(&mut self, later: Part, why: &'static str) {
+        self.files.extend(later.files);
+        self.survey.add(&later.survey);
+        self.servers.extend(later.servers);
+        self.has_runs |= later.has_runs;
+        self.why = why;
+    }
+
+    fn finish(self, files: &[(&str, &[u8])], names: &Names, several: bool) -> Vec<Opened> {
+        let named =
+            |places: &[usize]| places.iter().map(|place| files[*place].0.to_owned()).collect::<Vec<_>>();
+        if let [_] = self.files[..] {
+            let mut file = self.file;
+            if several && let Ok(file) = &mut file {
+                file.taken.push("this file doesn't belong to the others, so it is read alone".to_owned());
+            }
+            return vec![Opened { names: named(&self.files), file }];
+        }
+        let mut reader = Reader::with_names(names.clone());
+        for place in &self.files {
+            let (name, bytes) = files[*place];
+            reader.begin_file(name);
+            reader.push(bytes);
+        }
+        let names = named(&self.files);
+        let mut file = reader.finish();
+        if let (Ok(file), Some((last, first))) = (&mut file, names.split_last()) {
+            file.taken.insert(0, format!("{} and {last} are one run: {}", first.join(", "), self.why));
+        }
+        vec![Opened { names, file }]
+    }
+}

@@ -1,0 +1,319 @@
+//! Puts events into runs. They may be in the texts of other JSON, or span several lines.
+
+use crate::events::recognize::{Event, Found, Line};
+use crate::events::{recognize, surroundings};
+use crate::input::file_outline::Survey;
+use crate::objects::found_fields::FoundFields;
+use crate::objects::json;
+use crate::objects::json::Fault;
+use crate::objects::multiline::{Next, Spread};
+use crate::objects::wrapped::{self, Wrapped};
+use crate::output::problem;
+use crate::output::remark::Remarks;
+use crate::runs::draft::Draft;
+use crate::runs::groups::Groups;
+use crate::{Damage, Names, Problem, Run, Source, Unclear};
+
+/// The runs of a file while it is read, line by line.
+#[derive(Default)]
+pub(crate) struct Runs {
+    pub(crate) finished: Vec<Run>,
+    pub(crate) current: Groups,
+    pub(crate) lines: u32,
+    pub(crate) events: usize,
+    pub(crate) skipped: u32,
+    /// The first line that isn't empty, and its beginning.
+    pub(crate) first: Option<(u32, String)>,
+    pub(crate) damaged: Option<Damage>,
+    /// A line with an event that has no end.
+    cut: Option<u32>,
+    pub(crate) problem: Option<Problem>,
+    /// What the log calls its fields.
+    pub(crate) names: Names,
+    pub(crate) fields: FoundFields,
+    /// An object whose end is in a later line.
+    spread: Option<Spread>,
+    parts: Vec<Part>,
+    /// The Go package of the current line.
+    source: String,
+    pub(crate) taken: Vec<String>,
+    /// Where each further file begins.
+    pub(crate) sources: Vec<Source>,
+    pub(crate) survey: Survey,
+}
+
+/// A text inside JSON whose end is in a later line.
+struct Part {
+    package: String,
+    stream: String,
+    text: String,
+}
+
+impl Runs {
+    /// Takes a line, which may be a list of events. Then each event counts as a line.
+    pub(crate) fn take(&mut self, line: &str) {
+        let before = self.lines;
+        if line.starts_with("[{") {
+            json::items(line, |event| self.take_line(event));
+        }
+        if self.lines == before {
+            self.take_line(line);
+        }
+    }
+
+    fn take_line(&mut self, line: &str) {
+        self.lines = self.lines.saturating_add(1);
+        if line.is_empty() || self.problem.is_some() {
+            return;
+        }
+        if self.first.is_none() {
+            self.first = Some((self.lines, line.chars().take(80).collect()));
+        }
+        self.source.clear();
+        self.take_text(line);
+    }
+
+    /// Takes a line, which may belong to an object that began before.
+    fn take_text(&mut self, line: &str) {
+        let Some(mut spread) = self.spread.take() else { return self.take_whole(line) };
+        match spread.add(line) {
+            Next::GoesOn => self.spread = Some(spread),
+            Next::Ends => {
+                let (now, skipped) = (self.lines, self.skipped);
+                self.lines = spread.line;
+                self.take_whole(&spread.text);
+                self.lines = now;
+                if skipped < self.skipped {
+                    self.skipped += spread.count - 1;
+                } else {
+                    self.note("events span several lines");
+                }
+            }
+            Next::Breaks => {
+                self.give_up(&spread);
+                self.take_whole(line);
+            }
+        }
+    }
+
+    /// Takes the lines of an object without an end as they are.
+    fn give_up(&mut self, spread: &Spread) {
+        let now = self.lines;
+        for (line, text) in (spread.line..).zip(spread.text.split('\n')) {
+            self.lines = line;
+            match recognize::read(text) {
+                Some(_) => self.take_whole(text),
+                None => self.skip(text),
+            }
+        }
+        self.lines = spread.line;
+        self.note_fault(&spread.text);
+        self.lines = now;
+    }
+
+    fn take_whole(&mut self, line: &str) {
+        if self.names.add_line(line) {
+            return self.note("the line “fields” says what the fields mean");
+        }
+        let translated = if self.names.is_empty() { None } else { self.names.translate(line) };
+        let line = translated.as_deref().unwrap_or(line);
+        let Some(Found { what, before, after }) = recognize::read(line) else {
+            return self.take_other(line);
+        };
+        match what {
+            Line::Run { name, size } => self.start_run(Draft::new(name, size)),
+            Line::Title(name) => self.start_titled(name),
+            Line::Event(event) => {
+                self.fields.note(line);
+                self.note_fault(before);
+                self.take_event(&event);
+                let has_one_group = self.take_rest(after, event.group());
+                if has_one_group {
+                    self.current.kept.add(self.lines, line);
+                } else {
+                    self.current.kept.drop_line(self.lines);
+                }
+            }
+            Line::Around(fields) => {
+                self.current.line = self.lines;
+                let at = self.current.time(fields.time);
+                self.current.value("done", fields.done, |draft, _| {
+                    draft.around.push((at, surroundings::read(&fields)?));
+                    Some(())
+                });
+                self.current.kept.add(self.lines, line);
+            }
+            Line::Nameless => {
+                self.fields.note(line);
+                self.skipped += 1;
+                self.current.remarks.add(self.lines, Unclear::NoServer);
+            }
+        }
+    }
+
+    /// Takes a line without an event. It may have one inside a text, or its beginning.
+    fn take_other(&mut self, line: &str) {
+        if let Some(wrapped) = wrapped::read(line) {
+            return self.take_wrapped(wrapped);
+        }
+        self.spread = Spread::begin(self.lines, line);
+        if self.spread.is_none() {
+            self.fields.note(line);
+            self.skip(line);
+        }
+    }
+
+    fn take_wrapped(&mut self, Wrapped { package, stream, text, time, is_cut }: Wrapped<'_>) {
+        let is_same = |part: &Part| part.package == package && part.stream == stream;
+        let place = self.parts.iter().position(is_same);
+        let begun = place.map(|place| self.parts.swap_remove(place).text).unwrap_or_default();
+        let (package, text) = (package.into_owned(), begun + &text);
+        if is_cut {
+            return self.parts.push(Part { package, stream: stream.into_owned(), text });
+        }
+        self.source = package;
+        let events = self.events;
+        let text = text.replace(['\n', '\r'], " ");
+        let timed = time.and_then(|time| recognize::with_time(&text, time));
+        self.take_text(timed.unwrap_or(text).trim_end());
+        if events < self.events {
+            self.note("events are inside JSON strings");
+        }
+    }
+
+    /// Takes what has no end at the end of a file.
+    pub(crate) fn end_file(&mut self) {
+        if let Some(spread) = self.spread.take() {
+            self.give_up(&spread);
+        }
+        for Part { package, text, .. } in std::mem::take(&mut self.parts) {
+            self.source = package;
+            self.take_whole(text.trim_end());
+        }
+        self.source.clear();
+        self.cut = None;
+    }
+
+    /// Notes how the log is read, if that isn't what `docs/trace.md` describes.
+    fn note(&mut self, taken: &str) {
+        if !self.taken.iter().any(|known| known == taken) {
+            self.taken.push(taken.to_owned());
+        }
+    }
+
+    /// Takes what follows an event in its line. Some programs write the end of a line separately, so that another
+    /// thread's event can come first. Returns whether all are of this group.
+    fn take_rest(&mut self, mut rest: &str, group: Option<String>) -> bool {
+        let mut has_one_group = true;
+        while let Some(Found { what: Line::Event(event), before, after }) = recognize::read(rest) {
+            self.note_fault(before);
+            self.take_event(&event);
+            has_one_group &= event.group() == group;
+            rest = after;
+        }
+        self.note_fault(rest);
+        has_one_group
+    }
+
+    fn skip(&mut self, line: &str) {
+        self.skipped += 1;
+        if let Some(fault) = self.note_fault(line).filter(|_| self.damaged.is_none()) {
+            let why = format!("{} at character {}", fault.what, fault.column);
+            self.damaged = Some(Damage { line: self.lines, why });
+        }
+    }
+
+    /// Notes an event in this text that isn't valid JSON. One without an end is only a problem if others follow in the
+    /// same run.
+    fn note_fault(&mut self, text: &str) -> Option<Fault> {
+        let fault = recognize::fault(text)?;
+        if fault.is_cut {
+            self.cut = Some(self.lines);
+            return None;
+        }
+        self.current.remarks.add(self.lines, Unclear::Damaged(fault.what.clone()));
+        Some(fault)
+    }
+
+    fn take_event(&mut self, event: &Event) {
+        if self.events == problem::MAX_EVENTS {
+            self.problem = Some(Problem::TooManyEvents { line: self.lines });
+            return;
+        }
+        self.events += 1;
+        if let Some(line) = self.cut.take() {
+            self.current.remarks.add(line, Unclear::Damaged("its end is missing".to_owned()));
+        }
+        let group = event.group();
+        if let Some((field, _)) = group.as_ref().and_then(|group| group.split_once(' ')) {
+            self.note(&format!("“{field}” is the Raft group"));
+        }
+        self.current.go_to(&self.source, group);
+        if let Some(server) = event.starts_afresh() {
+            self.current.start_afresh(&server);
+        }
+        if event.overfills(&self.current) {
+            self.start_part();
+        }
+        event.add_to(&mut self.current, self.lines);
+        if let Some(report) = self.current.reports.last() {
+            self.survey.note(event, report.at);
+        }
+    }
+
+    fn start_run(&mut self, mut draft: Draft) {
+        draft.source.clone_from(&self.source);
+        draft.remarks = self.end_runs(Some(&draft.source));
+        self.current.add(draft);
+    }
+
+    /// Goes on in a run of its own, which has room for new servers instead of those that have left.
+    fn start_part(&mut self) {
+        let (source, group) = (self.current.source.clone(), self.current.group.clone());
+        let mut next = Draft::new(format!("from line {}", self.lines), None);
+        (next.source, next.group) = (source, group);
+        let full = std::mem::replace(&mut *self.current, next);
+        self.end_run(full);
+        self.note("more than 9 servers come and go, so the log is cut into runs");
+    }
+
+    /// Starts runs whose servers may have started already.
+    fn start_titled(&mut self, name: &str) {
+        let source = self.source.clone();
+        for mut draft in self.current.take(Some(&source)) {
+            let mut next = Draft::default();
+            if draft.has_only_starts() {
+                next = draft;
+            } else {
+                match draft.split_off_starts() {
+                    Ok(starts) => next = starts,
+                    Err(problem) => self.problem = Some(problem),
+                }
+                next.remarks = self.end_run(draft);
+            }
+            next.source.clone_from(&source);
+            next.set_title(name);
+            self.current.add(next);
+        }
+    }
+
+    /// Ends the runs of a source, or all. Returns the remarks if there is no event that they could belong to.
+    pub(crate) fn end_runs(&mut self, source: Option<&str>) -> Remarks {
+        let drafts = self.current.take(source);
+        drafts.into_iter().map(|draft| self.end_run(draft)).last().unwrap_or_default()
+    }
+
+    fn end_run(&mut self, draft: Draft) -> Remarks {
+        self.cut = None;
+        if draft.is_empty() {
+            return draft.remarks;
+        }
+        if self.problem.is_none() {
+            match draft.finish() {
+                Ok(runs) => self.finished.extend(runs),
+                Err(problem) => self.problem = Some(problem),
+            }
+        }
+        Remarks::default()
+    }
+}

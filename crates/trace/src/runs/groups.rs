@@ -1,0 +1,81 @@
+//! The runs that are being read: one for each Raft group, and for each program whose output is in the log.
+
+use std::ops::{Deref, DerefMut};
+
+use crate::runs::draft::Draft;
+
+/// The runs that are being read, one of which is the current one.
+pub(crate) struct Groups {
+    /// There is at least one.
+    drafts: Vec<Draft>,
+    current: usize,
+}
+
+impl Default for Groups {
+    fn default() -> Groups {
+        Groups { drafts: vec![Draft::default()], current: 0 }
+    }
+}
+
+impl Deref for Groups {
+    type Target = Draft;
+
+    fn deref(&self) -> &Draft {
+        &self.drafts[self.current]
+    }
+}
+
+impl DerefMut for Groups {
+    fn deref_mut(&mut self) -> &mut Draft {
+        &mut self.drafts[self.current]
+    }
+}
+
+impl Groups {
+    /// Continues with the run of this group.
+    pub(crate) fn go_to(&mut self, source: &str, group: Option<String>) {
+        let is_it = |draft: &Draft| draft.source == source && draft.group == group;
+        if is_it(self) {
+            return;
+        }
+        if self.is_empty() && self.group.is_none() {
+            (self.source, self.group) = (source.to_owned(), group);
+            return;
+        }
+        self.current = self.drafts.iter().position(is_it).unwrap_or_else(|| {
+            // Other programs have tests of their own.
+            let known = self.drafts.iter().find(|draft| draft.source == source);
+            let mut new = known.map_or_else(Draft::default, Draft::sibling);
+            (new.source, new.group) = (source.to_owned(), group);
+            self.drafts.push(new);
+            self.drafts.len() - 1
+        });
+    }
+
+    /// Takes all runs of a source, named after their groups if there are several.
+    pub(crate) fn take(&mut self, source: Option<&str>) -> Vec<Draft> {
+        let drafts = std::mem::take(self).drafts;
+        let is_taken = |draft: &Draft| source.is_none_or(|source| draft.source == source);
+        let (mut taken, rest): (Vec<Draft>, Vec<Draft>) = drafts.into_iter().partition(is_taken);
+        if !rest.is_empty() {
+            *self = Groups { drafts: rest, current: 0 };
+        }
+        if 1 < taken.iter().filter(|draft| !draft.is_empty()).count() {
+            for draft in &mut taken {
+                let names: Vec<String> =
+                    [draft.name.take(), draft.group.clone()].into_iter().flatten().collect();
+                draft.name = Some(names.join(", ")).filter(|name| !name.is_empty());
+            }
+        }
+        taken
+    }
+
+    /// Adds a run, and continues with it.
+    pub(crate) fn add(&mut self, draft: Draft) {
+        if self.is_empty() && self.drafts.len() == 1 {
+            self.drafts.clear();
+        }
+        self.drafts.push(draft);
+        self.current = self.drafts.len() - 1;
+    }
+}

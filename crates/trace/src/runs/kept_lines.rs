@@ -1,0 +1,120 @@
+//! Keeps the lines of a run, so that a scenario can contain them and they can be read again.
+
+use sim::{LogLine, Trace};
+
+use crate::objects::json::{self, Fault};
+
+/// The lines that have an event, as long as a run may fit into a scenario.
+pub(crate) struct Kept {
+    lines: Vec<LogLine>,
+    /// How many bytes still fit.
+    room: usize,
+    /// The last line that was dropped.
+    dropped: Option<u32>,
+}
+
+impl Default for Kept {
+    fn default() -> Kept {
+        Kept { lines: Vec::new(), room: Kept::MAX, dropped: None }
+    }
+}
+
+impl Kept {
+    /// A session has at most 1 MB, and also contains what was done by hand.
+    const MAX: usize = 700_000;
+    /// A line of a scenario has at most 32 KB.
+    const MAX_LINE: usize = 32_000;
+    /// What a scenario adds to each line.
+    const VERB: usize = "trace    \n".len();
+
+    /// Notes that another run may begin, which has room of its own.
+    pub(crate) fn expect_run(&mut self) {
+        self.room += Kept::MAX;
+    }
+
+    pub(crate) fn add(&mut self, number: u32, line: &str) {
+        let text = &line[line.find('{').unwrap_or_default()..];
+        let fits = text.len() <= Kept::MAX_LINE && text.len() + Kept::VERB <= self.room;
+        if !fits {
+            return self.drop_line(number);
+        }
+        self.room -= text.len() + Kept::VERB;
+        // Between the values of an object, a line end is only a space.
+        let text = text.replace(|letter| letter < ' ', " ");
+        self.lines.push(LogLine { number, text: text.trim_end().into() });
+    }
+
+    /// Notes that this line can't be kept.
+    pub(crate) fn drop_line(&mut self, number: u32) {
+        *self = Kept { lines: Vec::new(), room: 0, dropped: Some(number) };
+    }
+
+    /// Only these lines, which are in order.
+    pub(crate) fn part(&self, numbers: &[u32]) -> Kept {
+        let is_part = |line: &&LogLine| numbers.binary_search(&line.number).is_ok();
+        let dropped = self.dropped.filter(|dropped| numbers.first() <= Some(dropped));
+        Kept { lines: self.lines.iter().filter(is_part).cloned().collect(), room: Kept::MAX, dropped }
+    }
+
+    /// The trace with its lines, unless they are too long for a scenario.
+    pub(crate) fn add_to(self, trace: Trace) -> Trace {
+        let bytes: usize = self.lines.iter().map(|line| line.text.len() + Kept::VERB).sum();
+        if self.dropped.is_none() && bytes <= Kept::MAX { trace.with_lines(self.lines) } else { trace }
+    }
+}
+
+/// Why a line can't be a part of a trace.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct LineProblem {
+    /// The byte where the problem is.
+    pub at: usize,
+    /// What is wrong there, or what could stand there.
+    pub problem: String,
+}
+
+/// Why a line has no event.
+pub(crate) fn no_event(text: &str) -> LineProblem {
+    let start = text.find('{').unwrap_or_default();
+    if text.starts_with('{') && !text.trim_end().ends_with('}') {
+        return LineProblem { at: text.len(), problem: "the JSON object is not complete".to_owned() };
+    }
+    match json::fault(&text[start..]).filter(|fault| text.starts_with('{') && !fault.is_cut) {
+        Some(Fault { what, column, .. }) => {
+            LineProblem { at: column.saturating_sub(1), problem: format!("this is not valid JSON: {what}") }
+        }
+        None => LineProblem {
+            at: 0,
+            problem: "expected an event: a JSON object with at least a server, such as \
+                      {\"server\":1,\"state\":\"leader\",\"currentTerm\":1}"
+                .to_owned(),
+        },
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::reread;
+
+    #[test]
+    fn the_lines_of_a_trace_give_the_same_trace_again() {
+        let log =
+            "12:00 ready\n12:01 [s1] {\"server\":1, \"currentTerm\":1} \n\n{\"server\":3}\n{\"server\":2}";
+        let first = &crate::read(log.as_bytes()).expect("it has events").runs[0];
+        let lines = first.trace.lines().expect("it is short");
+        let numbers: Vec<u32> = lines.iter().map(|line| line.number).collect();
+        assert_eq!(numbers, [2, 4, 5]);
+        assert_eq!(&*lines[0].text, "{\"server\":1, \"currentTerm\":1}");
+
+        assert_eq!(reread(&first.trace).as_ref(), Some(first));
+    }
+
+    #[test]
+    fn a_trace_keeps_no_lines_that_are_too_long_for_a_scenario() {
+        let is_kept =
+            |log: String| crate::read(log.as_bytes()).expect("it has events").runs[0].trace.lines().is_some();
+        let event = "{\"server\":1}\n";
+        assert!(is_kept(event.repeat(30_000)));
+        assert!(!is_kept(event.repeat(40_000)));
+        assert!(!is_kept(format!("{event}{{\"server\":1,\"log\":[{}1]}}", "1,".repeat(20_000))));
+    }
+}
