@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::hint::black_box;
 
-use harness::{Command, Load, SERVERS};
+use harness::{CommandBytes, Load, SERVERS};
 use raft::{
     ClientCommand, ClientId, Config, Effect, Input, Mark, Membership, Message, Recovered, Server, ServerId,
     ServerSet, Time,
@@ -15,10 +15,10 @@ const LEADER: usize = 0;
 ///
 /// Writes are not stored, because the servers keep their own logs. The `raft` crate does the same with
 /// `MemStorage`.
-pub struct Cluster {
+pub struct OurCluster {
     load: Load,
     servers: Vec<Server>,
-    disks: [Disk; SERVERS as usize],
+    disks: [InstantDisk; SERVERS as usize],
     /// The effects of the last step, including reasons.
     effects: Vec<Effect>,
     /// The number of reasons so far.
@@ -28,24 +28,24 @@ pub struct Cluster {
 }
 
 #[derive(Clone, Copy, Default)]
-struct Disk {
+struct InstantDisk {
     /// The last write on the disk.
     held: Mark,
     /// The last write that the server knows to be on the disk.
     told: Mark,
 }
 
-impl harness::Cluster for Cluster {
+impl harness::Implementation for OurCluster {
     type Message = Message;
 
-    fn start(load: Load, mail: &mut VecDeque<Message>) -> Cluster {
+    fn start(load: Load, mail: &mut VecDeque<Message>) -> OurCluster {
         let max_in_flight = if load.batched { 1 } else { 256 };
         let config = Config { no_op: true, backtracking: true, max_in_flight, ..Config::default() };
         let members = ServerSet::first(SERVERS);
         let start = |id: ServerId| {
             Server::new(Time::ZERO, id, config, Recovered::empty(Membership::of(members)), id.number().into())
         };
-        let mut cluster = Cluster {
+        let mut cluster = OurCluster {
             load,
             servers: members.iter().map(start).collect(),
             disks: Default::default(),
@@ -59,7 +59,7 @@ impl harness::Cluster for Cluster {
         cluster
     }
 
-    fn propose(&mut self, commands: impl Iterator<Item = Command>, mail: &mut VecDeque<Message>) {
+    fn propose(&mut self, commands: impl Iterator<Item = CommandBytes>, mail: &mut VecDeque<Message>) {
         for command in commands {
             self.proposed += 1;
             let (client, serial) = (ClientId(1), self.proposed);
@@ -83,7 +83,7 @@ impl harness::Cluster for Cluster {
     }
 }
 
-impl Cluster {
+impl OurCluster {
     fn input(&mut self, server: usize, input: Input, mail: &mut VecDeque<Message>) {
         self.servers[server].step(Time::ZERO, input, &mut self.effects);
         for effect in black_box(&self.effects) {

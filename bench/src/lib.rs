@@ -8,7 +8,7 @@ pub use hour::{clone_world, keyframes, record, seek};
 pub use reordering::{CaughtUp, SEEDS, catch_up};
 
 use check::Judges;
-use cluster::Cluster;
+use cluster::OurCluster;
 use experiment::Experiment;
 use harness::Load;
 use raft::{Duration, Time};
@@ -55,7 +55,7 @@ fn under_load() -> Setup {
 /// Runs five servers with a window of commands. Returns the number of messages.
 #[unsafe(no_mangle)]
 pub extern "C" fn replicate(window: u32, batched: bool, commits: u32) -> u32 {
-    harness::run::<Cluster>(Load { window, batched }, commits)
+    harness::run::<OurCluster>(Load { window, batched }, commits)
 }
 
 /// Runs the scenario with this name. Returns the number of messages or events.
@@ -64,7 +64,7 @@ pub fn run(scenario: &str, count: u32) -> u32 {
     match scenario {
         "simulation" => simulate(count),
         "experiment" => experiment(count),
-        _ => harness::run::<Cluster>(Load::named(scenario), count),
+        _ => harness::run::<OurCluster>(Load::named(scenario), count),
     }
 }
 

@@ -18,7 +18,7 @@ use crate::trace;
 
 /// A parsed command.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Command {
+pub(crate) enum Subcommand {
     /// Run scenarios.
     Run(run::Options),
     /// Run the swarm.
@@ -68,7 +68,7 @@ raft-lab adapter LANGUAGE  print what your program needs for that
 /// # Errors
 ///
 /// What is invalid, and what is valid instead.
-pub(crate) fn parse(words: &[String]) -> Result<Command, String> {
+pub(crate) fn parse(words: &[String]) -> Result<Subcommand, String> {
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     match words.as_slice() {
         ["run", words @ ..] => parse_run(words),
@@ -77,7 +77,7 @@ pub(crate) fn parse(words: &[String]) -> Result<Command, String> {
         ["explore", words @ ..] => parse_explore(words),
         ["catch", words @ ..] => parse_catch(words),
         ["check-codes", words @ ..] => parse_check_codes(words),
-        words => parse_portable(words, USAGE).map(Command::Portable),
+        words => parse_portable(words, USAGE).map(Subcommand::Portable),
     }
 }
 
@@ -98,22 +98,22 @@ pub(crate) fn parse_portable(words: &[&str], others: &str) -> Result<Portable, S
 }
 
 /// The command that prints a help text.
-fn help(text: String) -> Command {
-    Command::Portable(Portable::Help(text))
+fn help(text: String) -> Subcommand {
+    Subcommand::Portable(Portable::Help(text))
 }
 
-fn parse_run(words: &[&str]) -> Result<Command, String> {
+fn parse_run(words: &[&str]) -> Result<Subcommand, String> {
     let mut options = run::Options::default();
-    let mut words = Words::new(words);
+    let mut words = Arguments::new(words);
     while let Some(word) = words.next()? {
         match word {
-            Word::Plain(file) => options.files.push(file.to_owned()),
-            Word::Option("--why") => options.why = true,
-            Word::Option("--all") => (options.why, options.all) = (true, true),
-            Word::Option("--json") => options.json = true,
-            Word::Option("--answer") => options.answers.push(words.value("--answer")?.to_owned()),
-            Word::Option("--help" | "-h") => return Ok(help(run::help())),
-            Word::Option(other) => {
+            Argument::Plain(file) => options.files.push(file.to_owned()),
+            Argument::Option("--why") => options.why = true,
+            Argument::Option("--all") => (options.why, options.all) = (true, true),
+            Argument::Option("--json") => options.json = true,
+            Argument::Option("--answer") => options.answers.push(words.value("--answer")?.to_owned()),
+            Argument::Option("--help" | "-h") => return Ok(help(run::help())),
+            Argument::Option(other) => {
                 return Err(format!(
                     "unknown option `{other}`: `run` takes --why, --all, --json, --answer and --help"
                 ));
@@ -125,18 +125,18 @@ fn parse_run(words: &[&str]) -> Result<Command, String> {
                     `raft-lab run log-figure-8`"
             .to_owned());
     }
-    Ok(Command::Run(options))
+    Ok(Subcommand::Run(options))
 }
 
-fn parse_swarm(words: &[&str]) -> Result<Command, String> {
+fn parse_swarm(words: &[&str]) -> Result<Subcommand, String> {
     let (mut seeds, mut from, mut seconds, mut quarry) = (None, None, None, Quarry::Nothing);
-    let mut words = Words::new(words);
+    let mut words = Arguments::new(words);
     while let Some(word) = words.next()? {
         match word {
-            Word::Option("--seeds") => seeds = Some(words.number("--seeds", 1..=1_000_000_000)?),
-            Word::Option("--from") => from = Some(words.number("--from", 0..=u64::MAX)?),
-            Word::Option("--seconds") => seconds = Some(words.number("--seconds", 1..=3_600)?),
-            Word::Option(option @ ("--flaw" | "--flaws")) => {
+            Argument::Option("--seeds") => seeds = Some(words.number("--seeds", 1..=1_000_000_000)?),
+            Argument::Option("--from") => from = Some(words.number("--from", 0..=u64::MAX)?),
+            Argument::Option("--seconds") => seconds = Some(words.number("--seconds", 1..=3_600)?),
+            Argument::Option(option @ ("--flaw" | "--flaws")) => {
                 if quarry != Quarry::Nothing {
                     return Err("use either --flaw NAME once, or --flaws".to_owned());
                 }
@@ -146,8 +146,8 @@ fn parse_swarm(words: &[&str]) -> Result<Command, String> {
                     Quarry::Flaw(flaw(words.value(option)?)?)
                 };
             }
-            Word::Option("--help" | "-h") => return Ok(help(swarm::HELP.to_owned())),
-            Word::Option(other) | Word::Plain(other) => {
+            Argument::Option("--help" | "-h") => return Ok(help(swarm::HELP.to_owned())),
+            Argument::Option(other) | Argument::Plain(other) => {
                 return Err(format!(
                     "unknown argument `{other}`: `swarm` takes --seeds N, --from SEED, --seconds S, \
                      --flaw NAME, --flaws and --help"
@@ -162,23 +162,23 @@ fn parse_swarm(words: &[&str]) -> Result<Command, String> {
     }
     let (seeds, from) = (seeds.unwrap_or(quarry.seeds()), from.unwrap_or(1));
     match from.checked_add(seeds - 1) {
-        Some(_) => Ok(Command::Swarm(swarm::Options { quarry, seeds, from, seconds })),
+        Some(_) => Ok(Subcommand::Swarm(swarm::Options { quarry, seeds, from, seconds })),
         None => {
             Err(format!("{seeds} seeds are too many with --from {from}: the highest seed is {}", u64::MAX))
         }
     }
 }
 
-fn parse_experiment(words: &[&str]) -> Result<Command, String> {
+fn parse_experiment(words: &[&str]) -> Result<Subcommand, String> {
     let (mut names, mut trials, mut csv) = (Vec::new(), Survey::TRIALS, false);
-    let mut words = Words::new(words);
+    let mut words = Arguments::new(words);
     while let Some(word) = words.next()? {
         match word {
-            Word::Plain(name) => names.push(name),
-            Word::Option("--trials") => trials = words.number("--trials", 1..=100_000)?,
-            Word::Option("--csv") => csv = true,
-            Word::Option("--help" | "-h") => return Ok(help(measure::help())),
-            Word::Option(other) => {
+            Argument::Plain(name) => names.push(name),
+            Argument::Option("--trials") => trials = words.number("--trials", 1..=100_000)?,
+            Argument::Option("--csv") => csv = true,
+            Argument::Option("--help" | "-h") => return Ok(help(measure::help())),
+            Argument::Option(other) => {
                 return Err(format!(
                     "unknown option `{other}`: `experiment` takes --trials N, --csv and --help"
                 ));
@@ -193,21 +193,21 @@ fn parse_experiment(words: &[&str]) -> Result<Command, String> {
     };
     let question =
         Question::named(name).ok_or_else(|| format!("unknown experiment `{name}`. Names: {known}"))?;
-    Ok(Command::Experiment(measure::Options { question, file, trials, csv }))
+    Ok(Subcommand::Experiment(measure::Options { question, file, trials, csv }))
 }
 
-fn parse_explore(words: &[&str]) -> Result<Command, String> {
+fn parse_explore(words: &[&str]) -> Result<Subcommand, String> {
     let mut options = explore::Options { file: None, timeouts: 2, requests: 1, crashes: 0 };
-    let mut words = Words::new(words);
+    let mut words = Arguments::new(words);
     while let Some(word) = words.next()? {
         let mut count = |name| words.number(name, 0..=9).map(|count| count as u8);
         match word {
-            Word::Plain(file) if options.file.is_none() => options.file = Some(file.to_owned()),
-            Word::Option("--timeouts") => options.timeouts = count("--timeouts")?,
-            Word::Option("--requests") => options.requests = count("--requests")?,
-            Word::Option("--crashes") => options.crashes = count("--crashes")?,
-            Word::Option("--help" | "-h") => return Ok(help(explore::HELP.to_owned())),
-            Word::Option(other) | Word::Plain(other) => {
+            Argument::Plain(file) if options.file.is_none() => options.file = Some(file.to_owned()),
+            Argument::Option("--timeouts") => options.timeouts = count("--timeouts")?,
+            Argument::Option("--requests") => options.requests = count("--requests")?,
+            Argument::Option("--crashes") => options.crashes = count("--crashes")?,
+            Argument::Option("--help" | "-h") => return Ok(help(explore::HELP.to_owned())),
+            Argument::Option(other) | Argument::Plain(other) => {
                 return Err(format!(
                     "unknown argument `{other}`: `explore` takes one FILE, --timeouts N, --requests N, --crashes N \
                      and --help"
@@ -215,22 +215,22 @@ fn parse_explore(words: &[&str]) -> Result<Command, String> {
             }
         }
     }
-    Ok(Command::Explore(options))
+    Ok(Subcommand::Explore(options))
 }
 
 fn parse_trace(words: &[&str]) -> Result<Portable, String> {
     let mut options = trace::Options::default();
-    let mut words = Words::new(words);
+    let mut words = Arguments::new(words);
     while let Some(word) = words.next()? {
         match word {
-            Word::Plain(file) => options.files.push(file.to_owned()),
-            Word::Option("--json") => options.json = true,
-            Word::Option("--fields") => {
+            Argument::Plain(file) => options.files.push(file.to_owned()),
+            Argument::Option("--json") => options.json = true,
+            Argument::Option("--fields") => {
                 let names = words.value("--fields")?;
                 options.names = ::trace::Names::parse(names).map_err(|why| format!("--fields: {why}"))?;
             }
-            Word::Option("--help" | "-h") => return Ok(Portable::Help(trace::HELP.to_owned())),
-            Word::Option(other) => {
+            Argument::Option("--help" | "-h") => return Ok(Portable::Help(trace::HELP.to_owned())),
+            Argument::Option(other) => {
                 return Err(format!(
                     "unknown option `{other}`: `trace` takes --json, --fields NAMES and --help"
                 ));
@@ -252,14 +252,14 @@ fn parse_try(words: &[&str]) -> Result<Portable, String> {
     let all = FAULTS.map(|(name, _)| name);
     let mut options =
         own::Options { program, servers: 3, seeds: 200, from: 1, seconds: 10, faults: None, fields: None };
-    let mut words = Words::new(&words[..own]);
+    let mut words = Arguments::new(&words[..own]);
     while let Some(word) = words.next()? {
         match word {
-            Word::Option("--servers") => options.servers = words.number("--servers", 1..=9)? as u8,
-            Word::Option("--seeds") => options.seeds = words.number("--seeds", 1..=1_000_000_000)?,
-            Word::Option("--from") => options.from = words.number("--from", 0..=1_000_000_000)?,
-            Word::Option("--seconds") => options.seconds = words.number("--seconds", 1..=3_600)?,
-            Word::Option("--faults") => {
+            Argument::Option("--servers") => options.servers = words.number("--servers", 1..=9)? as u8,
+            Argument::Option("--seeds") => options.seeds = words.number("--seeds", 1..=1_000_000_000)?,
+            Argument::Option("--from") => options.from = words.number("--from", 0..=1_000_000_000)?,
+            Argument::Option("--seconds") => options.seconds = words.number("--seconds", 1..=3_600)?,
+            Argument::Option("--faults") => {
                 let named = |name: &str| {
                     let known = all.iter().copied().find(|known| *known == name);
                     known
@@ -268,7 +268,7 @@ fn parse_try(words: &[&str]) -> Result<Portable, String> {
                 let names = words.value("--faults")?.split(',').filter(|name| *name != "none");
                 options.faults = Some(names.map(named).collect::<Result<_, _>>()?);
             }
-            Word::Option("--fields") => {
+            Argument::Option("--fields") => {
                 let fields = words.value("--fields")?;
                 let is_pair = |pair: &str| pair.split_once('=').is_some_and(|(field, _)| !field.is_empty());
                 if !fields.split(',').all(is_pair) {
@@ -278,14 +278,14 @@ fn parse_try(words: &[&str]) -> Result<Portable, String> {
                 }
                 options.fields = Some(fields.to_owned());
             }
-            Word::Option("--help" | "-h") => return Ok(Portable::Help(own::HELP.to_owned())),
-            Word::Option(other) => {
+            Argument::Option("--help" | "-h") => return Ok(Portable::Help(own::HELP.to_owned())),
+            Argument::Option(other) => {
                 return Err(format!(
                     "unknown option `{other}`: `try` takes --servers N, --seeds N, --from SEED, --seconds S, \
                      --faults NAMES, --fields NAMES and --help"
                 ));
             }
-            Word::Plain(other) => {
+            Argument::Plain(other) => {
                 return Err(format!("write `--` before your program, as in `raft-lab try -- {other}`"));
             }
         }
@@ -307,21 +307,21 @@ fn parse_adapter(words: &[&str]) -> Result<Portable, String> {
     })
 }
 
-fn parse_catch(words: &[&str]) -> Result<Command, String> {
+fn parse_catch(words: &[&str]) -> Result<Subcommand, String> {
     let (mut files, mut json, mut number) = (Vec::new(), false, None);
-    let mut words = Words::new(words);
+    let mut words = Arguments::new(words);
     while let Some(word) = words.next()? {
         match word {
-            Word::Plain(file) => files.push(file),
-            Word::Option("--json") => json = true,
-            Word::Option("--for") => {
+            Argument::Plain(file) => files.push(file),
+            Argument::Option("--json") => json = true,
+            Argument::Option("--for") => {
                 let text = words.value("--for")?;
                 let read = Number::typed(text);
                 number =
                     Some(read.ok_or_else(|| format!("`--for` takes a number or a user name, not `{text}`"))?);
             }
-            Word::Option("--help" | "-h") => return Ok(help(catch::help())),
-            Word::Option(other) => {
+            Argument::Option("--help" | "-h") => return Ok(help(catch::help())),
+            Argument::Option(other) => {
                 return Err(format!(
                     "unknown option `{other}`: `catch` takes --json, --for NUMBER and --help"
                 ));
@@ -333,20 +333,20 @@ fn parse_catch(words: &[&str]) -> Result<Command, String> {
             "`catch` needs one FILE, or `-` for standard input, as in `raft-lab catch tests.raft`".to_owned()
         );
     };
-    Ok(Command::Catch(catch::Options { file: file.to_owned(), json, number }))
+    Ok(Subcommand::Catch(catch::Options { file: file.to_owned(), json, number }))
 }
 
-fn parse_check_codes(words: &[&str]) -> Result<Command, String> {
+fn parse_check_codes(words: &[&str]) -> Result<Subcommand, String> {
     let (mut tables, mut options) = (Vec::new(), codes::Options::default());
-    let mut words = Words::new(words);
+    let mut words = Arguments::new(words);
     while let Some(word) = words.next()? {
         match word {
-            Word::Plain(file) if file.ends_with(".raft") => options.scenarios.push(file.to_owned()),
-            Word::Plain(file) => tables.push(file),
-            Word::Option("--grades") => options.grades = true,
-            Word::Option("--table") => options.table = true,
-            Word::Option("--help" | "-h") => return Ok(help(codes::HELP.to_owned())),
-            Word::Option(other) => {
+            Argument::Plain(file) if file.ends_with(".raft") => options.scenarios.push(file.to_owned()),
+            Argument::Plain(file) => tables.push(file),
+            Argument::Option("--grades") => options.grades = true,
+            Argument::Option("--table") => options.table = true,
+            Argument::Option("--help" | "-h") => return Ok(help(codes::HELP.to_owned())),
+            Argument::Option(other) => {
                 return Err(format!(
                     "unknown option `{other}`: `check-codes` takes --grades, --table and --help"
                 ));
@@ -359,7 +359,7 @@ fn parse_check_codes(words: &[&str]) -> Result<Command, String> {
             .to_owned());
     };
     options.file = file.to_owned();
-    Ok(Command::CheckCodes(options))
+    Ok(Subcommand::CheckCodes(options))
 }
 
 fn flaw(name: &str) -> Result<Flaw, String> {
@@ -370,7 +370,7 @@ fn flaw(name: &str) -> Result<Flaw, String> {
 }
 
 /// The arguments of a command, with `--option=value` split.
-struct Words<'a> {
+struct Arguments<'a> {
     rest: std::slice::Iter<'a, &'a str>,
     /// An option's `=value` that was not read yet.
     value: Option<(&'a str, &'a str)>,
@@ -378,17 +378,17 @@ struct Words<'a> {
     only_plain: bool,
 }
 
-enum Word<'a> {
+enum Argument<'a> {
     Option(&'a str),
     Plain(&'a str),
 }
 
-impl<'a> Words<'a> {
-    fn new(words: &'a [&'a str]) -> Words<'a> {
-        Words { rest: words.iter(), value: None, only_plain: false }
+impl<'a> Arguments<'a> {
+    fn new(words: &'a [&'a str]) -> Arguments<'a> {
+        Arguments { rest: words.iter(), value: None, only_plain: false }
     }
 
-    fn next(&mut self) -> Result<Option<Word<'a>>, String> {
+    fn next(&mut self) -> Result<Option<Argument<'a>>, String> {
         if let Some((option, value)) = self.value.take() {
             return Err(format!("`{option}` takes no value, but got `{value}`"));
         }
@@ -400,9 +400,9 @@ impl<'a> Words<'a> {
             Some(word) if !self.only_plain && word.len() > 1 && word.starts_with('-') => {
                 let (option, value) = word.split_once('=').map_or((word, None), |(o, v)| (o, Some((o, v))));
                 self.value = value;
-                Some(Word::Option(option))
+                Some(Argument::Option(option))
             }
-            word => word.map(Word::Plain),
+            word => word.map(Argument::Plain),
         })
     }
 
@@ -423,12 +423,12 @@ impl<'a> Words<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Command, Portable, parse};
+    use super::{Portable, Subcommand, parse};
     use crate::run;
     use crate::swarm::{self, Quarry};
     use raft::Flaw;
 
-    fn parsed(line: &str) -> Result<Command, String> {
+    fn parsed(line: &str) -> Result<Subcommand, String> {
         parse(&line.split_whitespace().map(str::to_owned).collect::<Vec<_>>())
     }
 
@@ -438,7 +438,7 @@ mod tests {
             let files = files.iter().map(|file| (*file).to_owned()).collect();
             assert_eq!(
                 parsed(line),
-                Ok(Command::Run(run::Options { files, why, all, json, answers: Vec::new() })),
+                Ok(Subcommand::Run(run::Options { files, why, all, json, answers: Vec::new() })),
                 "{line}"
             );
         };
@@ -450,7 +450,7 @@ mod tests {
 
     #[test]
     fn run_takes_answers_in_order() {
-        let Ok(Command::Run(options)) = parsed("run --answer yes a.raft --answer=-3") else { panic!() };
+        let Ok(Subcommand::Run(options)) = parsed("run --answer yes a.raft --answer=-3") else { panic!() };
         assert_eq!(options.answers, ["yes", "-3"]);
     }
 
@@ -458,7 +458,7 @@ mod tests {
     fn swarm_has_a_default_for_everything() {
         let check = |line: &str, quarry, seeds, from, seconds| {
             let options = swarm::Options { quarry, seeds, from, seconds };
-            assert_eq!(parsed(line), Ok(Command::Swarm(options)), "{line}");
+            assert_eq!(parsed(line), Ok(Subcommand::Swarm(options)), "{line}");
         };
         check("swarm", Quarry::Nothing, 2_000, 1, None);
         check("swarm --seeds 7 --from=0 --seconds=3", Quarry::Nothing, 7, 0, Some(3));
@@ -482,7 +482,7 @@ mod tests {
             "catch --help",
             "check-codes -h",
         ] {
-            assert!(matches!(parsed(line), Ok(Command::Portable(Portable::Help(_)))), "{line}");
+            assert!(matches!(parsed(line), Ok(Subcommand::Portable(Portable::Help(_)))), "{line}");
         }
     }
 

@@ -56,39 +56,39 @@ pub(crate) struct Options {
 }
 
 #[derive(Serialize)]
-struct Report<'a> {
+struct SuiteJson<'a> {
     file: &'a str,
     caught: usize,
     all: usize,
-    flaws: Vec<Line<'a>>,
-    scenarios: Vec<Scenario<'a>>,
+    flaws: Vec<FlawJson<'a>>,
+    scenarios: Vec<TestJson<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     code: Option<String>,
 }
 
 #[derive(Serialize)]
-struct Line<'a> {
+struct FlawJson<'a> {
     flaw: &'static str,
     does: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
-    caught_by: Option<Name<'a>>,
+    caught_by: Option<TestNameJson<'a>>,
 }
 
 #[derive(Serialize)]
-struct Name<'a> {
+struct TestNameJson<'a> {
     title: &'a str,
     line: u32,
 }
 
 #[derive(Serialize)]
-struct Scenario<'a> {
+struct TestJson<'a> {
     #[serde(flatten)]
-    name: Name<'a>,
-    failures: Vec<Failure>,
+    name: TestNameJson<'a>,
+    failures: Vec<SuiteFailureJson>,
 }
 
 #[derive(Serialize)]
-struct Failure {
+struct SuiteFailureJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     line: Option<u32>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -125,15 +125,15 @@ fn read(file: &str, input: &mut dyn Read) -> Result<String, String> {
     scenario::text_of(&bytes.map_err(|why| format!("can't read this file: {why}"))?)
 }
 
-fn report<'a>(options: &'a Options, suite: &'a Suite) -> Report<'a> {
-    let line = |Level { flaw, .. }| Line {
+fn report<'a>(options: &'a Options, suite: &'a Suite) -> SuiteJson<'a> {
+    let line = |Level { flaw, .. }| FlawJson {
         flaw: flaw.name(),
         does: flaw_does(flaw),
         caught_by: suite.catches(flaw).map(name),
     };
-    let flaws: Vec<Line<'_>> = Level::all().map(line).collect();
+    let flaws: Vec<FlawJson<'_>> = Level::all().map(line).collect();
     let code = options.number.as_ref().and_then(|number| Code::of_caught(number, suite));
-    Report {
+    SuiteJson {
         file: &options.file,
         caught: flaws.iter().filter(|line| line.caught_by.is_some()).count(),
         all: flaws.len(),
@@ -141,21 +141,21 @@ fn report<'a>(options: &'a Options, suite: &'a Suite) -> Report<'a> {
         scenarios: suite
             .tests
             .iter()
-            .map(|test| Scenario { name: name(test), failures: failures(test) })
+            .map(|test| TestJson { name: name(test), failures: failures(test) })
             .collect(),
         code: code.map(|code| code.to_string()),
     }
 }
 
-fn name(test: &Test) -> Name<'_> {
-    Name { title: &test.title, line: test.line }
+fn name(test: &Test) -> TestNameJson<'_> {
+    TestNameJson { title: &test.title, line: test.line }
 }
 
-fn failures(test: &Test) -> Vec<Failure> {
+fn failures(test: &Test) -> Vec<SuiteFailureJson> {
     match &test.scenario {
         Ok(_) => Vec::new(),
         Err(Fault::Invalid(errors)) => {
-            let failure = |error: &ScenarioError| Failure {
+            let failure = |error: &ScenarioError| SuiteFailureJson {
                 line: Some(error.line),
                 column: Some(error.column),
                 message: error.message(),
@@ -164,15 +164,19 @@ fn failures(test: &Test) -> Vec<Failure> {
         }
         Err(Fault::FailsOnCorrect(Failed { seed, failure, .. })) => {
             let message = format!("fails on correct Raft with seed {seed}: {}", failure.message);
-            vec![Failure { line: Some(failure.line).filter(|line| 0 < *line), column: None, message }]
+            vec![SuiteFailureJson {
+                line: Some(failure.line).filter(|line| 0 < *line),
+                column: None,
+                message,
+            }]
         }
     }
 }
 
-fn tell(report: &Report<'_>, screen: &mut Screen<'_>) {
-    for Line { flaw, does, caught_by } in &report.flaws {
+fn tell(report: &SuiteJson<'_>, screen: &mut Screen<'_>) {
+    for FlawJson { flaw, does, caught_by } in &report.flaws {
         let (verdict, by) = match caught_by {
-            Some(Name { title, line }) => {
+            Some(TestNameJson { title, line }) => {
                 (screen.paint(Tone::Good, "caught"), format!("line {line}: {}", harmless(title)))
             }
             None => (screen.paint(Tone::Bad, "missed"), screen.paint(Tone::Quiet, does)),
@@ -184,8 +188,8 @@ fn tell(report: &Report<'_>, screen: &mut Screen<'_>) {
         screen.say(code);
     }
     let file = if report.file == "-" { "standard input" } else { report.file };
-    for Scenario { name, failures } in &report.scenarios {
-        for Failure { line, column, message } in failures {
+    for TestJson { name, failures } in &report.scenarios {
+        for SuiteFailureJson { line, column, message } in failures {
             let column = column.map_or(String::new(), |column| format!(":{column}"));
             let place = format!("{file}:{}{column}", line.unwrap_or(name.line));
             screen.complain(&harmless(&format!("{place}: {message}")));

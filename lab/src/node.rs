@@ -80,10 +80,11 @@ extern "C" {
 /// Runs the command, and returns the exit status.
 #[wasm_bindgen]
 pub fn run(words: Vec<String>, colours: bool, node: Node) -> u8 {
-    let (mut results, mut problems) = (File { node: &node, number: 1 }, File { node: &node, number: 2 });
+    let (mut results, mut problems) =
+        (NodeFile { node: &node, number: 1 }, NodeFile { node: &node, number: 2 });
     let told = node.clone();
     panic::set_hook(Box::new(move |panic| {
-        let _ = writeln!(File { node: &told, number: 2 }, "{panic}");
+        let _ = writeln!(NodeFile { node: &told, number: 2 }, "{panic}");
     }));
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     let screen = Screen::new(&mut results, &mut problems, colours);
@@ -91,18 +92,18 @@ pub fn run(words: Vec<String>, colours: bool, node: Node) -> u8 {
 }
 
 /// An open file.
-struct File<'a> {
+struct NodeFile<'a> {
     node: &'a Node,
     number: i32,
 }
 
-impl Read for File<'_> {
+impl Read for NodeFile<'_> {
     fn read(&mut self, part: &mut [u8]) -> io::Result<usize> {
         Ok(self.node.read(self.number, part)?)
     }
 }
 
-impl Write for File<'_> {
+impl Write for NodeFile<'_> {
     fn write(&mut self, part: &[u8]) -> io::Result<usize> {
         Ok(self.node.write(self.number, part)?)
     }
@@ -122,7 +123,7 @@ impl From<Problem> for io::Error {
 impl Machine for Node {
     fn open(&self, file: &str) -> io::Result<Box<dyn Read + '_>> {
         let number = if file == "-" { 0 } else { self.open(file)? };
-        Ok(Box::new(File { node: self, number }))
+        Ok(Box::new(NodeFile { node: self, number }))
     }
 
     fn save(&self, file: &str, text: &str) -> io::Result<()> {

@@ -51,18 +51,18 @@ pub(crate) struct Options {
 
 /// The result of a run.
 #[derive(Serialize)]
-struct Report<'a> {
+struct TraceJson<'a> {
     file: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
     run: Option<&'a str>,
     servers: &'a [String],
     events: usize,
     skipped: u32,
-    mistakes: Vec<Mistake>,
+    mistakes: Vec<MistakeJson>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    harmless: Vec<Mistake>,
-    violations: Vec<Violation>,
-    remarks: Vec<Remark>,
+    harmless: Vec<MistakeJson>,
+    violations: Vec<TraceViolationJson>,
+    remarks: Vec<RemarkJson>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     taken: Vec<&'a str>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -70,7 +70,7 @@ struct Report<'a> {
 }
 
 #[derive(Serialize)]
-struct Mistake {
+struct MistakeJson {
     line: u32,
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<String>,
@@ -83,14 +83,14 @@ struct Mistake {
 }
 
 #[derive(Serialize)]
-struct Violation {
+struct TraceViolationJson {
     property: &'static str,
     detail: String,
     at_us: u64,
 }
 
 #[derive(Serialize)]
-struct Remark {
+struct RemarkJson {
     line: u32,
     #[serde(skip_serializing_if = "Option::is_none")]
     file: Option<String>,
@@ -103,11 +103,11 @@ struct Unreadable<'a> {
     file: &'a str,
     problem: &'a str,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    fields: Vec<Field<'a>>,
+    fields: Vec<FieldJson<'a>>,
 }
 
 #[derive(Serialize)]
-struct Field<'a> {
+struct FieldJson<'a> {
     name: &'a str,
     example: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -167,7 +167,7 @@ fn complain<'a>(
     screen: &mut Screen<'_>,
 ) {
     if json {
-        let field = |field: &'a trace::FoundField| Field {
+        let field = |field: &'a trace::FoundField| FieldJson {
             name: &field.name,
             example: &field.example,
             likely: field.likely,
@@ -188,7 +188,7 @@ fn complain<'a>(
     }
 }
 
-fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> Report<'a> {
+fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> TraceJson<'a> {
     let scenario = Scenario { title: None, setup: scenario::replayed(run), lines: Vec::new() };
     let mut experiment = Experiment::new(scenario).expect("the reader checks the number of servers");
     while experiment.step() {}
@@ -200,23 +200,23 @@ fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> Report<'a> {
         let Sentence { headline, detail, .. } = scenario::narrate_mistake(server, mistake);
         let (section, rule, at_us) = (mistake.rule().section(), mistake.rule().name(), at.as_micros());
         let (file, line) = place(line);
-        Mistake { line, file, server: server.number(), at_us, headline, detail, section, rule }
+        MistakeJson { line, file, server: server.number(), at_us, headline, detail, section, rule }
     };
     let mistake = |mark: &TimelineMark| {
         let MarkKind::Mistake(server, line, mistake) = mark.kind else { return None };
         Some(made(mark.from.at, server, line, mistake))
     };
     let harmless = experiment.world().harmless_mistakes().iter();
-    let violation = |verdict: &check::Verdict| Violation {
+    let violation = |verdict: &check::Verdict| TraceViolationJson {
         property: verdict.property.id(),
         detail: scenario::narrate_verdict(verdict).detail,
         at_us: verdict.at.as_micros(),
     };
     let remark = |remark: &trace::Remark| {
         let (file, line) = place(remark.line);
-        Remark { line, file, count: remark.count, text: remark.unclear.to_string() }
+        RemarkJson { line, file, count: remark.count, text: remark.unclear.to_string() }
     };
-    Report {
+    TraceJson {
         file: name,
         run: run.name.as_deref(),
         servers: &run.servers,
@@ -235,7 +235,7 @@ fn print_json(report: &impl Serialize, screen: &mut Screen<'_>) {
     screen.say(&serde_json::to_string(report).expect("it has only text and numbers"));
 }
 
-fn print(report: &Report<'_>, run: &Run, screen: &mut Screen<'_>) {
+fn print(report: &TraceJson<'_>, run: &Run, screen: &mut Screen<'_>) {
     let named = |text: &str| harmless(&run.with_own_names(text));
     let name =
         [Some(report.file), report.run].into_iter().flatten().map(harmless).collect::<Vec<_>>().join(": ");
@@ -248,8 +248,8 @@ fn print(report: &Report<'_>, run: &Run, screen: &mut Screen<'_>) {
     let servers = screen.paint(Tone::Quiet, names.join(", "));
     let events = if report.events == 1 { "event" } else { "events" };
     screen.say(&format!("  {} {events} of {servers}", report.events));
-    let tell = |mistake: &Mistake, tone: Tone, screen: &mut Screen<'_>| {
-        let Mistake { line, file, at_us, headline, detail, section, rule, .. } = mistake;
+    let tell = |mistake: &MistakeJson, tone: Tone, screen: &mut Screen<'_>| {
+        let MistakeJson { line, file, at_us, headline, detail, section, rule, .. } = mistake;
         let place = place(file.as_ref(), *line);
         screen.say(&format!("  {}", screen.paint(tone, format!("{place}: {}", named(headline)))));
         screen.say(&format!("    {} ({section}, {rule}; at {} s)", named(detail), seconds(*at_us)));
@@ -260,7 +260,7 @@ fn print(report: &Report<'_>, run: &Run, screen: &mut Screen<'_>) {
             screen.say(&format!("    {more} more, which may follow from it"));
         }
     }
-    for Violation { detail, at_us, .. } in &report.violations {
+    for TraceViolationJson { detail, at_us, .. } in &report.violations {
         screen.say(&format!("  {} at {} s", named(detail.trim_end_matches('.')), seconds(*at_us)));
     }
     if report.mistakes.is_empty() && report.violations.is_empty() {
@@ -276,7 +276,7 @@ fn print(report: &Report<'_>, run: &Run, screen: &mut Screen<'_>) {
     for mistake in &report.harmless {
         tell(mistake, Tone::Quiet, screen);
     }
-    for (remark, Remark { file, line, .. }) in run.remarks.iter().zip(&report.remarks) {
+    for (remark, RemarkJson { file, line, .. }) in run.remarks.iter().zip(&report.remarks) {
         screen.say(&format!("  {}: {}", place(file.as_ref(), *line), harmless(&remark.to_string())));
     }
     if !report.taken.is_empty() {

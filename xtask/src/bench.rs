@@ -55,7 +55,7 @@ pub fn bench(tools: &mut Toolbox) -> Result<()> {
     let rival = build(tools, "raft-rival", "bench/rival/Cargo.toml", run::target_directory().join("rival"))?;
     let scenarios = SCENARIOS.into_iter().map(|scenario| (scenario, vec![&ours, &rival]));
     let simulations = SIMULATIONS.map(|(name, events, _)| ((name, events), vec![&ours]));
-    let mut rows: Vec<_> = scenarios.chain(simulations).map(Row::new).collect();
+    let mut rows: Vec<_> = scenarios.chain(simulations).map(BenchRow::new).collect();
     for _ in 0..RUNS {
         for row in &mut rows {
             row.measure(tools)?;
@@ -164,16 +164,16 @@ fn build_wasm(
 }
 
 /// A scenario with its contenders and their measurements.
-struct Row<'a> {
+struct BenchRow<'a> {
     scenario: &'static str,
     count: u32,
     contenders: Vec<(&'a Contender, [Samples; PLACES])>,
 }
 
-impl<'a> Row<'a> {
-    fn new(((scenario, count), contenders): ((&'static str, u32), Vec<&'a Contender>)) -> Row<'a> {
+impl<'a> BenchRow<'a> {
+    fn new(((scenario, count), contenders): ((&'static str, u32), Vec<&'a Contender>)) -> BenchRow<'a> {
         let contenders = contenders.into_iter().map(|contender| (contender, Default::default())).collect();
-        Row { scenario, count, contenders }
+        BenchRow { scenario, count, contenders }
     }
 
     fn measure(&mut self, tools: &Toolbox) -> Result<()> {

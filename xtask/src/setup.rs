@@ -58,7 +58,7 @@ impl Toolbox {
 }
 
 /// A program in an exact version.
-pub struct Tool {
+pub struct PinnedTool {
     program: &'static str,
     version: String,
     /// Its package on crates.io, or the folder with its source here.
@@ -69,7 +69,7 @@ pub struct Tool {
     lean: bool,
 }
 
-impl Tool {
+impl PinnedTool {
     /// The folder where it is installed.
     fn root(&self) -> Result<PathBuf> {
         let name = self.package.rsplit('/').next().unwrap_or_default();
@@ -96,23 +96,23 @@ impl Tool {
 }
 
 /// Builds and serves the page.
-pub fn trunk() -> Tool {
+pub fn trunk() -> PinnedTool {
     // The latest release that compiles with Rust 1.95.
     tool("trunk", "0.21.14")
 }
 
 /// Generates the JavaScript that loads the wasm. Ours compiles in a third of the time.
-pub fn wasm_bindgen() -> Result<Tool> {
+pub fn wasm_bindgen() -> Result<PinnedTool> {
     let version = wasm_bindgen_version()?;
-    Ok(Tool { program: "wasm-bindgen", version, package: "xtask/bindgen", conda: false, lean: false })
+    Ok(PinnedTool { program: "wasm-bindgen", version, package: "xtask/bindgen", conda: false, lean: false })
 }
 
 /// The same with the program that runs tests in a browser.
-pub fn wasm_bindgen_tests() -> Result<Tool> {
+pub fn wasm_bindgen_tests() -> Result<PinnedTool> {
     let version = wasm_bindgen_version()?;
     let program = "wasm-bindgen-test-runner";
     // The default features are for websites with HTTPS.
-    Ok(Tool { program, version, package: "wasm-bindgen-cli", conda: false, lean: true })
+    Ok(PinnedTool { program, version, package: "wasm-bindgen-cli", conda: false, lean: true })
 }
 
 /// The tool must have the version of the crate.
@@ -127,23 +127,23 @@ fn wasm_bindgen_version() -> Result<String> {
 }
 
 /// Runs tests in a browser.
-pub fn wasm_pack() -> Tool {
+pub fn wasm_pack() -> PinnedTool {
     tool("wasm-pack", "0.14.0")
 }
 
 /// Builds books from Markdown. The page tests put a playground into one.
-pub fn mdbook() -> Tool {
+pub fn mdbook() -> PinnedTool {
     // The tests don't need its server and search, which take the longest to compile.
-    Tool { lean: true, ..tool("mdbook", "0.5.2") }
+    PinnedTool { lean: true, ..tool("mdbook", "0.5.2") }
 }
 
 /// Controls Firefox.
-pub fn geckodriver() -> Tool {
+pub fn geckodriver() -> PinnedTool {
     tool("geckodriver", "0.37.0")
 }
 
-fn tool(name: &'static str, version: &str) -> Tool {
-    Tool { program: name, version: version.to_owned(), package: name, conda: true, lean: false }
+fn tool(name: &'static str, version: &str) -> PinnedTool {
+    PinnedTool { program: name, version: version.to_owned(), package: name, conda: true, lean: false }
 }
 
 /// Installs Rust's standard library for wasm.
@@ -250,7 +250,7 @@ fn need_rustup(what: &str) -> Result<()> {
 }
 
 /// Installs a tool if it is missing, and adds it to the PATH of later commands.
-pub fn need_tool(tools: &mut Toolbox, tool: &Tool) -> Result<()> {
+pub fn need_tool(tools: &mut Toolbox, tool: &PinnedTool) -> Result<()> {
     if tool.is_on_path(tools) {
         return Ok(());
     }
@@ -272,8 +272,8 @@ pub fn need_tool(tools: &mut Toolbox, tool: &Tool) -> Result<()> {
 }
 
 /// Downloads a compiled tool from conda-forge or with `cargo binstall`, if one of them is installed.
-fn fetch_tool(tools: &Toolbox, tool: &Tool, root: &Path) -> Result<()> {
-    let Tool { program, version, package, .. } = tool;
+fn fetch_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
+    let PinnedTool { program, version, package, .. } = tool;
     let is_published = tool.is_published();
     let conda = tool.conda.then(|| conda::install(tools, &format!("{program}={version}"), root)).flatten();
     let binstall = || {
@@ -297,7 +297,7 @@ fn fetch_tool(tools: &Toolbox, tool: &Tool, root: &Path) -> Result<()> {
     is_fetched.then_some(()).ok_or(format!("{program} {version} can't be downloaded."))
 }
 
-fn compile_tool(tools: &Toolbox, tool: &Tool, root: &Path) -> Result<()> {
+fn compile_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
     need_compiler()?;
     let mut install = tools.cargo();
     if run::on_path("nice").is_some() {

@@ -22,7 +22,7 @@ const PAGE_TESTS: &str = "tests/page";
 const WASM_TESTS: [&str; 4] = ["--test", "web", "--test", "determinism"];
 
 /// A part of the tests that you can run separately.
-pub struct Part {
+pub struct TestPart {
     /// Its name on the command line.
     pub name: &'static str,
     /// What it checks, in a few words.
@@ -33,28 +33,28 @@ pub struct Part {
 }
 
 /// All parts. The fast ones come first, so that simple mistakes show up early.
-pub const PARTS: [Part; 11] = [
-    Part { name: "format", about: "code formatting (cargo fmt)", usual: 5, run: format },
-    Part { name: "clippy", about: "lints, while compiling the native tests", usual: 220, run: clippy },
-    Part { name: "clippy-wasm", about: "lints for the page as wasm", usual: 60, run: clippy_wasm },
-    Part { name: "rival", about: "lints for the benchmark of the raft crate", usual: 35, run: rival },
-    Part { name: "native", about: "all native tests", usual: 140, run: native },
-    Part { name: "doctest", about: "examples in the documentation", usual: 5, run: doctest },
-    Part { name: "doc", about: "the documentation builds without warnings", usual: 30, run: doc },
-    Part {
+pub const PARTS: [TestPart; 11] = [
+    TestPart { name: "format", about: "code formatting (cargo fmt)", usual: 5, run: format },
+    TestPart { name: "clippy", about: "lints, while compiling the native tests", usual: 220, run: clippy },
+    TestPart { name: "clippy-wasm", about: "lints for the page as wasm", usual: 60, run: clippy_wasm },
+    TestPart { name: "rival", about: "lints for the benchmark of the raft crate", usual: 35, run: rival },
+    TestPart { name: "native", about: "all native tests", usual: 140, run: native },
+    TestPart { name: "doctest", about: "examples in the documentation", usual: 5, run: doctest },
+    TestPart { name: "doc", about: "the documentation builds without warnings", usual: 30, run: doc },
+    TestPart {
         name: "swarm",
         about: "random faults break nothing, and every flaw is found",
         usual: 15,
         run: swarm,
     },
-    Part { name: "browser", about: "tests in a browser (wasm-pack)", usual: 40, run: browser },
-    Part { name: "phone", about: "the page starts soon on a slow phone", usual: 50, run: phone },
-    Part { name: "page", about: "tests of the built page (Playwright)", usual: 330, run: page },
+    TestPart { name: "browser", about: "tests in a browser (wasm-pack)", usual: 40, run: browser },
+    TestPart { name: "phone", about: "the page starts soon on a slow phone", usual: 50, run: phone },
+    TestPart { name: "page", about: "tests of the built page (Playwright)", usual: 330, run: page },
 ];
 
 /// The checks to run before a commit. `PARTS` cover all of them.
-pub const QUICK: Part =
-    Part { name: "quick", about: "format, clippy and the fast native tests", usual: 240, run: quick };
+pub const QUICK: TestPart =
+    TestPart { name: "quick", about: "format, clippy and the fast native tests", usual: 240, run: quick };
 
 /// State that the parts share.
 struct Bench {
@@ -78,7 +78,7 @@ impl Bench {
 }
 
 /// The result of a part.
-struct Outcome {
+struct TestPartResult {
     part: &'static str,
     tally: Tally,
     time: Duration,
@@ -108,13 +108,13 @@ pub fn test(names: &[&str]) -> Result<ExitCode> {
     ));
     let count = parts.len();
     let attempts = parts.into_iter().enumerate();
-    let outcomes: Vec<Outcome> =
+    let outcomes: Vec<TestPartResult> =
         attempts.map(|(done, part)| attempt(part, &format!("{} of {count}", done + 1), &mut bench)).collect();
     setup::tidy_up();
     Ok(report(&outcomes))
 }
 
-fn choose(names: &[&str]) -> Result<Vec<&'static Part>> {
+fn choose(names: &[&str]) -> Result<Vec<&'static TestPart>> {
     let all = || PARTS.iter().chain([&QUICK]);
     if let Some(unknown) = names.iter().find(|name| all().all(|part| part.name != **name)) {
         let known: Vec<&str> = all().map(|part| part.name).collect();
@@ -126,7 +126,7 @@ fn choose(names: &[&str]) -> Result<Vec<&'static Part>> {
     Ok(all().filter(|part| names.contains(&part.name)).collect())
 }
 
-fn attempt(part: &'static Part, place: &str, bench: &mut Bench) -> Outcome {
+fn attempt(part: &'static TestPart, place: &str, bench: &mut Bench) -> TestPartResult {
     let time = usual(Duration::from_secs(part.usual));
     say(&format!("\n== {} ({place}, usually {time}): {}", part.name, part.about));
     let begun = Instant::now();
@@ -136,12 +136,12 @@ fn attempt(part: &'static Part, place: &str, bench: &mut Bench) -> Outcome {
     });
     let time = begun.elapsed();
     say(&format!("== {}: {}", part.name, shown(tally, time)));
-    Outcome { part: part.name, tally, time }
+    TestPartResult { part: part.name, tally, time }
 }
 
-fn report(outcomes: &[Outcome]) -> ExitCode {
+fn report(outcomes: &[TestPartResult]) -> ExitCode {
     say("");
-    for Outcome { part, tally, time } in outcomes {
+    for TestPartResult { part, tally, time } in outcomes {
         let mark = if tally.failed == 0 { "ok    " } else { "FAILED" };
         say(&format!("{mark} {part:<12} {}", shown(*tally, *time)));
     }

@@ -16,7 +16,7 @@ use std::time::Instant;
 pub const SERVERS: u8 = 5;
 
 /// A client's command.
-pub type Command = [u8; 16];
+pub type CommandBytes = [u8; 16];
 
 /// How clients send commands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -29,7 +29,7 @@ pub struct Load {
 }
 
 /// Five servers of one implementation.
-pub trait Cluster: Sized {
+pub trait Implementation: Sized {
     /// The messages between the servers.
     type Message;
 
@@ -37,7 +37,7 @@ pub trait Cluster: Sized {
     fn start(load: Load, mail: &mut VecDeque<Self::Message>) -> Self;
 
     /// Sends commands to the first server.
-    fn propose(&mut self, commands: impl Iterator<Item = Command>, mail: &mut VecDeque<Self::Message>);
+    fn propose(&mut self, commands: impl Iterator<Item = CommandBytes>, mail: &mut VecDeque<Self::Message>);
 
     /// Delivers a message.
     fn receive(&mut self, message: Self::Message, mail: &mut VecDeque<Self::Message>);
@@ -55,14 +55,14 @@ const LIFETIME: u32 = 10_000;
 /// # Panics
 ///
 /// If a cluster makes no progress.
-pub fn run<C: Cluster>(load: Load, commits: u32) -> u32 {
+pub fn run<C: Implementation>(load: Load, commits: u32) -> u32 {
     let lifetimes = (0..commits).step_by(LIFETIME as usize);
     lifetimes.map(|done| live::<C>(load, LIFETIME.min(commits - done))).sum()
 }
 
 /// A separate function, because a wasm engine switches to optimized code only when a function is called.
 #[inline(never)]
-fn live<C: Cluster>(load: Load, commits: u32) -> u32 {
+fn live<C: Implementation>(load: Load, commits: u32) -> u32 {
     let mut mail = VecDeque::new();
     let mut cluster = C::start(load, &mut mail);
     while let Some(message) = mail.pop_front() {
@@ -82,7 +82,7 @@ fn live<C: Cluster>(load: Load, commits: u32) -> u32 {
     delivered
 }
 
-fn command(number: u32) -> Command {
+fn command(number: u32) -> CommandBytes {
     u128::from(number).to_le_bytes()
 }
 

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::hint::black_box;
 
-use harness::{Command, Load, SERVERS};
+use harness::{CommandBytes, Load, SERVERS};
 use raft::eraftpb::{Entry, Message};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode};
@@ -13,25 +13,25 @@ const LEADER: usize = 0;
 /// Runs five servers with a window of commands. Returns the number of messages.
 #[unsafe(no_mangle)]
 pub extern "C" fn replicate(window: u32, batched: bool, commits: u32) -> u32 {
-    harness::run::<Cluster>(Load { window, batched }, commits)
+    harness::run::<RivalCluster>(Load { window, batched }, commits)
 }
 
 /// Runs the scenario with this name. Returns the number of messages.
 #[must_use]
 pub fn run(scenario: &str, count: u32) -> u32 {
-    harness::run::<Cluster>(Load::named(scenario), count)
+    harness::run::<RivalCluster>(Load::named(scenario), count)
 }
 
-struct Cluster {
+struct RivalCluster {
     load: Load,
     nodes: Vec<RawNode<MemStorage>>,
     committed: u32,
 }
 
-impl harness::Cluster for Cluster {
+impl harness::Implementation for RivalCluster {
     type Message = Message;
 
-    fn start(load: Load, mail: &mut VecDeque<Message>) -> Cluster {
+    fn start(load: Load, mail: &mut VecDeque<Message>) -> RivalCluster {
         let members: Vec<u64> = (1..=SERVERS.into()).collect();
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let start = |&id: &u64| {
@@ -45,13 +45,13 @@ impl harness::Cluster for Cluster {
             let storage = MemStorage::new_with_conf_state((members.clone(), vec![]));
             RawNode::new(&config, storage, &logger).expect("a valid configuration")
         };
-        let mut cluster = Cluster { load, nodes: members.iter().map(start).collect(), committed: 0 };
+        let mut cluster = RivalCluster { load, nodes: members.iter().map(start).collect(), committed: 0 };
         cluster.nodes[LEADER].campaign().expect("a follower may campaign");
         cluster.on_ready(LEADER, mail);
         cluster
     }
 
-    fn propose(&mut self, commands: impl Iterator<Item = Command>, mail: &mut VecDeque<Message>) {
+    fn propose(&mut self, commands: impl Iterator<Item = CommandBytes>, mail: &mut VecDeque<Message>) {
         for command in commands {
             self.nodes[LEADER].propose(vec![], command.into()).expect("it leads");
             if !self.load.batched {
@@ -72,7 +72,7 @@ impl harness::Cluster for Cluster {
     }
 }
 
-impl Cluster {
+impl RivalCluster {
     fn on_ready(&mut self, server: usize, mail: &mut VecDeque<Message>) {
         if !self.nodes[server].has_ready() {
             return;

@@ -19,22 +19,22 @@ use sim::{Action, Answer, Ask, Event, EventKind, Key, Packet, ServerAction, Worl
 
 use crate::{Clash, Unjudged, Verdict};
 use clients::Clients;
-use commit::Commits;
-use election::Elections;
+use commit::CommitJudge;
+use election::ElectionJudge;
 use exactly_once::ExactlyOnce;
 use log::Logs;
 use monotonic::Monotonic;
-use picture::Picture;
+use picture::KnownServers;
 use quorum::Quorum;
-use witness::{Now, Verdicts, Witness};
+use witness::{Now, Sighting, Verdicts};
 
 /// Checks a world, event by event. The cost of a check does not grow with the history.
 #[derive(Clone, Debug)]
 pub struct Judges {
-    picture: Picture,
-    elections: Elections,
+    picture: KnownServers,
+    elections: ElectionJudge,
     logs: Logs,
-    commits: Commits,
+    commits: CommitJudge,
     monotonic: Monotonic,
     quorum: Quorum,
     clients: Clients,
@@ -61,12 +61,12 @@ impl Judges {
     /// Starts to check a world. Earlier events are not checked.
     #[must_use]
     pub fn new(world: &World) -> Judges {
-        let picture = Picture::of(world);
+        let picture = KnownServers::of(world);
         Judges {
-            elections: Elections::of(&picture, world),
+            elections: ElectionJudge::of(&picture, world),
             picture,
             logs: Logs::default(),
-            commits: Commits::default(),
+            commits: CommitJudge::default(),
             monotonic: Monotonic::default(),
             quorum: Quorum::default(),
             clients: Clients::default(),
@@ -85,7 +85,7 @@ impl Judges {
         }
         let mut moved = ServerSet::EMPTY;
         for Event { at, step, kind } in happened {
-            let now = |server| Now { at: *at, witness: Witness { server, event: *step } };
+            let now = |server| Now { at: *at, witness: Sighting { server, event: *step } };
             match kind {
                 EventKind::Explained { server, reason } => {
                     moved.insert(*server);
@@ -132,7 +132,7 @@ impl Judges {
         }
         if let Some(Event { at, step, .. }) = happened.last() {
             for server in moved.iter() {
-                let now = Now { at: *at, witness: Witness { server, event: *step } };
+                let now = Now { at: *at, witness: Sighting { server, event: *step } };
                 self.monotonic.on_step(now, world, &mut self.verdicts);
                 committed::on_step(now, world, &mut self.verdicts);
             }
@@ -296,10 +296,10 @@ impl Judges {
     /// Takes the servers as they are.
     fn begin_with(&mut self, world: &World) {
         self.clients.give_up();
-        self.picture = Picture::of(world);
-        self.elections = Elections::of(&self.picture, world);
+        self.picture = KnownServers::of(world);
+        self.elections = ElectionJudge::of(&self.picture, world);
         self.logs = Logs::default();
-        self.commits = Commits::default();
+        self.commits = CommitJudge::default();
         self.exactly_once = ExactlyOnce::default();
         let common = |clash| match clash {
             Clash::Logs { common, .. } => Some(common),

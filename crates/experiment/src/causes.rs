@@ -20,7 +20,7 @@ pub struct Connection {
 /// The causes of the last few thousand steps, and the messages that they sent.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct Causes {
-    steps: Chunked<Step>,
+    steps: Chunked<CausalStep>,
     /// The number of earlier steps that were dropped.
     forgotten: u64,
     /// The number of messages so far.
@@ -32,7 +32,7 @@ pub(crate) struct Causes {
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Step {
+struct CausalStep {
     at: Time,
     /// The number of messages sent before it.
     sent: u64,
@@ -65,7 +65,7 @@ impl Causes {
         if number == self.end() {
             return;
         }
-        let mut step = Step { at: world.now(), sent: self.sent, by: Trigger::Nothing, place: None };
+        let mut step = CausalStep { at: world.now(), sent: self.sent, by: Trigger::Nothing, place: None };
         for event in happened {
             let place = match &event.kind {
                 EventKind::Sent { id, packet, .. } => {
@@ -135,7 +135,8 @@ impl Causes {
 
     /// The messages of a step: where they arrived, or that they are in flight.
     pub(crate) fn consequences(&self, moment: Moment, world: &World) -> Vec<Connection> {
-        let Some(Step { sent: before, place: Some(from), .. }) = self.step(moment.events).copied() else {
+        let Some(CausalStep { sent: before, place: Some(from), .. }) = self.step(moment.events).copied()
+        else {
             return Vec::new();
         };
         let after = self.step(moment.events + 1).map_or(self.sent, |next| next.sent);
@@ -192,7 +193,7 @@ impl Causes {
     }
 
     /// A step by its number, from 1 on.
-    fn step(&self, number: u64) -> Option<&Step> {
+    fn step(&self, number: u64) -> Option<&CausalStep> {
         let place = number.checked_sub(self.forgotten + 1)?;
         self.steps.get(place as usize)
     }

@@ -53,7 +53,7 @@ impl Experiment {
     /// names, in at most `most` steps.
     #[must_use]
     pub fn evidence(&self, verdict: &Verdict, most: u64) -> Evidence {
-        let mut replay = Replay { second: self.clone(), left: most };
+        let mut replay = LimitedCursor { second: self.clone(), left: most };
         let mut evidence = Evidence {
             verdict: verdict.clone(),
             witnesses: Vec::new(),
@@ -91,12 +91,12 @@ impl Evidence {
 }
 
 /// A second cursor with a limited number of steps.
-struct Replay {
+struct LimitedCursor {
     second: Experiment,
     left: u64,
 }
 
-impl Replay {
+impl LimitedCursor {
     /// The new records of a step.
     fn step(&mut self, number: u64) -> Option<Vec<Event>> {
         self.go_before(number)?;

@@ -4,7 +4,7 @@ use raft::{Duration, Time};
 use sim::{BranchError, BranchId, MessageId, Moment, Target};
 
 use crate::experiment::Experiment;
-use crate::journey::{Arrival, Destination, Journey, Search};
+use crate::journey::{Arrival, Destination, Journey, JourneySearch};
 use crate::{Landmark, Ran};
 
 impl Experiment {
@@ -122,10 +122,10 @@ impl Experiment {
         let here = self.moment();
         let until = self.end().at.max(here.at + Experiment::LOOK_AHEAD);
         self.history.skip_while(|watchers| watchers.landmarks().last(landmark) <= Some(here));
-        self.journey = Some(Journey::Next(landmark, Search { after: here, until, end: self.end() }));
+        self.journey = Some(Journey::Next(landmark, JourneySearch { after: here, until, end: self.end() }));
     }
 
-    fn look_for(&mut self, landmark: Landmark, search: Search, most: u64) -> Arrival {
+    fn look_for(&mut self, landmark: Landmark, search: JourneySearch, most: u64) -> Arrival {
         let has_come =
             |at: &Experiment| Some(search.after) < at.history.observer().landmarks().last(landmark);
         let is_over = |at: &Experiment| has_come(at) || !at.may_come(landmark);
@@ -141,11 +141,11 @@ impl Experiment {
             return self.set_out_if_there_is(None);
         }
         self.leave();
-        let search = Search { after: here, until: here.at + Experiment::LOOK_AHEAD, end: self.end() };
+        let search = JourneySearch { after: here, until: here.at + Experiment::LOOK_AHEAD, end: self.end() };
         self.journey = Some(Journey::Arrives(id, search));
     }
 
-    fn look_for_arrival(&mut self, id: MessageId, search: Search, most: u64) -> Arrival {
+    fn look_for_arrival(&mut self, id: MessageId, search: JourneySearch, most: u64) -> Arrival {
         match self.run_on(search.until, most, |at: &Experiment| at.world().flight(id).is_none()) {
             Ran::Stopped => Arrival::There,
             Ran::OutOfSteps => Arrival::Underway,
@@ -153,7 +153,7 @@ impl Experiment {
         }
     }
 
-    fn give_up(&mut self, search: Search) -> Arrival {
+    fn give_up(&mut self, search: JourneySearch) -> Arrival {
         self.history.seek_begin(Target::Moment(search.after));
         self.history.shorten(search.end);
         self.journey = Some(Journey::Known(Arrival::Nowhere));

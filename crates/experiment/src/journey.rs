@@ -47,14 +47,14 @@ pub(crate) enum Journey {
     /// The destination is known. With the arrival to report.
     Known(Arrival),
     /// To the first landmark.
-    Next(Landmark, Search),
+    Next(Landmark, JourneySearch),
     /// To where a message arrives or is lost.
-    Arrives(MessageId, Search),
+    Arrives(MessageId, JourneySearch),
 }
 
 /// A search for something that may never happen.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Search {
+pub(crate) struct JourneySearch {
     /// Where it started.
     pub(crate) after: Moment,
     /// When to give up.

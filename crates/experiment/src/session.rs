@@ -20,7 +20,7 @@ pub struct Session {
     /// Settings of the view, one per line. This crate does not interpret them.
     pub view: Vec<String>,
     /// The branches, in the order in which they were created.
-    branches: Vec<Way>,
+    branches: Vec<SavedBranch>,
     /// The position of the cursor's branch, and the cursor's moment.
     shown: (usize, Moment),
     /// The digest of the world at the cursor.
@@ -32,7 +32,7 @@ pub struct Session {
 
 /// A branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
-struct Way {
+struct SavedBranch {
     name: String,
     /// The position of its parent branch.
     parent: Option<usize>,
@@ -98,13 +98,13 @@ impl Session {
         }
         let all = history.branches();
         let place = |id: BranchId| all.iter().position(|branch| branch.id() == id);
-        let way = |branch: &Branch| Way {
+        let way = |branch: &Branch| SavedBranch {
             name: branch.name().replace(char::is_control, " "),
             parent: branch.parent().and_then(place),
             deeds: deeds(branch),
             end: branch.end(),
         };
-        let branches: Vec<Way> = all.iter().map(way).collect();
+        let branches: Vec<SavedBranch> = all.iter().map(way).collect();
         if branches.iter().any(|way| Session::MAX_DEEDS < way.deeds.len()) {
             return Err(SessionError::TooMuchDone);
         }
@@ -133,7 +133,7 @@ impl Session {
         lines.extend_from_slice(&self.view);
         lines.push("[scenario]".to_owned());
         lines.push(self.scenario.to_string());
-        for (place, Way { name, parent, deeds, end }) in self.branches.iter().enumerate() {
+        for (place, SavedBranch { name, parent, deeds, end }) in self.branches.iter().enumerate() {
             let parted = parent.map_or(String::new(), |parent| format!(" of {}", parent + 1));
             lines.push(format!("[branch {}{parted}] {name}", place + 1));
             for (_, moment, instruction) in deeds {

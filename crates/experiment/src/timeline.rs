@@ -8,7 +8,7 @@ use sim::{Mistake, Moment};
 /// together are merged, more so as their number grows.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Timeline {
-    lists: [Marks; MarkKind::LISTS],
+    lists: [MarksOfKind; MarkKind::LISTS],
 }
 
 /// A mark, or several merged ones.
@@ -110,13 +110,13 @@ impl Timeline {
 
 /// The marks of one kind.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-struct Marks {
+struct MarksOfKind {
     marks: Chunked<TimelineMark>,
     /// The distance below which older marks are merged.
     grain: Duration,
 }
 
-impl Marks {
+impl MarksOfKind {
     /// The number of newest marks that are never merged.
     const EXACT: usize = 24;
     /// The number of marks to keep after merging.
@@ -131,12 +131,12 @@ impl Marks {
 
     fn thin(&mut self) {
         let (mut older, newest) = {
-            let newest = self.marks.len() - Marks::EXACT;
+            let newest = self.marks.len() - MarksOfKind::EXACT;
             let copy = |range| self.marks.range(range).copied().collect::<Vec<TimelineMark>>();
             (copy(0..newest), copy(newest..self.marks.len()))
         };
         older = merged(&older, self.grain);
-        while Marks::LEFT < older.len() + newest.len() {
+        while MarksOfKind::LEFT < older.len() + newest.len() {
             self.grain = Duration::from_micros((2 * self.grain.as_micros()).max(1_000));
             older = merged(&older, self.grain);
         }
@@ -175,8 +175,8 @@ mod tests {
         assert_eq!(marks.iter().map(|mark| mark.count).sum::<u32>(), 36_000);
         let lengths = marks.iter().map(|mark| mark.until.map(|until| until.since(mark.from.at).as_micros()));
         assert!(lengths.max() < Some(Some(3_600_000_000 / 20)), "no mark is a twentieth of the hour");
-        let newest = &marks[marks.len() - Marks::EXACT..];
-        let exact = (36_000 - Marks::EXACT as u64 + 1..=36_000).map(moment);
+        let newest = &marks[marks.len() - MarksOfKind::EXACT..];
+        let exact = (36_000 - MarksOfKind::EXACT as u64 + 1..=36_000).map(moment);
         assert!(newest.iter().map(|mark| mark.from).eq(exact));
     }
 

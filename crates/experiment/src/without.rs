@@ -13,7 +13,7 @@ use crate::{Arrival, Destination};
 /// A rerun without flaws on a new branch. [`Experiment::redo`] continues it.
 #[derive(Clone, Debug)]
 pub struct Redo {
-    stage: Stage,
+    stage: RerunStage,
     /// The original branch, and the cursor's moment on it.
     of: BranchId,
     was: Moment,
@@ -33,7 +33,7 @@ pub struct Redo {
 
 /// The stage of a rerun.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Stage {
+enum RerunStage {
     /// Going to where the flaws were switched on.
     There,
     /// Repeating the actions.
@@ -164,7 +164,18 @@ impl Experiment {
         let was = self.moment();
         self.set_out(Destination::Moment(there)).map_err(WithoutError::Branch)?;
         let (done, skipped, more) = (0, 0, off.len() as u64);
-        Ok(Redo { stage: Stage::There, of, was, until: end.at, flaws, off, actions, done, skipped, more })
+        Ok(Redo {
+            stage: RerunStage::There,
+            of,
+            was,
+            until: end.at,
+            flaws,
+            off,
+            actions,
+            done,
+            skipped,
+            more,
+        })
     }
 
     /// Continues a rerun by at most `most` steps. True once it is done, with the cursor on the new branch
@@ -175,30 +186,30 @@ impl Experiment {
     /// If there are too many branches. Then the cursor is where the flaw was switched on.
     pub fn redo(&mut self, redo: &mut Redo, most: u64) -> Result<bool, WithoutError> {
         let is_through = match redo.stage {
-            Stage::There | Stage::Back => self.go_on(most) != Arrival::Underway,
-            Stage::Again => self.again(redo, most),
-            Stage::Over => true,
+            RerunStage::There | RerunStage::Back => self.go_on(most) != Arrival::Underway,
+            RerunStage::Again => self.again(redo, most),
+            RerunStage::Over => true,
         };
         if is_through {
             redo.stage = self.after(redo).map_err(WithoutError::Refused)?;
         }
-        Ok(redo.stage == Stage::Over)
+        Ok(redo.stage == RerunStage::Over)
     }
 
     /// The next stage.
-    fn after(&mut self, redo: &mut Redo) -> Result<Stage, Refused> {
+    fn after(&mut self, redo: &mut Redo) -> Result<RerunStage, Refused> {
         Ok(match redo.stage {
-            Stage::There => {
+            RerunStage::There => {
                 self.part(redo)?;
-                Stage::Again
+                RerunStage::Again
             }
-            Stage::Again => {
+            RerunStage::Again => {
                 self.leave();
                 self.history.seek_begin(Target::Time(redo.was.at));
                 self.journey = Some(Journey::Known(Arrival::There));
-                Stage::Back
+                RerunStage::Back
             }
-            Stage::Back | Stage::Over => Stage::Over,
+            RerunStage::Back | RerunStage::Over => RerunStage::Over,
         })
     }
 

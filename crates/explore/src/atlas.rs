@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use raft::{Entry, Flaws, Message, Reason};
 
-use crate::host::{Event, Host, Outcome};
+use crate::host::{HostEvent, HostOutcome, HostState};
 use crate::prints::print;
 use crate::settled::Settled;
 
@@ -15,7 +15,7 @@ pub(crate) type HostNumber = u32;
 /// Identifies a message.
 pub(crate) type MessageNumber = u16;
 
-/// A compact form of [`Event`].
+/// A compact form of [`HostEvent`].
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Move {
     Campaign,
@@ -45,14 +45,14 @@ impl Move {
 
 /// How a state was first reached: the previous state, and the move of a server that led from it.
 #[derive(Clone, Copy)]
-pub(crate) struct Step {
+pub(crate) struct FirstReached {
     pub(crate) from: u32,
     pub(crate) server: u8,
     pub(crate) does: Move,
 }
 
 /// The effect of a move.
-pub(crate) struct Effect {
+pub(crate) struct MoveEffect {
     pub(crate) host: HostNumber,
     pub(crate) sent: Vec<MessageNumber>,
     pub(crate) applied: Vec<Entry>,
@@ -66,12 +66,12 @@ pub(crate) struct Atlas {
     pub(crate) flaws: Flaws,
     /// The entries that were committed before the search.
     pub(crate) settled: Settled,
-    hosts: Vec<Host>,
+    hosts: Vec<HostState>,
     messages: Vec<Message>,
     host_numbers: BTreeMap<u64, HostNumber>,
     message_numbers: BTreeMap<u64, MessageNumber>,
     /// The known effects of each host's moves. This is a table because it is read constantly.
-    effects: Vec<Vec<Option<Rc<Effect>>>>,
+    effects: Vec<Vec<Option<Rc<MoveEffect>>>>,
 }
 
 impl Atlas {
@@ -88,7 +88,7 @@ impl Atlas {
         }
     }
 
-    pub(crate) fn host(&self, number: HostNumber) -> &Host {
+    pub(crate) fn host(&self, number: HostNumber) -> &HostState {
         &self.hosts[number as usize]
     }
 
@@ -107,30 +107,30 @@ impl Atlas {
     }
 
     /// The effect of `to_do` at `host`. The real server runs only the first time.
-    pub(crate) fn effect(&mut self, host: HostNumber, to_do: Move) -> Rc<Effect> {
+    pub(crate) fn effect(&mut self, host: HostNumber, to_do: Move) -> Rc<MoveEffect> {
         let slot = to_do.slot();
         if let Some(Some(known)) = self.effects[host as usize].get(slot) {
             return known.clone();
         }
         let event = match to_do {
-            Move::Campaign => Event::Campaign,
-            Move::Beat => Event::Beat,
-            Move::Propose(number) => Event::Propose(number),
-            Move::Receive(number) => Event::Receive(self.message(number).clone()),
-            Move::Sync => Event::Sync,
-            Move::Restart | Move::Start => Event::Restart,
+            Move::Campaign => HostEvent::Campaign,
+            Move::Beat => HostEvent::Beat,
+            Move::Propose(number) => HostEvent::Propose(number),
+            Move::Receive(number) => HostEvent::Receive(self.message(number).clone()),
+            Move::Sync => HostEvent::Sync,
+            Move::Restart | Move::Start => HostEvent::Restart,
         };
         let mut moved = self.host(host).clone();
-        let Outcome { sent, applied, reasons } = moved.step(event);
+        let HostOutcome { sent, applied, reasons } = moved.step(event);
         let sent = sent.into_iter().map(|message| self.message_number(message)).collect();
-        let effect = Rc::new(Effect { host: self.host_number(moved), sent, applied, reasons });
+        let effect = Rc::new(MoveEffect { host: self.host_number(moved), sent, applied, reasons });
         let known = &mut self.effects[host as usize];
         known.resize(known.len().max(slot + 1), None);
         known[slot] = Some(effect.clone());
         effect
     }
 
-    pub(crate) fn host_number(&mut self, mut host: Host) -> HostNumber {
+    pub(crate) fn host_number(&mut self, mut host: HostState) -> HostNumber {
         let Atlas { hosts, effects, host_numbers, .. } = self;
         *host_numbers.entry(host.fingerprint()).or_insert_with(|| {
             host.note_prefixes();

@@ -2,21 +2,21 @@
 
 use raft::{Body, Flaw, Message, Role, ServerId, Term};
 
-use crate::atlas::{Atlas, Effect, HostNumber, MessageNumber, Move};
+use crate::atlas::{Atlas, HostNumber, MessageNumber, Move, MoveEffect};
 use crate::bounds::Bounds;
-use crate::host::Host;
-use crate::laws::{Law, Past, nothing_goes_back};
+use crate::host::HostState;
+use crate::laws::{Law, LawHistory, nothing_goes_back};
 
 /// A state of the cluster.
 ///
 /// The network is the set of all messages sent so far. Any of them may arrive at any time and in any order:
 /// never (it is lost), once, or repeatedly (it is duplicated).
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub(crate) struct Cluster {
+pub(crate) struct ClusterState {
     pub(crate) hosts: Vec<HostNumber>,
     sent: Vec<MessageNumber>,
     spent: Spent,
-    pub(crate) past: Past,
+    pub(crate) past: LawHistory,
 }
 
 /// What the bounds limit.
@@ -30,11 +30,15 @@ struct Spent {
 
 const MOST_SERVERS: usize = sim::Setup::MAX_SERVERS as usize;
 
-impl Cluster {
-    pub(crate) fn new(hosts: Vec<HostNumber>, mut sent: Vec<MessageNumber>, past: Past) -> Cluster {
+impl ClusterState {
+    pub(crate) fn new(
+        hosts: Vec<HostNumber>,
+        mut sent: Vec<MessageNumber>,
+        past: LawHistory,
+    ) -> ClusterState {
         sent.sort_unstable();
         sent.dedup();
-        Cluster { hosts, sent, spent: Spent::default(), past }
+        ClusterState { hosts, sent, spent: Spent::default(), past }
     }
 
     /// All moves that are possible now, with the server concerned.
@@ -71,7 +75,7 @@ impl Cluster {
     }
 
     /// Whether a move changes nothing.
-    pub(crate) fn is_idle(&self, server: usize, does: Move, effect: &Effect) -> bool {
+    pub(crate) fn is_idle(&self, server: usize, does: Move, effect: &MoveEffect) -> bool {
         let may_be = matches!(does, Move::Receive(_) | Move::Restart);
         let is_old = |message| self.sent.binary_search(message).is_ok();
         may_be && effect.host == self.hosts[server] && effect.sent.iter().all(is_old)
@@ -83,10 +87,10 @@ impl Cluster {
         atlas: &Atlas,
         bounds: &Bounds,
         (server, does): (usize, Move),
-        effect: &Effect,
-        next: &mut Cluster,
+        effect: &MoveEffect,
+        next: &mut ClusterState,
     ) {
-        let Cluster { hosts, sent, spent, past } = self;
+        let ClusterState { hosts, sent, spent, past } = self;
         next.hosts.clone_from(hosts);
         next.sent.clone_from(sent);
         next.past.copy(past);
@@ -105,7 +109,7 @@ impl Cluster {
             }
         }
         if !bounds.keep_dead {
-            let Cluster { hosts, sent, .. } = next;
+            let ClusterState { hosts, sent, .. } = next;
             let host = |server| atlas.host(hosts[position(server)]);
             sent.retain(|message| {
                 let message = atlas.message(*message);
@@ -120,9 +124,9 @@ impl Cluster {
     pub(crate) fn judge(
         &mut self,
         atlas: &Atlas,
-        before: &Cluster,
+        before: &ClusterState,
         (server, does): (usize, Move),
-        effect: &Effect,
+        effect: &MoveEffect,
     ) -> Result<(), Law> {
         let mut hosts = [atlas.host(self.hosts[0]); MOST_SERVERS];
         for (host, number) in hosts.iter_mut().zip(&self.hosts) {
@@ -140,7 +144,7 @@ impl Cluster {
 
 /// Whether a message can no longer have an effect. Dropping such messages merges states that are otherwise
 /// equal. Only durable state counts, because a crash may undo the rest.
-fn is_dead(message: &Message, [from, to]: [&Host; 2], atlas: &Atlas, bounds: &Bounds) -> bool {
+fn is_dead(message: &Message, [from, to]: [&HostState; 2], atlas: &Atlas, bounds: &Bounds) -> bool {
     if bounds.cut && ServerId::new(3) != message.from && ServerId::new(3) != message.to {
         return true;
     }

@@ -1,4 +1,4 @@
-//! A real server with its disk, advanced by [`Host::step`].
+//! A real server with its disk, advanced by [`HostState::step`].
 
 use std::collections::VecDeque;
 use std::hash::Hash;
@@ -14,7 +14,7 @@ use crate::prints::{essence, longer};
 
 /// How fast a disk completes writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Disk {
+pub(crate) enum DiskSpeed {
     /// Immediately.
     Instant,
     /// Some time later. A crash may come first.
@@ -23,9 +23,9 @@ pub(crate) enum Disk {
 
 /// A server, its disk, and the messages that wait for the disk.
 #[derive(Clone)]
-pub(crate) struct Host {
+pub(crate) struct HostState {
     pub(crate) server: Server,
-    pub(crate) disk: Disk,
+    pub(crate) disk: DiskSpeed,
     /// Whether it has crashed, and may start again at any time.
     pub(crate) is_down: bool,
     /// The contents of the disk.
@@ -41,7 +41,7 @@ pub(crate) struct Host {
 }
 
 /// An event at a host.
-pub(crate) enum Event {
+pub(crate) enum HostEvent {
     Campaign,
     /// A leader's heartbeat timer expires.
     Beat,
@@ -57,25 +57,31 @@ pub(crate) enum Event {
 
 /// The result of an event: messages sent, entries applied, and reasons.
 #[derive(Default)]
-pub(crate) struct Outcome {
+pub(crate) struct HostOutcome {
     pub(crate) sent: Vec<Message>,
     pub(crate) applied: Vec<Entry>,
     pub(crate) reasons: Vec<Reason>,
 }
 
-impl Host {
+impl HostState {
     /// A server that has never run, in a cluster of this size.
-    pub(crate) fn new(id: ServerId, servers: u8, config: Config, disk: Disk) -> Host {
+    pub(crate) fn new(id: ServerId, servers: u8, config: Config, disk: DiskSpeed) -> HostState {
         let held = Recovered::empty(Membership::of(ServerSet::first(servers)));
         let server = Server::new(Time::ZERO, id, config, held.clone(), 1);
-        Host::with(server, held, disk, Time::ZERO, Mark::NONE)
+        HostState::with(server, held, disk, Time::ZERO, Mark::NONE)
     }
 
     /// A server in any state, all of whose writes are durable.
-    pub(crate) fn with(server: Server, held: Recovered, disk: Disk, now: Time, durable: Mark) -> Host {
+    pub(crate) fn with(
+        server: Server,
+        held: Recovered,
+        disk: DiskSpeed,
+        now: Time,
+        durable: Mark,
+    ) -> HostState {
         let (writing, outbox) = (VecDeque::new(), Vec::new());
         let prefixes = Vec::new();
-        Host { server, disk, is_down: false, held, beats: 0, now, writing, outbox, durable, prefixes }
+        HostState { server, disk, is_down: false, held, beats: 0, now, writing, outbox, durable, prefixes }
     }
 
     pub(crate) fn is_writing(&self) -> bool {
@@ -86,29 +92,29 @@ impl Host {
         self.server.state().current_term()
     }
 
-    pub(crate) fn step(&mut self, event: Event) -> Outcome {
-        let mut outcome = Outcome::default();
+    pub(crate) fn step(&mut self, event: HostEvent) -> HostOutcome {
+        let mut outcome = HostOutcome::default();
         match event {
-            Event::Campaign => self.input(Input::Campaign, &mut outcome),
-            Event::Beat => self.beat(&mut outcome),
-            Event::Propose(number) => self.input(Input::Propose(command(number)), &mut outcome),
-            Event::Receive(message) => self.input(Input::Receive(message), &mut outcome),
-            Event::Sync => self.sync(&mut outcome),
-            Event::Restart => self.restart(),
+            HostEvent::Campaign => self.input(Input::Campaign, &mut outcome),
+            HostEvent::Beat => self.beat(&mut outcome),
+            HostEvent::Propose(number) => self.input(Input::Propose(command(number)), &mut outcome),
+            HostEvent::Receive(message) => self.input(Input::Receive(message), &mut outcome),
+            HostEvent::Sync => self.sync(&mut outcome),
+            HostEvent::Restart => self.restart(),
         }
-        while self.disk == Disk::Instant && self.is_writing() {
+        while self.disk == DiskSpeed::Instant && self.is_writing() {
             self.sync(&mut outcome);
         }
         outcome
     }
 
-    fn beat(&mut self, outcome: &mut Outcome) {
+    fn beat(&mut self, outcome: &mut HostOutcome) {
         self.beats += 1;
         self.now = self.server.deadline().expect("a leader always has a timer");
         self.input(Input::Wake, outcome);
     }
 
-    fn input(&mut self, input: Input, outcome: &mut Outcome) {
+    fn input(&mut self, input: Input, outcome: &mut HostOutcome) {
         let mut effects = Vec::new();
         self.server.step(self.now, input, &mut effects);
         for effect in effects {
@@ -132,7 +138,7 @@ impl Host {
         }
     }
 
-    fn sync(&mut self, outcome: &mut Outcome) {
+    fn sync(&mut self, outcome: &mut HostOutcome) {
         let Some(&(mark, _)) = self.writing.front() else {
             return;
         };

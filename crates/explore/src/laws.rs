@@ -5,7 +5,7 @@ use std::fmt;
 use raft::{Entry, LogIndex, ServerId, Term};
 
 use crate::atlas::Move;
-use crate::host::{Disk, Host};
+use crate::host::{DiskSpeed, HostState};
 use crate::prints::essence;
 use crate::settled::Settled;
 
@@ -28,33 +28,33 @@ pub enum Law {
 
 /// The history that the properties depend on.
 #[derive(Clone, PartialEq, Eq, Hash, Default)]
-pub(crate) struct Past {
+pub(crate) struct LawHistory {
     /// The elected leaders and their terms.
     leaders: Vec<(Term, ServerId)>,
     /// The entries that any server has known to be committed since the beginning of the search, in log order.
-    committed: Vec<Committed>,
+    committed: Vec<CommittedEntry>,
 }
 
 /// A committed entry, and the term in which a server first knew that it was committed.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) struct Committed {
+pub(crate) struct CommittedEntry {
     term: Term,
     command: u64,
     in_term: Term,
 }
 
-impl Past {
+impl LawHistory {
     /// The leaders when a search begins.
-    pub(crate) fn of(hosts: &[Host]) -> Past {
-        let leads = |host: &&Host| host.server.is_leader() && !host.is_down;
+    pub(crate) fn of(hosts: &[HostState]) -> LawHistory {
+        let leads = |host: &&HostState| host.server.is_leader() && !host.is_down;
         let mut leaders: Vec<(Term, ServerId)> =
             hosts.iter().filter(leads).map(|host| (host.term(), host.server.state().id())).collect();
         leaders.sort_unstable();
-        Past { leaders, committed: Vec::new() }
+        LawHistory { leaders, committed: Vec::new() }
     }
 
     /// Becomes a copy that uses its memory again.
-    pub(crate) fn copy(&mut self, Past { leaders, committed }: &Past) {
+    pub(crate) fn copy(&mut self, LawHistory { leaders, committed }: &LawHistory) {
         self.leaders.clone_from(leaders);
         self.committed.clone_from(committed);
     }
@@ -63,7 +63,7 @@ impl Past {
     pub(crate) fn judge(
         &mut self,
         settled: &Settled,
-        hosts: &[&Host],
+        hosts: &[&HostState],
         moved: usize,
         applied: &[Entry],
     ) -> Result<(), Law> {
@@ -90,7 +90,7 @@ impl Past {
     }
 
     /// "At most one leader can be elected in a given term."
-    fn election_safety(&mut self, host: &Host) -> Result<(), Law> {
+    fn election_safety(&mut self, host: &HostState) -> Result<(), Law> {
         if !host.server.is_leader() {
             return Ok(());
         }
@@ -122,7 +122,7 @@ impl Past {
             match settled.entries.get(place).copied().or_else(later) {
                 Some(known) if known != (term, command) => return Err(Law::StateMachineSafety),
                 Some(_) => {}
-                None => self.committed.push(Committed { term, command, in_term }),
+                None => self.committed.push(CommittedEntry { term, command, in_term }),
             }
         }
         Ok(())
@@ -130,7 +130,7 @@ impl Past {
 
     /// "If a log entry is committed in a given term, then that entry will be present in the logs of
     /// the leaders for all higher-numbered terms."
-    fn leader_completeness(&self, settled: &Settled, hosts: &[&Host]) -> Result<(), Law> {
+    fn leader_completeness(&self, settled: &Settled, hosts: &[&HostState]) -> Result<(), Law> {
         for leader in hosts.iter().filter(|host| host.server.is_leader()) {
             if settled.in_term < leader.term() && !settled.are_in(&leader.prefixes) {
                 return Err(Law::LeaderCompleteness);
@@ -149,7 +149,7 @@ impl Past {
 
 /// "If two logs contain an entry with the same index and term, then the logs are identical in all
 /// entries up through the given index."
-fn log_matching(one: &Host, other: &Host) -> Result<(), Law> {
+fn log_matching(one: &HostState, other: &HostState) -> Result<(), Law> {
     let logs = one.server.state().log().iter().zip(other.server.state().log().iter());
     let last = logs.into_iter().rposition(|(a, b)| a.term == b.term);
     let differ = last.is_some_and(|last| one.prefixes[last] != other.prefixes[last]);
@@ -157,7 +157,7 @@ fn log_matching(one: &Host, other: &Host) -> Result<(), Law> {
 }
 
 /// Durable state is never undone, and a commit index decreases only when the server restarts.
-pub(crate) fn nothing_goes_back(before: &Host, after: &Host, step: Move) -> Result<(), Law> {
+pub(crate) fn nothing_goes_back(before: &HostState, after: &HostState, step: Move) -> Result<(), Law> {
     let restarts = step == Move::Restart;
     if after.server.state().commit_index() < before.server.state().commit_index() && !restarts {
         return Err(Law::CommitNeverGoesBack);
@@ -166,7 +166,7 @@ pub(crate) fn nothing_goes_back(before: &Host, after: &Host, step: Move) -> Resu
     let keeps_vote = old.voted_for.is_none() || old.voted_for == new.voted_for;
     let disk_keeps =
         old.current_term < new.current_term || old.current_term == new.current_term && keeps_vote;
-    let may_lose_term = restarts && after.disk == Disk::Slow;
+    let may_lose_term = restarts && after.disk == DiskSpeed::Slow;
     if !disk_keeps || after.term() < before.term() && !may_lose_term {
         return Err(Law::PersistentState);
     }

@@ -4,10 +4,10 @@ use std::collections::VecDeque;
 
 use raft::{Reason, ServerSet, Term};
 
-use crate::atlas::{Atlas, Step};
+use crate::atlas::{Atlas, FirstReached};
 use crate::bounds::Bounds;
-use crate::cluster::Cluster;
-use crate::laws::{Law, Past};
+use crate::cluster::ClusterState;
+use crate::laws::{Law, LawHistory};
 use crate::prints::{Prints, print};
 use crate::settled::Settled;
 use crate::start::Start;
@@ -26,14 +26,14 @@ pub struct Counterexample {
 pub struct Search {
     bounds: Bounds,
     atlas: Atlas,
-    beginning: Cluster,
+    beginning: ClusterState,
     /// The step that first led to each state, or none for the initial state.
-    steps: Vec<Option<Step>>,
+    steps: Vec<Option<FirstReached>>,
     seen: Prints,
     /// The states whose moves are still to be tried, with their number and their distance from the beginning.
-    ahead: VecDeque<(u32, u32, Cluster)>,
+    ahead: VecDeque<(u32, u32, ClusterState)>,
     /// Where the next state is made.
-    next: Cluster,
+    next: ClusterState,
     depth: u32,
     led: Term,
     /// Everyone that was elected.
@@ -47,10 +47,10 @@ impl Search {
     #[must_use]
     pub fn new(start: Start, bounds: Bounds) -> Search {
         let mut atlas = Atlas::new(start.is_fresh, start.flaws, Settled::of(&start.hosts));
-        let past = Past::of(&start.hosts);
+        let past = LawHistory::of(&start.hosts);
         let hosts = start.hosts.into_iter().map(|host| atlas.host_number(host)).collect();
         let sent = start.messages.into_iter().map(|message| atlas.message_number(message)).collect();
-        let beginning = Cluster::new(hosts, sent, past);
+        let beginning = ClusterState::new(hosts, sent, past);
         let mut seen = Prints::new();
         seen.insert(print(&beginning));
         Search {
@@ -84,7 +84,7 @@ impl Search {
         }
     }
 
-    fn try_moves(&mut self, from: u32, cluster: &Cluster) -> Result<(), Law> {
+    fn try_moves(&mut self, from: u32, cluster: &ClusterState) -> Result<(), Law> {
         let Search { bounds, atlas, next, .. } = self;
         for (server, does) in cluster.moves(atlas, bounds) {
             let effect = atlas.effect(cluster.hosts[server], does);
@@ -93,7 +93,7 @@ impl Search {
             }
             cluster.after(atlas, bounds, (server, does), &effect, next);
             let verdict = next.judge(atlas, cluster, (server, does), &effect);
-            let step = Some(Step { from, server: server as u8, does });
+            let step = Some(FirstReached { from, server: server as u8, does });
             if verdict.is_err() {
                 self.steps.push(step);
                 return verdict;

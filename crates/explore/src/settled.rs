@@ -2,7 +2,7 @@
 
 use raft::Term;
 
-use crate::host::Host;
+use crate::host::HostState;
 use crate::prints::{essence, longer};
 
 /// The entries that were committed before the search. It isn't known in which terms, so only later leaders must have them.
@@ -16,7 +16,7 @@ pub(crate) struct Settled {
 
 impl Settled {
     /// What the servers know when a search begins.
-    pub(crate) fn of(hosts: &[Host]) -> Settled {
+    pub(crate) fn of(hosts: &[HostState]) -> Settled {
         let furthest = hosts.iter().map(|host| host.server.state()).max_by_key(|state| state.commit_index());
         let entries: Vec<(Term, u64)> = furthest
             .into_iter()
@@ -24,7 +24,7 @@ impl Settled {
             .map(essence)
             .collect();
         let prefix = entries.iter().copied().fold(0, longer);
-        Settled { entries, prefix, in_term: hosts.iter().map(Host::term).max().unwrap_or_default() }
+        Settled { entries, prefix, in_term: hosts.iter().map(HostState::term).max().unwrap_or_default() }
     }
 
     /// Whether a log has all of them.

@@ -5,12 +5,12 @@ use std::fmt;
 use raft::{Config, Flaws, Message, Server, ServerId, ServerSet};
 use sim::{Packet, World};
 
-use crate::host::{Disk, Host};
+use crate::host::{DiskSpeed, HostState};
 
 /// The state in which a search begins.
 #[derive(Clone)]
 pub struct Start {
-    pub(crate) hosts: Vec<Host>,
+    pub(crate) hosts: Vec<HostState>,
     pub(crate) messages: Vec<Message>,
     pub(crate) flaws: Flaws,
     pub(crate) is_fresh: bool,
@@ -43,8 +43,8 @@ impl Start {
     #[must_use]
     pub fn with_slow_disks(servers: u8, config: Config, slow: ServerSet) -> Start {
         let host = |id| {
-            let disk = if slow.contains(id) { Disk::Slow } else { Disk::Instant };
-            Host::new(id, servers, config, disk)
+            let disk = if slow.contains(id) { DiskSpeed::Slow } else { DiskSpeed::Instant };
+            HostState::new(id, servers, config, disk)
         };
         let hosts = ServerSet::first(servers).iter().map(host).collect();
         Start { hosts, messages: Vec::new(), flaws: config.flaws, is_fresh: true }
@@ -76,7 +76,7 @@ impl Start {
                 None => Server::new(now, id, config, held.clone(), 1),
             };
             server.reconfigure(now, config);
-            let mut found = Host::with(server, held, Disk::Instant, now, host.durable());
+            let mut found = HostState::with(server, held, DiskSpeed::Instant, now, host.durable());
             found.is_down = host.server().is_none();
             hosts.push(found);
         }

@@ -5,11 +5,15 @@ use std::fmt;
 use raft::{Body, Reason, ServerId, Time};
 use sim::{Event, EventKind};
 
-use crate::atlas::{Atlas, Move, Step};
-use crate::cluster::Cluster;
+use crate::atlas::{Atlas, FirstReached, Move};
+use crate::cluster::ClusterState;
 
 /// Describes the steps that lead to the last state.
-pub(crate) fn tell(atlas: &mut Atlas, beginning: &Cluster, steps: &[Option<Step>]) -> Vec<String> {
+pub(crate) fn tell(
+    atlas: &mut Atlas,
+    beginning: &ClusterState,
+    steps: &[Option<FirstReached>],
+) -> Vec<String> {
     let mut way = Vec::new();
     let mut last = steps.last();
     while let Some(Some(step)) = last {
@@ -18,7 +22,7 @@ pub(crate) fn tell(atlas: &mut Atlas, beginning: &Cluster, steps: &[Option<Step>
     }
     let mut hosts = beginning.hosts.clone();
     let mut story = Vec::new();
-    for Step { server, does, .. } in way.into_iter().rev() {
+    for FirstReached { server, does, .. } in way.into_iter().rev() {
         let place = usize::from(server);
         let effect = atlas.effect(hosts[place], does);
         hosts[place] = effect.host;

@@ -4,7 +4,7 @@ use raft::{ClientId, Duration, Time};
 use sim::{Setup, World};
 use swarm::{Deed, Plan, TrialFailure, TrialOutcome, Visit};
 
-use crate::cluster::{Guests, Programs};
+use crate::cluster::{GuestCluster, Programs};
 use crate::{Findings, Wrong, findings};
 
 /// How long a cluster may take to answer a client after everything was repaired: the limit of the MIT labs, four times.
@@ -30,12 +30,12 @@ pub struct Attempt {
     /// What the programs want the user to read.
     pub notes: Vec<String>,
     /// How the run went on after `outcome` ends. The lines that prove a mistake may be there.
-    whole: Course,
+    whole: RunExtent,
 }
 
 /// How long a run has lasted.
 #[derive(Clone, Copy, Debug)]
-struct Course {
+struct RunExtent {
     faults: usize,
     healed: Option<Time>,
     end: Time,
@@ -47,13 +47,13 @@ struct Course {
 ///
 /// Which one doesn't start, and why.
 pub fn start(setup: &Setup, programs: &mut dyn Programs) -> Result<bool, String> {
-    let Guests { trouble, is_simulated, .. } = Guests::new(setup.clone(), programs);
+    let GuestCluster { trouble, is_simulated, .. } = GuestCluster::new(setup.clone(), programs);
     trouble.map_or(Ok(is_simulated), |(server, trouble)| Err(format!("{server}: {trouble}")))
 }
 
 /// Tries a plan.
 pub fn attempt(plan: &Plan, programs: &mut dyn Programs) -> Attempt {
-    let visit = plan.visit(Guests::new(plan.setup.clone(), programs));
+    let visit = plan.visit(GuestCluster::new(plan.setup.clone(), programs));
     finish(&plan.setup, visit)
 }
 
@@ -64,7 +64,8 @@ pub fn shorten(failed: Attempt, is_over: &dyn Fn() -> bool, programs: &mut dyn P
         if is_over() {
             return TrialOutcome { failure: None, ..best.outcome.clone() };
         }
-        let attempt = finish(setup, Visit::again(Guests::new(setup.clone(), programs), deeds, heal, end));
+        let attempt =
+            finish(setup, Visit::again(GuestCluster::new(setup.clone(), programs), deeds, heal, end));
         let name = |attempt: &Attempt| attempt.outcome.failure.as_ref().map(TrialFailure::name);
         // The end may have cut this run short.
         if !is_over() && name(&attempt) == name(&best) && attempt.outcome.faults <= best.outcome.faults {
@@ -79,20 +80,20 @@ pub fn shorten(failed: Attempt, is_over: &dyn Fn() -> bool, programs: &mut dyn P
 /// Whether the run fails in the same way again.
 pub fn repeats(failed: &Attempt, programs: &mut dyn Programs) -> bool {
     let TrialOutcome { setup, deeds, failure, .. } = &failed.outcome;
-    let Course { faults, healed, end } = failed.whole;
-    let visit = Visit::again(Guests::new(setup.clone(), programs), &deeds[..faults], healed, end);
+    let RunExtent { faults, healed, end } = failed.whole;
+    let visit = Visit::again(GuestCluster::new(setup.clone(), programs), &deeds[..faults], healed, end);
     let again = finish(setup, visit).outcome.failure;
     again.as_ref().map(TrialFailure::name) == failure.as_ref().map(TrialFailure::name)
 }
 
-fn finish(setup: &Setup, visit: Visit<Guests<'_>>) -> Attempt {
+fn finish(setup: &Setup, visit: Visit<GuestCluster<'_>>) -> Attempt {
     let Visit { mut cluster, deeds, mut faults, healed } = visit;
     if let Some(healed) = healed {
         cluster.wait_for_answer(FRESH, healed + PATIENCE);
     }
     let world = swarm::Cluster::world(&cluster);
     let (now, events) = (world.now(), world.events());
-    let whole = Course { faults, healed, end: now };
+    let whole = RunExtent { faults, healed, end: now };
     let log = cluster.log.finish(&format!("seed {}", setup.seed), setup.servers);
     // Programs can log anything, such as ten names for three servers.
     let unreadable = |problem| Findings { not_understood: vec![problem], ..Findings::default() };

@@ -9,8 +9,8 @@ use sim::{
 };
 use swarm::Cluster;
 
-use crate::line::{self, Line};
-use crate::log::Log;
+use crate::line::{self, GuestLine};
+use crate::log::GuestLog;
 
 /// A program that writes a new note in each turn must not flood the screen.
 const MOST_NOTES: usize = 10;
@@ -50,7 +50,7 @@ struct Guest {
     /// What is on its disk.
     disk: String,
     /// What it is writing, and what it does after that.
-    writing: Option<(String, VecDeque<Line>)>,
+    writing: Option<(String, VecDeque<GuestLine>)>,
     /// Whether that is done, but the server is paused.
     has_written: bool,
     /// The messages for it that wait until then, and for nothing more than the time.
@@ -62,7 +62,7 @@ struct Guest {
 }
 
 /// Servers of another implementation in our world.
-pub(crate) struct Guests<'a> {
+pub(crate) struct GuestCluster<'a> {
     world: World,
     programs: &'a mut dyn Programs,
     guests: Vec<Guest>,
@@ -70,7 +70,7 @@ pub(crate) struct Guests<'a> {
     letters: BTreeMap<MessageId, String>,
     /// The requests that each client has sent, by `msg_id` from 1: the number of its operation, until one is answered.
     requests: BTreeMap<ClientId, Vec<Option<u64>>>,
-    pub(crate) log: Log,
+    pub(crate) log: GuestLog,
     /// Whether the programs know simulated time.
     pub(crate) is_simulated: bool,
     /// What the programs want the user to read, each once.
@@ -82,18 +82,18 @@ pub(crate) struct Guests<'a> {
     out: Vec<Event>,
 }
 
-impl<'a> Guests<'a> {
-    pub(crate) fn new(setup: Setup, programs: &'a mut dyn Programs) -> Guests<'a> {
+impl<'a> GuestCluster<'a> {
+    pub(crate) fn new(setup: Setup, programs: &'a mut dyn Programs) -> GuestCluster<'a> {
         programs.begin_run();
         let servers = setup.servers;
         let world = World::for_guests(setup).expect("a plan's setup is valid");
-        let mut guests = Guests {
+        let mut guests = GuestCluster {
             world,
             programs,
             guests: Vec::new(),
             letters: BTreeMap::new(),
             requests: BTreeMap::new(),
-            log: Log::default(),
+            log: GuestLog::default(),
             is_simulated: true,
             notes: Vec::new(),
             has_answered: false,
@@ -234,18 +234,18 @@ impl<'a> Guests<'a> {
             message => line::event(self.local_time(server), message.as_deref()),
         };
         match self.programs.tell(server, &line) {
-            Ok(lines) => self.obey(server, lines.into_iter().map(Line::read).collect()),
+            Ok(lines) => self.obey(server, lines.into_iter().map(GuestLine::read).collect()),
             Err(trouble) => self.trouble = Some((server, trouble)),
         }
     }
 
     // ── What the servers do ──
 
-    fn obey(&mut self, server: ServerId, mut lines: VecDeque<Line>) {
+    fn obey(&mut self, server: ServerId, mut lines: VecDeque<GuestLine>) {
         let now = self.world.now();
         while let Some(line) = lines.pop_front() {
             match line {
-                Line::Message { to, text, caller } if to.number() as usize <= self.guests.len() => {
+                GuestLine::Message { to, text, caller } if to.number() as usize <= self.guests.len() => {
                     self.note_reply(server, to, &text);
                     if let Some(caller) = caller {
                         self.log.names.sends(server, to, caller);
@@ -259,7 +259,7 @@ impl<'a> Guests<'a> {
                     });
                     self.letters.extend(sent.map(|id| (id, text)));
                 }
-                Line::Answer { client, request, answer } => {
+                GuestLine::Answer { client, request, answer } => {
                     let place = (request as usize).wrapping_sub(1);
                     let known = self.requests.get_mut(&client).and_then(|requests| requests.get_mut(place));
                     let Some(known) = known else {
@@ -275,15 +275,15 @@ impl<'a> Guests<'a> {
                         self.world.send_as_guest(packet, &mut self.out);
                     }
                 }
-                Line::Disk(text) if text != self.guests[slot(server)].disk => {
+                GuestLine::Disk(text) if text != self.guests[slot(server)].disk => {
                     self.guest(server).writing = Some((text, lines));
                     return self.world.write_as_guest(server);
                 }
-                Line::Note(note) if self.notes.len() < MOST_NOTES && !self.notes.contains(&note) => {
+                GuestLine::Note(note) if self.notes.len() < MOST_NOTES && !self.notes.contains(&note) => {
                     self.notes.push(note);
                 }
-                Line::Disk(_) | Line::Message { .. } | Line::Note(_) => {}
-                Line::Wait(until) => {
+                GuestLine::Disk(_) | GuestLine::Message { .. } | GuestLine::Note(_) => {}
+                GuestLine::Wait(until) => {
                     let wait = until.since(self.local_time(server));
                     let restless = &mut self.guest(server).restless;
                     *restless = if wait == Duration::ZERO { *restless + 1 } else { 0 };
@@ -295,7 +295,7 @@ impl<'a> Guests<'a> {
                     }
                     self.world.wake_guest_in(server, wait.max(Duration::from_micros(1)));
                 }
-                Line::Log(text) => self.log.server(now, server, &text),
+                GuestLine::Log(text) => self.log.server(now, server, &text),
             }
         }
     }
@@ -344,7 +344,7 @@ impl<'a> Guests<'a> {
     }
 }
 
-impl Cluster for Guests<'_> {
+impl Cluster for GuestCluster<'_> {
     fn world(&self) -> &World {
         &self.world
     }
@@ -363,7 +363,7 @@ impl Cluster for Guests<'_> {
             {
                 self.world.rest_until(at);
                 match heard {
-                    Ok(text) => self.obey(server, [Line::read(text)].into()),
+                    Ok(text) => self.obey(server, [GuestLine::read(text)].into()),
                     Err(trouble) => self.trouble = Some((server, trouble)),
                 }
                 self.react();

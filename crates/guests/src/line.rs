@@ -14,7 +14,7 @@ const SERVICES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 
 /// A line that a server has written.
 #[derive(Clone, Debug)]
-pub(crate) enum Line {
+pub(crate) enum GuestLine {
     /// It sends a message to a server.
     Message {
         to: ServerId,
@@ -34,35 +34,37 @@ pub(crate) enum Line {
     Log(String),
 }
 
-impl Line {
-    pub(crate) fn read(line: String) -> Line {
-        let Ok(Value::Object(fields)) = serde_json::from_str(&line) else { return Line::Log(line) };
+impl GuestLine {
+    pub(crate) fn read(line: String) -> GuestLine {
+        let Ok(Value::Object(fields)) = serde_json::from_str(&line) else { return GuestLine::Log(line) };
         if let Some(wait) = fields.get("wait").and_then(Value::as_u64) {
-            return Line::Wait(Time::from_micros(wait));
+            return GuestLine::Wait(Time::from_micros(wait));
         }
         if let Some(Value::String(disk)) = fields.get("disk") {
-            return Line::Disk(disk.clone());
+            return GuestLine::Disk(disk.clone());
         }
         if let (1, Some(Value::String(note))) = (fields.len(), fields.get("note")) {
-            return Line::Note(note.clone());
+            return GuestLine::Note(note.clone());
         }
         let (Some(Value::String(to)), Some(Value::Object(body))) = (fields.get("dest"), fields.get("body"))
         else {
-            return Line::Log(line);
+            return GuestLine::Log(line);
         };
         let number = to.get(1..).and_then(|number| number.parse::<u32>().ok());
         match (to.as_bytes().first(), number) {
-            (Some(b'n'), Some(number @ 1..=9)) => {
-                Line::Message { to: ServerId::new(number as u8), caller: names::caller(body), text: line }
-            }
-            (Some(b'c'), Some(client)) => match answer(body) {
-                Some((request, answer)) => Line::Answer { client: ClientId(client), request, answer },
-                None => Line::Log(line),
+            (Some(b'n'), Some(number @ 1..=9)) => GuestLine::Message {
+                to: ServerId::new(number as u8),
+                caller: names::caller(body),
+                text: line,
             },
-            _ if SERVICES.contains(&&**to) => Line::Note(format!(
+            (Some(b'c'), Some(client)) => match answer(body) {
+                Some((request, answer)) => GuestLine::Answer { client: ClientId(client), request, answer },
+                None => GuestLine::Log(line),
+            },
+            _ if SERVICES.contains(&&**to) => GuestLine::Note(format!(
                 "Your program sends messages to Maelstrom's service {to}. There are no services here, so it gets no answer."
             )),
-            _ => Line::Log(line),
+            _ => GuestLine::Log(line),
         }
     }
 }
@@ -139,7 +141,7 @@ mod tests {
 
     #[track_caller]
     fn check(line: &str, expected: &str) {
-        assert_eq!(format!("{:?}", Line::read(line.to_owned())), expected);
+        assert_eq!(format!("{:?}", GuestLine::read(line.to_owned())), expected);
     }
 
     #[test]

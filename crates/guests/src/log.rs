@@ -5,15 +5,15 @@ use scenario::Instruction;
 use serde_json::{Map, Value, json};
 use sim::{Action, Answer, ClusterAction, EventKind};
 
-use crate::names::{self, Names};
+use crate::names::{self, GuestNames};
 
 /// The log of a run.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Log {
+pub(crate) struct GuestLog {
     /// The lines, each with its time and the server that has written it.
     lines: Vec<(Time, Option<ServerId>, Map<String, Value>)>,
     /// What the servers call each other there.
-    pub(crate) names: Names,
+    pub(crate) names: GuestNames,
     /// The number of events that the servers have logged.
     events: u64,
     /// When the first one was logged.
@@ -26,7 +26,7 @@ pub(crate) struct Log {
     pub(crate) unread: Option<String>,
 }
 
-impl Log {
+impl GuestLog {
     /// Adds a line that a server has written. Its clock may be wrong, but the order of the lines is right.
     pub(crate) fn server(&mut self, now: Time, server: ServerId, line: &str) {
         let Some(mut event) = event(line) else { return self.skip(server, line) };
@@ -153,7 +153,7 @@ mod tests {
 
     #[test]
     fn an_event_that_cannot_be_read_is_named_and_leaves_a_gap() {
-        let (mut log, server) = (Log::default(), ServerId::new(1));
+        let (mut log, server) = (GuestLog::default(), ServerId::new(1));
         for line in [
             "[{n1}] {\"server\":0,\"currentTerm\":1} (end)",
             "debug: {'term': 1}",

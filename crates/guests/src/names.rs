@@ -15,14 +15,14 @@ pub(crate) fn name(server: ServerId) -> String {
 
 /// What the servers call themselves, and each other.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Names {
+pub(crate) struct GuestNames {
     /// In the field `server` of their logs.
-    logged: Known,
+    logged: UsersByName,
     /// In their requests.
-    sent: Known,
+    sent: UsersByName,
 }
 
-type Known = BTreeMap<String, Users>;
+type UsersByName = BTreeMap<String, Users>;
 
 /// Who uses a name.
 #[derive(Clone, Debug)]
@@ -35,7 +35,7 @@ struct Users {
 /// The arguments in which a server names itself.
 const CALLERS: [&str; 2] = ["candidateid", "leaderid"];
 
-impl Names {
+impl GuestNames {
     /// Notes the name under which a server logs an event.
     pub(crate) fn logs(&mut self, server: ServerId, event: &Map<String, Value>) {
         let own = event.iter().find(|(field, _)| is(field, &["server"]));
@@ -82,7 +82,7 @@ impl Names {
     }
 }
 
-fn note(known: &mut Known, from: ServerId, to: ServerId, name: String) {
+fn note(known: &mut UsersByName, from: ServerId, to: ServerId, name: String) {
     let both: ServerSet = [from, to].into_iter().collect();
     let users = known.entry(name).or_insert(Users { by: ServerSet::EMPTY, always: both });
     users.by.insert(from);
@@ -116,7 +116,7 @@ pub(crate) fn set_caller(request: &mut Value, sender: ServerId) {
 }
 
 /// The server with this number, if all others are counted in the same way.
-fn counted(known: &Known, name: &str) -> Option<ServerId> {
+fn counted(known: &UsersByName, name: &str) -> Option<ServerId> {
     let number = |name: &str| name.parse::<i64>().ok();
     let mut firsts =
         known.iter().map(|(name, users)| number(name)?.checked_sub(users.server()?.number().into()));
@@ -147,7 +147,7 @@ mod tests {
     #[test]
     fn servers_that_are_counted_from_0_get_the_names_that_we_gave_them() {
         let [one, two, three] = [1, 2, 3].map(ServerId::new);
-        let mut names = Names::default();
+        let mut names = GuestNames::default();
         names.sends(two, one, "1".to_owned());
         // A reply may repeat its request.
         names.sends(three, two, "1".to_owned());

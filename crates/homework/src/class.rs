@@ -9,14 +9,14 @@ use catch::Level;
 
 use crate::number::Fit;
 use crate::{Checked, Code, Number, Past, Problem, Reply, Task};
-use table::Table;
+use table::ClassTable;
 
 const VALID: &str = "valid";
 const UNFINISHED: &str = "unfinished";
 const MISSING: &str = "missing";
 
 /// A code, or a student without one.
-struct Row {
+struct ClassRow {
     /// The number of its row in the file, from 1.
     place: usize,
     student: String,
@@ -29,8 +29,8 @@ struct Row {
 
 /// The checked codes of a class.
 pub struct Class {
-    table: Table,
-    rows: Vec<Row>,
+    table: ClassTable,
+    rows: Vec<ClassRow>,
 }
 
 impl Class {
@@ -47,7 +47,7 @@ impl Class {
     /// The same, also for codes of earlier versions of the lessons.
     #[must_use]
     pub fn check_with(table: &[u8], past: Past<'_>) -> Class {
-        let table = Table::read(table);
+        let table = ClassTable::read(table);
         let rows = read::rows(&table.rows, past);
         Class { table, rows }
     }
@@ -56,7 +56,7 @@ impl Class {
     #[must_use]
     pub fn is_valid(&self) -> bool {
         self.rows.iter().all(|row| row.is_missing() || row.counted().is_some())
-            && (self.rows.is_empty() || !self.rows.iter().all(Row::is_missing))
+            && (self.rows.is_empty() || !self.rows.iter().all(ClassRow::is_missing))
     }
 
     /// The points of each student in each lesson as `right/questions`, with the names of the lessons first. If a student
@@ -102,7 +102,7 @@ impl Class {
     }
 }
 
-impl Row {
+impl ClassRow {
     fn is_missing(&self) -> bool {
         self.code == Err(Problem::NotACode)
     }
@@ -121,7 +121,7 @@ impl Row {
     }
 
     /// Whether another row has the same student, perhaps in another spelling.
-    fn is_of_student(&self, other: &Row) -> bool {
+    fn is_of_student(&self, other: &ClassRow) -> bool {
         match (self.number(), other.number()) {
             (Some(one), Some(other)) => one == other,
             (Some(number), None) => number.is_in(&other.student),
@@ -154,7 +154,7 @@ impl Row {
     }
 
     /// Its cells in the table of results.
-    fn results(&self, all: &[Row]) -> [String; 9] {
+    fn results(&self, all: &[ClassRow]) -> [String; 9] {
         let (number, lesson) = self
             .code
             .as_ref()
@@ -179,7 +179,7 @@ impl Row {
         ]
     }
 
-    fn is_like(&self, other: &Row) -> bool {
+    fn is_like(&self, other: &ClassRow) -> bool {
         matches!((&self.code, &other.code), (Ok(one), Ok(other)) if one == other || one.has_actions_of(other))
     }
 }

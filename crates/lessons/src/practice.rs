@@ -4,7 +4,7 @@ mod past;
 
 use std::fmt::Write;
 
-use past::Past;
+use past::PracticeLogs;
 use raft::Dice;
 
 /// What to practise.
@@ -71,7 +71,7 @@ fn list(servers: &[usize]) -> String {
     names.rsplit_once(", ").map_or(names.clone(), |(all, last)| format!("{all} and {last}"))
 }
 
-fn states(text: &mut String, past: &Past, term: u64) {
+fn states(text: &mut String, past: &PracticeLogs, term: u64) {
     add!(text, "start");
     for (server, log) in past.logs.iter().enumerate() {
         let entries: Vec<String> = log.iter().map(u64::to_string).collect();
@@ -81,7 +81,7 @@ fn states(text: &mut String, past: &Past, term: u64) {
 
 fn win(text: &mut String, servers: usize, level: u64, dice: &mut Dice) {
     let terms = 3 + level;
-    let past = Past::new(servers, terms, dice);
+    let past = PracticeLogs::new(servers, terms, dice);
     let mut crashed = vec![past.leader];
     if level >= 3 {
         let other = (past.leader + 1 + dice.below(servers as u64 - 1) as usize) % servers;
@@ -145,7 +145,7 @@ fn safe(text: &mut String, servers: usize, level: u64, dice: &mut Dice) {
     let terms = 3 + level;
     // In most histories, another server can still replace something.
     let (past, rival, kept) = loop {
-        let past = Past::new(servers, terms, dice);
+        let past = PracticeLogs::new(servers, terms, dice);
         let others = (0..servers).filter(|server| *server != past.leader && past.could_win(*server, &[]));
         let rivals = others.map(|server| (past.shared(past.leader, server), server)).min();
         if let Some((kept, rival)) = rivals.filter(|(kept, _)| *kept < past.logs[past.leader].len())

@@ -22,7 +22,7 @@ pub struct Candidate {
 
 /// The result of a majority of votes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Outcome {
+pub(crate) enum MajorityOutcome {
     /// A majority would vote for it, so it can start the election.
     WouldBeElected { by: ServerSet },
     /// It won the election.
@@ -108,7 +108,7 @@ impl Candidate {
     }
 
     /// Counts its own vote once it is durable.
-    pub(crate) fn count_own_vote(&mut self, state: &State, turn: &mut Turn<'_>) -> Option<Outcome> {
+    pub(crate) fn count_own_vote(&mut self, state: &State, turn: &mut Turn<'_>) -> Option<MajorityOutcome> {
         if self.own_vote <= state.durable { self.count(state, state.id, turn) } else { None }
     }
 
@@ -118,7 +118,7 @@ impl Candidate {
         from: ServerId,
         reply: RequestVoteReply,
         turn: &mut Turn<'_>,
-    ) -> Option<Outcome> {
+    ) -> Option<MajorityOutcome> {
         let RequestVoteReply { vote_granted, pre_vote, asked } = reply;
         // A Pre-Vote granted earlier may no longer hold: that server may hear from a leader now (thesis 9.6).
         if (pre_vote, asked) != (self.pre_vote, self.asked) {
@@ -140,7 +140,7 @@ impl Candidate {
     /// Votes count only if they come from voters of the latest configuration. This includes its own: a server
     /// "does not count its own vote in elections unless it is part of its latest configuration" (thesis
     /// 4.2.2).
-    fn count(&mut self, state: &State, from: ServerId, turn: &mut Turn<'_>) -> Option<Outcome> {
+    fn count(&mut self, state: &State, from: ServerId, turn: &mut Turn<'_>) -> Option<MajorityOutcome> {
         let (term, membership) = (self.wanted(state), state.membership());
         if !membership.is_voter(from) || !self.granted.insert(from) {
             return None;
@@ -154,11 +154,11 @@ impl Candidate {
             return None;
         }
         if pre_vote {
-            return Some(Outcome::WouldBeElected { by: voters });
+            return Some(MajorityOutcome::WouldBeElected { by: voters });
         }
         let of = membership.all_voters().len();
         turn.explain(Reason::BecameLeader { term, voters, of, membership });
-        Some(Outcome::Elected)
+        Some(MajorityOutcome::Elected)
     }
 
     /// Candidates 3: "If AppendEntries RPC received from new leader: convert to follower" (§5.2).

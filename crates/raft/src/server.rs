@@ -6,7 +6,7 @@ pub use observed::{Observed, ObservedRole};
 
 use alloc::vec::Vec;
 
-use crate::candidate::Outcome;
+use crate::candidate::MajorityOutcome;
 use crate::state::ElectionTimer;
 use crate::turn::Turn;
 use crate::{
@@ -447,12 +447,12 @@ impl Server {
         }
     }
 
-    fn go_on(&mut self, outcome: Option<Outcome>, turn: &mut Turn<'_>) {
+    fn go_on(&mut self, outcome: Option<MajorityOutcome>, turn: &mut Turn<'_>) {
         match outcome {
-            Some(Outcome::WouldBeElected { by }) => {
+            Some(MajorityOutcome::WouldBeElected { by }) => {
                 self.campaign(ElectionCause::WouldBeElected { by }, turn);
             }
-            Some(Outcome::Elected) => self.role = Role::Leader(Leader::start(&mut self.state, turn)),
+            Some(MajorityOutcome::Elected) => self.role = Role::Leader(Leader::start(&mut self.state, turn)),
             None => {}
         }
     }

@@ -9,12 +9,12 @@ use crate::{ClientId, LogIndex, SessionId};
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Sessions {
     /// Ordered by id, oldest first.
-    open: Vec<(SessionId, Session)>,
+    open: Vec<(SessionId, ClientSession)>,
 }
 
 /// A session.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-struct Session {
+struct ClientSession {
     client: ClientId,
     /// The serial number of the last command that took effect.
     last_serial: Option<u64>,
@@ -42,7 +42,7 @@ impl Sessions {
         match self.place(id) {
             Ok(place) => self.open[place].1.last_used = at,
             Err(place) => {
-                self.open.insert(place, (id, Session { client, last_serial: None, last_used: at }));
+                self.open.insert(place, (id, ClientSession { client, last_serial: None, last_used: at }));
             }
         }
         if self.open.len() <= limit as usize {

@@ -3,8 +3,8 @@
 use sim::{LogLine, Setup, Trace};
 
 use crate::events::recognize;
-use crate::events::recognize::{Found, Line};
-use crate::input::file_outline::Survey;
+use crate::events::recognize::{LineContent, Recognized};
+use crate::input::file_outline::FileOutline;
 use crate::input::lines::Lines;
 use crate::output::problem;
 use crate::runs::collect::Runs;
@@ -97,7 +97,9 @@ impl Reader {
     ///
     /// If it has no event.
     pub fn push_line(&mut self, number: u32, text: &str) -> Result<(), LineProblem> {
-        let Some(Found { what: Line::Event(_) | Line::Around(_), .. }) = recognize::read(text) else {
+        let Some(Recognized { what: LineContent::Event(_) | LineContent::Around(_), .. }) =
+            recognize::read(text)
+        else {
             return Err(kept_lines::no_event(text));
         };
         self.runs.current.is_one_run = true;
@@ -120,7 +122,7 @@ impl Reader {
         self.finish_with_survey().0
     }
 
-    pub(crate) fn finish_with_survey(self) -> (Result<File, Problem>, Survey) {
+    pub(crate) fn finish_with_survey(self) -> (Result<File, Problem>, FileOutline) {
         let Reader { lines, mut runs } = self;
         lines.finish(&mut |line| runs.take(line));
         runs.end_file();

@@ -1,7 +1,7 @@
 //! Finds out how to start a program, so that runs don't share their files.
 
 use super::Options;
-use super::programs::Servers;
+use super::programs::ServerProcesses;
 use crate::machine::{Launch, Machine};
 
 /// Java's options that say where its classes are.
@@ -19,7 +19,7 @@ pub(super) fn find(options: &Options, machine: &dyn Machine) -> Result<(Launch, 
     let setup = options.plan(options.from, true).setup;
     let start = |words, has_own_folder| {
         let launch = Launch { words, fields: options.fields.clone(), has_own_folder };
-        let is_simulated = guests::start(&setup, &mut Servers::new(&launch, machine))?;
+        let is_simulated = guests::start(&setup, &mut ServerProcesses::new(&launch, machine))?;
         Ok((launch, is_simulated))
     };
     let words = from_anywhere(&options.program, &machine.folder(), |path| machine.is_file(path));

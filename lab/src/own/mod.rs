@@ -13,8 +13,8 @@ use swarm::{Kind, Plan};
 
 use crate::machine::{Launch, Machine};
 use crate::screen::{Screen, Tone, harmless};
-use programs::Servers;
-use report::Remarks;
+use programs::ServerProcesses;
+use report::SeedRemarks;
 
 /// The help text.
 pub(crate) const HELP: &str = "\
@@ -129,10 +129,11 @@ pub(crate) fn run(options: &Options, machine: &dyn Machine, screen: &mut Screen<
     if !is_simulated && options.faults.is_none() {
         machine.announce(NO_ADAPTER);
     }
-    let (has_events, remarks) = (AtomicBool::new(false), Remarks::default());
+    let (has_events, remarks) = (AtomicBool::new(false), SeedRemarks::default());
     let first = Mutex::new(None::<(u64, Attempt)>);
     machine.test(options.from..options.from + options.seeds, &|seed| {
-        let attempt = guests::attempt(&options.plan(seed, is_simulated), &mut Servers::new(&launch, machine));
+        let attempt =
+            guests::attempt(&options.plan(seed, is_simulated), &mut ServerProcesses::new(&launch, machine));
         // Ctrl-C also ends the servers, which isn't their fault.
         if machine.is_interrupted() {
             return false;
@@ -161,7 +162,7 @@ pub(crate) fn run(options: &Options, machine: &dyn Machine, screen: &mut Screen<
         let seconds = (machine.now() - begun).as_secs_f64();
         screen.say(&format!("{verdict} in {} runs ({seconds:.1} s)", options.seeds));
     }
-    Remarks::tell(machine, screen);
+    SeedRemarks::tell(machine, screen);
     if !has_events.into_inner() && !machine.is_interrupted() {
         screen.say(NO_LOG);
     }
@@ -186,7 +187,7 @@ fn explain(
     machine.announce(&format!(
         "Seed {seed} goes wrong. Shortening the run for up to {seconds} s, or until Ctrl-C …"
     ));
-    let (end, programs) = (machine.now() + SHORTENS_FOR, &mut Servers::new(launch, machine));
+    let (end, programs) = (machine.now() + SHORTENS_FOR, &mut ServerProcesses::new(launch, machine));
     let short = guests::shorten(attempt, &|| end < machine.now() || machine.is_interrupted(), programs);
     report::failure(seed, &short, screen);
     let (after, saved) = (short.outcome.faults, report::save(seed, &short.log, machine));

@@ -22,15 +22,15 @@ const LONGEST: usize = 16 << 20;
 const SHOWN: usize = 8;
 
 /// The servers of a cluster.
-pub(super) struct Servers<'a> {
+pub(super) struct ServerProcesses<'a> {
     launch: &'a Launch,
     machine: &'a dyn Machine,
     processes: Box<dyn Processes + 'a>,
     running: Vec<Option<Process>>,
     /// The lines that were not read yet.
-    lines: VecDeque<Said>,
+    lines: VecDeque<ProcessLine>,
     /// In real time, what servers have written while another one started.
-    kept: VecDeque<Said>,
+    kept: VecDeque<ProcessLine>,
     begun: Duration,
     is_simulated: bool,
 }
@@ -46,22 +46,22 @@ struct Process {
 }
 
 /// A line that a process has written, or the end of its output.
-struct Said {
+struct ProcessLine {
     server: ServerId,
     number: u32,
     line: Option<String>,
     is_error: bool,
 }
 
-impl<'a> Servers<'a> {
-    pub(super) fn new(launch: &'a Launch, machine: &'a dyn Machine) -> Servers<'a> {
+impl<'a> ServerProcesses<'a> {
+    pub(super) fn new(launch: &'a Launch, machine: &'a dyn Machine) -> ServerProcesses<'a> {
         let (processes, begun) = (machine.processes(), machine.now());
         let (running, lines, kept) = (Vec::new(), VecDeque::new(), VecDeque::new());
-        Servers { launch, machine, processes, running, lines, kept, begun, is_simulated: true }
+        ServerProcesses { launch, machine, processes, running, lines, kept, begun, is_simulated: true }
     }
 
     /// The next line of any process that still runs.
-    fn next(&mut self, within: Duration) -> Option<Said> {
+    fn next(&mut self, within: Duration) -> Option<ProcessLine> {
         let end = self.machine.now() + within;
         loop {
             while let Some(said) = self.lines.pop_front() {
@@ -84,7 +84,7 @@ impl<'a> Servers<'a> {
     }
 
     /// The process that has written a line, if it still runs.
-    fn process_of(&mut self, said: &Said) -> Option<&mut Process> {
+    fn process_of(&mut self, said: &ProcessLine) -> Option<&mut Process> {
         let process = self.running.get_mut(slot(said.server))?.as_mut();
         process.filter(|process| process.number == said.number)
     }
@@ -96,7 +96,7 @@ impl<'a> Servers<'a> {
         let mut known = running.filter_map(|(server, process)| Some((server, process.as_mut()?)));
         let Some((server, process)) = known.find(|(_, process)| process.number == number) else { return };
         let part = &mut process.parts[usize::from(is_error)];
-        let mut say = |line| self.lines.push_back(Said { server, number, line, is_error });
+        let mut say = |line| self.lines.push_back(ProcessLine { server, number, line, is_error });
         for piece in bytes.split_inclusive(|byte| *byte == b'\n') {
             part.extend(piece);
             if piece.ends_with(b"\n") || LONGEST < part.len() {
@@ -115,10 +115,10 @@ impl<'a> Servers<'a> {
     fn line_of(&mut self, server: ServerId, within: Duration) -> Result<String, String> {
         loop {
             match self.next(within) {
-                Some(Said { server: who, line: Some(line), is_error: false, .. }) if who == server => {
+                Some(ProcessLine { server: who, line: Some(line), is_error: false, .. }) if who == server => {
                     return Ok(line);
                 }
-                Some(Said { server: who, line: None, is_error: false, number }) if who == server => {
+                Some(ProcessLine { server: who, line: None, is_error: false, number }) if who == server => {
                     // What it wrote to standard error may still be on its way.
                     while self.next(Duration::from_millis(100)).is_some() {}
                     let how = format!("ended: {}", self.processes.status(number));
@@ -151,10 +151,10 @@ impl<'a> Servers<'a> {
     }
 }
 
-impl Programs for Servers<'_> {
+impl Programs for ServerProcesses<'_> {
     fn begin_run(&mut self) {
         self.stop_all();
-        *self = Servers::new(self.launch, self.machine);
+        *self = ServerProcesses::new(self.launch, self.machine);
     }
 
     fn start(&mut self, server: ServerId, first: &str) -> Result<bool, String> {
@@ -168,7 +168,7 @@ impl Programs for Servers<'_> {
         let mut early = Vec::new();
         loop {
             let line = self.line_of(server, STARTS_WITHIN)?;
-            early.push(Said { server, number, line: Some(line.clone()), is_error: false });
+            early.push(ProcessLine { server, number, line: Some(line.clone()), is_error: false });
             let Ok(Value::Object(fields)) = serde_json::from_str(&line) else { continue };
             // A plain Maelstrom program answers `init` first.
             if fields.contains_key("wait") || fields.contains_key("body") {
@@ -219,7 +219,7 @@ impl Programs for Servers<'_> {
                 Some(said) => said,
                 None => self.next(left)?,
             };
-            let Said { server, line, is_error, .. } = said;
+            let ProcessLine { server, line, is_error, .. } = said;
             let heard = match line {
                 // As in Maelstrom, this is a log, even if it looks like a message.
                 Some(line) if is_error => Ok(format!("stderr: {line}")),
@@ -233,7 +233,7 @@ impl Programs for Servers<'_> {
     }
 }
 
-impl Drop for Servers<'_> {
+impl Drop for ServerProcesses<'_> {
     fn drop(&mut self) {
         self.stop_all();
     }

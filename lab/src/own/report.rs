@@ -49,20 +49,20 @@ pub(super) fn save(seed: u64, log: &str, machine: &dyn Machine) -> String {
 
 /// What doesn't stop the search, and is told at its end: one remark of each kind, from the lowest seed.
 #[derive(Default)]
-pub(super) struct Remarks {
+pub(super) struct SeedRemarks {
     /// The lowest seed of each kind that was passed on to the machine.
     seeds: Mutex<BTreeMap<String, u64>>,
 }
 
 #[derive(Serialize, Deserialize)]
-struct Remark {
+struct SeedRemark {
     kind: String,
     seed: u64,
     lines: Vec<String>,
     log: String,
 }
 
-impl Remarks {
+impl SeedRemarks {
     /// Keeps the harmless mistakes of a run, and what isn't understood in it.
     pub(super) fn add(&self, seed: u64, attempt: &Attempt, machine: &dyn Machine) {
         let mistakes = attempt.harmless.iter().map(|wrong| {
@@ -78,7 +78,7 @@ impl Remarks {
             let lowest = seeds.entry(kind.to_owned()).or_insert(u64::MAX);
             if seed < *lowest {
                 *lowest = seed;
-                let remark = Remark { kind: kind.to_owned(), seed, lines, log: attempt.log.clone() };
+                let remark = SeedRemark { kind: kind.to_owned(), seed, lines, log: attempt.log.clone() };
                 machine.keep(&serde_json::to_string(&remark).expect("it has only texts and numbers"));
             }
         }
@@ -86,11 +86,11 @@ impl Remarks {
 
     /// Prints the remarks, and saves their runs.
     pub(super) fn tell(machine: &dyn Machine, screen: &mut Screen<'_>) {
-        let mut all: Vec<Remark> =
+        let mut all: Vec<SeedRemark> =
             machine.kept().iter().filter_map(|text| serde_json::from_str(text).ok()).collect();
         all.sort_by_key(|remark| (remark.kind.clone(), remark.seed));
         all.dedup_by(|later, first| later.kind == first.kind);
-        for Remark { seed, mut lines, log, .. } in all {
+        for SeedRemark { seed, mut lines, log, .. } in all {
             lines.push(save(seed, &log, machine));
             let lines: Vec<String> = lines.iter().map(|line| harmless(line)).collect();
             screen.say(&lines.join("\n  "));

@@ -6,26 +6,26 @@ use raft::{LogIndex, ServerId};
 use scenario::{AnswerKind, QuizQuestion, Scenario, Sentence};
 use serde::Serialize;
 
-use super::{Options, Reader, Trouble, parse, play, read};
+use super::{AnswerInput, FileProblem, Options, parse, play, read};
 use crate::screen::Screen;
 
 /// The result of a file.
 #[derive(Serialize)]
-struct Report<'a> {
+struct FileJson<'a> {
     file: &'a str,
     title: Option<String>,
     passed: bool,
-    failures: Vec<Failure>,
+    failures: Vec<FailureJson>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    warnings: Vec<Failure>,
+    warnings: Vec<FailureJson>,
     #[serde(flatten)]
-    ending: Option<Ending>,
+    ending: Option<EndingJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    happenings: Option<Vec<Told>>,
+    happenings: Option<Vec<SentenceJson>>,
 }
 
 #[derive(Serialize)]
-struct Failure {
+struct FailureJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     line: Option<u32>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -48,18 +48,18 @@ struct Because {
 
 /// The result of a scenario that ran.
 #[derive(Serialize)]
-struct Ending {
-    violations: Vec<Violation>,
-    goals: Vec<Goal>,
+struct EndingJson {
+    violations: Vec<ViolationJson>,
+    goals: Vec<GoalJson>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    questions: Vec<Question>,
+    questions: Vec<QuestionJson>,
     digest: String,
     events: u64,
     time_us: u64,
 }
 
 #[derive(Serialize)]
-struct Violation {
+struct ViolationJson {
     /// The id of the property.
     property: &'static str,
     detail: String,
@@ -73,14 +73,14 @@ struct Violation {
 }
 
 #[derive(Serialize)]
-struct Goal {
+struct GoalJson {
     line: u32,
     goal: String,
     reached: bool,
 }
 
 #[derive(Serialize)]
-struct Question {
+struct QuestionJson {
     line: u32,
     question: String,
     kind: &'static str,
@@ -98,7 +98,7 @@ struct Question {
 }
 
 #[derive(Serialize)]
-struct Told {
+struct SentenceJson {
     at_us: u64,
     event: u64,
     headline: String,
@@ -112,7 +112,12 @@ struct Told {
 }
 
 /// Runs one file, prints its object and returns whether it passed.
-pub(super) fn run(options: &Options, file: &str, reader: &mut Reader<'_>, screen: &mut Screen<'_>) -> bool {
+pub(super) fn run(
+    options: &Options,
+    file: &str,
+    reader: &mut AnswerInput<'_>,
+    screen: &mut Screen<'_>,
+) -> bool {
     let scenario = read(file, reader.input).map_err(|trouble| vec![trouble]).and_then(|text| parse(&text));
     let report = match scenario {
         Ok(scenario) => played(options, file, &scenario, reader),
@@ -123,13 +128,18 @@ pub(super) fn run(options: &Options, file: &str, reader: &mut Reader<'_>, screen
     report.passed
 }
 
-fn unplayable(file: &str, troubles: Vec<Trouble>) -> Report<'_> {
-    let failures = troubles.into_iter().map(Failure::from).collect();
+fn unplayable(file: &str, troubles: Vec<FileProblem>) -> FileJson<'_> {
+    let failures = troubles.into_iter().map(FailureJson::from).collect();
     let warnings = Vec::new();
-    Report { file, title: None, passed: false, failures, warnings, ending: None, happenings: None }
+    FileJson { file, title: None, passed: false, failures, warnings, ending: None, happenings: None }
 }
 
-fn played<'a>(options: &Options, file: &'a str, scenario: &Scenario, reader: &mut Reader<'_>) -> Report<'a> {
+fn played<'a>(
+    options: &Options,
+    file: &'a str,
+    scenario: &Scenario,
+    reader: &mut AnswerInput<'_>,
+) -> FileJson<'a> {
     let title = scenario.title.as_ref().map(ToString::to_string);
     let mut happenings = Vec::new();
     let (outcome, why) = play(scenario, |_, item| {
@@ -137,27 +147,27 @@ fn played<'a>(options: &Options, file: &'a str, scenario: &Scenario, reader: &mu
             happenings.extend(told(item, options.all));
         }
     });
-    let told = |failures: &[scenario::Failure]| -> Vec<Failure> {
-        failures.iter().map(|failure| Trouble::from(failure).into()).collect()
+    let told = |failures: &[scenario::Failure]| -> Vec<FailureJson> {
+        failures.iter().map(|failure| FileProblem::from(failure).into()).collect()
     };
     let mut failures = told(&outcome.failures);
     if let Some((failure, (_, answer))) = failures.first_mut().zip(why) {
         failure.why = answer.into_iter().map(Because::from).collect();
     }
-    Report {
+    FileJson {
         file,
         title,
         passed: outcome.is_success(),
         failures,
         warnings: told(&outcome.warnings),
-        ending: Some(Ending::of(&outcome, reader)),
+        ending: Some(EndingJson::of(&outcome, reader)),
         happenings: options.why.then_some(happenings),
     }
 }
 
-impl From<Trouble> for Failure {
-    fn from(Trouble { line, column, message }: Trouble) -> Failure {
-        Failure { line, column, message, why: Vec::new() }
+impl From<FileProblem> for FailureJson {
+    fn from(FileProblem { line, column, message }: FileProblem) -> FailureJson {
+        FailureJson { line, column, message, why: Vec::new() }
     }
 }
 
@@ -168,14 +178,14 @@ impl From<Sentence> for Because {
     }
 }
 
-impl Ending {
-    fn of(outcome: &Outcome, reader: &mut Reader<'_>) -> Ending {
-        let goal = |goal: &scenario::Goal| Goal {
+impl EndingJson {
+    fn of(outcome: &Outcome, reader: &mut AnswerInput<'_>) -> EndingJson {
+        let goal = |goal: &scenario::Goal| GoalJson {
             line: goal.line,
             goal: goal.condition.to_string(),
             reached: goal.reached,
         };
-        Ending {
+        EndingJson {
             violations: outcome.violations.iter().map(|verdict| violation(verdict, outcome)).collect(),
             goals: outcome.goals.iter().map(goal).collect(),
             questions: outcome.questions.iter().map(|asked| question(asked, reader.given())).collect(),
@@ -186,8 +196,8 @@ impl Ending {
     }
 }
 
-fn violation(verdict: &Verdict, outcome: &Outcome) -> Violation {
-    Violation {
+fn violation(verdict: &Verdict, outcome: &Outcome) -> ViolationJson {
+    ViolationJson {
         property: verdict.property.id(),
         detail: scenario::narrate_verdict(verdict).detail,
         at_us: verdict.at.as_micros(),
@@ -199,9 +209,9 @@ fn violation(verdict: &Verdict, outcome: &Outcome) -> Violation {
     }
 }
 
-fn question(asked: &QuizQuestion, given: Option<String>) -> Question {
+fn question(asked: &QuizQuestion, given: Option<String>) -> QuestionJson {
     let answer = given.as_deref().and_then(|given| asked.read(given));
-    Question {
+    QuestionJson {
         line: asked.line,
         question: asked.text.to_string(),
         kind: match asked.kind {
@@ -221,10 +231,10 @@ fn question(asked: &QuizQuestion, given: Option<String>) -> Question {
     }
 }
 
-fn told(item: &Item, all: bool) -> Option<Told> {
+fn told(item: &Item, all: bool) -> Option<SentenceJson> {
     let sentence = item.sentence().filter(|sentence| all || !sentence.is_routine())?;
     let moment = item.moment();
-    Some(Told {
+    Some(SentenceJson {
         at_us: moment.at.as_micros(),
         event: moment.events,
         headline: sentence.headline,

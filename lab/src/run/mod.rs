@@ -12,7 +12,7 @@ use lessons::{LESSONS, Lesson};
 use scenario::{Failure, Question, Scenario, ScenarioError, Sentence};
 
 use crate::screen::Screen;
-use reader::Reader;
+use reader::AnswerInput;
 
 /// The help text, without the lessons.
 const HELP: &str = "\
@@ -79,7 +79,7 @@ pub(crate) fn run(
     is_terminal: bool,
     screen: &mut Screen<'_>,
 ) -> bool {
-    let mut reader = Reader::new(options, input, is_terminal);
+    let mut reader = AnswerInput::new(options, input, is_terminal);
     let mut passed = 0;
     for file in &options.files {
         let is_well = if options.json {
@@ -98,7 +98,7 @@ pub(crate) fn run(
 
 /// A problem with a file, its text or its run.
 #[derive(Debug, PartialEq, Eq)]
-struct Trouble {
+struct FileProblem {
     /// The line, from 1. None if it is about the whole file.
     line: Option<u32>,
     /// The character in the line, from 1.
@@ -106,16 +106,16 @@ struct Trouble {
     message: String,
 }
 
-impl From<&ScenarioError> for Trouble {
-    fn from(error: &ScenarioError) -> Trouble {
-        Trouble { line: Some(error.line), column: Some(error.column), message: error.message() }
+impl From<&ScenarioError> for FileProblem {
+    fn from(error: &ScenarioError) -> FileProblem {
+        FileProblem { line: Some(error.line), column: Some(error.column), message: error.message() }
     }
 }
 
-impl From<&Failure> for Trouble {
-    fn from(failure: &Failure) -> Trouble {
+impl From<&Failure> for FileProblem {
+    fn from(failure: &Failure) -> FileProblem {
         let line = (failure.line > 0).then_some(failure.line);
-        Trouble { line, column: None, message: failure.message.clone() }
+        FileProblem { line, column: None, message: failure.message.clone() }
     }
 }
 
@@ -126,8 +126,8 @@ pub(crate) fn scenario_in(file: &str, input: &mut dyn Read) -> Result<Scenario, 
 }
 
 /// The text of a file. If there is no such file, the text of the library's scenario with this name.
-fn read(file: &str, input: &mut dyn Read) -> Result<String, Trouble> {
-    let about_all = |message| Trouble { line: None, column: None, message };
+fn read(file: &str, input: &mut dyn Read) -> Result<String, FileProblem> {
+    let about_all = |message| FileProblem { line: None, column: None, message };
     let bytes = if file == "-" { contents(input) } else { File::open(file).and_then(contents) };
     let bytes = match bytes {
         Err(why) if why.kind() == ErrorKind::NotFound => {
@@ -152,8 +152,8 @@ pub(crate) fn contents(source: impl Read) -> io::Result<Vec<u8>> {
 }
 
 /// Parses a scenario.
-fn parse(text: &str) -> Result<Scenario, Vec<Trouble>> {
-    Scenario::parse(text).map_err(|errors| errors.0.iter().map(Trouble::from).collect())
+fn parse(text: &str) -> Result<Scenario, Vec<FileProblem>> {
+    Scenario::parse(text).map_err(|errors| errors.0.iter().map(FileProblem::from).collect())
 }
 
 /// Why the first failure of the outcome happened.

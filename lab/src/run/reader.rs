@@ -12,17 +12,21 @@ use crate::screen::Screen;
 const LONGEST: u64 = 1_000;
 
 /// Standard input, and the answers from the command line.
-pub(crate) struct Reader<'a> {
+pub(crate) struct AnswerInput<'a> {
     pub(super) input: &'a mut dyn BufRead,
     answers: slice::Iter<'a, String>,
     /// Whether someone at a terminal can answer.
     is_there: bool,
 }
 
-impl<'a> Reader<'a> {
-    pub(super) fn new(options: &'a Options, input: &'a mut dyn BufRead, is_terminal: bool) -> Reader<'a> {
+impl<'a> AnswerInput<'a> {
+    pub(super) fn new(
+        options: &'a Options,
+        input: &'a mut dyn BufRead,
+        is_terminal: bool,
+    ) -> AnswerInput<'a> {
         let is_there = is_terminal && !options.json && options.files.iter().all(|file| file != "-");
-        Reader { input, answers: options.answers.iter(), is_there }
+        AnswerInput { input, answers: options.answers.iter(), is_there }
     }
 
     /// The next answer from the command line.
@@ -59,7 +63,7 @@ impl<'a> Reader<'a> {
 mod tests {
     use scenario::Scenario;
 
-    use super::Reader;
+    use super::AnswerInput;
     use crate::run::Options;
     use crate::screen::Screen;
 
@@ -68,7 +72,7 @@ mod tests {
         let scenario = Scenario::parse("ask Q\ndecide a leader").expect("it is one");
         let question = &experiment::run(&scenario, &mut |_, _| {}).expect("it works").questions[0];
         let (mut input, mut results, mut problems) = (typed.as_bytes(), Vec::new(), Vec::new());
-        let mut reader = Reader::new(options, &mut input, true);
+        let mut reader = AnswerInput::new(options, &mut input, true);
         let mut screen = Screen::new(&mut results, &mut problems, false);
         [(); 2].map(|()| reader.answer(question, &mut screen))
     }

@@ -5,7 +5,7 @@ use experiment::{Item, News, Outcome};
 use raft::Time;
 use scenario::{Failure, Line, QuizAnswer, QuizLine, QuizQuestion, Scenario, Sentence, Statement};
 
-use super::{Options, Reader, Trouble, Why, parse, play, read};
+use super::{AnswerInput, FileProblem, Options, Why, parse, play, read};
 use crate::screen::{Screen, Tone, harmless};
 
 /// The maximum width of a source line in an error.
@@ -14,7 +14,12 @@ const WIDTH: usize = 100;
 const MARGIN: &str = "               ";
 
 /// Runs one file, prints its progress and returns whether it passed.
-pub(super) fn run(options: &Options, file: &str, reader: &mut Reader<'_>, screen: &mut Screen<'_>) -> bool {
+pub(super) fn run(
+    options: &Options,
+    file: &str,
+    reader: &mut AnswerInput<'_>,
+    screen: &mut Screen<'_>,
+) -> bool {
     let name = if file == "-" { "standard input" } else { file };
     let text = match read(file, reader.input) {
         Ok(text) => text,
@@ -39,7 +44,7 @@ fn play_and_tell(
     name: &str,
     text: &str,
     scenario: &Scenario,
-    reader: &mut Reader<'_>,
+    reader: &mut AnswerInput<'_>,
     screen: &mut Screen<'_>,
 ) -> bool {
     let title = scenario.title.as_ref().map_or("", |title| title.as_str());
@@ -77,7 +82,7 @@ fn tell_line(line: &Line, now: Time, screen: &mut Screen<'_>) {
 }
 
 /// Prints the choices, and returns the reader's answer, if there is one.
-fn ask(question: &QuizQuestion, reader: &mut Reader<'_>, screen: &mut Screen<'_>) -> Option<String> {
+fn ask(question: &QuizQuestion, reader: &mut AnswerInput<'_>, screen: &mut Screen<'_>) -> Option<String> {
     for (place, (_, text)) in (0..).zip(&question.choices) {
         screen.say(&format!("{MARGIN}{}  {text}", QuizAnswer::Choice(place)));
     }
@@ -150,7 +155,7 @@ fn tell_ending(outcome: &Outcome, why: &Why, name: &str, text: &str, screen: &mu
 }
 
 /// A problem with its position and its line, and a caret below the column.
-fn shown(name: &str, text: &str, trouble: &Trouble) -> String {
+fn shown(name: &str, text: &str, trouble: &FileProblem) -> String {
     let line = trouble.line.and_then(|line| text.split('\n').nth(line as usize - 1));
     let Some(line) = line.map(str::trim_end).filter(|line| !line.is_empty()) else {
         return place(name, trouble);
@@ -164,9 +169,9 @@ fn shown(name: &str, text: &str, trouble: &Trouble) -> String {
 }
 
 /// `file:line:column: message`, without the parts that are missing.
-fn place(name: &str, trouble: &Trouble) -> String {
+fn place(name: &str, trouble: &FileProblem) -> String {
     let part = |number: Option<u32>| number.map_or(String::new(), |number| format!(":{number}"));
-    let Trouble { line, column, message } = trouble;
+    let FileProblem { line, column, message } = trouble;
     harmless(&format!("{name}{}{}: {message}", part(*line), part(*column)))
 }
 

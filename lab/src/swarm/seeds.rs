@@ -9,7 +9,7 @@ use crate::cores;
 use crate::screen::{Screen, Tone};
 
 /// The result of a seed.
-struct Ran {
+struct SeedResult {
     seed: u64,
     events: u64,
     micros: u64,
@@ -27,7 +27,7 @@ pub(super) fn run(options: &Options, screen: &mut Screen<'_>) -> bool {
     let elapsed = begun.elapsed().as_secs_f64();
 
     let mut failed = 0;
-    for Ran { seed, failed: outcome, .. } in &ran {
+    for SeedResult { seed, failed: outcome, .. } in &ran {
         if let Some(outcome) = outcome {
             failed += 1;
             story::tell(outcome, &format!("Seed {seed}"), &options.again(*seed), screen);
@@ -58,11 +58,17 @@ pub(super) fn run(options: &Options, screen: &mut Screen<'_>) -> bool {
     failed == 0
 }
 
-fn attempt(seed: u64, options: &Options) -> Ran {
+fn attempt(seed: u64, options: &Options) -> SeedResult {
     let outcome = options.run(Plan::new(seed));
     let (events, micros) = (outcome.events, outcome.end.as_micros());
     let patience_used = outcome
         .recovered_in
         .map_or(0, |waited| 1_000 * waited.as_micros() / outcome.patience.as_micros().max(1));
-    Ran { seed, events, micros, patience_used, failed: outcome.failure.is_some().then(|| outcome.shrink()) }
+    SeedResult {
+        seed,
+        events,
+        micros,
+        patience_used,
+        failed: outcome.failure.is_some().then(|| outcome.shrink()),
+    }
 }

@@ -16,16 +16,16 @@ const CLIENTS: u32 = 3;
 const STACK: usize = 1 << 30;
 
 /// A client's request or its answer.
-enum Told {
+enum ClientEvent {
     Call(u32, Operation),
     Answer(u32, Operation, Option<i64>),
 }
 
 /// One key.
 #[derive(Clone, Default)]
-struct Value(Option<i64>);
+struct Register(Option<i64>);
 
-impl SequentialSpec for Value {
+impl SequentialSpec for Register {
     type Op = Operation;
     type Ret = Option<i64>;
 
@@ -51,7 +51,7 @@ fn main() {
     println!("{ours} {theirs}");
 }
 
-fn compare(history: &[Told]) -> [f64; 2] {
+fn compare(history: &[ClientEvent]) -> [f64; 2] {
     [ours, theirs].map(|checker| {
         let start = Instant::now();
         checker(history);
@@ -59,12 +59,12 @@ fn compare(history: &[Told]) -> [f64; 2] {
     })
 }
 
-fn ours(history: &[Told]) {
+fn ours(history: &[ClientEvent]) {
     let mut judge = Linearizability::default();
     for (event, told) in (1..).zip(history) {
         match *told {
-            Told::Call(client, operation) => judge.call(ClientId(client), 1, operation, event),
-            Told::Answer(client, operation, answer) => {
+            ClientEvent::Call(client, operation) => judge.call(ClientId(client), 1, operation, event),
+            ClientEvent::Answer(client, operation, answer) => {
                 let misplaced = judge.returned(ClientId(client), 1, operation, answer, event);
                 assert_eq!(misplaced, None);
             }
@@ -73,12 +73,12 @@ fn ours(history: &[Told]) {
     assert_eq!(judge.unjudged().count(), 0);
 }
 
-fn theirs(history: &[Told]) {
-    let mut tester = LinearizabilityTester::new(Value::default());
+fn theirs(history: &[ClientEvent]) {
+    let mut tester = LinearizabilityTester::new(Register::default());
     for told in history {
         match *told {
-            Told::Call(client, operation) => tester.on_invoke(client, operation),
-            Told::Answer(client, _, answer) => tester.on_return(client, answer),
+            ClientEvent::Call(client, operation) => tester.on_invoke(client, operation),
+            ClientEvent::Answer(client, _, answer) => tester.on_return(client, answer),
         }
         .expect("a client asks once at a time");
     }
@@ -86,9 +86,9 @@ fn theirs(history: &[Told]) {
 }
 
 /// Clients with random requests, each taking effect at a random moment between request and answer.
-fn history(operations: u32) -> Vec<Told> {
+fn history(operations: u32) -> Vec<ClientEvent> {
     let mut dice = Dice::new(1);
-    let mut value = Value::default();
+    let mut value = Register::default();
     // What each has called, and the answer once it has taken effect.
     let mut clients = [const { None::<(Operation, Option<Option<i64>>)> }; CLIENTS as usize];
     let (mut history, mut answered) = (Vec::new(), 0);
@@ -99,12 +99,12 @@ fn history(operations: u32) -> Vec<Told> {
             None => {
                 let operation = operation(&mut dice);
                 *stage = Some((operation, None));
-                history.push(Told::Call(client, operation));
+                history.push(ClientEvent::Call(client, operation));
             }
             Some((operation, None)) => *stage = Some((operation, Some(value.invoke(&operation)))),
             Some((operation, Some(answer))) => {
                 *stage = None;
-                history.push(Told::Answer(client, operation, answer));
+                history.push(ClientEvent::Answer(client, operation, answer));
                 answered += 1;
             }
         }

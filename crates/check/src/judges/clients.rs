@@ -13,13 +13,13 @@ use crate::{Linearizability, Misplaced, Unjudged};
 pub(super) struct Clients {
     history: Linearizability,
     /// Calls without an answer, including those that were given up.
-    calls: Vec<Call>,
+    calls: Vec<WatchedCall>,
     /// Whether logs were set by hand, with commands that no client sent.
     placed: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Call {
+struct WatchedCall {
     client: ClientId,
     serial: u64,
     operation: Operation,
@@ -38,7 +38,7 @@ impl Clients {
     }
 
     pub(super) fn on_call(&mut self, client: ClientId, serial: u64, operation: Operation, event: u64) {
-        self.calls.push(Call { client, serial, operation, attempts: 0, given_up: false });
+        self.calls.push(WatchedCall { client, serial, operation, attempts: 0, given_up: false });
         self.history.call(client, serial, operation, event);
         if self.placed && is_placed(operation.key()) {
             self.history.give_up(operation.key(), Unjudged::StateSet);
@@ -51,7 +51,7 @@ impl Clients {
             return;
         };
         call.attempts += 1;
-        let Call { operation, attempts, .. } = *call;
+        let WatchedCall { operation, attempts, .. } = *call;
         if 1 < attempts && !sessions && !operation.is_read() {
             self.history.give_up(operation.key(), Unjudged::SentTwice);
         }
@@ -74,7 +74,7 @@ impl Clients {
         event: u64,
     ) -> Option<Misplaced> {
         let place = self.calls.iter().position(|call| (call.client, call.serial) == (client, serial))?;
-        let Call { attempts, .. } = self.calls.swap_remove(place);
+        let WatchedCall { attempts, .. } = self.calls.swap_remove(place);
         match answer {
             Answer::Done { value } => self.history.returned(client, serial, operation, value, event),
             Answer::Accepted => self.history.accepted(client, serial, operation, event),
@@ -99,7 +99,7 @@ impl Clients {
             self.history.abandon(client, serial, operation);
         }
         let history = &self.history;
-        let is_over = |call: &Call| {
+        let is_over = |call: &WatchedCall| {
             call.operation.is_read() || history.unjudged().any(|key| key == call.operation.key())
         };
         self.calls.retain(|call| !(call.given_up && is_over(call)));
@@ -111,7 +111,7 @@ impl Clients {
         self.placed = true;
     }
 
-    fn call(&mut self, client: ClientId, serial: u64) -> Option<&mut Call> {
+    fn call(&mut self, client: ClientId, serial: u64) -> Option<&mut WatchedCall> {
         self.calls.iter_mut().find(|call| (call.client, call.serial) == (client, serial))
     }
 }

@@ -2,35 +2,35 @@
 
 use raft::{Entry, LogIndex, ServerId, Term};
 
-use super::picture::Picture;
-use super::witness::{Now, Verdicts, Witness};
+use super::picture::KnownServers;
+use super::witness::{Now, Sighting, Verdicts};
 use crate::Property;
 use crate::from_index::FromIndex;
 
 /// The committed and applied entries.
 #[derive(Clone, Debug)]
-pub(super) struct Commits {
-    committed: FromIndex<Committed>,
+pub(super) struct CommitJudge {
+    committed: FromIndex<WitnessedCommit>,
     /// The first entry applied at each index, and whether the state machine executed it.
-    applied: FromIndex<(Entry, bool, Witness)>,
+    applied: FromIndex<(Entry, bool, Sighting)>,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Committed {
+struct WitnessedCommit {
     term: Term,
     /// The term of the leader that committed it, which can be later than the entry's term.
     in_term: Term,
-    witness: Witness,
+    witness: Sighting,
 }
 
-impl Default for Commits {
-    fn default() -> Commits {
+impl Default for CommitJudge {
+    fn default() -> CommitJudge {
         let first = LogIndex(1);
-        Commits { committed: FromIndex::new(first), applied: FromIndex::new(first) }
+        CommitJudge { committed: FromIndex::new(first), applied: FromIndex::new(first) }
     }
 }
 
-impl Commits {
+impl CommitJudge {
     pub(super) fn last_committed(&self) -> LogIndex {
         self.committed.next_index().previous()
     }
@@ -45,7 +45,13 @@ impl Commits {
     }
 
     /// Leader Completeness for entries that are already committed.
-    pub(super) fn on_election(&mut self, term: Term, now: Now, picture: &Picture, verdicts: &mut Verdicts) {
+    pub(super) fn on_election(
+        &mut self,
+        term: Term,
+        now: Now,
+        picture: &KnownServers,
+        verdicts: &mut Verdicts,
+    ) {
         let end = self.committed.partition_point(|committed| committed.in_term < term);
         self.check(end, now.witness.server, term, now, picture, verdicts);
     }
@@ -56,7 +62,7 @@ impl Commits {
         index: LogIndex,
         in_term: Term,
         now: Now,
-        picture: &Picture,
+        picture: &KnownServers,
         verdicts: &mut Verdicts,
     ) {
         let log = &picture.server(now.witness.server).log;
@@ -67,7 +73,7 @@ impl Commits {
         while next <= index
             && let Some(term) = log.get(next)
         {
-            self.committed.push_at(next, Committed { term: *term, in_term, witness: now.witness });
+            self.committed.push_at(next, WitnessedCommit { term: *term, in_term, witness: now.witness });
             next = next.next();
         }
         for (leader, term) in picture.leaders().filter(|(_, term)| in_term < *term) {
@@ -85,7 +91,7 @@ impl Commits {
         leader: ServerId,
         term: Term,
         now: Now,
-        picture: &Picture,
+        picture: &KnownServers,
         verdicts: &mut Verdicts,
     ) {
         let log = picture.server(leader);
@@ -99,7 +105,7 @@ impl Commits {
         if let Some(index) = indexes.find(misses)
             && let Some(missing) = self.committed.get(index)
         {
-            let now = Now { witness: Witness { server: leader, ..now.witness }, ..now };
+            let now = Now { witness: Sighting { server: leader, ..now.witness }, ..now };
             verdicts.broken(Property::LeaderCompleteness, now, &[missing.witness], term, &[index]);
         }
     }

@@ -3,29 +3,29 @@
 use raft::Term;
 use sim::World;
 
-use super::picture::Picture;
-use super::witness::{Now, Verdicts, Witness};
+use super::picture::KnownServers;
+use super::witness::{Now, Sighting, Verdicts};
 use crate::sorted::entry;
 use crate::{Judges, Property};
 
 /// The winners of the elections.
 #[derive(Clone, Debug)]
-pub(super) struct Elections {
+pub(super) struct ElectionJudge {
     /// The winner of each term, lowest term first.
-    leaders: Vec<(Term, Witness)>,
+    leaders: Vec<(Term, Sighting)>,
     /// Winners of earlier terms are dropped.
     remembers_from: Term,
 }
 
-impl Elections {
+impl ElectionJudge {
     /// Servers that already lead when checking starts. Their terms are known, but not their election
     /// events.
-    pub(super) fn of(picture: &Picture, world: &World) -> Elections {
+    pub(super) fn of(picture: &KnownServers, world: &World) -> ElectionJudge {
         let mut leaders = Vec::new();
         for (server, term) in picture.leaders() {
-            entry(&mut leaders, term, || Witness { server, event: world.events() });
+            entry(&mut leaders, term, || Sighting { server, event: world.events() });
         }
-        Elections { leaders, remembers_from: Term::ZERO }
+        ElectionJudge { leaders, remembers_from: Term::ZERO }
     }
 
     pub(super) fn on_election(&mut self, term: Term, now: Now, verdicts: &mut Verdicts) {

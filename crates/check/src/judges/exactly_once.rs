@@ -3,7 +3,7 @@
 
 use raft::{Chunked, ClientCommand, ClientId, Command, Entry, LogIndex};
 
-use super::witness::{Now, Verdicts, Witness};
+use super::witness::{Now, Sighting, Verdicts};
 use crate::from_index::partition_point;
 use crate::{Judges, Property, sorted};
 
@@ -13,7 +13,7 @@ pub(super) struct ExactlyOnce(Vec<(ClientId, Executed)>);
 
 /// The indexes at which a client's commands were executed, by command number.
 #[derive(Clone, Default, Debug)]
-struct Executed(Chunked<(u64, LogIndex, Witness)>);
+struct Executed(Chunked<(u64, LogIndex, Sighting)>);
 
 impl ExactlyOnce {
     /// A server executes a command. `is_new` means that no server has applied its index before.
@@ -36,14 +36,14 @@ impl ExactlyOnce {
 }
 
 impl Executed {
-    fn find(&self, serial: u64) -> Option<(LogIndex, Witness)> {
+    fn find(&self, serial: u64) -> Option<(LogIndex, Sighting)> {
         let place = partition_point(&self.0, |(known, ..)| *known < serial);
         let (known, index, witness) = self.0.get(place)?;
         (*known == serial).then_some((*index, *witness))
     }
 
     /// A client's command numbers increase. A command that comes after a later one is dropped.
-    fn add(&mut self, serial: u64, index: LogIndex, witness: Witness) {
+    fn add(&mut self, serial: u64, index: LogIndex, witness: Sighting) {
         if self.0.last().is_some_and(|(last, ..)| serial <= *last) {
             return;
         }

@@ -2,7 +2,7 @@
 
 use raft::{Command, Entry, LogIndex, Term};
 
-use super::witness::{Now, Verdicts, Witness};
+use super::witness::{Now, Sighting, Verdicts};
 use crate::Property;
 use crate::from_index::FromIndex;
 
@@ -10,18 +10,18 @@ use crate::from_index::FromIndex;
 #[derive(Clone, Debug)]
 pub(super) struct Logs {
     /// The first entry at each index.
-    first: FromIndex<Known>,
+    first: FromIndex<WitnessedEntry>,
     /// Entries of other terms, by index.
-    others: Vec<(LogIndex, Known)>,
+    others: Vec<(LogIndex, WitnessedEntry)>,
 }
 
 #[derive(Clone, Debug)]
-struct Known {
+struct WitnessedEntry {
     term: Term,
     command: Command,
     /// The term of the entry before it.
     previous_term: Term,
-    witness: Witness,
+    witness: Sighting,
 }
 
 impl Default for Logs {
@@ -70,14 +70,14 @@ impl Logs {
         match self.known(index, term) {
             None => {
                 let command = command.clone();
-                self.add(index, Known { term, command, previous_term, witness: now.witness });
+                self.add(index, WitnessedEntry { term, command, previous_term, witness: now.witness });
             }
             Some(known) if known.previous_term == previous_term && known.command == *command => {}
             Some(known) => verdicts.broken(Property::LogMatching, now, &[known.witness], term, &[index]),
         }
     }
 
-    fn known(&self, index: LogIndex, term: Term) -> Option<&Known> {
+    fn known(&self, index: LogIndex, term: Term) -> Option<&WitnessedEntry> {
         let first = self.first.get(index)?;
         if first.term == term {
             return Some(first);
@@ -87,7 +87,7 @@ impl Logs {
         here.find(|(_, known)| known.term == term).map(|(_, known)| known)
     }
 
-    fn add(&mut self, index: LogIndex, known: Known) {
+    fn add(&mut self, index: LogIndex, known: WitnessedEntry) {
         if self.first.get(index).is_none() {
             self.first.push_at(index, known);
         } else {

@@ -3,40 +3,40 @@
 use raft::{LogIndex, Role, Server, ServerId, Term};
 use sim::World;
 
-use super::witness::{Now, Verdicts, Witness};
+use super::witness::{Now, Sighting, Verdicts};
 use crate::Property;
 
 /// The highest values of all servers.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Monotonic {
-    servers: Vec<Seen>,
+    servers: Vec<HighestValues>,
 }
 
 /// The highest values of a server since it started.
 #[derive(Clone, Default, Debug)]
-struct Seen {
-    term: Mark<Term>,
-    commit_index: Mark<LogIndex>,
+struct HighestValues {
+    term: Stamped<Term>,
+    commit_index: Stamped<LogIndex>,
     /// Its followers, if it is a leader.
-    followers: Vec<(ServerId, Mark<LogIndex>)>,
+    followers: Vec<(ServerId, Stamped<LogIndex>)>,
     leads: bool,
     /// The highest term in its messages, including those before a restart.
-    told: Mark<Term>,
+    told: Stamped<Term>,
 }
 
 /// A value with the event that set it.
 #[derive(Clone, Copy, Default, Debug)]
-struct Mark<T> {
+struct Stamped<T> {
     value: T,
     event: u64,
 }
 
-impl<T: Copy + Ord> Mark<T> {
+impl<T: Copy + Ord> Stamped<T> {
     /// Updates the value. Returns the previous one if it was higher.
-    fn follow(&mut self, value: T, event: u64) -> Option<Mark<T>> {
+    fn follow(&mut self, value: T, event: u64) -> Option<Stamped<T>> {
         let before = *self;
         if before.value != value {
-            *self = Mark { value, event };
+            *self = Stamped { value, event };
         }
         (value < before.value).then_some(before)
     }
@@ -46,7 +46,7 @@ impl Monotonic {
     pub(super) fn on_send(&mut self, term: Term, now: Now) {
         let told = &mut self.seen(now.witness.server).told;
         if told.value < term {
-            *told = Mark { value: term, event: now.witness.event };
+            *told = Stamped { value: term, event: now.witness.event };
         }
     }
 
@@ -54,16 +54,16 @@ impl Monotonic {
     pub(super) fn on_start(&mut self, term: Term, now: Now, verdicts: &mut Verdicts) {
         let seen = self.seen(now.witness.server);
         let told = seen.told;
-        *seen = Seen { told, ..Seen::default() };
+        *seen = HighestValues { told, ..HighestValues::default() };
         if term < told.value {
-            let before = Witness { event: told.event, ..now.witness };
+            let before = Sighting { event: told.event, ..now.witness };
             verdicts.broken(Property::Monotonicity, now, &[before], told.value, &[]);
         }
     }
 
     /// A server has handled an input.
     pub(super) fn on_step(&mut self, now: Now, world: &World, verdicts: &mut Verdicts) {
-        let Witness { server, event } = now.witness;
+        let Sighting { server, event } = now.witness;
         let Some(running) = world.server(server) else {
             return;
         };
@@ -71,12 +71,12 @@ impl Monotonic {
         let term = running.state().current_term();
         let is_same_term = seen.term.value == term;
         if let Some(before) = seen.term.follow(term, event) {
-            let witness = Witness { event: before.event, server };
+            let witness = Sighting { event: before.event, server };
             verdicts.broken(Property::Monotonicity, now, &[witness], before.value, &[]);
         }
         let commit_index = running.state().commit_index();
         if let Some(before) = seen.commit_index.follow(commit_index, event) {
-            let witness = Witness { event: before.event, server };
+            let witness = Sighting { event: before.event, server };
             let indexes = [before.value, commit_index];
             verdicts.broken(Property::Monotonicity, now, &[witness], term, &indexes);
         }
@@ -85,19 +85,19 @@ impl Monotonic {
 
     /// A server's disk was wiped, so its earlier messages no longer count.
     pub(super) fn forgive(&mut self, server: ServerId) {
-        *self.seen(server) = Seen::default();
+        *self.seen(server) = HighestValues::default();
     }
 
-    fn seen(&mut self, server: ServerId) -> &mut Seen {
+    fn seen(&mut self, server: ServerId) -> &mut HighestValues {
         let place = usize::from(server.number()) - 1;
         if self.servers.len() <= place {
-            self.servers.resize_with(place + 1, Seen::default);
+            self.servers.resize_with(place + 1, HighestValues::default);
         }
         &mut self.servers[place]
     }
 }
 
-impl Seen {
+impl HighestValues {
     fn follow_followers(&mut self, running: &Server, is_same_term: bool, now: Now, verdicts: &mut Verdicts) {
         let Role::Leader(leader) = running.role() else {
             self.leads = false;
@@ -130,7 +130,7 @@ impl Seen {
             self.followers.remove(place);
         }
         if self.followers.get(place).is_none_or(|(known, _)| *known != follower) {
-            self.followers.insert(place, (follower, Mark::default()));
+            self.followers.insert(place, (follower, Stamped::default()));
         }
     }
 }

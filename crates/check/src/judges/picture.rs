@@ -7,13 +7,13 @@ use crate::from_index::FromIndex;
 
 /// The known state of all servers.
 #[derive(Clone, Debug)]
-pub(super) struct Picture {
-    servers: Vec<Watched>,
+pub(super) struct KnownServers {
+    servers: Vec<KnownServer>,
 }
 
 /// The known state of a server.
 #[derive(Clone, Debug)]
-pub(super) struct Watched {
+pub(super) struct KnownServer {
     /// The terms of its log after its snapshot. [`Logs`](super::log::Logs) checks that equal terms mean
     /// equal commands.
     pub(super) log: FromIndex<Term>,
@@ -23,48 +23,48 @@ pub(super) struct Watched {
     pub(super) leads: Option<Term>,
 }
 
-impl Picture {
+impl KnownServers {
     /// The current state of the servers.
-    pub(super) fn of(world: &World) -> Picture {
-        Picture { servers: world.hosts().iter().map(Watched::of).collect() }
+    pub(super) fn of(world: &World) -> KnownServers {
+        KnownServers { servers: world.hosts().iter().map(KnownServer::of).collect() }
     }
 
     /// Adds new servers, which start empty.
     pub(super) fn grow(&mut self, servers: usize) {
         if self.servers.len() < servers {
-            self.servers.resize_with(servers, Watched::new);
+            self.servers.resize_with(servers, KnownServer::new);
         }
     }
 
     /// Rereads a server's state from its host.
     pub(super) fn look_again(&mut self, server: ServerId, world: &World) {
         if let Some(host) = world.host(server) {
-            *self.server_mut(server) = Watched::of(host);
+            *self.server_mut(server) = KnownServer::of(host);
         }
     }
 
-    pub(super) fn server(&self, server: ServerId) -> &Watched {
+    pub(super) fn server(&self, server: ServerId) -> &KnownServer {
         &self.servers[usize::from(server.number()) - 1]
     }
 
-    pub(super) fn server_mut(&mut self, server: ServerId) -> &mut Watched {
+    pub(super) fn server_mut(&mut self, server: ServerId) -> &mut KnownServer {
         &mut self.servers[usize::from(server.number()) - 1]
     }
 
     pub(super) fn leaders(&self) -> impl Iterator<Item = (ServerId, Term)> {
         let number = |place: usize| ServerId::new(place as u8 + 1);
-        let leads = move |(place, watched): (usize, &Watched)| Some((number(place), watched.leads?));
+        let leads = move |(place, watched): (usize, &KnownServer)| Some((number(place), watched.leads?));
         self.servers.iter().enumerate().filter_map(leads)
     }
 }
 
-impl Watched {
-    fn new() -> Watched {
-        Watched { log: FromIndex::new(LogIndex(1)), base_term: Term::ZERO, leads: None }
+impl KnownServer {
+    fn new() -> KnownServer {
+        KnownServer { log: FromIndex::new(LogIndex(1)), base_term: Term::ZERO, leads: None }
     }
 
-    fn of(host: &Host) -> Watched {
-        let mut watched = Watched::new();
+    fn of(host: &Host) -> KnownServer {
+        let mut watched = KnownServer::new();
         if let Some(running) = host.server() {
             let log = running.state().log();
             watched.begin_after(log.base_index(), log.term_at(log.base_index()).unwrap_or_default());

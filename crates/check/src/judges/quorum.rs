@@ -5,7 +5,7 @@ use raft::{LogIndex, ServerId, ServerSet, Term};
 use sim::World;
 
 use super::durability::{base, term_at};
-use super::picture::Picture;
+use super::picture::KnownServers;
 use super::witness::{Now, Verdicts};
 use crate::Property;
 
@@ -22,7 +22,7 @@ impl Quorum {
         index: LogIndex,
         term: Term,
         now: Now,
-        picture: &Picture,
+        picture: &KnownServers,
         world: &World,
         verdicts: &mut Verdicts,
     ) {

@@ -6,7 +6,7 @@ use crate::{Judges, Misplaced, Property, Verdict};
 
 /// A server and the event in which it acted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Witness {
+pub(super) struct Sighting {
     pub(super) server: ServerId,
     pub(super) event: u64,
 }
@@ -15,7 +15,7 @@ pub(super) struct Witness {
 #[derive(Clone, Copy)]
 pub(super) struct Now {
     pub(super) at: Time,
-    pub(super) witness: Witness,
+    pub(super) witness: Sighting,
 }
 
 /// The violations so far.
@@ -39,7 +39,7 @@ impl Verdicts {
         &mut self,
         property: Property,
         now: Now,
-        against: &[Witness],
+        against: &[Sighting],
         term: Term,
         indexes: &[LogIndex],
     ) {

@@ -34,7 +34,7 @@ pub struct Exchange {
 /// Their effects are unknown.
 #[must_use]
 pub fn contradiction(exchanges: &[Exchange], forgotten_until: Option<u64>) -> Option<Vec<usize>> {
-    let history = History { exchanges, turns: turns(exchanges), forgotten_until };
+    let history = ExchangeHistory { exchanges, turns: turns(exchanges), forgotten_until };
     let recent = by_end(exchanges);
     let mut kept = history.shortest_stretch(&recent)?;
     // Removes reads first, because a write explains a contradiction better than a read.
@@ -52,17 +52,17 @@ pub fn contradiction(exchanges: &[Exchange], forgotten_until: Option<u64>) -> Op
     Some(places.into_iter().map(|(_, place)| place).collect())
 }
 
-struct History<'a> {
+struct ExchangeHistory<'a> {
     exchanges: &'a [Exchange],
-    turns: Vec<Turn>,
+    turns: Vec<CallOrAnswer>,
     forgotten_until: Option<u64>,
 }
 
 /// A call or an answer: the event, whether it is a call, and the operation. A client can call again in the
 /// event in which it gets an answer.
-type Turn = (u64, bool, usize);
+type CallOrAnswer = (u64, bool, usize);
 
-fn turns(exchanges: &[Exchange]) -> Vec<Turn> {
+fn turns(exchanges: &[Exchange]) -> Vec<CallOrAnswer> {
     let mut turns = Vec::new();
     for (place, exchange) in exchanges.iter().enumerate() {
         turns.push((exchange.called, true, place));
@@ -83,14 +83,14 @@ fn by_end(exchanges: &[Exchange]) -> Vec<usize> {
 
 /// A possible state at one time.
 #[derive(Clone, PartialEq, Eq)]
-struct Way {
-    value: Value,
+struct PossibleState {
+    value: KeyContent,
     /// The open operations that have taken effect, sorted. Excludes those left out.
     done: Vec<usize>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Value {
+enum KeyContent {
     /// Operations that were left out can have set any value.
     Any,
     Known(Option<i64>),
@@ -99,7 +99,7 @@ enum Value {
 /// The maximum number of possible states.
 const MOST_WAYS: usize = 1_024;
 
-impl History<'_> {
+impl ExchangeHistory<'_> {
     /// The fewest of the latest operations that contradict each other.
     fn shortest_stretch(&self, by_end: &[usize]) -> Option<Vec<bool>> {
         let last = |count: usize| {
@@ -120,8 +120,8 @@ impl History<'_> {
 
     /// Whether the kept operations are contradictory, whatever the others did.
     fn contradicts(&self, kept: &[bool]) -> bool {
-        let value = if self.forgotten_until.is_some() { Value::Any } else { Value::Known(None) };
-        let mut ways = vec![Way { value, done: Vec::new() }];
+        let value = if self.forgotten_until.is_some() { KeyContent::Any } else { KeyContent::Known(None) };
+        let mut ways = vec![PossibleState { value, done: Vec::new() }];
         let mut open = Vec::new();
         for &(event, is_call, place) in &self.turns {
             if is_call {
@@ -143,26 +143,26 @@ impl History<'_> {
     }
 
     /// Adds all states that open operations can lead to.
-    fn go_on(&self, ways: &mut Vec<Way>, open: &[usize], kept: &[bool], forgotten: bool) {
+    fn go_on(&self, ways: &mut Vec<PossibleState>, open: &[usize], kept: &[bool], forgotten: bool) {
         let mut next = 0;
         while next < ways.len() && ways.len() <= MOST_WAYS {
             let way = ways[next].clone();
-            let add = |ways: &mut Vec<Way>, way: Way| {
+            let add = |ways: &mut Vec<PossibleState>, way: PossibleState| {
                 if !ways.contains(&way) {
                     ways.push(way);
                 }
             };
             if forgotten {
-                add(ways, Way { value: Value::Any, ..way.clone() });
+                add(ways, PossibleState { value: KeyContent::Any, ..way.clone() });
             }
             for &place in open {
                 if !kept[place] {
                     let value = left_out(self.exchanges[place].operation).unwrap_or(way.value);
-                    add(ways, Way { value, ..way.clone() });
+                    add(ways, PossibleState { value, ..way.clone() });
                 } else if let Some(value) = self.effect(place, &way) {
                     let mut done = way.done.clone();
                     done.insert(done.partition_point(|other| *other < place), place);
-                    add(ways, Way { value, done });
+                    add(ways, PossibleState { value, done });
                 }
             }
             next += 1;
@@ -170,7 +170,7 @@ impl History<'_> {
     }
 
     /// The value after an operation, if the operation can take effect now and give its answer.
-    fn effect(&self, place: usize, Way { value, done }: &Way) -> Option<Value> {
+    fn effect(&self, place: usize, PossibleState { value, done }: &PossibleState) -> Option<KeyContent> {
         let Exchange { operation, answered, .. } = self.exchanges[place];
         if done.contains(&place) || self.has_no_effect(place) {
             return None;
@@ -181,17 +181,19 @@ impl History<'_> {
             _ => None,
         };
         match (*value, told) {
-            (Value::Known(value), told) => {
+            (KeyContent::Known(value), told) => {
                 let (value, said) = take_effect(operation, value);
-                told.is_none_or(|told| told == said).then_some(Value::Known(value))
+                told.is_none_or(|told| told == said).then_some(KeyContent::Known(value))
             }
-            (Value::Any, None) => Some(left_out(operation).unwrap_or(Value::Any)),
-            (Value::Any, Some(told)) => Some(match operation {
-                Operation::Set { value, .. } => Value::Known(Some(value)),
+            (KeyContent::Any, None) => Some(left_out(operation).unwrap_or(KeyContent::Any)),
+            (KeyContent::Any, Some(told)) => Some(match operation {
+                Operation::Set { value, .. } => KeyContent::Known(Some(value)),
                 Operation::Swap { expected, value, .. } if told == Some(expected) => {
-                    Value::Known(Some(value))
+                    KeyContent::Known(Some(value))
                 }
-                Operation::Add { .. } | Operation::Swap { .. } | Operation::Get { .. } => Value::Known(told),
+                Operation::Add { .. } | Operation::Swap { .. } | Operation::Get { .. } => {
+                    KeyContent::Known(told)
+                }
             }),
         }
     }
@@ -203,10 +205,10 @@ impl History<'_> {
 }
 
 /// The value that an operation that is left out can set. None if it changes nothing.
-fn left_out(operation: Operation) -> Option<Value> {
+fn left_out(operation: Operation) -> Option<KeyContent> {
     match operation {
-        Operation::Set { value, .. } | Operation::Swap { value, .. } => Some(Value::Known(Some(value))),
-        Operation::Add { .. } => Some(Value::Any),
+        Operation::Set { value, .. } | Operation::Swap { value, .. } => Some(KeyContent::Known(Some(value))),
+        Operation::Add { .. } => Some(KeyContent::Any),
         Operation::Get { .. } => None,
     }
 }

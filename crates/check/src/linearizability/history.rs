@@ -3,16 +3,16 @@
 use raft::ClientId;
 use sim::{Answer, Operation};
 
-use super::possibility::{Open, Possibilities};
+use super::possibility::{OpenOperation, Possibilities};
 use super::{Linearizability, Misplaced, Unjudged};
 
 /// The history of one key.
 #[derive(Clone, Debug)]
-pub(super) struct History {
+pub(super) struct KeyHistory {
     /// Why the key is no longer checked, if so.
     pub(super) unjudged: Option<Unjudged>,
     /// Operations that can still take effect. A free slot is reused.
-    open: Vec<Option<Call>>,
+    open: Vec<Option<OpenCall>>,
     pub(super) possibilities: Possibilities,
     /// The event of the last answer.
     last_answer: Option<u64>,
@@ -20,7 +20,7 @@ pub(super) struct History {
 
 /// An open operation.
 #[derive(Clone, Copy, Debug)]
-struct Call {
+struct OpenCall {
     client: ClientId,
     serial: u64,
     operation: Operation,
@@ -29,16 +29,16 @@ struct Call {
     after: Option<u64>,
 }
 
-impl History {
-    pub(super) fn new() -> History {
+impl KeyHistory {
+    pub(super) fn new() -> KeyHistory {
         let possibilities = Possibilities::at_first();
-        History { unjudged: None, open: Vec::new(), possibilities, last_answer: None }
+        KeyHistory { unjudged: None, open: Vec::new(), possibilities, last_answer: None }
     }
 
     pub(super) fn give_up(&mut self, why: Unjudged) {
         let possibilities = Possibilities::default();
         let unjudged = self.unjudged.or(Some(why));
-        *self = History { unjudged, open: Vec::new(), possibilities, last_answer: None };
+        *self = KeyHistory { unjudged, open: Vec::new(), possibilities, last_answer: None };
     }
 
     pub(super) fn call(&mut self, client: ClientId, serial: u64, operation: Operation, event: u64) {
@@ -46,7 +46,7 @@ impl History {
             return;
         }
         let after = self.last_answer;
-        let call = Some(Call { client, serial, operation, called: event, after });
+        let call = Some(OpenCall { client, serial, operation, called: event, after });
         if let Some(free) = self.open.iter_mut().find(|place| place.is_none()) {
             *free = call;
         } else if self.open.len() < Linearizability::MAX_OPEN {
@@ -65,7 +65,7 @@ impl History {
         event: u64,
     ) -> Option<Misplaced> {
         let (place, call) = self.find(client, serial)?;
-        let open: Vec<Open> = self.places().map(|(place, call)| (place, call.operation)).collect();
+        let open: Vec<OpenOperation> = self.places().map(|(place, call)| (place, call.operation)).collect();
         let Some(left) = self.possibilities.after_answer(&open, (place, call.operation), answer) else {
             self.give_up(Unjudged::TooMuchPossible);
             return None;
@@ -95,13 +95,13 @@ impl History {
     fn go_on(
         &mut self,
         place: u8,
-        call: Call,
+        call: OpenCall,
         left: Possibilities,
         answer: Answer,
         event: u64,
     ) -> Option<Misplaced> {
         if left.is_empty() {
-            let Call { client, serial, operation, called, after } = call;
+            let OpenCall { client, serial, operation, called, after } = call;
             let against = after.or(self.last_answer);
             self.give_up(Unjudged::Broken);
             return Some(Misplaced { client, serial, operation, answer, called, answered: event, against });
@@ -125,12 +125,12 @@ impl History {
         }
     }
 
-    fn find(&self, client: ClientId, serial: u64) -> Option<(u8, Call)> {
-        let is = |call: &Call| (call.client, call.serial) == (client, serial);
+    fn find(&self, client: ClientId, serial: u64) -> Option<(u8, OpenCall)> {
+        let is = |call: &OpenCall| (call.client, call.serial) == (client, serial);
         self.places().find(|(_, call)| is(call)).map(|(place, call)| (place, *call))
     }
 
-    fn places(&self) -> impl Iterator<Item = (u8, &Call)> {
+    fn places(&self) -> impl Iterator<Item = (u8, &OpenCall)> {
         (0..).zip(&self.open).filter_map(|(place, open)| Some((place, open.as_ref()?)))
     }
 }

@@ -19,7 +19,7 @@ use sim::{Answer, Key, Operation};
 pub use contradiction::{Exchange, contradiction};
 
 use crate::sorted::entry;
-use history::History;
+use history::KeyHistory;
 
 /// Checks the clients' history as it happens.
 ///
@@ -28,7 +28,7 @@ use history::History;
 #[derive(Clone, Default, Debug)]
 pub struct Linearizability {
     /// By key.
-    keys: Vec<(Key, History)>,
+    keys: Vec<(Key, KeyHistory)>,
 }
 
 /// An answer that no order of the operations explains.
@@ -145,8 +145,8 @@ impl Linearizability {
         self.keys().filter(|(_, why)| why.is_some()).map(|(key, _)| key)
     }
 
-    fn history(&mut self, key: Key) -> &mut History {
-        entry(&mut self.keys, key, History::new)
+    fn history(&mut self, key: Key) -> &mut KeyHistory {
+        entry(&mut self.keys, key, KeyHistory::new)
     }
 }
 

@@ -6,7 +6,7 @@ use super::Linearizability;
 use crate::sorted::distinct;
 
 /// An open operation, by its slot.
-pub(super) type Open = (u8, Operation);
+pub(super) type OpenOperation = (u8, Operation);
 
 /// A possible state.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -46,8 +46,8 @@ impl Possibilities {
     /// too many.
     pub(super) fn after_answer(
         &self,
-        open: &[Open],
-        (place, operation): Open,
+        open: &[OpenOperation],
+        (place, operation): OpenOperation,
         answer: Option<Option<i64>>,
     ) -> Option<Possibilities> {
         let fits = |said: Option<i64>| answer.is_none_or(|answer| answer == said);
@@ -109,13 +109,14 @@ impl Possibility {
     /// Lets each of the other open commands take effect, if the required answer is possible afterwards.
     fn advance(
         &self,
-        open: &[Open],
-        (place, operation): Open,
+        open: &[OpenOperation],
+        (place, operation): OpenOperation,
         answer: Option<Option<i64>>,
         next: &mut Vec<Possibility>,
     ) {
-        let can = |&(other, command): &Open| !command.is_read() && other != place && !self.answered(other);
-        let commands: Vec<Open> = open.iter().copied().filter(can).collect();
+        let can =
+            |&(other, command): &OpenOperation| !command.is_read() && other != place && !self.answered(other);
+        let commands: Vec<OpenOperation> = open.iter().copied().filter(can).collect();
         for &(other, command) in &commands {
             let (value, _) = take_effect(command, self.value);
             let rest = commands.iter().filter(|(rest, _)| *rest != other).map(|(_, command)| *command);
@@ -129,7 +130,7 @@ impl Possibility {
     }
 
     /// An operation takes effect. Open reads can have seen the value before it.
-    fn after_effect(&self, open: &[Open], place: u8, operation: Operation) -> Possibility {
+    fn after_effect(&self, open: &[OpenOperation], place: u8, operation: Operation) -> Possibility {
         let (value, answer) = take_effect(operation, self.value);
         let mut after = Possibility { value, answers: self.answers.clone() };
         if operation.is_read() {

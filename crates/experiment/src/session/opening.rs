@@ -6,7 +6,7 @@ use raft::Time;
 use scenario::{Director, Instruction};
 use sim::{BranchId, Moment, Target};
 
-use super::{Session, SessionError, Way};
+use super::{SavedBranch, Session, SessionError};
 use crate::{Arrival, Destination, Experiment, Ran};
 
 /// A session being restored. [`Opening::go_on`] continues it.
@@ -17,9 +17,9 @@ use crate::{Arrival, Destination, Experiment, Ran};
 pub struct Opening {
     session: Session,
     experiment: Experiment,
-    tasks: vec::IntoIter<Task>,
+    tasks: vec::IntoIter<OpeningTask>,
     /// The current task.
-    task: Option<Task>,
+    task: Option<OpeningTask>,
     /// The branches restored so far.
     branches: Vec<BranchId>,
     /// The number of events replayed, and the total.
@@ -37,7 +37,7 @@ pub struct Opening {
 
 /// A task. Branches are given by their positions.
 #[derive(Clone)]
-enum Task {
+enum OpeningTask {
     /// Start to go to a moment on a branch.
     SetOut(usize, Moment),
     /// Arrive there.
@@ -130,16 +130,16 @@ impl Opening {
     // ── As it was ──
 
     /// Runs a task, and returns whether it is done. Fails if anything differs from the session.
-    fn go_on_with(&mut self, task: &Task, left: &mut u64) -> Result<bool, SessionError> {
+    fn go_on_with(&mut self, task: &OpeningTask, left: &mut u64) -> Result<bool, SessionError> {
         match task {
-            Task::SetOut(place, moment) => self.set_out(*place, Target::Moment(*moment)),
-            Task::Arrive(_, moment) => {
+            OpeningTask::SetOut(place, moment) => self.set_out(*place, Target::Moment(*moment)),
+            OpeningTask::Arrive(_, moment) => {
                 if self.experiment.go_on(std::mem::take(left)) == Arrival::Underway {
                     return Ok(false);
                 }
                 return self.is_at(*moment);
             }
-            Task::GoOn(moment) => {
+            OpeningTask::GoOn(moment) => {
                 while self.experiment.world().events() < moment.events {
                     if *left == 0 {
                         return Ok(false);
@@ -161,10 +161,10 @@ impl Opening {
                 }
                 return self.is_at(*moment);
             }
-            Task::Do(_, line, _, instruction) => {
+            OpeningTask::Do(_, line, _, instruction) => {
                 self.act(instruction).ok_or(SessionError::CannotDo(*line))?;
             }
-            Task::Settle(place) => {
+            OpeningTask::Settle(place) => {
                 let branch = self.experiment.branch().id();
                 if self
                     .branches
@@ -176,10 +176,10 @@ impl Opening {
                 }
                 self.settle(*place);
             }
-            Task::Compare if self.session.is_observed && !self.is_same() => {
+            OpeningTask::Compare if self.session.is_observed && !self.is_same() => {
                 return Err(SessionError::LeadsElsewhere);
             }
-            Task::Compare => {}
+            OpeningTask::Compare => {}
         }
         Ok(true)
     }
@@ -201,10 +201,10 @@ impl Opening {
     }
 
     /// The same, but tolerates differences.
-    fn go_on_by_time(&mut self, task: &Task, left: &mut u64) -> Result<bool, SessionError> {
+    fn go_on_by_time(&mut self, task: &OpeningTask, left: &mut u64) -> Result<bool, SessionError> {
         match task {
-            Task::SetOut(place, moment) => self.set_out(*place, self.target(*place, *moment)),
-            Task::Arrive(place, moment) => {
+            OpeningTask::SetOut(place, moment) => self.set_out(*place, self.target(*place, *moment)),
+            OpeningTask::Arrive(place, moment) => {
                 if self.experiment.go_on(*left) == Arrival::Underway {
                     return Ok(false);
                 }
@@ -212,16 +212,16 @@ impl Opening {
                     return self.run_to(*moment, left);
                 }
             }
-            Task::GoOn(moment) => return self.run_to(*moment, left),
-            Task::Do(place, _, then, instruction) => {
+            OpeningTask::GoOn(moment) => return self.run_to(*moment, left),
+            OpeningTask::Do(place, _, then, instruction) => {
                 let now = self.experiment.moment();
                 if self.act(instruction).is_none() {
                     self.skipped.push((then.at, instruction.clone()));
                 }
                 self.way_of(*place).push((then.events, now));
             }
-            Task::Settle(place) => self.settle(*place),
-            Task::Compare => {
+            OpeningTask::Settle(place) => self.settle(*place),
+            OpeningTask::Compare => {
                 self.has_changed = !self.is_same() || !self.skipped.is_empty();
             }
         }
@@ -240,7 +240,7 @@ impl Opening {
     /// The actions up to the end of a branch, including those on its parent before it split off.
     fn way_of(&mut self, place: usize) -> &mut Vec<(u64, Moment)> {
         while self.moved.len() <= place {
-            let Way { parent, deeds, .. } = &self.session.branches[self.moved.len()];
+            let SavedBranch { parent, deeds, .. } = &self.session.branches[self.moved.len()];
             let fork = deeds.first().map_or(0, |(_, fork, _)| fork.events);
             let before = parent.iter().flat_map(|parent| &self.moved[*parent]);
             let before = before.filter(|(events, _)| *events < fork).copied().collect();
@@ -316,32 +316,42 @@ impl Session {
 
     /// The number of events to replay.
     fn events(&self) -> u64 {
-        let length = |way: &Way| match (way.parent, way.deeds.first()) {
+        let length = |way: &SavedBranch| match (way.parent, way.deeds.first()) {
             (Some(_), Some((_, fork, _))) => way.end.events.saturating_sub(fork.events),
             _ => way.end.events,
         };
         self.branches.iter().map(length).fold(0, u64::saturating_add)
     }
 
-    fn tasks(&self) -> Vec<Task> {
+    fn tasks(&self) -> Vec<OpeningTask> {
         let mut tasks = Vec::new();
-        for (place, Way { parent, deeds, end, .. }) in self.branches.iter().enumerate() {
+        for (place, SavedBranch { parent, deeds, end, .. }) in self.branches.iter().enumerate() {
             if parent.is_none() {
-                tasks.push(Task::Settle(place));
+                tasks.push(OpeningTask::Settle(place));
             }
             for (number, (line, moment, instruction)) in deeds.iter().enumerate() {
                 match parent.filter(|_| number == 0) {
                     Some(parent) => {
-                        tasks.extend([Task::SetOut(parent, *moment), Task::Arrive(parent, *moment)]);
+                        tasks.extend([
+                            OpeningTask::SetOut(parent, *moment),
+                            OpeningTask::Arrive(parent, *moment),
+                        ]);
                     }
-                    None => tasks.push(Task::GoOn(*moment)),
+                    None => tasks.push(OpeningTask::GoOn(*moment)),
                 }
-                tasks.extend([Task::Do(place, *line, *moment, instruction.clone()), Task::Settle(place)]);
+                tasks.extend([
+                    OpeningTask::Do(place, *line, *moment, instruction.clone()),
+                    OpeningTask::Settle(place),
+                ]);
             }
-            tasks.push(Task::GoOn(*end));
+            tasks.push(OpeningTask::GoOn(*end));
         }
         let (place, moment) = self.shown;
-        tasks.extend([Task::SetOut(place, moment), Task::Arrive(place, moment), Task::Compare]);
+        tasks.extend([
+            OpeningTask::SetOut(place, moment),
+            OpeningTask::Arrive(place, moment),
+            OpeningTask::Compare,
+        ]);
         tasks
     }
 }

@@ -3,7 +3,7 @@
 use scenario::{Line, Scenario, Statement};
 use sim::{Moment, Setup};
 
-use super::{FIRST, OBSERVED, SUM, Session, SessionError, Way, crc32};
+use super::{FIRST, OBSERVED, SUM, SavedBranch, Session, SessionError, crc32};
 
 impl Session {
     /// Parses a saved session.
@@ -41,7 +41,7 @@ impl Session {
 }
 
 /// A section: a line in brackets, and the lines after it.
-struct Part<'a> {
+struct SessionSection<'a> {
     /// The text within the brackets, and the text after them.
     head: Vec<&'a str>,
     tail: &'a str,
@@ -51,12 +51,12 @@ struct Part<'a> {
 }
 
 /// Parses the text after the first two lines.
-fn parts(body: &str) -> Result<Vec<Part<'_>>, SessionError> {
-    let mut parts: Vec<Part<'_>> = Vec::new();
+fn parts(body: &str) -> Result<Vec<SessionSection<'_>>, SessionError> {
+    let mut parts: Vec<SessionSection<'_>> = Vec::new();
     for (number, line) in (3..).zip(body.lines()) {
         let head = line.strip_prefix('[').and_then(|line| line.split_once(']'));
         match (head, parts.last_mut()) {
-            (Some((head, tail)), _) => parts.push(Part {
+            (Some((head, tail)), _) => parts.push(SessionSection {
                 head: head.split(' ').collect(),
                 tail: tail.trim_start(),
                 number,
@@ -69,7 +69,7 @@ fn parts(body: &str) -> Result<Vec<Part<'_>>, SessionError> {
     Ok(parts)
 }
 
-fn session(parts: &[Part<'_>]) -> Result<Session, SessionError> {
+fn session(parts: &[SessionSection<'_>]) -> Result<Session, SessionError> {
     let [shown, view, scenario, branches @ ..] = parts else {
         return Err(SessionError::UnknownLine(3));
     };
@@ -78,7 +78,7 @@ fn session(parts: &[Part<'_>]) -> Result<Session, SessionError> {
             return Err(part.unknown());
         }
     }
-    let branches: Vec<Way> =
+    let branches: Vec<SavedBranch> =
         branches.iter().enumerate().map(|(place, part)| part.way(place)).collect::<Result<_, _>>()?;
     let place = match shown.head[..] {
         ["shown", number] => before(number, branches.len()),
@@ -103,7 +103,7 @@ fn before(number: &str, end: usize) -> Option<usize> {
     number.checked_sub(1).filter(|place| *place < end)
 }
 
-impl Part<'_> {
+impl SessionSection<'_> {
     fn unknown(&self) -> SessionError {
         SessionError::UnknownLine(self.number)
     }
@@ -133,7 +133,7 @@ impl Part<'_> {
     }
 
     /// The branch at a position.
-    fn way(&self, place: usize) -> Result<Way, SessionError> {
+    fn way(&self, place: usize) -> Result<SavedBranch, SessionError> {
         let parent = match self.head[..] {
             ["branch", _] if place == 0 => None,
             ["branch", _, "of", parent] => Some(before(parent, place).ok_or(self.unknown())?),
@@ -151,6 +151,6 @@ impl Part<'_> {
         if parent.is_some() && deeds.is_empty() {
             return Err(self.unknown());
         }
-        Ok(Way { name: self.tail.to_owned(), parent, deeds, end: last.ok_or(self.unknown())? })
+        Ok(SavedBranch { name: self.tail.to_owned(), parent, deeds, end: last.ok_or(self.unknown())? })
     }
 }

@@ -2,14 +2,14 @@
 
 use lessons::LESSONS;
 
-use super::{MISSING, Row, UNFINISHED};
+use super::{ClassRow, MISSING, UNFINISHED};
 use crate::{Checked, Problem, Task};
 
 /// A table with a row for each student, and `right/questions` for each lesson.
-pub(super) fn of(rows: &[Row]) -> Vec<Vec<String>> {
+pub(super) fn of(rows: &[ClassRow]) -> Vec<Vec<String>> {
     let lessons = lessons(rows);
     let titles = ["student"].iter().chain(&lessons).map(|&name| name.to_owned()).collect();
-    let row = |student: Vec<&Row>| {
+    let row = |student: Vec<&ClassRow>| {
         let points = lessons.iter().map(|name| {
             result(&student, name)
                 .map_or_else(str::to_owned, |done| format!("{}/{}", done.right(), done.questions()))
@@ -20,7 +20,7 @@ pub(super) fn of(rows: &[Row]) -> Vec<Vec<String>> {
 }
 
 /// The same with numbers that a spreadsheet can add up.
-pub(super) fn grades(rows: &[Row]) -> Vec<Vec<String>> {
+pub(super) fn grades(rows: &[ClassRow]) -> Vec<Vec<String>> {
     let (lessons, students) = (lessons(rows), students(rows));
     let most = |name: &&str| {
         let results = students.iter().filter_map(|student| result(student, name).ok());
@@ -29,7 +29,7 @@ pub(super) fn grades(rows: &[Row]) -> Vec<Vec<String>> {
     let mut titles = vec!["student".to_owned()];
     titles.extend(lessons.iter().map(|name| format!("{name} (of {})", most(name))));
     titles.extend([format!("total (of {})", lessons.iter().map(most).sum::<usize>()), "note".to_owned()]);
-    let row = |student: &Vec<&Row>| {
+    let row = |student: &Vec<&ClassRow>| {
         let (mut cells, mut total, mut notes) = (vec![student[0].label()], 0, Vec::new());
         for name in &lessons {
             let (points, note) = match result(student, name) {
@@ -48,7 +48,7 @@ pub(super) fn grades(rows: &[Row]) -> Vec<Vec<String>> {
 }
 
 /// The names of the lessons that there are codes for, in the order of learning.
-fn lessons(rows: &[Row]) -> Vec<&str> {
+fn lessons(rows: &[ClassRow]) -> Vec<&str> {
     let named = || rows.iter().flat_map(|row| &row.code).map(|code| &*code.lesson);
     let mut lessons: Vec<&str> = Vec::new();
     for name in LESSONS.iter().map(|lesson| lesson.name).chain(named()) {
@@ -60,8 +60,8 @@ fn lessons(rows: &[Row]) -> Vec<&str> {
 }
 
 /// The rows of each student.
-fn students(rows: &[Row]) -> Vec<Vec<&Row>> {
-    let mut students: Vec<Vec<&Row>> = Vec::new();
+fn students(rows: &[ClassRow]) -> Vec<Vec<&ClassRow>> {
+    let mut students: Vec<Vec<&ClassRow>> = Vec::new();
     for row in rows {
         match students.iter_mut().find(|student| student.iter().any(|other| row.is_of_student(other))) {
             Some(student) => student.push(row),
@@ -72,7 +72,7 @@ fn students(rows: &[Row]) -> Vec<Vec<&Row>> {
 }
 
 /// What counts for a student in a lesson: the first valid code, or else the last unfinished one. Or why there is none.
-fn result<'a>(student: &[&'a Row], lesson: &str) -> Result<&'a Checked, &'static str> {
+fn result<'a>(student: &[&'a ClassRow], lesson: &str) -> Result<&'a Checked, &'static str> {
     let codes = || student.iter().filter(|row| row.code.as_ref().is_ok_and(|code| code.lesson == lesson));
     let counted = || codes().filter_map(|row| row.counted());
     // Nothing tells the lesson of a damaged code.

@@ -1,11 +1,11 @@
 //! Finds the students and their codes in a table.
 
-use super::Row;
+use super::ClassRow;
 use crate::number::{Fit, is_number};
 use crate::{Code, Past, Problem, check_with, codes_in, find};
 
 /// What a row of the table has.
-struct Found<'a> {
+struct RowContent<'a> {
     place: usize,
     /// Its cells without codes.
     cells: Vec<&'a str>,
@@ -13,8 +13,9 @@ struct Found<'a> {
 }
 
 /// All codes of a table, and the students who have none.
-pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<Row> {
-    let found: Vec<Found<'_>> = (1..).zip(table).map(|(place, cells)| Found::read(place, cells)).collect();
+pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<ClassRow> {
+    let found: Vec<RowContent<'_>> =
+        (1..).zip(table).map(|(place, cells)| RowContent::read(place, cells)).collect();
     let columns = table.iter().map(Vec::len).max().unwrap_or(0);
     // Forms add columns such as the time, and lists have a running number.
     let fits = |column: &usize| found.iter().filter(|row| row.fits(*column)).count();
@@ -26,10 +27,10 @@ pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<Row> {
 
     // Titles come before the first code.
     let start = found.iter().position(|row| !row.codes.is_empty()).unwrap_or(found.len());
-    let is_title = |row: &Found<'_>| row.student(column).is_some_and(|student| !is_number(student));
+    let is_title = |row: &RowContent<'_>| row.student(column).is_some_and(|student| !is_number(student));
     let titles = found[..start].iter().rposition(is_title).map_or(0, |last| last + 1);
     let width = found.get(start).map_or(0, |row| row.cells.len());
-    let is_student = |row: &Found<'_>| {
+    let is_student = |row: &RowContent<'_>| {
         // Below the list, there can be an average or a note.
         let is_note = column.is_some_and(|column| row.cells.get(column).is_none_or(|cell| cell.is_empty()))
             && row.cells.iter().filter(|cell| !cell.is_empty()).count() < 2;
@@ -46,7 +47,7 @@ pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<Row> {
             let (student, fit) = row.owner(column, code.as_ref().ok());
             let is_unknown =
                 !has_numbers || !row.cells.iter().any(|cell| is_number(cell)) && column.is_none();
-            rows.push(Row {
+            rows.push(ClassRow {
                 place: row.place,
                 student: student.to_owned(),
                 checked: code.as_ref().map_err(Clone::clone).and_then(|code| check_with(code, past)),
@@ -58,8 +59,8 @@ pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<Row> {
     rows
 }
 
-impl<'a> Found<'a> {
-    fn read(place: usize, cells: &'a [String]) -> Found<'a> {
+impl<'a> RowContent<'a> {
+    fn read(place: usize, cells: &'a [String]) -> RowContent<'a> {
         // Platforms split long texts into several cells.
         let mut codes = Vec::new();
         for code in codes_in(&cells.join(" ")) {
@@ -74,7 +75,7 @@ impl<'a> Found<'a> {
             // Spreadsheets keep zeros in `="0042"`.
             None => cell.strip_prefix("=\"").and_then(|text| text.strip_suffix('"')).unwrap_or(cell),
         };
-        Found { place, cells: cells.iter().map(cell).collect(), codes }
+        RowContent { place, cells: cells.iter().map(cell).collect(), codes }
     }
 
     /// Whether a column has the number of a code.

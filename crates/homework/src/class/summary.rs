@@ -7,14 +7,14 @@ use lessons::{LESSONS, Lesson};
 use raft::Flaw;
 use scenario::{QuizAnswer, flaw_does};
 
-use super::Row;
+use super::ClassRow;
 use crate::{Checked, Reply, Task, own_name};
 
 /// How many codes are valid, and how many students chose each wrong answer.
-pub(super) fn of(rows: &[Row]) -> String {
+pub(super) fn of(rows: &[ClassRow]) -> String {
     let valid: Vec<&Checked> =
         rows.iter().filter(|row| row.is_valid()).filter_map(|row| row.checked.as_ref().ok()).collect();
-    let (missing, codes): (Vec<&Row>, Vec<&Row>) = rows.iter().partition(|row| row.is_missing());
+    let (missing, codes): (Vec<&ClassRow>, Vec<&ClassRow>) = rows.iter().partition(|row| row.is_missing());
     // A form can have several rows for a student.
     let missing = missing.iter().filter(|row| !codes.iter().any(|code| code.is_of_student(row))).count();
     let unfinished = codes.iter().filter(|row| row.counted().is_some()).count() - valid.len();

@@ -1,20 +1,20 @@
 //! Tables as spreadsheets save them.
 
 /// A table with its rows, including empty ones.
-pub(super) struct Table {
+pub(super) struct ClassTable {
     pub(super) rows: Vec<Vec<String>>,
     separator: char,
 }
 
-impl Table {
+impl ClassTable {
     /// Reads a table in UTF-8, UTF-16 or Latin-1, with commas, semicolons or tabs.
-    pub(super) fn read(bytes: &[u8]) -> Table {
+    pub(super) fn read(bytes: &[u8]) -> ClassTable {
         let text = decoded(bytes);
         let outside_quotes = || text.split('"').step_by(2);
         let count =
             |separator: &char| outside_quotes().map(|text| text.matches(*separator).count()).sum::<usize>();
         let separator = [',', ';', '\t'].into_iter().max_by_key(count).unwrap_or(',');
-        Table { rows: rows(&text, separator), separator }
+        ClassTable { rows: rows(&text, separator), separator }
     }
 
     /// A row in the same format.
@@ -70,7 +70,7 @@ fn rows(text: &str, separator: char) -> Vec<Vec<String>> {
 
 #[cfg(test)]
 mod tests {
-    use super::Table;
+    use super::ClassTable;
 
     #[test]
     fn tables_are_read_as_spreadsheets_save_them() {
@@ -83,14 +83,14 @@ mod tests {
                 "\u{feff}".encode_utf16().chain(text.encode_utf16()).flat_map(u16::to_le_bytes).collect();
             let latin1 = text.chars().map(|letter| u8::try_from(letter).unwrap()).collect();
             for bytes in [text.clone().into_bytes(), format!("\u{feff}{text}").into_bytes(), utf16, latin1] {
-                assert_eq!(Table::read(&bytes).rows, expected, "{text}");
+                assert_eq!(ClassTable::read(&bytes).rows, expected, "{text}");
             }
         }
     }
 
     #[test]
     fn a_cell_is_quoted_if_necessary_and_never_a_formula() {
-        let table = Table::read(b"a;b");
+        let table = ClassTable::read(b"a;b");
         let cells = ["a,b", "a;b", "say \"a\"", "=1+1"].map(str::to_owned);
         assert_eq!(table.line(&cells), "a,b;\"a;b\";\"say \"\"a\"\"\";'=1+1");
     }

@@ -7,15 +7,15 @@ use raft::Dice;
 /// They follow Raft's rules: a server leads only with the votes of a majority (§5.4.1), and a follower replaces only
 /// entries that conflict with the leader's (§5.3).
 #[derive(Clone)]
-pub(super) struct Past {
+pub(super) struct PracticeLogs {
     pub(super) logs: Vec<Vec<u64>>,
     /// The latest leader. Servers count from 0 here.
     pub(super) leader: usize,
 }
 
-impl Past {
-    pub(super) fn new(servers: usize, terms: u64, dice: &mut Dice) -> Past {
-        let mut past = Past { logs: vec![vec![1]; servers], leader: 0 };
+impl PracticeLogs {
+    pub(super) fn new(servers: usize, terms: u64, dice: &mut Dice) -> PracticeLogs {
+        let mut past = PracticeLogs { logs: vec![vec![1]; servers], leader: 0 };
         for term in 2..=terms {
             past.lead(term, dice);
         }
@@ -133,7 +133,8 @@ mod tests {
 
     #[test]
     fn an_entry_is_only_safe_if_later_elections_cannot_replace_it_either() {
-        let past = |logs: &[&[u64]]| Past { logs: logs.iter().map(|log| log.to_vec()).collect(), leader: 0 };
+        let past =
+            |logs: &[&[u64]]| PracticeLogs { logs: logs.iter().map(|log| log.to_vec()).collect(), leader: 0 };
         // S1 can't win now. But if S5 wins, sends S2 and S4 only its entry 3 and crashes, S1 can win with their votes.
         let two_steps = past(&[&[1, 4], &[1, 2, 5], &[1, 2, 5], &[1, 2, 5], &[1, 2, 3, 5]]);
         assert!(!two_steps.could_win(0, &[]) && !two_steps.keeps(4, 2) && two_steps.keeps(4, 1));

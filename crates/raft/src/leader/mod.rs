@@ -6,7 +6,7 @@ mod read;
 mod replicate;
 mod transfer;
 
-use progress::Gap;
+use progress::GapResponse;
 pub use progress::{Pace, Progress};
 
 use alloc::vec::Vec;
@@ -200,15 +200,15 @@ impl Leader {
                     let unknown = progress.match_index.next();
                     let missing = if conflict_term.is_none() { conflict_index } else { unknown };
                     match progress.gap(missing, reply.round) {
-                        Gap::At(first) if state.log.base_index() < first => {
+                        GapResponse::At(first) if state.log.base_index() < first => {
                             progress.fill_gap(state, from, first, round, turn);
                             return self.renew_lease(state);
                         }
-                        Gap::Known => {
+                        GapResponse::Known => {
                             turn.explain(Reason::IgnoredStaleReply { from, term: state.current_term });
                             return self.renew_lease(state);
                         }
-                        Gap::At(_) | Gap::Lost => {}
+                        GapResponse::At(_) | GapResponse::Lost => {}
                     }
                 }
                 let next_index = if state.config.backtracking {

@@ -24,12 +24,12 @@ pub struct Progress {
     /// until it has the entries up to there.
     pub(super) goal: LogIndex,
     /// The entries last resent to fill a gap.
-    again: Again,
+    again: ResentEntries,
 }
 
 /// Entries that were resent during replication because the follower reported them missing.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-struct Again {
+struct ResentEntries {
     first: LogIndex,
     last: LogIndex,
     /// The heartbeat round at that time.
@@ -38,7 +38,7 @@ struct Again {
 
 /// How to respond when a follower reports missing entries during replication.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Gap {
+pub(super) enum GapResponse {
     /// Do nothing: the missing entries are already in flight.
     Known,
     /// Resend the entries from this index on.
@@ -82,7 +82,7 @@ impl Progress {
             round: Round::default(),
             since,
             goal: LogIndex::ZERO,
-            again: Again::default(),
+            again: ResentEntries::default(),
         }
     }
 
@@ -127,21 +127,21 @@ impl Progress {
     /// Decides how to respond when a reply to heartbeat round `answered` reports that the entry at `missing`
     /// is missing. Every message that overtook the entry causes such a reply. The leader resends the entry
     /// for the first one only, unless a later heartbeat finds the gap still there.
-    pub(super) fn gap(&self, missing: LogIndex, answered: Round) -> Gap {
-        let Again { first, last, round } = self.again;
+    pub(super) fn gap(&self, missing: LogIndex, answered: Round) -> GapResponse {
+        let ResentEntries { first, last, round } = self.again;
         let is_later = round < answered;
         let follows = LogIndex::ZERO < first && first <= missing;
         if missing <= self.match_index || follows && missing <= last && !is_later {
-            Gap::Known
+            GapResponse::Known
         } else if follows && missing <= last.next() && is_later {
-            Gap::Lost
+            GapResponse::Lost
         } else {
-            Gap::At(missing)
+            GapResponse::At(missing)
         }
     }
 
     pub(super) fn sent_again(&mut self, first: LogIndex, last: LogIndex, round: Round) {
-        self.again = Again { first, last, round };
+        self.again = ResentEntries { first, last, round };
     }
 
     /// Whether entries are pipelined. The logs are then known to match at the match index, so a mismatch

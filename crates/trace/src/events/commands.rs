@@ -10,23 +10,23 @@ use sim::{Report, Says, SeenCommand, SeenLog, Told};
 use crate::Unclear;
 use crate::events::fields::Fields;
 use crate::events::rpc::last_new;
-use crate::objects::json::{self, Word};
+use crate::objects::json::{self, FoldedWord};
 use crate::order::merge::{Handled, index};
 
 /// For each item of `log` the digest of its command, if that is known.
 type Digests = Arc<[Option<u64>]>;
 
 /// The term and the command of an entry.
-type Entry = (Term, Option<u64>);
+type TermAndCommand = (Term, Option<u64>);
 
 /// The line, the time and the number of an event.
-type Key = (u32, Time, Option<u64>);
+type EventKey = (u32, Time, Option<u64>);
 
 /// The commands in the events of a run.
 #[derive(Clone, Default)]
 pub(crate) struct Commands {
     /// None if several events have the same key.
-    events: Arc<BTreeMap<Key, Option<Digests>>>,
+    events: Arc<BTreeMap<EventKey, Option<Digests>>>,
     /// The lists that occurred last. Most events repeat one of them, and a long log takes much memory.
     recent: Vec<Digests>,
 }
@@ -68,7 +68,7 @@ pub(crate) fn take(
 
 /// The field `commands`. Go writes an empty list as null.
 fn listed<'a>(object: &'a str, fields: &Fields) -> Option<&'a str> {
-    let has_it = fields.unknown.iter().any(|name| &*Word::new(name) == "commands");
+    let has_it = fields.unknown.iter().any(|name| &*FoldedWord::new(name) == "commands");
     has_it.then(|| field(object, "commands")).flatten().filter(|list| *list != "null")
 }
 
@@ -78,7 +78,7 @@ fn field<'a>(object: &'a str, wanted: &str) -> Option<&'a str> {
     found
 }
 
-fn key(report: &Report) -> Key {
+fn key(report: &Report) -> EventKey {
     (report.line, report.at, report.number)
 }
 
@@ -127,7 +127,7 @@ impl Commands {
         }
         let tells_starts =
             reports.iter().any(|report| matches!(report.after.log, Some(SeenLog::Rest { .. })));
-        let mut lasts: Vec<(u64, Vec<Entry>)> = vec![(0, Vec::new()); usize::from(ServerId::MAX)];
+        let mut lasts: Vec<(u64, Vec<TermAndCommand>)> = vec![(0, Vec::new()); usize::from(ServerId::MAX)];
         let mut beginnings = Beginnings::default();
         for report in reports {
             let (start, terms) = match &report.after.log {
@@ -138,7 +138,7 @@ impl Commands {
             let Some(Some(digests)) = self.events.get(&key(report)) else { continue };
             // Only a placeholder is left out, so the lists end together.
             let Some(placeholders) = digests.len().checked_sub(terms.len()) else { continue };
-            let entries: Vec<Entry> =
+            let entries: Vec<TermAndCommand> =
                 terms.iter().copied().zip(digests[placeholders..].iter().copied()).collect();
             let (last_start, last) = &lasts[index(report.server)];
             if !tells_starts && !beginnings.is_whole(report, handled, last, &entries) {
@@ -160,11 +160,17 @@ impl Commands {
 /// The entries that are known to have had index 1. In a log without `logStart`, a snapshot can move all entries of a list. Terms
 /// hardly show that, but commands would seem to be in the wrong places.
 #[derive(Default)]
-struct Beginnings(BTreeSet<Entry>);
+struct Beginnings(BTreeSet<TermAndCommand>);
 
 impl Beginnings {
     /// Whether a list begins with entry 1. `last` is the server's last one that did.
-    fn is_whole(&mut self, report: &Report, handled: &[Handled], last: &[Entry], entries: &[Entry]) -> bool {
+    fn is_whole(
+        &mut self,
+        report: &Report,
+        handled: &[Handled],
+        last: &[TermAndCommand],
+        entries: &[TermAndCommand],
+    ) -> bool {
         let Some(first) = entries.first() else { return true };
         // A snapshot has only committed entries.
         let committed = report.after.commit.filter(|_| report.told != Told::Start);

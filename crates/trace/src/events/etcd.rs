@@ -12,23 +12,23 @@ use sim::{Report, Seen, Told};
 use crate::objects::json;
 use crate::order::merge::index;
 use crate::runs::draft::Draft;
-use message::Message;
+use message::EtcdMessage;
 
-use known::Known;
+use known::EtcdServer;
 
 /// An event of etcd/raft.
-pub(crate) struct Event<'a> {
+pub(crate) struct EtcdEvent<'a> {
     pub(crate) server: Cow<'a, str>,
     time: Option<&'a str>,
     name: Cow<'a, str>,
-    state: State<'a>,
+    state: EtcdState<'a>,
     message: Option<&'a str>,
     text: &'a str,
 }
 
 /// The state of the server in the middle of an event.
 #[derive(Default)]
-struct State<'a> {
+struct EtcdState<'a> {
     role: Option<Cow<'a, str>>,
     term: Option<u64>,
     vote: Option<Cow<'a, str>>,
@@ -38,10 +38,10 @@ struct State<'a> {
     conf: &'a str,
 }
 
-impl<'a> Event<'a> {
-    pub(crate) fn read(object: &'a str, time: Option<&'a str>) -> Option<Event<'a>> {
+impl<'a> EtcdEvent<'a> {
+    pub(crate) fn read(object: &'a str, time: Option<&'a str>) -> Option<EtcdEvent<'a>> {
         let (mut server, mut name, mut message) = (None, None, None);
-        let mut state = State::default();
+        let mut state = EtcdState::default();
         let is_complete = json::fields(object, |field, value| match field {
             "nid" => server = json::text(value),
             "name" => name = json::text(value),
@@ -59,7 +59,7 @@ impl<'a> Event<'a> {
             }
             _ => {}
         });
-        Some(Event { server: server?, time, name: name?, state, message, text: object })
+        Some(EtcdEvent { server: server?, time, name: name?, state, message, text: object })
             .filter(|_| is_complete)
     }
 }
@@ -68,10 +68,10 @@ impl<'a> Event<'a> {
 ///
 /// Its state may be the one before the event, or one in the middle of handling a message. So a report gets its state
 /// from the next event that has a settled one.
-pub(crate) fn take(draft: &mut Draft, line: u32, event: &Event) {
+pub(crate) fn take(draft: &mut Draft, line: u32, event: &EtcdEvent) {
     let server = draft.servers.id(&event.server);
     let at = draft.time(event.time);
-    draft.known.resize_with(draft.known.len().max(index(server) + 1), Known::default);
+    draft.known.resize_with(draft.known.len().max(index(server) + 1), EtcdServer::default);
     let mut known = std::mem::take(&mut draft.known[index(server)]);
     if known.is_repeated(event.text) {
         draft.known[index(server)] = known;
@@ -89,7 +89,7 @@ pub(crate) fn take(draft: &mut Draft, line: u32, event: &Event) {
         draft.known[index(server)] = known;
         return;
     }
-    let message = event.message.and_then(Message::read);
+    let message = event.message.and_then(EtcdMessage::read);
     let message = message.and_then(|message| Some((message.ends(&mut draft.servers)?, message)));
     if let Some(((from, to), message)) = &message {
         if event.name.starts_with("Receive") {

@@ -5,12 +5,12 @@ use sim::{Letter, Report, Seen, SeenLog, Told};
 
 use crate::Unclear;
 use crate::events::fields::Fields;
-use crate::events::rpc::{Args, Reply, Rpc};
+use crate::events::rpc::{Args, Rpc, RpcResults};
 use crate::infer::second_names::style;
-use crate::objects::json::{self, Word};
+use crate::objects::json::{self, FoldedWord};
 use crate::order::election_stage::role_named;
 use crate::runs::draft::Draft;
-use crate::runs::servers::Servers;
+use crate::runs::servers::NamedServers;
 
 /// Adds an event.
 pub(crate) fn take(draft: &mut Draft, line: u32, fields: &Fields) {
@@ -27,7 +27,7 @@ pub(crate) fn take(draft: &mut Draft, line: u32, fields: &Fields) {
     let name = fields.event.map(|name| json::text(name).unwrap_or(name.into())).unwrap_or_default();
     let (told, reply) = match Rpc::named(&name) {
         Some(rpc) => rpc_told(draft, rpc, server, fields).unwrap_or((Told::Change, None)),
-        None if &*Word::new(&name) == "start" => (Told::Start, None),
+        None if &*FoldedWord::new(&name) == "start" => (Told::Start, None),
         None => {
             if !["", "null"].contains(&&*name) {
                 draft.remark(Unclear::Event(name.chars().take(40).collect()));
@@ -76,7 +76,7 @@ fn message_told(
         lacks.push("args.term");
         return None;
     };
-    let reply = fields.reply.and_then(Reply::read);
+    let reply = fields.reply.and_then(RpcResults::read);
     let other = |id: Option<ServerId>| id.filter(|id| *id != server);
     let (from, to) = (other(server_named(draft, fields.from)), other(server_named(draft, fields.to)));
     let caller = args.caller.as_ref().map(|name| draft.servers.id(name));
@@ -119,7 +119,7 @@ fn message_told(
 /// Notes the fields that are ignored.
 fn note_unknown(fields: &Fields, draft: &mut Draft) {
     for name in &fields.unknown {
-        let (instead, is_missing) = match &*Word::new(name) {
+        let (instead, is_missing) = match &*FoldedWord::new(name) {
             "commands" => continue,
             "role" => ("state", fields.state.is_none()),
             "term" => ("currentTerm", fields.current_term.is_none()),
@@ -155,7 +155,7 @@ fn seen(draft: &mut Draft, fields: &Fields) -> Seen {
             let name = json::text(value)?;
             let is_none = name.is_empty()
                 || name.starts_with('-')
-                || ["none", "nil", "null"].contains(&&*Word::new(&name));
+                || ["none", "nil", "null"].contains(&&*FoldedWord::new(&name));
             Some((!is_none).then(|| draft.servers.voted_for(&name)))
         }),
         log: draft.value("log", log, |draft, value| match (json::index(value), log_start) {
@@ -169,7 +169,7 @@ fn seen(draft: &mut Draft, fields: &Fields) -> Seen {
 }
 
 /// The voters, or two lists of them: the old and the new ones of a joint configuration.
-fn members(servers: &mut Servers, value: &str) -> Option<Membership> {
+fn members(servers: &mut NamedServers, value: &str) -> Option<Membership> {
     let mut lists = Vec::new();
     json::items(value, |item| lists.push(item));
     let (outgoing, voters) = match lists[..] {
@@ -182,7 +182,7 @@ fn members(servers: &mut Servers, value: &str) -> Option<Membership> {
     (!voters.is_empty()).then_some(Membership { voters, outgoing, learners: ServerSet::EMPTY })
 }
 
-fn voters(servers: &mut Servers, list: &str) -> Option<ServerSet> {
+fn voters(servers: &mut NamedServers, list: &str) -> Option<ServerSet> {
     let mut names = Vec::new();
     json::items(list, |item| names.push(json::text(item)));
     names.into_iter().map(|name| name.map(|name| servers.id(&name))).collect()

@@ -4,11 +4,11 @@ use std::borrow::Cow;
 
 use crate::events::fields::Fields;
 use crate::events::{commands, etcd, our_format};
-use crate::objects::json::{self, Fault, Word};
+use crate::objects::json::{self, FoldedWord, JsonError};
 use crate::runs::draft::Draft;
 
 /// What a line says.
-pub(crate) enum Line<'a> {
+pub(crate) enum LineContent<'a> {
     /// A run begins.
     Run {
         name: String,
@@ -16,7 +16,7 @@ pub(crate) enum Line<'a> {
     },
     /// A run begins, and its servers may have started before.
     Title(&'a str),
-    Event(Event<'a>),
+    Event(LoggedEvent<'a>),
     /// Something happens around the servers.
     Around(Fields<'a>),
     /// An event without a server.
@@ -24,21 +24,21 @@ pub(crate) enum Line<'a> {
 }
 
 /// An event, by its format.
-pub(crate) enum Event<'a> {
+pub(crate) enum LoggedEvent<'a> {
     /// Its fields, and the text that begins with its object.
     Own(Fields<'a>, &'a str),
-    Etcd(etcd::Event<'a>),
+    Etcd(etcd::EtcdEvent<'a>),
 }
 
 /// What a text says, and what else is in it.
-pub(crate) struct Found<'a> {
-    pub(crate) what: Line<'a>,
+pub(crate) struct Recognized<'a> {
+    pub(crate) what: LineContent<'a>,
     pub(crate) before: &'a str,
     pub(crate) after: &'a str,
 }
 
 /// Finds the first part of a trace in a line.
-pub(crate) fn read(line: &str) -> Option<Found<'_>> {
+pub(crate) fn read(line: &str) -> Option<Recognized<'_>> {
     let mut nameless = None;
     // Where the last object with a time ends, and that time. It is also the time of an event inside the object.
     let mut outer: Option<(usize, &str)> = None;
@@ -52,30 +52,40 @@ pub(crate) fn read(line: &str) -> Option<Found<'_>> {
             None => fields.time = outer.filter(|(end, _)| start < *end).map(|(_, time)| time),
         }
         // etcd/raft has an object where others name the event.
-        if let Some(event) = fields.event.and_then(|event| etcd::Event::read(event, fields.time)) {
-            return Some(Found { what: Line::Event(Event::Etcd(event)), before, after });
+        if let Some(event) = fields.event.and_then(|event| etcd::EtcdEvent::read(event, fields.time)) {
+            return Some(Recognized { what: LineContent::Event(LoggedEvent::Etcd(event)), before, after });
         }
         if fields.server.and_then(json::text).is_some() {
-            return Some(Found { what: Line::Event(Event::Own(fields, object)), before, after });
+            return Some(Recognized {
+                what: LineContent::Event(LoggedEvent::Own(fields, object)),
+                before,
+                after,
+            });
         }
         if let Some(name) = fields.run.and_then(json::text) {
             let size = fields.servers.and_then(json::number);
-            return Some(Found { what: Line::Run { name: name.into_owned(), size }, before, after });
+            return Some(Recognized {
+                what: LineContent::Run { name: name.into_owned(), size },
+                before,
+                after,
+            });
         }
         if fields.done.is_some() {
-            return Some(Found { what: Line::Around(fields), before, after });
+            return Some(Recognized { what: LineContent::Around(fields), before, after });
         }
         if fields.looks_like_event() {
-            nameless = Some(Line::Nameless);
+            nameless = Some(LineContent::Nameless);
         }
     }
     let what = nameless.or_else(|| announced(line.trim_start()))?;
-    Some(Found { what, before: "", after: "" })
+    Some(Recognized { what, before: "", after: "" })
 }
 
 /// The line with this time in its event, if it has an event without one.
 pub(crate) fn with_time(line: &str, time: &str) -> Option<String> {
-    let Found { what: Line::Event(Event::Own(Fields { time: None, .. }, _)), before, .. } = read(line)?
+    let Recognized {
+        what: LineContent::Event(LoggedEvent::Own(Fields { time: None, .. }, _)), before, ..
+    } = read(line)?
     else {
         return None;
     };
@@ -83,7 +93,7 @@ pub(crate) fn with_time(line: &str, time: &str) -> Option<String> {
 }
 
 /// What is wrong with the JSON in this text, if it looks like an event.
-pub(crate) fn fault(line: &str) -> Option<Fault> {
+pub(crate) fn fault(line: &str) -> Option<JsonError> {
     let (_, object) = line.split_at(line.find('{')?);
     let looks_like_one = object[1..].trim_start().starts_with(['"', '\''])
         && (object.contains("server") || object.contains("Server"));
@@ -92,15 +102,15 @@ pub(crate) fn fault(line: &str) -> Option<Fault> {
     }
     let fault = json::fault(object)?;
     let before = line.chars().count() - object.chars().count();
-    Some(Fault { column: before + fault.column, ..fault })
+    Some(JsonError { column: before + fault.column, ..fault })
 }
 
-impl Event<'_> {
+impl LoggedEvent<'_> {
     /// Adds the event to a run.
     pub(crate) fn add_to(&self, draft: &mut Draft, line: u32) {
         draft.line = line;
         match self {
-            Event::Own(fields, object) => {
+            LoggedEvent::Own(fields, object) => {
                 let place = draft.reports.len();
                 our_format::take(draft, line, fields);
                 if let Some(report) = draft.reports.get(place)
@@ -109,7 +119,7 @@ impl Event<'_> {
                     draft.remark(unclear);
                 }
             }
-            Event::Etcd(event) => etcd::take(draft, line, event),
+            LoggedEvent::Etcd(event) => etcd::take(draft, line, event),
         }
     }
 
@@ -124,26 +134,26 @@ impl Event<'_> {
 
     /// The Raft group that it belongs to, such as `gid 100`, if it says so.
     pub(crate) fn group(&self) -> Option<String> {
-        let Event::Own(Fields { group: Some((field, value)), .. }, _) = self else { return None };
+        let LoggedEvent::Own(Fields { group: Some((field, value)), .. }, _) = self else { return None };
         json::text(value).map(|value| format!("{field} {value}"))
     }
 
     /// The server that starts in term 0 here, if one does. etcd/raft always reports term 0 at first.
     pub(crate) fn starts_afresh(&self) -> Option<Cow<'_, str>> {
-        let Event::Own(fields, _) = self else { return None };
+        let LoggedEvent::Own(fields, _) = self else { return None };
         let event = fields.event.filter(|_| fields.current_term == Some("0")).and_then(json::text)?;
-        fields.server.filter(|_| &*Word::new(&event) == "start").and_then(json::text)
+        fields.server.filter(|_| &*FoldedWord::new(&event) == "start").and_then(json::text)
     }
 }
 
 /// The test that a test runner announces in this line.
-fn announced(line: &str) -> Option<Line<'_>> {
+fn announced(line: &str) -> Option<LineContent<'_>> {
     if let Some(name) = line.strip_prefix("=== RUN") {
-        return Some(Line::Run { name: name.trim().to_owned(), size: None });
+        return Some(LineContent::Run { name: name.trim().to_owned(), size: None });
     }
     // MIT's course 6.5840 prints `Test (3C): Figure 8 ...` when the servers run.
     let (part, name) = line.strip_prefix("Test (")?.split_once("): ")?;
-    (part.len() < 4).then(|| Line::Title(name.trim_end_matches([' ', '.'])))
+    (part.len() < 4).then(|| LineContent::Title(name.trim_end_matches([' ', '.'])))
 }
 
 #[cfg(test)]
@@ -154,14 +164,14 @@ mod tests {
     #[track_caller]
     fn check(line: &str, expected: &str) {
         let found = match read(line).map(|found| found.what) {
-            Some(Line::Event(Event::Own(fields, _))) => {
+            Some(LineContent::Event(LoggedEvent::Own(fields, _))) => {
                 format!("event of {}", fields.server.unwrap_or_default())
             }
-            Some(Line::Event(Event::Etcd(event))) => format!("event of {}", event.server),
-            Some(Line::Run { name, size }) => format!("run {name} {size:?}"),
-            Some(Line::Title(name)) => format!("title {name}"),
-            Some(Line::Around(fields)) => format!("{} around", fields.done.unwrap_or_default()),
-            None | Some(Line::Nameless) => "nothing".to_owned(),
+            Some(LineContent::Event(LoggedEvent::Etcd(event))) => format!("event of {}", event.server),
+            Some(LineContent::Run { name, size }) => format!("run {name} {size:?}"),
+            Some(LineContent::Title(name)) => format!("title {name}"),
+            Some(LineContent::Around(fields)) => format!("{} around", fields.done.unwrap_or_default()),
+            None | Some(LineContent::Nameless) => "nothing".to_owned(),
         };
         assert_eq!(found, expected, "{line}");
     }

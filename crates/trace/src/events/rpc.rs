@@ -6,7 +6,7 @@ use raft::{LogIndex, ServerId, Term};
 use sim::{Letter, Says, Sent};
 
 use crate::events::term_lists::Lists;
-use crate::objects::json::{self, Word};
+use crate::objects::json::{self, FoldedWord};
 
 /// The RPCs of Figure 2 and Figure 13.
 #[derive(Clone, Copy)]
@@ -28,7 +28,7 @@ pub(crate) struct Args<'a> {
 
 /// Its results.
 #[derive(Default)]
-pub(crate) struct Reply {
+pub(crate) struct RpcResults {
     pub(crate) term: Option<Term>,
     /// `voteGranted` or `success`.
     pub(crate) grants: Option<bool>,
@@ -36,7 +36,7 @@ pub(crate) struct Reply {
 
 impl Rpc {
     pub(crate) fn named(name: &str) -> Option<Rpc> {
-        match &*Word::new(name) {
+        match &*FoldedWord::new(name) {
             "requestvote" => Some(Rpc::RequestVote),
             "appendentries" => Some(Rpc::AppendEntries),
             "installsnapshot" => Some(Rpc::InstallSnapshot),
@@ -126,9 +126,9 @@ impl Args<'_> {
     }
 }
 
-impl Reply {
-    pub(crate) fn read(object: &str) -> Option<Reply> {
-        let mut reply = Reply::default();
+impl RpcResults {
+    pub(crate) fn read(object: &str) -> Option<RpcResults> {
+        let mut reply = RpcResults::default();
         let is_complete = json::fields(object, |name, value| match name {
             "term" => reply.term = json::number(value).map(Term),
             "votegranted" | "success" => reply.grants = json::truth(value),

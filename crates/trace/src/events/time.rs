@@ -7,36 +7,36 @@ use crate::objects::json;
 /// Whether a field has the time, under one of the names that loggers use. They may also stand for something else.
 pub(crate) fn is_time(name: &str, value: &str) -> bool {
     matches!(name, "time" | "ts" | "timestamp" | "@timestamp")
-        && json::text(value).is_some_and(|text| Clock::default().read(&text).is_some())
+        && json::text(value).is_some_and(|text| TimeReader::default().read(&text).is_some())
 }
 
 /// Reads the times of a run. All numbers have the unit of the first one.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Clock {
-    unit: Option<Unit>,
+pub(crate) struct TimeReader {
+    unit: Option<TimeUnit>,
 }
 
 #[derive(Clone, Copy)]
-enum Unit {
+enum TimeUnit {
     Seconds,
     Millis,
     Micros,
     Nanos,
 }
 
-impl Clock {
+impl TimeReader {
     /// A number, a duration such as `1.5s`, or a timestamp such as `2026-12-20T07:00:00.123Z`.
     pub(crate) fn read(&mut self, text: &str) -> Option<Time> {
         if text.contains(',') {
             // Some languages write a comma before the fraction.
             return self.read(&text.replace(',', "."));
         }
-        let unit = self.unit.unwrap_or_else(|| Unit::of(decimal(text, 0).unwrap_or_default()));
+        let unit = self.unit.unwrap_or_else(|| TimeUnit::of(decimal(text, 0).unwrap_or_default()));
         let micros = match unit {
-            Unit::Seconds => decimal(text, 6),
-            Unit::Millis => decimal(text, 3),
-            Unit::Micros => decimal(text, 0),
-            Unit::Nanos => decimal(text, 0).map(|nanos| nanos / 1000),
+            TimeUnit::Seconds => decimal(text, 6),
+            TimeUnit::Millis => decimal(text, 3),
+            TimeUnit::Micros => decimal(text, 0),
+            TimeUnit::Nanos => decimal(text, 0).map(|nanos| nanos / 1000),
         };
         if micros.is_some() {
             self.unit = Some(unit);
@@ -47,24 +47,24 @@ impl Clock {
     /// What its numbers are, if not milliseconds.
     pub(crate) fn taken(&self) -> Option<&'static str> {
         match self.unit? {
-            Unit::Seconds => Some("“time” is in seconds since 1970"),
-            Unit::Millis => None,
-            Unit::Micros => Some("“time” is in microseconds since 1970"),
-            Unit::Nanos => Some("“time” is in nanoseconds since 1970"),
+            TimeUnit::Seconds => Some("“time” is in seconds since 1970"),
+            TimeUnit::Millis => None,
+            TimeUnit::Micros => Some("“time” is in microseconds since 1970"),
+            TimeUnit::Nanos => Some("“time” is in nanoseconds since 1970"),
         }
     }
 }
 
-impl Unit {
+impl TimeUnit {
     /// Milliseconds, unless the number is a time since 1970 in another unit.
-    fn of(number: u64) -> Unit {
+    fn of(number: u64) -> TimeUnit {
         /// The years 2017 to 2039, in seconds.
         const NOW: std::ops::Range<u64> = 1_500_000_000..2_200_000_000;
         match number {
-            _ if NOW.contains(&number) => Unit::Seconds,
-            _ if NOW.contains(&(number / 1_000_000)) => Unit::Micros,
-            _ if NOW.contains(&(number / 1_000_000_000)) => Unit::Nanos,
-            _ => Unit::Millis,
+            _ if NOW.contains(&number) => TimeUnit::Seconds,
+            _ if NOW.contains(&(number / 1_000_000)) => TimeUnit::Micros,
+            _ if NOW.contains(&(number / 1_000_000_000)) => TimeUnit::Nanos,
+            _ => TimeUnit::Millis,
         }
     }
 }
@@ -148,14 +148,14 @@ mod tests {
 
     #[track_caller]
     fn check(text: &str, micros: impl Into<Option<u64>>) {
-        let time = Clock::default().read(text);
+        let time = TimeReader::default().read(text);
         assert_eq!(time.map(Time::as_micros), micros.into(), "{text}");
     }
 
     /// Microseconds from the first timestamp to the second one.
     #[track_caller]
     fn check_difference(first: &str, second: &str, micros: u64) {
-        let [first, second] = [first, second].map(|text| Clock::default().read(text).expect(text));
+        let [first, second] = [first, second].map(|text| TimeReader::default().read(text).expect(text));
         assert_eq!(second.since(first).as_micros(), micros);
     }
 
@@ -194,7 +194,7 @@ mod tests {
 
     #[test]
     fn all_numbers_have_the_unit_of_the_first_one() {
-        let mut clock = Clock::default();
+        let mut clock = TimeReader::default();
         let times = ["1499999999", "1500000000"].map(|text| clock.read(text).expect(text));
         assert_eq!(times[1].since(times[0]).as_micros(), 1_000);
     }

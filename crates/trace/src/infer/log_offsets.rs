@@ -14,7 +14,7 @@ use crate::output::remark::Remarks;
 
 /// What is known about the lists of one server.
 #[derive(Default)]
-struct Known {
+struct ListKnowledge {
     /// Whether they begin with a placeholder. It has term 0, or that of the last entry in the snapshot.
     has_placeholder: Option<bool>,
     /// The highest commit index, if any event tells it.
@@ -34,8 +34,8 @@ pub(crate) fn name_entries(
     lists: &mut Lists,
     remarks: &mut Remarks,
 ) {
-    let mut servers: Vec<Known> = Vec::new();
-    servers.resize_with(usize::from(ServerId::MAX), Known::default);
+    let mut servers: Vec<ListKnowledge> = Vec::new();
+    servers.resize_with(usize::from(ServerId::MAX), ListKnowledge::default);
     // Until then, the field may have been forgotten when the logging function was copied.
     let tells_starts = reports.iter().any(|report| {
         matches!(&report.after.log, Some(SeenLog::Rest { after, .. }) if ![LogIndex::ZERO, BEFORE_0].contains(after))
@@ -125,7 +125,7 @@ fn has_plain_rest(reports: &[Report]) -> bool {
     })
 }
 
-impl Known {
+impl ListKnowledge {
     /// All entries of the log, unless a snapshot has replaced some.
     fn whole(&mut self, written: &Arc<[Term]>, told: &Told, lists: &mut Lists) -> Option<Arc<[Term]>> {
         let entries = self.entries(written, lists);

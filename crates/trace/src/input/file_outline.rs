@@ -2,13 +2,13 @@
 
 use raft::Time;
 
-use crate::events::recognize::Event;
+use crate::events::recognize::LoggedEvent;
 use crate::objects::json;
 use crate::order::joined_files::NO_TIME;
 
 /// What decides whether a file belongs to another one.
 #[derive(Clone, Default)]
-pub(crate) struct Survey {
+pub(crate) struct FileOutline {
     /// The servers that log events.
     pub(crate) writers: Vec<Writer>,
     /// The first and last time.
@@ -19,13 +19,13 @@ pub(crate) struct Survey {
 #[derive(Clone)]
 pub(crate) struct Writer {
     pub(crate) name: String,
-    first: State,
-    last: State,
+    first: DurableOutline,
+    last: DurableOutline,
 }
 
 /// The durable state of a server, as far as it is known.
 #[derive(Clone, Default)]
-struct State {
+struct DurableOutline {
     /// Whether it starts in term 0.
     is_fresh: bool,
     term: Option<u64>,
@@ -33,19 +33,22 @@ struct State {
     vote: Option<String>,
 }
 
-impl Survey {
-    pub(crate) fn note(&mut self, event: &Event, at: Time) {
+impl FileOutline {
+    pub(crate) fn note(&mut self, event: &LoggedEvent, at: Time) {
         if at != NO_TIME {
             let (first, last) = self.span.unwrap_or((at, at));
             self.span = Some((first.min(at), last.max(at)));
         }
         let (name, state) = match event {
-            Event::Etcd(event) => (event.server.clone(), State::default()),
-            Event::Own(fields, _) => {
+            LoggedEvent::Etcd(event) => (event.server.clone(), DurableOutline::default()),
+            LoggedEvent::Own(fields, _) => {
                 let term = fields.current_term.and_then(json::number);
                 let vote = fields.voted_for.filter(|vote| !["null", "-1", "\"\""].contains(vote));
-                let state =
-                    State { is_fresh: event.starts_afresh().is_some(), term, vote: vote.map(str::to_owned) };
+                let state = DurableOutline {
+                    is_fresh: event.starts_afresh().is_some(),
+                    term,
+                    vote: vote.map(str::to_owned),
+                };
                 (fields.server.and_then(json::text).unwrap_or_default(), state)
             }
         };
@@ -56,12 +59,12 @@ impl Survey {
         }
     }
 
-    pub(crate) fn shares_writers(&self, other: &Survey) -> bool {
+    pub(crate) fn shares_writers(&self, other: &FileOutline) -> bool {
         self.writers.iter().any(|writer| other.writers.iter().any(|other| writer.name == other.name))
     }
 
     /// Whether a file can go on where another one ends: in time, and with the state of each server.
-    pub(crate) fn follows(&self, earlier: &Survey) -> bool {
+    pub(crate) fn follows(&self, earlier: &FileOutline) -> bool {
         let is_later = match (earlier.span, self.span) {
             (Some((begin, end)), Some((next, last))) => begin <= next && end <= last,
             _ => true,
@@ -74,7 +77,7 @@ impl Survey {
     }
 
     /// The survey of both files together.
-    pub(crate) fn add(&mut self, later: &Survey) {
+    pub(crate) fn add(&mut self, later: &FileOutline) {
         for writer in &later.writers {
             match self.writers.iter_mut().find(|known| known.name == writer.name) {
                 Some(known) => known.last = writer.last.clone(),
@@ -88,8 +91,8 @@ impl Survey {
     }
 }
 
-impl State {
-    fn follows(&self, before: &State) -> bool {
+impl DurableOutline {
+    fn follows(&self, before: &DurableOutline) -> bool {
         let (Some(term), Some(last)) = (self.term, before.term) else { return true };
         let keeps_vote = || self.vote.is_none() || before.vote.is_none() || self.vote == before.vote;
         self.is_fresh || last < term || last == term && keeps_vote()

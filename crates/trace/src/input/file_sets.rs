@@ -1,6 +1,6 @@
 //! Reads several files, some of which belong to one run: each server may have a file, and logs are rotated.
 
-use crate::input::file_outline::Survey;
+use crate::input::file_outline::FileOutline;
 use crate::{File, Names, Problem, Reader};
 
 /// What one or more files have.
@@ -13,10 +13,10 @@ pub struct Opened {
 }
 
 /// Files that belong together.
-struct Part {
+struct FileSet {
     /// Their places, in order.
     files: Vec<usize>,
-    survey: Survey,
+    survey: FileOutline,
     /// All servers that they mention.
     servers: Vec<String>,
     /// Whether lines say where runs begin.
@@ -42,10 +42,10 @@ struct Part {
 /// ```
 #[must_use]
 pub fn read_files(files: &[(&str, &[u8])], names: &Names) -> Vec<Opened> {
-    let mut parts: Vec<Part> = (0..files.len()).map(|place| Part::read(files, place, names)).collect();
+    let mut parts: Vec<FileSet> = (0..files.len()).map(|place| FileSet::read(files, place, names)).collect();
     if 1 < files.len() {
         join_rotated(&mut parts, files);
-        while let Some((one, other)) = pair(&parts, Part::belongs_to) {
+        while let Some((one, other)) = pair(&parts, FileSet::belongs_to) {
             let other = parts.remove(other);
             parts[one].add(other, "each has other servers");
         }
@@ -55,7 +55,7 @@ pub fn read_files(files: &[(&str, &[u8])], names: &Names) -> Vec<Opened> {
 }
 
 /// The first two parts that fit.
-fn pair(parts: &[Part], fits: impl Fn(&Part, &Part) -> bool) -> Option<(usize, usize)> {
+fn pair(parts: &[FileSet], fits: impl Fn(&FileSet, &FileSet) -> bool) -> Option<(usize, usize)> {
     (0..parts.len()).find_map(|one| {
         let other = (one + 1..parts.len()).find(|other| fits(&parts[one], &parts[*other]))?;
         Some((one, other))
@@ -63,15 +63,15 @@ fn pair(parts: &[Part], fits: impl Fn(&Part, &Part) -> bool) -> Option<(usize, u
 }
 
 /// Joins `raft.log.2.gz`, `raft.log.1` and `raft.log`, if each goes on where the one before ends.
-fn join_rotated(parts: &mut Vec<Part>, files: &[(&str, &[u8])]) {
-    let name = |part: &Part| rotated(files[part.files[0]].0);
-    let mut done: Vec<Part> = Vec::new();
+fn join_rotated(parts: &mut Vec<FileSet>, files: &[(&str, &[u8])]) {
+    let name = |part: &FileSet| rotated(files[part.files[0]].0);
+    let mut done: Vec<FileSet> = Vec::new();
     while !parts.is_empty() {
         let (stem, _) = name(&parts[0]);
-        let (mut same, rest): (Vec<Part>, Vec<Part>) =
+        let (mut same, rest): (Vec<FileSet>, Vec<FileSet>) =
             std::mem::take(parts).into_iter().partition(|part| name(part).0 == stem);
         *parts = rest;
-        let mut ordered: Vec<Part> = Vec::new();
+        let mut ordered: Vec<FileSet> = Vec::new();
         while let Some(oldest) = (0..same.len()).min_by_key(|place| name(&same[*place]).1) {
             ordered.push(same.remove(oldest));
         }
@@ -103,20 +103,20 @@ fn rotated(name: &str) -> (&str, i64) {
     }
 }
 
-impl Part {
-    fn read(files: &[(&str, &[u8])], place: usize, names: &Names) -> Part {
+impl FileSet {
+    fn read(files: &[(&str, &[u8])], place: usize, names: &Names) -> FileSet {
         let mut reader = Reader::with_names(names.clone());
         reader.push(files[place].1);
         let (file, survey) = reader.finish_with_survey();
         let runs = file.as_ref().map_or(&[][..], |file| &file.runs);
         let servers = runs.iter().flat_map(|run| run.servers.iter().cloned()).collect();
         let has_runs = runs.iter().any(|run| run.name.is_some());
-        Part { files: vec![place], survey, servers, has_runs, file, why: "" }
+        FileSet { files: vec![place], survey, servers, has_runs, file, why: "" }
     }
 
     /// Whether two parts have different servers of one cluster at the same time.
-    fn belongs_to(&self, other: &Part) -> bool {
-        let is_run = |part: &Part| part.file.is_err() || part.has_runs;
+    fn belongs_to(&self, other: &FileSet) -> bool {
+        let is_run = |part: &FileSet| part.file.is_err() || part.has_runs;
         if is_run(self) || is_run(other) || self.survey.shares_writers(&other.survey) {
             return false;
         }
@@ -125,12 +125,12 @@ impl Part {
             _ => true,
         };
         // A log without messages mentions no other server.
-        let is_silent = |part: &Part| part.servers.len() == 1;
+        let is_silent = |part: &FileSet| part.servers.len() == 1;
         let is_known = self.servers.iter().any(|server| other.servers.contains(server));
         is_same_time && (is_known || is_silent(self) && is_silent(other))
     }
 
-    fn add(&mut self, later: Part, why: &'static str) {
+    fn add(&mut self, later: FileSet, why: &'static str) {
         self.files.extend(later.files);
         self.survey.add(&later.survey);
         self.servers.extend(later.servers);

@@ -10,22 +10,22 @@ use serde::de::{DeserializeSeed, Deserializer as _, Error, IgnoredAny, MapAccess
 use serde_json::value::RawValue;
 
 /// A word in lower case without `_`, `-` and spaces, so that `currentTerm` and `current_term` are the same.
-pub(crate) struct Word {
-    letters: [u8; Word::MAX],
+pub(crate) struct FoldedWord {
+    letters: [u8; FoldedWord::MAX],
     length: usize,
 }
 
-impl Word {
+impl FoldedWord {
     /// No word that has a meaning is longer. A longer one is read as empty.
     const MAX: usize = 28;
 
-    pub(crate) fn new(text: &str) -> Word {
-        let mut word = Word { letters: [0; Word::MAX], length: 0 };
+    pub(crate) fn new(text: &str) -> FoldedWord {
+        let mut word = FoldedWord { letters: [0; FoldedWord::MAX], length: 0 };
         for letter in text.bytes() {
             match letter {
                 b'_' | b'-' | b' ' => continue,
-                _ if word.length < Word::MAX && letter.is_ascii() => {}
-                _ => return Word { length: 0, ..word },
+                _ if word.length < FoldedWord::MAX && letter.is_ascii() => {}
+                _ => return FoldedWord { length: 0, ..word },
             }
             word.letters[word.length] = letter.to_ascii_lowercase();
             word.length += 1;
@@ -34,7 +34,7 @@ impl Word {
     }
 }
 
-impl Deref for Word {
+impl Deref for FoldedWord {
     type Target = str;
 
     fn deref(&self) -> &str {
@@ -50,7 +50,7 @@ pub(crate) fn fields<'a>(object: &'a str, mut take: impl FnMut(&str, &'a str)) -
 
 /// The same, with each name also as it is written.
 pub(crate) fn written_fields<'a>(object: &'a str, take: impl FnMut(&str, &'a str, &'a str)) -> bool {
-    serde_json::Deserializer::from_str(object).deserialize_map(Fields(take)).is_ok()
+    serde_json::Deserializer::from_str(object).deserialize_map(FieldVisitor(take)).is_ok()
 }
 
 /// What follows an object, whose last value this is.
@@ -60,7 +60,7 @@ pub(crate) fn rest<'a>(object: &'a str, last: &str) -> &'a str {
 }
 
 /// What is wrong with a text that should be an object.
-pub(crate) struct Fault {
+pub(crate) struct JsonError {
     pub(crate) what: String,
     /// The character, starting from 1.
     pub(crate) column: usize,
@@ -69,12 +69,12 @@ pub(crate) struct Fault {
 }
 
 /// What is wrong with an object.
-pub(crate) fn fault(object: &str) -> Option<Fault> {
+pub(crate) fn fault(object: &str) -> Option<JsonError> {
     let mut deserializer = serde_json::Deserializer::from_str(object);
     let error = IgnoredAny::deserialize(&mut deserializer).err()?;
     let text = error.to_string();
     let what = text.split(" at line ").next().unwrap_or_default().to_owned();
-    Some(Fault { what, column: error.column(), is_cut: error.is_eof() })
+    Some(JsonError { what, column: error.column(), is_cut: error.is_eof() })
 }
 
 /// Passes on each item of a list. Returns false if it is not a list.
@@ -121,9 +121,9 @@ pub(crate) fn truth(value: &str) -> Option<bool> {
     }
 }
 
-struct Fields<F>(F);
+struct FieldVisitor<F>(F);
 
-impl<'a, F: FnMut(&str, &'a str, &'a str)> Visitor<'a> for Fields<F> {
+impl<'a, F: FnMut(&str, &'a str, &'a str)> Visitor<'a> for FieldVisitor<F> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -131,7 +131,7 @@ impl<'a, F: FnMut(&str, &'a str, &'a str)> Visitor<'a> for Fields<F> {
     }
 
     fn visit_map<A: MapAccess<'a>>(mut self, mut map: A) -> Result<(), A::Error> {
-        while let Some((name, written)) = map.next_key_seed(Name)? {
+        while let Some((name, written)) = map.next_key_seed(FieldNameSeed)? {
             (self.0)(&name, written, map.next_value::<&RawValue>()?.get());
         }
         Ok(())
@@ -156,29 +156,29 @@ impl<'a, F: FnMut(&'a str)> Visitor<'a> for Items<F> {
 }
 
 /// Reads the name of a field without an allocation. Also returns it as it is written, unless it has an escape.
-struct Name;
+struct FieldNameSeed;
 
-impl<'a> DeserializeSeed<'a> for Name {
-    type Value = (Word, &'a str);
+impl<'a> DeserializeSeed<'a> for FieldNameSeed {
+    type Value = (FoldedWord, &'a str);
 
     fn deserialize<D: serde::Deserializer<'a>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
         deserializer.deserialize_str(self)
     }
 }
 
-impl<'a> Visitor<'a> for Name {
-    type Value = (Word, &'a str);
+impl<'a> Visitor<'a> for FieldNameSeed {
+    type Value = (FoldedWord, &'a str);
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("a name")
     }
 
     fn visit_borrowed_str<E: Error>(self, name: &'a str) -> Result<Self::Value, E> {
-        Ok((Word::new(name), name))
+        Ok((FoldedWord::new(name), name))
     }
 
     fn visit_str<E: Error>(self, name: &str) -> Result<Self::Value, E> {
-        Ok((Word::new(name), ""))
+        Ok((FoldedWord::new(name), ""))
     }
 }
 
@@ -189,10 +189,10 @@ mod tests {
     #[test]
     fn names_are_compared_without_case_and_separators() {
         for name in ["currentTerm", "CurrentTerm", "current_term", "CURRENT-TERM"] {
-            assert_eq!(&*Word::new(name), "currentterm");
+            assert_eq!(&*FoldedWord::new(name), "currentterm");
         }
-        assert_eq!(&*Word::new("a name that is longer than all names with a meaning"), "");
-        assert_eq!(&*Word::new("größe"), "");
+        assert_eq!(&*FoldedWord::new("a name that is longer than all names with a meaning"), "");
+        assert_eq!(&*FoldedWord::new("größe"), "");
     }
 
     #[test]

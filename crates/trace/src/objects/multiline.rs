@@ -16,7 +16,7 @@ pub(crate) struct Spread {
 }
 
 /// What a line does to the object.
-pub(crate) enum Next {
+pub(crate) enum Continuation {
     GoesOn,
     Ends,
     /// The line doesn't belong to it.
@@ -30,25 +30,25 @@ impl Spread {
         Some(Spread { line: number, text: line.to_owned(), start, count: 1, depth: 1 })
     }
 
-    pub(crate) fn add(&mut self, line: &str) -> Next {
+    pub(crate) fn add(&mut self, line: &str) -> Continuation {
         let first = line.trim_start();
         // Another thread's event can come in between. Inside an object, each line begins with a name.
         let may_follow = if self.depth == 1 { "\"}," } else { "\"}],{[-0123456789tfn" };
         if !first.starts_with(|letter| may_follow.contains(letter)) || !self.count_braces(first) {
-            return Next::Breaks;
+            return Continuation::Breaks;
         }
         self.text.push('\n');
         self.text += line;
         self.count += 1;
         if self.depth == 0 {
-            return Next::Ends;
+            return Continuation::Ends;
         }
         // Checking rarely takes no time, and finds lines that only look as if they belonged to it.
         let is_damaged = || json::fault(&self.text[self.start..]).is_some_and(|fault| !fault.is_cut);
         if 4 < self.count && self.count.is_power_of_two() && is_damaged() {
-            Next::Breaks
+            Continuation::Breaks
         } else {
-            Next::GoesOn
+            Continuation::GoesOn
         }
     }
 

@@ -3,17 +3,17 @@
 use raft::Term;
 use sim::{Letter, Says, Seen, SeenRole};
 
-use crate::objects::json::Word;
+use crate::objects::json::FoldedWord;
 
 /// A server's term, and its part in that term's election. It never decreases.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
-pub(crate) struct Stage {
+pub(crate) struct ElectionStage {
     pub(crate) term: Term,
-    part: Part,
+    part: ElectionRole,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
-enum Part {
+enum ElectionRole {
     #[default]
     Voter,
     Candidate,
@@ -22,43 +22,46 @@ enum Part {
     Retired,
 }
 
-impl Stage {
+impl ElectionStage {
     /// The stage after this state was reported.
-    pub(crate) fn after(self, seen: &Seen) -> Stage {
+    pub(crate) fn after(self, seen: &Seen) -> ElectionStage {
         let term = seen.term.unwrap_or(self.term);
-        let before = if term == self.term { self.part } else { Part::Voter };
+        let before = if term == self.term { self.part } else { ElectionRole::Voter };
         let part = match seen.role {
-            Some(SeenRole::Candidate) => Part::Candidate,
-            Some(SeenRole::Leader) => Part::Leader,
-            Some(SeenRole::Follower) if before == Part::Voter => Part::Voter,
-            Some(SeenRole::Follower) => Part::Retired,
+            Some(SeenRole::Candidate) => ElectionRole::Candidate,
+            Some(SeenRole::Leader) => ElectionRole::Leader,
+            Some(SeenRole::Follower) if before == ElectionRole::Voter => ElectionRole::Voter,
+            Some(SeenRole::Follower) => ElectionRole::Retired,
             None => before,
         };
-        self.max(Stage { term, part })
+        self.max(ElectionStage { term, part })
     }
 
     /// The first and the last stage in which a server sends this message.
-    pub(crate) fn of_sender(letter: &Letter) -> (Stage, Stage) {
+    pub(crate) fn of_sender(letter: &Letter) -> (ElectionStage, ElectionStage) {
         let (first, last) = match letter.says {
             // A server asks for pre-votes before it enters the term.
             Says::RequestVote { pre_vote: true, .. } | Says::Vote { pre_vote: true, .. } => {
-                return (Stage::default(), Stage { term: letter.term, part: Part::Retired });
+                return (
+                    ElectionStage::default(),
+                    ElectionStage { term: letter.term, part: ElectionRole::Retired },
+                );
             }
-            Says::RequestVote { .. } => (Part::Candidate, Part::Candidate),
+            Says::RequestVote { .. } => (ElectionRole::Candidate, ElectionRole::Candidate),
             Says::AppendEntries { .. } | Says::InstallSnapshot { .. } | Says::TimeoutNow => {
-                (Part::Leader, Part::Leader)
+                (ElectionRole::Leader, ElectionRole::Leader)
             }
             Says::Vote { .. } | Says::Appended { .. } | Says::Installed { .. } => {
-                (Part::Voter, Part::Retired)
+                (ElectionRole::Voter, ElectionRole::Retired)
             }
         };
-        (Stage { term: letter.term, part: first }, Stage { term: letter.term, part: last })
+        (ElectionStage { term: letter.term, part: first }, ElectionStage { term: letter.term, part: last })
     }
 }
 
 /// The role with this name, which may begin with `State`.
 pub(crate) fn role_named(name: &str) -> Option<SeenRole> {
-    match Word::new(name).trim_start_matches("state") {
+    match FoldedWord::new(name).trim_start_matches("state") {
         "follower" => Some(SeenRole::Follower),
         "candidate" => Some(SeenRole::Candidate),
         "leader" => Some(SeenRole::Leader),
@@ -74,7 +77,7 @@ mod tests {
     fn a_server_goes_through_the_stages_of_each_term_in_order() {
         let state = |term, role| Seen { term: Some(Term(term)), role: Some(role), ..Seen::default() };
         let (follower, candidate, leader) = (SeenRole::Follower, SeenRole::Candidate, SeenRole::Leader);
-        let mut stage = Stage::default();
+        let mut stage = ElectionStage::default();
         for (state, is_new) in [
             (state(1, follower), true),
             (state(1, follower), false),

@@ -55,17 +55,17 @@ fn by_line(reports: &[Report]) -> Vec<u32> {
 }
 
 /// A part of a server's events with its number.
-type File<'a> = (usize, &'a [u32]);
+type FileEvents<'a> = (usize, &'a [u32]);
 
 /// One sort for both keys, because each adds 1 KB to the download.
-fn sort(files: &mut [File<'_>], key: &dyn Fn(&File<'_>) -> u64) {
+fn sort(files: &mut [FileEvents<'_>], key: &dyn Fn(&FileEvents<'_>) -> u64) {
     files.sort_by_key(key);
 }
 
 /// The events of a server, in order. Where time goes back, another file may begin.
 fn sort_files(reports: &[Report], places: &[u32]) -> Vec<u32> {
     let time = |place: u32| reports[place as usize].at;
-    let mut files: Vec<File<'_>> =
+    let mut files: Vec<FileEvents<'_>> =
         places.chunk_by(|one, other| time(*one) <= time(*other)).enumerate().collect();
     sort(&mut files, &|(_, file)| time(file[0]).as_micros());
     // Files don't overlap.

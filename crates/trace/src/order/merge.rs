@@ -9,7 +9,7 @@ use raft::{LogIndex, ServerId, Time};
 use sim::{Letter, Report, Says, Seen, SeenLog, Told};
 
 use crate::events::rpc::last_new;
-use crate::order::election_stage::Stage;
+use crate::order::election_stage::ElectionStage;
 
 /// Stands for no report. A run has fewer.
 pub(crate) const NONE: u32 = u32::MAX;
@@ -26,12 +26,12 @@ struct Queue {
     reports: Vec<u32>,
     next: usize,
     /// Each time it got further than before, in the order of the reports.
-    progress: Vec<Progress>,
-    reached: Progress,
+    progress: Vec<StageAndIndex>,
+    reached: StageAndIndex,
 }
 
 /// How far a server has got, and its last entry.
-type Progress = (Stage, LogIndex);
+type StageAndIndex = (ElectionStage, LogIndex);
 
 /// Messages with the same sender, receiver and content.
 #[derive(Clone, Copy)]
@@ -88,7 +88,7 @@ impl<'a> Merge<'a> {
             }
         }
         for queue in &mut queues {
-            queue.reached = Progress::default();
+            queue.reached = StageAndIndex::default();
         }
         let (kinds, messages) = alike(reports, handled);
         let merged = Merged { order: Vec::with_capacity(reports.len()), partners: vec![NONE; reports.len()] };
@@ -174,7 +174,7 @@ impl<'a> Merge<'a> {
         };
         // It may never report that far.
         let later = sender.progress.partition_point(|(stage, _)| stage.term <= letter.term);
-        let (stage, last) = (Stage::of_sender(letter).0, last).min(*sender.progress[..later].last()?);
+        let (stage, last) = (ElectionStage::of_sender(letter).0, last).min(*sender.progress[..later].last()?);
         let is_missing = stage.term == letter.term && sender.reached < (stage, last);
         is_missing.then_some(Wait { cause: *from, is_certain: false })
     }

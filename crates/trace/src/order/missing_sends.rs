@@ -4,7 +4,7 @@ use raft::{Duration, ServerId, Time};
 use sim::{Report, Seen, Told};
 
 use crate::events::rpc::{is_reply, is_request};
-use crate::order::election_stage::Stage;
+use crate::order::election_stage::ElectionStage;
 use crate::order::merge::{Handled, NONE, index};
 
 /// How long such a message takes at most.
@@ -14,22 +14,22 @@ const LATENCY: Duration = Duration::from_millis(20);
 const MEMORY: usize = 100;
 
 /// A time, and the next place in the order.
-type Moment = (Time, u32);
+type TimeAndPlace = (Time, u32);
 
 /// What a server did, as far as it tells when it sent a message.
 #[derive(Default)]
-struct Past {
+struct SenderPast {
     stays: Vec<Stay>,
     /// Requests that it handled, but the log doesn't have its reply.
-    unanswered: Vec<(u32, Moment)>,
+    unanswered: Vec<(u32, TimeAndPlace)>,
 }
 
 /// The time in which a server could send the same kinds of messages.
 struct Stay {
-    stage: Stage,
+    stage: ElectionStage,
     since: Time,
     /// Its last report.
-    until: Moment,
+    until: TimeAndPlace,
 }
 
 /// Adds a report for each message that was handled, but isn't sent in the log. Returns the new order.
@@ -39,9 +39,9 @@ pub(crate) fn add_sendings(
     order: Vec<u32>,
     partners: &mut Vec<u32>,
 ) -> Vec<u32> {
-    let mut pasts: Vec<Past> = Vec::new();
-    pasts.resize_with(usize::from(ServerId::MAX), Past::default);
-    let mut sendings: Vec<(Moment, u32)> = Vec::new();
+    let mut pasts: Vec<SenderPast> = Vec::new();
+    pasts.resize_with(usize::from(ServerId::MAX), SenderPast::default);
+    let mut sendings: Vec<(TimeAndPlace, u32)> = Vec::new();
     for (next, place) in (1..).zip(&order) {
         let place = *place as usize;
         let Report { at, line, server, ref told, ref after, .. } = reports[place];
@@ -64,7 +64,7 @@ pub(crate) fn add_sendings(
             };
             let sending = match past.take_request(answers) {
                 Some((_, moment)) => moment,
-                None => past.sending(Stage::of_sender(letter).1, at),
+                None => past.sending(ElectionStage::of_sender(letter).1, at),
             };
             sendings.push((sending, place as u32));
         }
@@ -93,8 +93,8 @@ pub(crate) fn add_sendings(
     all
 }
 
-impl Past {
-    fn add(&mut self, seen: &Seen, until: Moment) {
+impl SenderPast {
+    fn add(&mut self, seen: &Seen, until: TimeAndPlace) {
         let before = self.stays.last().map(|stay| stay.stage);
         let stage = before.unwrap_or_default().after(seen);
         match self.stays.last_mut() {
@@ -104,14 +104,14 @@ impl Past {
     }
 
     /// The last request that a reply fits.
-    fn take_request(&mut self, answers: impl Fn(u32) -> bool) -> Option<(u32, Moment)> {
+    fn take_request(&mut self, answers: impl Fn(u32) -> bool) -> Option<(u32, TimeAndPlace)> {
         let recent = self.unanswered.len().saturating_sub(MEMORY);
         let place = self.unanswered[recent..].iter().rposition(|(request, _)| answers(*request))?;
         Some(self.unanswered.remove(recent + place))
     }
 
     /// When it sent a message that was handled at this time: after its last report, and shortly before.
-    fn sending(&self, last: Stage, handled: Time) -> Moment {
+    fn sending(&self, last: ElectionStage, handled: Time) -> TimeAndPlace {
         // A late message was sent before the server went on.
         let later = self.stays.partition_point(|stay| stay.stage <= last);
         let latest = self.stays.get(later).map_or(handled, |stay| stay.since);

@@ -1,24 +1,24 @@
 //! Puts events into runs. They may be in the texts of other JSON, or span several lines.
 
-use crate::events::recognize::{Event, Found, Line};
+use crate::events::recognize::{LineContent, LoggedEvent, Recognized};
 use crate::events::{recognize, surroundings};
-use crate::input::file_outline::Survey;
+use crate::input::file_outline::FileOutline;
 use crate::objects::found_fields::FoundFields;
 use crate::objects::json;
-use crate::objects::json::Fault;
-use crate::objects::multiline::{Next, Spread};
+use crate::objects::json::JsonError;
+use crate::objects::multiline::{Continuation, Spread};
 use crate::objects::wrapped::{self, Wrapped};
 use crate::output::problem;
 use crate::output::remark::Remarks;
 use crate::runs::draft::Draft;
-use crate::runs::groups::Groups;
+use crate::runs::groups::GroupDrafts;
 use crate::{Damage, Names, Problem, Run, Source, Unclear};
 
 /// The runs of a file while it is read, line by line.
 #[derive(Default)]
 pub(crate) struct Runs {
     pub(crate) finished: Vec<Run>,
-    pub(crate) current: Groups,
+    pub(crate) current: GroupDrafts,
     pub(crate) lines: u32,
     pub(crate) events: usize,
     pub(crate) skipped: u32,
@@ -33,17 +33,17 @@ pub(crate) struct Runs {
     pub(crate) fields: FoundFields,
     /// An object whose end is in a later line.
     spread: Option<Spread>,
-    parts: Vec<Part>,
+    parts: Vec<UnfinishedText>,
     /// The Go package of the current line.
     source: String,
     pub(crate) taken: Vec<String>,
     /// Where each further file begins.
     pub(crate) sources: Vec<Source>,
-    pub(crate) survey: Survey,
+    pub(crate) survey: FileOutline,
 }
 
 /// A text inside JSON whose end is in a later line.
-struct Part {
+struct UnfinishedText {
     package: String,
     stream: String,
     text: String,
@@ -77,8 +77,8 @@ impl Runs {
     fn take_text(&mut self, line: &str) {
         let Some(mut spread) = self.spread.take() else { return self.take_whole(line) };
         match spread.add(line) {
-            Next::GoesOn => self.spread = Some(spread),
-            Next::Ends => {
+            Continuation::GoesOn => self.spread = Some(spread),
+            Continuation::Ends => {
                 let (now, skipped) = (self.lines, self.skipped);
                 self.lines = spread.line;
                 self.take_whole(&spread.text);
@@ -89,7 +89,7 @@ impl Runs {
                     self.note("events span several lines");
                 }
             }
-            Next::Breaks => {
+            Continuation::Breaks => {
                 self.give_up(&spread);
                 self.take_whole(line);
             }
@@ -117,13 +117,13 @@ impl Runs {
         }
         let translated = if self.names.is_empty() { None } else { self.names.translate(line) };
         let line = translated.as_deref().unwrap_or(line);
-        let Some(Found { what, before, after }) = recognize::read(line) else {
+        let Some(Recognized { what, before, after }) = recognize::read(line) else {
             return self.take_other(line);
         };
         match what {
-            Line::Run { name, size } => self.start_run(Draft::new(name, size)),
-            Line::Title(name) => self.start_titled(name),
-            Line::Event(event) => {
+            LineContent::Run { name, size } => self.start_run(Draft::new(name, size)),
+            LineContent::Title(name) => self.start_titled(name),
+            LineContent::Event(event) => {
                 self.fields.note(line);
                 self.note_fault(before);
                 self.take_event(&event);
@@ -134,7 +134,7 @@ impl Runs {
                     self.current.kept.drop_line(self.lines);
                 }
             }
-            Line::Around(fields) => {
+            LineContent::Around(fields) => {
                 self.current.line = self.lines;
                 let at = self.current.time(fields.time);
                 self.current.value("done", fields.done, |draft, _| {
@@ -143,7 +143,7 @@ impl Runs {
                 });
                 self.current.kept.add(self.lines, line);
             }
-            Line::Nameless => {
+            LineContent::Nameless => {
                 self.fields.note(line);
                 self.skipped += 1;
                 self.current.remarks.add(self.lines, Unclear::NoServer);
@@ -164,12 +164,12 @@ impl Runs {
     }
 
     fn take_wrapped(&mut self, Wrapped { package, stream, text, time, is_cut }: Wrapped<'_>) {
-        let is_same = |part: &Part| part.package == package && part.stream == stream;
+        let is_same = |part: &UnfinishedText| part.package == package && part.stream == stream;
         let place = self.parts.iter().position(is_same);
         let begun = place.map(|place| self.parts.swap_remove(place).text).unwrap_or_default();
         let (package, text) = (package.into_owned(), begun + &text);
         if is_cut {
-            return self.parts.push(Part { package, stream: stream.into_owned(), text });
+            return self.parts.push(UnfinishedText { package, stream: stream.into_owned(), text });
         }
         self.source = package;
         let events = self.events;
@@ -186,7 +186,7 @@ impl Runs {
         if let Some(spread) = self.spread.take() {
             self.give_up(&spread);
         }
-        for Part { package, text, .. } in std::mem::take(&mut self.parts) {
+        for UnfinishedText { package, text, .. } in std::mem::take(&mut self.parts) {
             self.source = package;
             self.take_whole(text.trim_end());
         }
@@ -205,7 +205,8 @@ impl Runs {
     /// thread's event can come first. Returns whether all are of this group.
     fn take_rest(&mut self, mut rest: &str, group: Option<String>) -> bool {
         let mut has_one_group = true;
-        while let Some(Found { what: Line::Event(event), before, after }) = recognize::read(rest) {
+        while let Some(Recognized { what: LineContent::Event(event), before, after }) = recognize::read(rest)
+        {
             self.note_fault(before);
             self.take_event(&event);
             has_one_group &= event.group() == group;
@@ -225,7 +226,7 @@ impl Runs {
 
     /// Notes an event in this text that isn't valid JSON. One without an end is only a problem if others follow in the
     /// same run.
-    fn note_fault(&mut self, text: &str) -> Option<Fault> {
+    fn note_fault(&mut self, text: &str) -> Option<JsonError> {
         let fault = recognize::fault(text)?;
         if fault.is_cut {
             self.cut = Some(self.lines);
@@ -235,7 +236,7 @@ impl Runs {
         Some(fault)
     }
 
-    fn take_event(&mut self, event: &Event) {
+    fn take_event(&mut self, event: &LoggedEvent) {
         if self.events == problem::MAX_EVENTS {
             self.problem = Some(Problem::TooManyEvents { line: self.lines });
             return;

@@ -4,10 +4,10 @@ use raft::{Membership, ServerId, Term, Time};
 use sim::{Letter, MessageId, Report, Told, Trace};
 
 use crate::events::commands::Commands;
-use crate::events::etcd::known::Known;
+use crate::events::etcd::known::EtcdServer;
 use crate::events::surroundings::{self, Around};
 use crate::events::term_lists::Lists;
-use crate::events::time::Clock;
+use crate::events::time::TimeReader;
 use crate::infer::first_index::count_from_1;
 use crate::infer::log_offsets::name_entries;
 use crate::infer::{changed_addresses, run_starts, second_names, server_labels};
@@ -16,8 +16,8 @@ use crate::order::arrange::in_order;
 use crate::order::joined_files::{NO_TIME, by_time};
 use crate::order::merge::{Handled, index};
 use crate::output::remark::Remarks;
-use crate::runs::kept_lines::Kept;
-use crate::runs::servers::Servers;
+use crate::runs::kept_lines::KeptLines;
+use crate::runs::servers::NamedServers;
 use crate::{Problem, Run, Unclear};
 
 /// A run while it is read, or several if no line says where they begin.
@@ -32,13 +32,13 @@ pub(crate) struct Draft {
     pub(crate) is_one_run: bool,
     /// Whether a server started in term 0 again. Then other runs may begin.
     may_have_runs: bool,
-    pub(crate) servers: Servers,
+    pub(crate) servers: NamedServers,
     /// In the order of the lines. The id of a handled message is its place in `handled`.
     pub(crate) reports: Vec<Report>,
     handled: Vec<Handled>,
     /// What happened around the servers. If the file has several runs without names, nobody knows to which it belongs.
     pub(crate) around: Vec<(Time, Around)>,
-    clock: Clock,
+    clock: TimeReader,
     /// The first event without a time, and their number.
     untimed: Option<(u32, u32)>,
     pub(crate) lists: Lists,
@@ -46,23 +46,23 @@ pub(crate) struct Draft {
     /// The line that is being read.
     pub(crate) line: u32,
     /// The lines with events.
-    pub(crate) kept: Kept,
+    pub(crate) kept: KeptLines,
     pub(crate) remarks: Remarks,
     /// Servers, and by which other names they call themselves.
     pub(crate) claims: Vec<(ServerId, ServerId)>,
     /// For traces of etcd/raft.
-    pub(crate) known: Vec<Known>,
+    pub(crate) known: Vec<EtcdServer>,
 }
 
 impl Draft {
     pub(crate) fn new(name: String, size: Option<u64>) -> Draft {
-        Draft { name: Some(name), is_one_run: true, servers: Servers::new(size), ..Draft::default() }
+        Draft { name: Some(name), is_one_run: true, servers: NamedServers::new(size), ..Draft::default() }
     }
 
     /// A run of another group that begins at the same time.
     pub(crate) fn sibling(&self) -> Draft {
         let (name, is_one_run) = (self.name.clone(), self.is_one_run);
-        let servers = Servers::new(self.servers.size);
+        let servers = NamedServers::new(self.servers.size);
         Draft { name, is_one_run, servers, ..Draft::default() }
     }
 

@@ -5,19 +5,19 @@ use std::ops::{Deref, DerefMut};
 use crate::runs::draft::Draft;
 
 /// The runs that are being read, one of which is the current one.
-pub(crate) struct Groups {
+pub(crate) struct GroupDrafts {
     /// There is at least one.
     drafts: Vec<Draft>,
     current: usize,
 }
 
-impl Default for Groups {
-    fn default() -> Groups {
-        Groups { drafts: vec![Draft::default()], current: 0 }
+impl Default for GroupDrafts {
+    fn default() -> GroupDrafts {
+        GroupDrafts { drafts: vec![Draft::default()], current: 0 }
     }
 }
 
-impl Deref for Groups {
+impl Deref for GroupDrafts {
     type Target = Draft;
 
     fn deref(&self) -> &Draft {
@@ -25,13 +25,13 @@ impl Deref for Groups {
     }
 }
 
-impl DerefMut for Groups {
+impl DerefMut for GroupDrafts {
     fn deref_mut(&mut self) -> &mut Draft {
         &mut self.drafts[self.current]
     }
 }
 
-impl Groups {
+impl GroupDrafts {
     /// Continues with the run of this group.
     pub(crate) fn go_to(&mut self, source: &str, group: Option<String>) {
         let is_it = |draft: &Draft| draft.source == source && draft.group == group;
@@ -58,7 +58,7 @@ impl Groups {
         let is_taken = |draft: &Draft| source.is_none_or(|source| draft.source == source);
         let (mut taken, rest): (Vec<Draft>, Vec<Draft>) = drafts.into_iter().partition(is_taken);
         if !rest.is_empty() {
-            *self = Groups { drafts: rest, current: 0 };
+            *self = GroupDrafts { drafts: rest, current: 0 };
         }
         if 1 < taken.iter().filter(|draft| !draft.is_empty()).count() {
             for draft in &mut taken {

@@ -2,10 +2,10 @@
 
 use sim::{LogLine, Trace};
 
-use crate::objects::json::{self, Fault};
+use crate::objects::json::{self, JsonError};
 
 /// The lines that have an event, as long as a run may fit into a scenario.
-pub(crate) struct Kept {
+pub(crate) struct KeptLines {
     lines: Vec<LogLine>,
     /// How many bytes still fit.
     room: usize,
@@ -13,13 +13,13 @@ pub(crate) struct Kept {
     dropped: Option<u32>,
 }
 
-impl Default for Kept {
-    fn default() -> Kept {
-        Kept { lines: Vec::new(), room: Kept::MAX, dropped: None }
+impl Default for KeptLines {
+    fn default() -> KeptLines {
+        KeptLines { lines: Vec::new(), room: KeptLines::MAX, dropped: None }
     }
 }
 
-impl Kept {
+impl KeptLines {
     /// A session has at most 1 MB, and also contains what was done by hand.
     const MAX: usize = 700_000;
     /// A line of a scenario has at most 32 KB.
@@ -29,16 +29,16 @@ impl Kept {
 
     /// Notes that another run may begin, which has room of its own.
     pub(crate) fn expect_run(&mut self) {
-        self.room += Kept::MAX;
+        self.room += KeptLines::MAX;
     }
 
     pub(crate) fn add(&mut self, number: u32, line: &str) {
         let text = &line[line.find('{').unwrap_or_default()..];
-        let fits = text.len() <= Kept::MAX_LINE && text.len() + Kept::VERB <= self.room;
+        let fits = text.len() <= KeptLines::MAX_LINE && text.len() + KeptLines::VERB <= self.room;
         if !fits {
             return self.drop_line(number);
         }
-        self.room -= text.len() + Kept::VERB;
+        self.room -= text.len() + KeptLines::VERB;
         // Between the values of an object, a line end is only a space.
         let text = text.replace(|letter| letter < ' ', " ");
         self.lines.push(LogLine { number, text: text.trim_end().into() });
@@ -46,20 +46,24 @@ impl Kept {
 
     /// Notes that this line can't be kept.
     pub(crate) fn drop_line(&mut self, number: u32) {
-        *self = Kept { lines: Vec::new(), room: 0, dropped: Some(number) };
+        *self = KeptLines { lines: Vec::new(), room: 0, dropped: Some(number) };
     }
 
     /// Only these lines, which are in order.
-    pub(crate) fn part(&self, numbers: &[u32]) -> Kept {
+    pub(crate) fn part(&self, numbers: &[u32]) -> KeptLines {
         let is_part = |line: &&LogLine| numbers.binary_search(&line.number).is_ok();
         let dropped = self.dropped.filter(|dropped| numbers.first() <= Some(dropped));
-        Kept { lines: self.lines.iter().filter(is_part).cloned().collect(), room: Kept::MAX, dropped }
+        KeptLines {
+            lines: self.lines.iter().filter(is_part).cloned().collect(),
+            room: KeptLines::MAX,
+            dropped,
+        }
     }
 
     /// The trace with its lines, unless they are too long for a scenario.
     pub(crate) fn add_to(self, trace: Trace) -> Trace {
-        let bytes: usize = self.lines.iter().map(|line| line.text.len() + Kept::VERB).sum();
-        if self.dropped.is_none() && bytes <= Kept::MAX { trace.with_lines(self.lines) } else { trace }
+        let bytes: usize = self.lines.iter().map(|line| line.text.len() + KeptLines::VERB).sum();
+        if self.dropped.is_none() && bytes <= KeptLines::MAX { trace.with_lines(self.lines) } else { trace }
     }
 }
 
@@ -79,7 +83,7 @@ pub(crate) fn no_event(text: &str) -> LineProblem {
         return LineProblem { at: text.len(), problem: "the JSON object is not complete".to_owned() };
     }
     match json::fault(&text[start..]).filter(|fault| text.starts_with('{') && !fault.is_cut) {
-        Some(Fault { what, column, .. }) => {
+        Some(JsonError { what, column, .. }) => {
             LineProblem { at: column.saturating_sub(1), problem: format!("this is not valid JSON: {what}") }
         }
         None => LineProblem {

@@ -9,10 +9,10 @@ use crate::Problem;
 /// The most servers that a run can have.
 const MAX: usize = 9;
 
-/// Numbers the servers in the order in which they occur. [`Servers::finish`] gives them their final numbers.
+/// Numbers the servers in the order in which they occur. [`NamedServers::finish`] gives them their final numbers.
 #[derive(Default)]
-pub(crate) struct Servers {
-    known: Vec<Server>,
+pub(crate) struct NamedServers {
+    known: Vec<NamedServer>,
     /// The size of the cluster, if the log says it.
     pub(crate) size: Option<u64>,
     /// All that were members at some time, and whether a configuration was without one of them later.
@@ -20,7 +20,7 @@ pub(crate) struct Servers {
     some_have_left: bool,
 }
 
-struct Server {
+struct NamedServer {
     name: String,
     /// False if the name occurs only in votes.
     is_certain: bool,
@@ -28,9 +28,9 @@ struct Server {
     term: Term,
 }
 
-impl Servers {
-    pub(crate) fn new(size: Option<u64>) -> Servers {
-        Servers { size, ..Servers::default() }
+impl NamedServers {
+    pub(crate) fn new(size: Option<u64>) -> NamedServers {
+        NamedServers { size, ..NamedServers::default() }
     }
 
     /// The server with this name.
@@ -46,7 +46,7 @@ impl Servers {
         let place = self.known.iter().position(|server| server.name == name).unwrap_or_else(|| {
             // `finish` rejects so many servers anyway.
             if self.known.len() < usize::from(ServerId::MAX) {
-                self.known.push(Server { name: name.to_owned(), is_certain: false, term: Term::ZERO });
+                self.known.push(NamedServer { name: name.to_owned(), is_certain: false, term: Term::ZERO });
             }
             self.known.len() - 1
         });
@@ -70,7 +70,7 @@ impl Servers {
     }
 
     /// Whether a run can't have both these servers and the others.
-    pub(crate) fn are_too_many_with(&self, others: &Servers) -> bool {
+    pub(crate) fn are_too_many_with(&self, others: &NamedServers) -> bool {
         let is_new = |name: &&str| self.certain().all(|known| known != *name);
         MAX < self.certain().count() + others.certain().filter(is_new).count()
     }
@@ -108,16 +108,16 @@ impl Servers {
             names.push(unused(&names));
         }
         names.sort_by(|a, b| natural(a, b));
-        let place = |server: &Server| names.iter().position(|name| *name == server.name);
+        let place = |server: &NamedServer| names.iter().position(|name| *name == server.name);
         let ids = self.known.iter().map(|server| place(server).map(|place| ServerId::new(place as u8 + 1)));
         let ids = ids.collect();
         (names, ids)
     }
 
     /// Before they have voted, programs log a number that no server has: 0 where servers count from 1, or a very high one.
-    fn is_server(&self, server: &Server) -> bool {
+    fn is_server(&self, server: &NamedServer) -> bool {
         const FAR: u64 = 100;
-        let number = |server: &Server| server.name.parse::<u64>().ok();
+        let number = |server: &NamedServer| server.name.parse::<u64>().ok();
         let is_far = || {
             let mut certain = self.known.iter().filter(|server| server.is_certain).map(number);
             let Some(number) = number(server) else { return false };
@@ -171,7 +171,7 @@ mod tests {
     /// The servers in the order of S1, S2 and so on.
     #[track_caller]
     fn check(names: &[&str], size: Option<u64>, expected: &[&str]) {
-        let mut servers = Servers::new(size);
+        let mut servers = NamedServers::new(size);
         let ids: Vec<ServerId> = names.iter().map(|name| servers.id(name)).collect();
         let (found, numbers) = servers.finish(&None).expect("there are few");
         assert_eq!(found, expected);
@@ -199,16 +199,16 @@ mod tests {
 
     #[test]
     fn a_vote_for_0_is_no_vote_unless_there_is_a_server_0() {
-        let mut servers = Servers::default();
+        let mut servers = NamedServers::default();
         let (one, zero) = (servers.id("1"), servers.voted_for("0"));
         let (names, numbers) = servers.finish(&None).expect("there are few");
         assert_eq!((names, numbers), (vec!["1".to_owned()], vec![Some(one), None]));
 
-        let mut servers = Servers::default();
+        let mut servers = NamedServers::default();
         assert_eq!((servers.id("1"), servers.voted_for("4294967295")), (one, zero));
         assert_eq!(servers.finish(&None).expect("there are few").0, ["1"]);
 
-        let mut servers = Servers::default();
+        let mut servers = NamedServers::default();
         assert_eq!((servers.id("1"), servers.voted_for("0")), (one, zero));
         servers.id("0");
         let (names, numbers) = servers.finish(&None).expect("there are few");
@@ -217,7 +217,7 @@ mod tests {
 
     #[test]
     fn more_than_nine_servers_are_a_problem() {
-        let mut servers = Servers::default();
+        let mut servers = NamedServers::default();
         (0..100).for_each(|number| {
             servers.id(&format!("client {number}"));
         });
@@ -226,6 +226,6 @@ mod tests {
             problem.starts_with("The run “TestA” has more than 9 servers: “client 0”, “client 1”, "),
             "{problem}"
         );
-        assert!(Servers::new(Some(u64::MAX)).finish(&None).is_err());
+        assert!(NamedServers::new(Some(u64::MAX)).finish(&None).is_err());
     }
 }

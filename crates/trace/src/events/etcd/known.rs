@@ -5,23 +5,23 @@ use std::collections::VecDeque;
 use raft::{LogIndex, Membership, ServerId, ServerSet, Term};
 use sim::{Report, Seen, SeenLog, SeenRole, Told};
 
-use super::State;
-use super::disk::Disk;
-use super::log::{Log, Request};
-use super::message::Message;
+use super::EtcdState;
+use super::disk::EtcdDisk;
+use super::log::{EtcdLog, Request};
+use super::message::EtcdMessage;
 use crate::objects::json;
 use crate::order::election_stage::role_named;
-use crate::runs::servers::Servers;
+use crate::runs::servers::NamedServers;
 
 /// What is known about a server.
 #[derive(Default)]
-pub(crate) struct Known {
+pub(crate) struct EtcdServer {
     state: Seen,
-    log: Log,
+    log: EtcdLog,
     /// The last term that it led, and its log at the end of that.
-    led: Option<(Term, Log)>,
-    disk: Disk,
-    open: Option<Open>,
+    led: Option<(Term, EtcdLog)>,
+    disk: EtcdDisk,
+    open: Option<OpenReport>,
     /// The text of its last event.
     last: String,
     /// The requests that it has handled, unless the trace has its replies.
@@ -33,7 +33,7 @@ pub(crate) struct Known {
 }
 
 /// A report that still needs the state after it.
-struct Open {
+struct OpenReport {
     /// Its place.
     report: usize,
     /// The message that the server handles.
@@ -49,7 +49,7 @@ struct Unanswered {
     is_mismatch: bool,
 }
 
-impl Known {
+impl EtcdServer {
     /// A leader doesn't wait for more replies than that.
     const MAX_UNANSWERED: usize = 100;
 
@@ -58,7 +58,7 @@ impl Known {
     }
 
     /// What an event says about the state.
-    pub(super) fn seen(&mut self, state: &State, servers: &mut Servers) -> Seen {
+    pub(super) fn seen(&mut self, state: &EtcdState, servers: &mut NamedServers) -> Seen {
         if self.conf != state.conf {
             state.conf.clone_into(&mut self.conf);
             self.members = members(state.conf, servers);
@@ -84,7 +84,7 @@ impl Known {
 
     /// The report at this place gets its state from a later event.
     pub(super) fn wait(&mut self, report: usize, request: Option<Request>) {
-        self.open = Some(Open { report, request });
+        self.open = Some(OpenReport { report, request });
     }
 
     /// Whether this is the last event again. Some collectors deliver a line twice.
@@ -135,7 +135,7 @@ impl Known {
                     let (previous, term) = request.previous;
                     let is_mismatch = self.log.term_at(previous).is_some_and(|own| own != term);
                     self.unanswered.push_back(Unanswered { report: open.report, request, is_mismatch });
-                    if Known::MAX_UNANSWERED < self.unanswered.len() {
+                    if EtcdServer::MAX_UNANSWERED < self.unanswered.len() {
                         self.unanswered.pop_front();
                     }
                 }
@@ -170,12 +170,12 @@ impl Known {
     }
 
     /// A message from this server has arrived.
-    pub(super) fn is_heard(&mut self, message: &Message, to: ServerId) {
+    pub(super) fn is_heard(&mut self, message: &EtcdMessage, to: ServerId) {
         self.disk.is_shown(message, to);
     }
 
     /// The place of a request that this server can't have accepted, although the leader has received such a reply.
-    pub(super) fn false_reply(&self, reply: &Message, to: ServerId) -> Option<usize> {
+    pub(super) fn false_reply(&self, reply: &EtcdMessage, to: ServerId) -> Option<usize> {
         let mut requests = self.unanswered.iter().filter(|Unanswered { request, .. }| {
             request.from == to && request.term == reply.term && reply.confirms() == Some(request.last)
         });
@@ -184,7 +184,7 @@ impl Known {
     }
 
     /// Its log while it leads this term.
-    pub(super) fn log_in(&self, term: Term) -> Option<&Log> {
+    pub(super) fn log_in(&self, term: Term) -> Option<&EtcdLog> {
         if self.state.role == Some(SeenRole::Leader) && self.state.term == Some(term) {
             return Some(&self.log);
         }
@@ -192,8 +192,8 @@ impl Known {
     }
 
     /// Notes whether the server agrees to the request that it handles.
-    pub(super) fn note_reply(&mut self, reply: &Message, to: ServerId, reports: &mut [Report]) {
-        if let Some(Open { report, request: Some(request) }) = &mut self.open
+    pub(super) fn note_reply(&mut self, reply: &EtcdMessage, to: ServerId, reports: &mut [Report]) {
+        if let Some(OpenReport { report, request: Some(request) }) = &mut self.open
             && request.from == to
             && let Told::Handle { grants, .. } = &mut reports[*report].told
         {
@@ -207,7 +207,7 @@ impl Known {
 }
 
 /// The voters, unless there are none: a new server learns them from its log.
-fn members(conf: &str, servers: &mut Servers) -> Option<Membership> {
+fn members(conf: &str, servers: &mut NamedServers) -> Option<Membership> {
     let mut sets = Vec::new();
     json::items(conf, |voters| {
         let mut set = ServerSet::EMPTY;

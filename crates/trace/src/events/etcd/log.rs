@@ -8,11 +8,11 @@ use sim::SeenLog;
 
 /// A log, as far as its terms are known.
 #[derive(Clone, PartialEq, Default)]
-pub(super) struct Log {
+pub(super) struct EtcdLog {
     /// The first index of each term. Unknown terms are 0, as are those before the first one here.
     terms: VecDeque<(LogIndex, Term)>,
     pub(super) last: LogIndex,
-    /// What [`Log::seen`] returned. Long logs often end in the same way.
+    /// What [`EtcdLog::seen`] returned. Long logs often end in the same way.
     tail: Arc<[Term]>,
 }
 
@@ -25,10 +25,10 @@ pub(super) struct Request {
     pub(super) previous: (LogIndex, Term),
     pub(super) last: LogIndex,
     /// The log of the leader, if the request brings entries from it. Its terms may be unknown.
-    pub(super) log: Option<Log>,
+    pub(super) log: Option<EtcdLog>,
 }
 
-impl Log {
+impl EtcdLog {
     /// More terms than this don't matter, because only the end of a log changes.
     const MAX_TERMS: usize = 32;
     const MAX_TAIL: u64 = 100;
@@ -49,7 +49,7 @@ impl Log {
     fn append(&mut self, last: LogIndex, term: Term) {
         if self.last < last && self.terms.back().is_none_or(|(_, before)| *before != term) {
             self.terms.push_back((self.last.next(), term));
-            if Log::MAX_TERMS < self.terms.len() {
+            if EtcdLog::MAX_TERMS < self.terms.len() {
                 self.terms.pop_front();
             }
         }
@@ -74,7 +74,7 @@ impl Log {
     }
 
     /// Replaces everything after `index` by the entries of another log, up to `last`.
-    fn replace(&mut self, index: LogIndex, other: &Log, last: LogIndex) {
+    fn replace(&mut self, index: LogIndex, other: &EtcdLog, last: LogIndex) {
         self.truncate(index);
         let ends = other.terms.iter().skip(1).map(|(next, _)| next.previous()).chain([other.last]);
         for ((first, term), end) in other.terms.iter().zip(ends) {
@@ -86,7 +86,7 @@ impl Log {
 
     /// The terms at the end of the log.
     pub(super) fn seen(&mut self) -> SeenLog {
-        let first = self.last.0.saturating_sub(Log::MAX_TAIL);
+        let first = self.last.0.saturating_sub(EtcdLog::MAX_TAIL);
         let known = (first + 1..=self.last.0).rev().map_while(|index| self.term_at(LogIndex(index)));
         let mut terms: Vec<Term> = known.collect();
         terms.reverse();

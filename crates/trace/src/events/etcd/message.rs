@@ -5,13 +5,13 @@ use std::borrow::Cow;
 use raft::{LogIndex, ServerId, Term};
 use sim::{Letter, Says, Sent};
 
-use super::log::{Log, Request};
+use super::log::{EtcdLog, Request};
 use crate::objects::json;
-use crate::runs::servers::Servers;
+use crate::runs::servers::NamedServers;
 
 /// A message. The fields have the names in the trace.
 #[derive(Default)]
-pub(super) struct Message<'a> {
+pub(super) struct EtcdMessage<'a> {
     kind: Cow<'a, str>,
     pub(super) term: Term,
     from: Option<Cow<'a, str>>,
@@ -23,11 +23,11 @@ pub(super) struct Message<'a> {
     reject: bool,
 }
 
-impl<'a> Message<'a> {
+impl<'a> EtcdMessage<'a> {
     /// Reads a message, or returns `None` if a field is missing, because anything could stand there.
-    pub(super) fn read(object: &'a str) -> Option<Message<'a>> {
+    pub(super) fn read(object: &'a str) -> Option<EtcdMessage<'a>> {
         const FIELDS: usize = 9;
-        let (mut message, mut found) = (Message::default(), 0);
+        let (mut message, mut found) = (EtcdMessage::default(), 0);
         json::fields(object, |field, value| {
             found += 1;
             let number = || json::number(value).unwrap_or_default();
@@ -48,12 +48,12 @@ impl<'a> Message<'a> {
     }
 
     /// The sender and the receiver. Servers send messages to themselves, too.
-    pub(super) fn ends(&self, servers: &mut Servers) -> Option<(ServerId, ServerId)> {
+    pub(super) fn ends(&self, servers: &mut NamedServers) -> Option<(ServerId, ServerId)> {
         Some((servers.id(self.from.as_deref()?), servers.id(self.to.as_deref()?)))
     }
 
     /// The message in Raft's terms. `log` is that of a leader that sends it.
-    pub(super) fn letter(&self, to: ServerId, log: Option<&Log>) -> Option<Letter> {
+    pub(super) fn letter(&self, to: ServerId, log: Option<&EtcdLog>) -> Option<Letter> {
         let (last_log_index, last_log_term) = (self.index, self.log_term);
         let mut partial = false;
         let says = match &*self.kind {
@@ -93,7 +93,7 @@ impl<'a> Message<'a> {
         Some(Letter { to, term: self.term, says, arrives: None, partial })
     }
 
-    pub(super) fn request(&self, from: ServerId, log: Option<&Log>) -> Request {
+    pub(super) fn request(&self, from: ServerId, log: Option<&EtcdLog>) -> Request {
         let log = (self.entries != 0).then(|| log.cloned().unwrap_or_default());
         let previous = (self.index, self.log_term);
         Request { from, term: self.term, is_append: self.kind == "MsgApp", previous, last: self.last(), log }
