@@ -52,15 +52,15 @@ fn runs_in(reports: &[Report], order: Vec<u32>) -> Option<Vec<u32>> {
 /// Whether times count from the start of each run. Then the times of a server in one run overlap those in the next.
 fn clocks_restart(reports: &[Report], runs: &[u32]) -> bool {
     /// The first and last time.
-    type Clock = Option<(Time, Time)>;
-    let mut clocks: Vec<Vec<Clock>> = Vec::new();
+    type ClockRange = Option<(Time, Time)>;
+    let mut clocks: Vec<Vec<ClockRange>> = Vec::new();
     for (Report { server, at, .. }, run) in reports.iter().zip(runs) {
         clocks.resize_with(clocks.len().max(*run as usize + 1), || vec![None; usize::from(ServerId::MAX)]);
         let clock = &mut clocks[*run as usize][index(*server)];
         let (first, last) = clock.unwrap_or((*at, *at));
         *clock = Some((first.min(*at), last.max(*at)));
     }
-    let overlaps = |(before, after): (&Clock, &Clock)| {
+    let overlaps = |(before, after): (&ClockRange, &ClockRange)| {
         let (Some((first, last)), Some((next, end))) = (before, after) else { return false };
         next < last && (first < end || first <= next)
     };
