@@ -4,7 +4,7 @@
 use sim::{Setup, World};
 
 use crate::parse::{self, Wish, ends_word, is_sign, length};
-use crate::print::Client;
+use crate::print::ClientName;
 
 /// The completions at a position in a line.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -80,7 +80,8 @@ fn named(wishes: &[Wish], world: Option<&World>) -> impl Iterator<Item = String>
     let servers = takes_server.then(servers).into_iter().flatten();
     let is_here = move |word: &&str| world.is_none() || !NOT_ALONE.contains(word);
     let words = wishes.iter().filter_map(|wish| wish.word()).filter(is_here).map(str::to_owned);
-    let clients = wishes.contains(&Wish::Client).then(|| (1..=CLIENTS).map(|n| Client(raft::ClientId(n))));
+    let clients =
+        wishes.contains(&Wish::Client).then(|| (1..=CLIENTS).map(|n| ClientName(raft::ClientId(n))));
     let clients = clients.into_iter().flatten().map(|client| client.to_string());
     let flights = world.filter(|_| wishes.contains(&Wish::Message)).into_iter().flat_map(World::flights);
     let messages = flights.take(MOST_MESSAGES).map(|(id, _)| format!("#{}", id.0));

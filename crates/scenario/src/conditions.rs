@@ -5,7 +5,7 @@ use raft::{ClientId, LogIndex, Membership, Pace, Progress, Reason, Role, Server,
 use sim::{Action, Answer, ClusterAction, Event, EventKind, Host, Status, World};
 
 use crate::narrate::narrate_reason;
-use crate::print::{Client, List};
+use crate::print::{ClientName, List};
 use crate::{
     Claim, ClientFact, Compare, Condition, Fact, Measure, Question, ReasonKind, Sentence, ServerFact,
     ServerRole, Servers, Who,
@@ -16,12 +16,12 @@ use crate::{
 pub(crate) struct View<'a> {
     pub(crate) world: &'a World,
     pub(crate) judges: &'a Judges,
-    pub(crate) heard: &'a Heard,
+    pub(crate) heard: &'a RecordExcerpt,
 }
 
 /// The parts of the record that conditions refer to.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Heard {
+pub(crate) struct RecordExcerpt {
     /// The reasons that each server gave since the last instruction started, as a bit set of kinds.
     said: Vec<(ServerId, u64)>,
     /// Each client's last answer since its last `request`.
@@ -34,7 +34,7 @@ pub(crate) struct Heard {
 
 const _: () = assert!(ReasonKind::ALL.len() <= 64, "each kind of reason has a bit");
 
-impl Heard {
+impl RecordExcerpt {
     /// A new instruction starts.
     pub(crate) fn forget_reasons(&mut self) {
         self.said.clear();
@@ -487,7 +487,7 @@ impl<'a> View<'a> {
     }
 
     fn describe_client(self, client: ClientId) -> String {
-        let client_name = Client(client);
+        let client_name = ClientName(client);
         match self.heard.answer(client) {
             _ if self.waits(client) => format!("{client_name} is waiting"),
             None if self.heard.gave_up.contains(&client) => format!("{client_name} gave up"),

@@ -7,7 +7,7 @@ use check::{Clash, Judges, Property, Unreachable};
 use raft::{Body, Role, ServerId, ServerSet, Term, Time, VotePurpose};
 use sim::{Action, Event, EventKind, MessageAction, MessageId, Packet, Refused, ServerAction, World};
 
-use crate::conditions::{Heard, View, is_refusal, tell_refusal};
+use crate::conditions::{RecordExcerpt, View, is_refusal, tell_refusal};
 use crate::could::Trials;
 use crate::narrate::{narrate_clash, narrate_refusal, narrate_unreachable};
 use crate::print::{Length, List};
@@ -30,8 +30,8 @@ pub struct Director {
     line: Option<usize>,
     /// The open `repeat` blocks: the position where each starts, and how many repetitions are left.
     blocks: Vec<(usize, u32)>,
-    task: Task,
-    heard: Heard,
+    task: DirectorTask,
+    heard: RecordExcerpt,
     nevers: Vec<(u32, Condition)>,
     goals: Vec<Goal>,
     /// The position of each question's line, and the answer once it is decided.
@@ -42,7 +42,7 @@ pub struct Director {
     warnings: Vec<(Time, Failure)>,
     begun: u32,
     /// The last action returned, until it is done, and what its refusal would mean.
-    asked: Option<(Action, Refusal)>,
+    asked: Option<(Action, OnRefusal)>,
     /// The event count at which to check the number of messages in flight again.
     look: u64,
     does_parts: bool,
@@ -67,13 +67,13 @@ pub enum Next {
 
 /// The current task.
 #[derive(Clone, Debug)]
-enum Task {
+enum DirectorTask {
     /// The next line can start.
     Ready,
     /// A line has begun.
     Begun(Statement),
     /// Do the remaining actions; with what a refusal means.
-    Act(vec::IntoIter<Action>, Refusal),
+    Act(vec::IntoIter<Action>, OnRefusal),
     /// Run until this time.
     Wait(Time),
     /// Run until the condition holds, at most until this time.
@@ -86,7 +86,7 @@ enum Task {
 
 /// What it means if the world or a server refuses an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Refusal {
+enum OnRefusal {
     /// Nothing.
     IsNoMatter,
     /// The line fails.
@@ -126,8 +126,8 @@ impl Director {
             next: 0,
             line: None,
             blocks: Vec::new(),
-            task: Task::Ready,
-            heard: Heard::default(),
+            task: DirectorTask::Ready,
+            heard: RecordExcerpt::default(),
             nevers: Vec::new(),
             goals: Vec::new(),
             questions: Vec::new(),
@@ -228,7 +228,7 @@ impl Director {
     /// Whether the scenario has ended.
     #[must_use]
     pub fn has_ended(&self) -> bool {
-        matches!(self.task, Task::Ended)
+        matches!(self.task, DirectorTask::Ended)
     }
 
     /// Whether it still needs calls to [`Director::saw`].
@@ -274,26 +274,26 @@ impl Director {
     pub fn next(&mut self, world: &World, judges: &Judges) -> Next {
         loop {
             if let Some(failure) = self.failure.clone() {
-                self.task = Task::Ended;
+                self.task = DirectorTask::Ended;
                 return Next::Fail(failure);
             }
             if Director::MAX_EVENTS <= world.events() {
                 self.fail(format!("the scenario takes more than {} events", Director::MAX_EVENTS));
                 continue;
             }
-            let next = match std::mem::replace(&mut self.task, Task::Ready) {
-                Task::Ready => self.begin(),
-                Task::Begun(statement) => self.carry_out(statement, world, judges),
-                Task::Act(mut actions, refusal) => actions.next().map(|action| {
-                    self.task = Task::Act(actions, refusal);
+            let next = match std::mem::replace(&mut self.task, DirectorTask::Ready) {
+                DirectorTask::Ready => self.begin(),
+                DirectorTask::Begun(statement) => self.carry_out(statement, world, judges),
+                DirectorTask::Act(mut actions, refusal) => actions.next().map(|action| {
+                    self.task = DirectorTask::Act(actions, refusal);
                     self.hand_out(action, refusal)
                 }),
-                Task::Wait(until) => self.wait(until, world),
-                Task::Until(condition, deadline) => self.wait_for(condition, deadline, world, judges),
-                Task::At(time, event) => self.go_to(time, event, world),
-                Task::Elect(election) => self.elect(election, world),
-                Task::Ended => {
-                    self.task = Task::Ended;
+                DirectorTask::Wait(until) => self.wait(until, world),
+                DirectorTask::Until(condition, deadline) => self.wait_for(condition, deadline, world, judges),
+                DirectorTask::At(time, event) => self.go_to(time, event, world),
+                DirectorTask::Elect(election) => self.elect(election, world),
+                DirectorTask::Ended => {
+                    self.task = DirectorTask::Ended;
                     Some(Next::Finish)
                 }
             };
@@ -307,7 +307,7 @@ impl Director {
     pub fn saw(&mut self, world: &World, judges: &Judges, record: &[Event]) {
         self.heard.listen(record);
         self.judge_outcome(world, record);
-        if let Task::Elect(election) = &mut self.task {
+        if let DirectorTask::Elect(election) = &mut self.task {
             election.watch(record);
         }
         let view = View { world, judges, heard: &self.heard };
@@ -331,7 +331,7 @@ impl Director {
 
     /// Takes in whether the world refused an action.
     pub fn acted(&mut self, result: Result<(), Refused>) {
-        if let (Err(refused), Some((_, Refusal::Fails))) = (result, self.asked.take()) {
+        if let (Err(refused), Some((_, OnRefusal::Fails))) = (result, self.asked.take()) {
             self.fail(narrate_refusal(refused));
         }
     }
@@ -340,7 +340,7 @@ impl Director {
 
     fn begin(&mut self) -> Option<Next> {
         let Some(line) = self.scenario.lines.get(self.next).cloned() else {
-            self.task = Task::Ended;
+            self.task = DirectorTask::Ended;
             return Some(Next::Finish);
         };
         self.line = Some(self.next);
@@ -350,7 +350,7 @@ impl Director {
             self.fail(format!("the scenario executes more than {} lines", Director::MAX_BEGUN));
             return None;
         }
-        self.task = Task::Begun(line.statement.clone());
+        self.task = DirectorTask::Begun(line.statement.clone());
         Some(Next::Begin(line))
     }
 
@@ -361,24 +361,27 @@ impl Director {
             Statement::Do(instruction) => {
                 self.start(world);
                 match self.actions(&instruction, world) {
-                    Ok(actions) => self.task = Task::Act(actions.into_iter(), Refusal::Fails),
+                    Ok(actions) => self.task = DirectorTask::Act(actions.into_iter(), OnRefusal::Fails),
                     Err(problem) => self.fail(problem),
                 }
             }
             Statement::Try(instruction) => {
                 self.start(world);
                 let actions = instruction.actions(world).unwrap_or_default();
-                self.task = Task::Act(actions.into_iter(), Refusal::IsNoMatter);
+                self.task = DirectorTask::Act(actions.into_iter(), OnRefusal::IsNoMatter);
             }
             Statement::Elect { server, term, with } => {
                 self.heard.forget_reasons();
                 let deadline = now + world.setup().of(server).config.election_timeout_max;
                 let unwanted = Vec::new();
-                self.task = Task::Elect(Election { server, term, with, deadline, stands: false, unwanted });
+                self.task =
+                    DirectorTask::Elect(Election { server, term, with, deadline, stands: false, unwanted });
             }
-            Statement::Wait(length) => self.task = Task::Wait(now + length),
-            Statement::Until { condition, within } => self.task = Task::Until(condition, now + within),
-            Statement::At { time, event } => self.task = Task::At(time, event),
+            Statement::Wait(length) => self.task = DirectorTask::Wait(now + length),
+            Statement::Until { condition, within } => {
+                self.task = DirectorTask::Until(condition, now + within)
+            }
+            Statement::At { time, event } => self.task = DirectorTask::At(time, event),
             Statement::Say(_) | Statement::Solution => {}
             Statement::Expect(condition) => {
                 let view = View { world, judges, heard: &self.heard };
@@ -422,13 +425,13 @@ impl Director {
         }
         if let Instruction::Change { .. } | Instruction::Transfer { .. } = instruction {
             self.heard.forget_reasons();
-            self.task = Task::Act(actions.into_iter(), Refusal::IsExpected);
+            self.task = DirectorTask::Act(actions.into_iter(), OnRefusal::IsExpected);
         } else {
             self.fail(format!("expected “{instruction}” to be refused, but it is possible"));
         }
     }
 
-    fn hand_out(&mut self, action: Action, refusal: Refusal) -> Next {
+    fn hand_out(&mut self, action: Action, refusal: OnRefusal) -> Next {
         self.asked = Some((action.clone(), refusal));
         Next::Act(action)
     }
@@ -436,7 +439,7 @@ impl Director {
     /// Checks whether a server refused at once, and whether a state that was set is possible.
     fn judge_outcome(&mut self, world: &World, record: &[Event]) {
         // The visitor may act before the scenario's action is done.
-        let is_done = |asked: &mut (Action, Refusal)| {
+        let is_done = |asked: &mut (Action, OnRefusal)| {
             let first = record.first().map(|event| &event.kind);
             matches!(first, Some(EventKind::Acted(action)) if *action == asked.0)
         };
@@ -453,8 +456,8 @@ impl Director {
             _ => None,
         });
         match (meaning, refusal) {
-            (Refusal::Fails, Some(refusal)) => self.fail(refusal),
-            (Refusal::IsExpected, None) => {
+            (OnRefusal::Fails, Some(refusal)) => self.fail(refusal),
+            (OnRefusal::IsExpected, None) => {
                 self.fail("expected the server to refuse this, but it accepted".to_owned());
             }
             _ => {}
@@ -528,7 +531,7 @@ impl Director {
     /// The next event, or [`Next::Rest`], until a moment. None once it has come.
     fn wait(&mut self, until: Time, world: &World) -> Option<Next> {
         let next = pass(until, world)?;
-        self.task = Task::Wait(until);
+        self.task = DirectorTask::Wait(until);
         Some(next)
     }
 
@@ -549,7 +552,7 @@ impl Director {
             let refused = self.heard.refused_meanwhile();
             self.fail(format!("timed out waiting until {condition}: {found}{refused}"));
         }
-        self.task = Task::Until(condition, deadline);
+        self.task = DirectorTask::Until(condition, deadline);
         next
     }
 
@@ -580,7 +583,7 @@ impl Director {
                 }
             },
         };
-        self.task = if next.is_some() { Task::At(time, event) } else { Task::Ready };
+        self.task = if next.is_some() { DirectorTask::At(time, event) } else { DirectorTask::Ready };
         next
     }
 
@@ -589,8 +592,8 @@ impl Director {
     fn elect(&mut self, mut election: Election, world: &World) -> Option<Next> {
         while let Some(id) = election.unwanted.pop() {
             if world.flight(id).is_some() {
-                self.task = Task::Elect(election);
-                return Some(self.hand_out(Action::Message(id, MessageAction::Drop), Refusal::Fails));
+                self.task = DirectorTask::Elect(election);
+                return Some(self.hand_out(Action::Message(id, MessageAction::Drop), OnRefusal::Fails));
             }
         }
         let server = election.server;
@@ -623,14 +626,14 @@ impl Director {
             && election.term.is_some_and(|wanted| term < wanted);
         if !election.stands || too_early {
             election.stands = true;
-            self.task = Task::Elect(election);
-            return Some(self.hand_out(Action::Server(server, ServerAction::Campaign), Refusal::Fails));
+            self.task = DirectorTask::Elect(election);
+            return Some(self.hand_out(Action::Server(server, ServerAction::Campaign), OnRefusal::Fails));
         }
         if world.next_event_at().is_none_or(|due| election.deadline < due) {
             self.fail(election.why_not(running));
             return None;
         }
-        self.task = Task::Elect(election);
+        self.task = DirectorTask::Elect(election);
         Some(Next::Step)
     }
 

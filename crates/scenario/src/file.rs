@@ -39,10 +39,10 @@ pub fn is_text(bytes: &[u8]) -> bool {
 }
 
 /// Puts the two bytes of a character in order.
-type Unit = fn([u8; 2]) -> u16;
+type ByteOrder = fn([u8; 2]) -> u16;
 
 /// How to read a file, if it is UTF-16.
-fn unit_of(bytes: &[u8]) -> Option<Unit> {
+fn unit_of(bytes: &[u8]) -> Option<ByteOrder> {
     match bytes {
         [0xff, 0xfe, ..] | [1..=255, 0, ..] => Some(u16::from_le_bytes),
         [0xfe, 0xff, ..] | [0, 1..=255, ..] => Some(u16::from_be_bytes),
@@ -50,7 +50,7 @@ fn unit_of(bytes: &[u8]) -> Option<Unit> {
     }
 }
 
-fn units(bytes: &[u8], unit: Unit) -> impl Iterator<Item = u16> {
+fn units(bytes: &[u8], unit: ByteOrder) -> impl Iterator<Item = u16> {
     bytes.as_chunks().0.iter().copied().map(unit)
 }
 

@@ -250,12 +250,12 @@ impl Display for Instruction {
             Instruction::Request { client, via, operation } => {
                 f.write_str("request")?;
                 if *client != sim::World::VISITOR {
-                    write!(f, " {}", Client(*client))?;
+                    write!(f, " {}", ClientName(*client))?;
                 }
                 via.map_or(Ok(()), |via| write!(f, " {via}"))?;
                 write!(f, " {operation}")
             }
-            Instruction::GiveUp(client) => write!(f, "give-up {}", Client(*client)),
+            Instruction::GiveUp(client) => write!(f, "give-up {}", ClientName(*client)),
             Instruction::Change { change, via: asked } => {
                 match change {
                     MemberChange::Add(server) => write!(f, "add {server}")?,
@@ -392,7 +392,7 @@ impl Display for Party {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
             Party::Server(who) => who.fmt(f),
-            Party::Client(client) => Client(*client).fmt(f),
+            Party::Client(client) => ClientName(*client).fmt(f),
         }
     }
 }
@@ -419,7 +419,7 @@ impl Display for Fact {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
             Fact::Servers(servers, fact) => write!(f, "{servers} {fact}"),
-            Fact::Client(client, fact) => write!(f, "{} {fact}", Client(*client)),
+            Fact::Client(client, fact) => write!(f, "{} {fact}", ClientName(*client)),
             Fact::SomeLeader => f.write_str("a leader"),
             Fact::OneLeader => f.write_str("one leader"),
             Fact::NoLeader => f.write_str("no leader"),
@@ -527,7 +527,7 @@ impl Display for Quantity {
         match self {
             Quantity::Server(who, measure) => write!(f, "{who} {measure}"),
             Quantity::Value(who, key) => write!(f, "{who} value {key}"),
-            Quantity::Answer(client) => write!(f, "{} answer", Client(*client)),
+            Quantity::Answer(client) => write!(f, "{} answer", ClientName(*client)),
             Quantity::Shared(servers) => write!(f, "{servers} shared"),
             Quantity::HowMany(traits) => write!(f, "how many servers {traits}"),
             Quantity::CouldCrash => f.write_str("how many servers could crash"),
@@ -563,7 +563,7 @@ struct Range(Span);
 struct Percent(u32);
 struct Switch(bool);
 pub(crate) struct List(pub(crate) ServerSet);
-pub(crate) struct Client(pub(crate) ClientId);
+pub(crate) struct ClientName(pub(crate) ClientId);
 
 impl Display for Length {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
@@ -621,7 +621,7 @@ impl Display for List {
     }
 }
 
-impl Display for Client {
+impl Display for ClientName {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         write!(f, "C{}", self.0.0)
     }

@@ -10,7 +10,7 @@ pub struct Client {
     id: ClientId,
     /// The server it sends requests to: the leader as far as it knows (§8).
     asks: ServerId,
-    trail: Trail,
+    trail: ClientTrail,
     serial: u64,
     /// Its session, as far as it knows.
     session: Option<SessionId>,
@@ -36,7 +36,7 @@ pub struct Call {
 /// A leader behind a partition doesn't answer, and its followers send the client back to it. With servers chosen at
 /// random (§8), a client would leave this circle sooner or later.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-struct Trail {
+struct ClientTrail {
     /// When it sent the first request.
     begun: Option<Time>,
     /// The redirects that it followed: from which server to which.
@@ -54,7 +54,7 @@ impl Client {
         Client {
             id,
             asks,
-            trail: Trail::default(),
+            trail: ClientTrail::default(),
             serial: 0,
             session: None,
             call: None,
@@ -146,7 +146,7 @@ impl Client {
     /// Sends requests to this server from now on, because it has answered, or was chosen by hand.
     pub(crate) fn find_leader(&mut self, leader: ServerId) {
         self.asks = leader;
-        self.trail = Trail::default();
+        self.trail = ClientTrail::default();
     }
 
     /// "If the client's first choice is not the leader, that server will reject the client's request and supply
@@ -155,7 +155,7 @@ impl Client {
     /// Returns false if the client has been there in vain, and should try another server. That is so if it went in a
     /// circle for longer than `election`, in which the servers elect another leader if they can.
     pub(crate) fn follow(&mut self, from: ServerId, leader: ServerId, now: Time, election: Duration) -> bool {
-        let Trail { begun, redirects, asked } = &mut self.trail;
+        let ClientTrail { begun, redirects, asked } = &mut self.trail;
         // A late answer doesn't mean that the client came back.
         let is_circle = from == self.asks && redirects.contains(&(from, leader));
         if is_circle && begun.is_some_and(|begun| begun + election <= now) {

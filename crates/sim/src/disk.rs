@@ -10,7 +10,7 @@ pub struct Disk {
     /// The record torn by a crash, until the restart discards it.
     torn: Option<DiskWrite>,
     /// The contents before the last write that was reported as durable.
-    before: Option<Before>,
+    before: Option<BeforeWrite>,
     /// When the last pending write will complete.
     pub(crate) busy_until: Time,
 }
@@ -18,7 +18,7 @@ pub struct Disk {
 /// The contents of a disk before a write. Most writes only append entries, so their number is enough to
 /// restore the log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-enum Before {
+enum BeforeWrite {
     Fewer { current_term: Term, voted_for: Option<ServerId>, entries: usize },
     Other(Box<Recovered>),
 }
@@ -94,14 +94,14 @@ impl Disk {
         }
     }
 
-    fn before_writing(&self, mark: Mark) -> Before {
+    fn before_writing(&self, mark: Mark) -> BeforeWrite {
         let adds = |write: &DiskWrite| matches!(write, DiskWrite::Vote { .. } | DiskWrite::Entries(_));
         let mut records = self.writing.iter().take_while(|(written, _)| *written <= mark);
         if !records.all(|(_, write)| adds(write)) {
-            return Before::Other(Box::new(self.held.clone()));
+            return BeforeWrite::Other(Box::new(self.held.clone()));
         }
         let Recovered { current_term, voted_for, ref entries, .. } = self.held;
-        Before::Fewer { current_term, voted_for, entries: entries.len() }
+        BeforeWrite::Fewer { current_term, voted_for, entries: entries.len() }
     }
 
     /// Replaces the contents and discards pending writes.
@@ -137,11 +137,11 @@ impl Disk {
     /// Loses the last write that was reported as durable.
     pub(crate) fn lose_last_write(&mut self) {
         match self.before.take() {
-            Some(Before::Fewer { current_term, voted_for, entries }) => {
+            Some(BeforeWrite::Fewer { current_term, voted_for, entries }) => {
                 (self.held.current_term, self.held.voted_for) = (current_term, voted_for);
                 self.held.entries.truncate(entries);
             }
-            Some(Before::Other(held)) => self.held = *held,
+            Some(BeforeWrite::Other(held)) => self.held = *held,
             None => {}
         }
     }

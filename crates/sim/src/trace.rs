@@ -18,7 +18,7 @@ use raft::{LogIndex, Membership, ServerId, Term, Time};
 use crate::{EventKind, MessageId};
 
 pub use commands::SeenCommand;
-pub(crate) use evidence::Evidence;
+pub(crate) use evidence::TraceEvidence;
 pub(crate) use slots::slot;
 
 /// The reports of all servers, in order. Cheap to clone.

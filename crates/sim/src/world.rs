@@ -24,7 +24,7 @@ use crate::{
     ServerAction, Setup, SetupError, purpose,
 };
 use guests::Guests;
-use replay::Replay;
+use replay::TraceReplay;
 
 /// A cluster, its network and its clients, in virtual time.
 #[derive(Clone, Debug)]
@@ -43,7 +43,7 @@ pub struct World {
     load_plan: u32,
     digest: Digest,
     /// The trace that it replays, until an action takes over.
-    replay: Option<Replay>,
+    replay: Option<TraceReplay>,
     /// Its servers, if they run outside.
     guests: Option<Guests>,
     /// Reused between steps to avoid allocations.

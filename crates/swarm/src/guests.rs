@@ -6,7 +6,7 @@ use sim::{Setup, Span};
 use crate::deeds::Deeds;
 use crate::outcome::Deed;
 use crate::plan::{Kind, Plan, one_in};
-use crate::trial::{Broken, Cluster, Trial};
+use crate::trial::{Broken, Cluster, ClusterTrial};
 
 /// A run of guests after its faults: over if something went wrong, and else repaired.
 #[derive(Debug)]
@@ -57,7 +57,7 @@ impl Plan {
     /// Tries the plan on guests.
     pub fn visit<C: Cluster>(&self, cluster: C) -> Visit<C> {
         let end = Time::ZERO + self.length;
-        let mut trial = Trial { cluster, deeds: Vec::new() };
+        let mut trial = ClusterTrial { cluster, deeds: Vec::new() };
         let faults = trial.befall(&mut Deeds::new(self), end);
         trial.leave(&faults, Some(end))
     }
@@ -66,13 +66,13 @@ impl Plan {
 impl<C: Cluster> Visit<C> {
     /// Applies the same actions to another cluster, and repairs everything at `heal`, or ends at `end`.
     pub fn again(cluster: C, deeds: &[Deed], heal: Option<Time>, end: Time) -> Visit<C> {
-        let mut trial = Trial { cluster, deeds: Vec::new() };
+        let mut trial = ClusterTrial { cluster, deeds: Vec::new() };
         let faults = trial.redo(deeds, heal.unwrap_or(end));
         trial.leave(&faults, heal)
     }
 }
 
-impl<C: Cluster> Trial<C> {
+impl<C: Cluster> ClusterTrial<C> {
     fn leave(mut self, faults: &Result<(), Broken>, heal: Option<Time>) -> Visit<C> {
         let count = self.deeds.len();
         let healed = heal.filter(|_| faults.is_ok() && self.heal().is_ok());

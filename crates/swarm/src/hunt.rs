@@ -52,7 +52,7 @@ impl Hunt {
     pub fn plan_without(self, seed: u64) -> Plan {
         let mut plan = Plan::new(seed);
         let dice = &mut Dice::keyed(seed, &[HUNT, self.flaw as u64]);
-        let Ground { servers, deeds, pause } = ground(self.flaw);
+        let HuntingGround { servers, deeds, pause } = ground(self.flaw);
         plan.setup.servers = pick(dice, servers);
         plan.pause = dice.between(pause.min, pause.max);
         plan.shares = deeds.to_vec();
@@ -68,7 +68,7 @@ impl Hunt {
 const HUNT: u64 = 102;
 
 /// The conditions under which a flaw is likely to do harm.
-struct Ground {
+struct HuntingGround {
     /// The possible cluster sizes.
     servers: &'static [u8],
     deeds: &'static [(Kind, u64)],
@@ -76,10 +76,10 @@ struct Ground {
 }
 
 /// The conditions for a flaw. Most only need elections, and entries that some servers lack.
-fn ground(flaw: Flaw) -> Ground {
+fn ground(flaw: Flaw) -> HuntingGround {
     use Kind::*;
     let usual = Span::millis(10, 60);
-    let of = |servers, deeds, pause| Ground { servers, deeds, pause };
+    let of = |servers, deeds, pause| HuntingGround { servers, deeds, pause };
     match flaw {
         Flaw::VoteTwice | Flaw::ForgetTerm => of(
             &[3, 5],

@@ -83,12 +83,12 @@ pub struct Deed {
     /// The action.
     pub action: Action,
     /// For an action on a message, describes the message in a way that still works if earlier actions change.
-    pub(crate) pick: Option<Pick>,
+    pub(crate) pick: Option<MessagePlace>,
 }
 
 /// Identifies a message in flight by its position among those with the same sender, receiver and kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Pick {
+pub(crate) struct MessagePlace {
     from: Endpoint,
     to: Endpoint,
     kind: u8,
@@ -130,7 +130,7 @@ impl TrialFailure {
 impl Deed {
     /// Describes an action that is about to be applied.
     pub(crate) fn now(world: &World, action: Action) -> Deed {
-        let pick = message(&action).and_then(|id| Pick::of(world, id));
+        let pick = message(&action).and_then(|id| MessagePlace::of(world, id));
         Deed { events: world.events(), at: world.now(), action, pick }
     }
 
@@ -155,15 +155,20 @@ fn message(action: &Action) -> Option<MessageId> {
     }
 }
 
-impl Pick {
-    fn of(world: &World, id: MessageId) -> Option<Pick> {
-        let first = Pick::first_like(world.flight(id)?);
+impl MessagePlace {
+    fn of(world: &World, id: MessageId) -> Option<MessagePlace> {
+        let first = MessagePlace::first_like(world.flight(id)?);
         let place = first.matching(world).position(|other| other == id)?;
-        Some(Pick { place, ..first })
+        Some(MessagePlace { place, ..first })
     }
 
-    fn first_like(flight: &Flight) -> Pick {
-        Pick { from: flight.packet.from(), to: flight.packet.to(), kind: kind(&flight.packet), place: 0 }
+    fn first_like(flight: &Flight) -> MessagePlace {
+        MessagePlace {
+            from: flight.packet.from(),
+            to: flight.packet.to(),
+            kind: kind(&flight.packet),
+            place: 0,
+        }
     }
 
     fn find(self, world: &World) -> Option<MessageId> {
@@ -171,8 +176,8 @@ impl Pick {
     }
 
     fn matching(self, world: &World) -> impl Iterator<Item = MessageId> {
-        let first = Pick { place: 0, ..self };
-        world.flights().filter(move |(_, flight)| Pick::first_like(flight) == first).map(|(id, _)| id)
+        let first = MessagePlace { place: 0, ..self };
+        world.flights().filter(move |(_, flight)| MessagePlace::first_like(flight) == first).map(|(id, _)| id)
     }
 }
 

@@ -4,7 +4,7 @@ use raft::{Config, Duration, Time};
 use sim::Setup;
 
 use crate::outcome::{Deed, TrialOutcome};
-use crate::trial::Trial;
+use crate::trial::ClusterTrial;
 
 impl TrialOutcome {
     /// The maximum number of runs for one reduction.
@@ -22,7 +22,7 @@ impl TrialOutcome {
     pub fn shrink_within(&self, replays: u32) -> TrialOutcome {
         let until_harm = self.until_harm;
         self.shrink_with(replays, &mut |setup, deeds, heal, end| {
-            Trial::again(setup, deeds, heal, end, until_harm)
+            ClusterTrial::again(setup, deeds, heal, end, until_harm)
         })
     }
 

@@ -48,7 +48,7 @@ impl Cluster for Experiment<Watched> {
 }
 
 /// A cluster under test and the actions applied so far.
-pub(crate) struct Trial<C = Experiment<Watched>> {
+pub(crate) struct ClusterTrial<C = Experiment<Watched>> {
     pub(crate) cluster: C,
     pub(crate) deeds: Vec<Deed>,
 }
@@ -60,13 +60,13 @@ impl Plan {
     /// Runs the plan and checks every property throughout.
     #[must_use]
     pub fn run(&self) -> TrialOutcome {
-        let mut trial = Trial::new(self.setup.clone(), self.until_harm);
+        let mut trial = ClusterTrial::new(self.setup.clone(), self.until_harm);
         let faults = trial.befall(&mut Deeds::new(self), Time::ZERO + self.length);
         trial.finish(faults.is_ok().then_some(Time::ZERO + self.length))
     }
 }
 
-impl Trial {
+impl ClusterTrial {
     /// Repeats the given actions, then repairs everything at `heal`, or ends at `end`.
     pub(crate) fn again(
         setup: &Setup,
@@ -75,15 +75,15 @@ impl Trial {
         end: Time,
         until_harm: bool,
     ) -> TrialOutcome {
-        let mut trial = Trial::new(setup.clone(), until_harm);
+        let mut trial = ClusterTrial::new(setup.clone(), until_harm);
         let faults = trial.redo(deeds, heal.unwrap_or(end));
         trial.finish(heal.filter(|_| faults.is_ok()))
     }
 
-    fn new(setup: Setup, until_harm: bool) -> Trial {
+    fn new(setup: Setup, until_harm: bool) -> ClusterTrial {
         let experiment = Experiment::watched(setup, |world| Watched::new(world, until_harm))
             .expect("a plan's setup is valid");
-        Trial { cluster: experiment, deeds: Vec::new() }
+        ClusterTrial { cluster: experiment, deeds: Vec::new() }
     }
 
     fn finish(mut self, heal: Option<Time>) -> TrialOutcome {
@@ -128,7 +128,7 @@ impl Trial {
     }
 }
 
-impl<C: Cluster> Trial<C> {
+impl<C: Cluster> ClusterTrial<C> {
     pub(crate) fn befall(&mut self, deeds: &mut Deeds, until: Time) -> Result<(), Broken> {
         while let Some(at) = deeds.next_before(until) {
             self.go_on(at)?;
@@ -220,7 +220,7 @@ impl<C: Cluster> Trial<C> {
     }
 }
 
-impl Trial {
+impl ClusterTrial {
     /// The time limit for an answer.
     ///
     /// It allows for many elections, for the client to find the leader, for lagging servers to catch up by entries or by

@@ -8,7 +8,7 @@ use super::{Sentence, Source, elections, membership, reads, replication, snapsho
 
 /// A server's decision, in words.
 pub(crate) fn narrate_reason(server: ServerId, reason: &Reason) -> Sentence {
-    let Told { term, headline, detail } = tell(server, reason);
+    let ReasonText { term, headline, detail } = tell(server, reason);
     Sentence {
         headline,
         detail,
@@ -21,23 +21,23 @@ pub(crate) fn narrate_reason(server: ServerId, reason: &Reason) -> Sentence {
 }
 
 /// The text for a reason.
-struct Told {
+struct ReasonText {
     term: Option<Term>,
     headline: String,
     detail: String,
 }
 
 /// Text about a server in a term.
-fn in_term(term: Term, headline: String, detail: impl Into<String>) -> Told {
-    Told { term: Some(term), headline, detail: detail.into() }
+fn in_term(term: Term, headline: String, detail: impl Into<String>) -> ReasonText {
+    ReasonText { term: Some(term), headline, detail: detail.into() }
 }
 
 /// Text that needs no term.
-fn told(headline: String, detail: impl Into<String>) -> Told {
-    Told { term: None, headline, detail: detail.into() }
+fn told(headline: String, detail: impl Into<String>) -> ReasonText {
+    ReasonText { term: None, headline, detail: detail.into() }
 }
 
-fn tell(s: ServerId, reason: &Reason) -> Told {
+fn tell(s: ServerId, reason: &Reason) -> ReasonText {
     match *reason {
         // ── All servers ──
         Reason::Started { term, voted_for, last_index } => {

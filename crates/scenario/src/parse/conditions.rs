@@ -3,13 +3,9 @@
 use check::Property;
 
 use super::values;
-use super::words::{Wish, Words};
+use super::words::{Parsed, Wish, Words};
 use crate::names::{self, value_of, words_of};
-use crate::{
-    Claim, ClientFact, Compare, Condition, Fact, Measure, ReasonKind, ScenarioError, ServerFact, ServerRole,
-};
-
-type Parsed<T> = Result<T, ScenarioError>;
+use crate::{Claim, ClientFact, Compare, Condition, Fact, Measure, ReasonKind, ServerFact, ServerRole};
 
 /// The keywords after a server.
 pub(crate) const SERVER_FACTS: [&str; 20] = [

@@ -5,7 +5,7 @@ use std::mem;
 use raft::{Config, Flaw};
 use sim::{Setting, Setup, SetupError};
 
-use super::log::Log;
+use super::log::TraceLines;
 use super::values;
 use super::words::{Wish, Words};
 use crate::names::{self, value_of};
@@ -19,7 +19,7 @@ pub(super) struct Header {
     /// The lines that are allowed only once and have occurred.
     said: Vec<&'static str>,
     closed: bool,
-    log: Log,
+    log: TraceLines,
     /// The line that made the setup invalid.
     broken: Option<(u32, SetupError)>,
 }

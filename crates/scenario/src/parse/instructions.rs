@@ -7,11 +7,9 @@ use sim::{
 };
 
 use super::values;
-use super::words::{Wish, Words};
+use super::words::{Parsed, Wish, Words};
 use crate::servers::VERBS;
-use crate::{Instruction, MemberChange, Party, Pick, Route, ScenarioError, Selection, Servers, names};
-
-type Parsed<T> = Result<T, ScenarioError>;
+use crate::{Instruction, MemberChange, Party, Pick, Route, Selection, Servers, names};
 
 /// Reads what follows a verb.
 type Read = fn(&mut Words<'_>) -> Parsed<Instruction>;

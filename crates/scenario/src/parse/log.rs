@@ -9,7 +9,7 @@ use crate::{ScenarioError, replayed};
 
 /// The log so far.
 #[derive(Default)]
-pub(super) struct Log {
+pub(super) struct TraceLines {
     reader: Reader,
     /// The line of the scenario where it begins.
     begins: Option<u32>,
@@ -17,7 +17,7 @@ pub(super) struct Log {
     last: u32,
 }
 
-impl Log {
+impl TraceLines {
     /// An event, after its line number in the log if that isn't the next one.
     pub(super) fn read(&mut self, words: &mut Words<'_>) -> Result<(), ScenarioError> {
         self.begins.get_or_insert(words.line());

@@ -50,7 +50,7 @@ impl Scenario {
     ///
     /// The errors in the text, by line, or that it exceeds [`Scenario::MAX_BYTES`] or another limit.
     pub fn parse(text: &str) -> Result<Scenario, ScenarioErrors> {
-        let mut reader = Reader::default();
+        let mut reader = Parser::default();
         if Scenario::MAX_BYTES < text.len() {
             let words = Words::new(1, "");
             let problem = format!("a scenario can have at most {} bytes", Scenario::MAX_BYTES);
@@ -89,7 +89,7 @@ impl Statement {
     ///
     /// The error in the line. Setup lines are errors, because the world is already running.
     pub fn parse(line: &str) -> Result<Option<Statement>, ScenarioError> {
-        let mut reader = Reader::default();
+        let mut reader = Parser::default();
         reader.header.close();
         reader.read(1, line)?;
         Ok(reader.lines.pop().map(|line| line.statement))
@@ -131,7 +131,7 @@ pub(crate) struct Wishes {
 /// What can follow a partial line, in the setup or later. Parses the line with an invalid word at its end.
 pub(crate) fn wishes(beginning: &str, in_setup: bool) -> Wishes {
     let line = format!("{beginning}{}", char::REPLACEMENT_CHARACTER);
-    let mut reader = Reader::default();
+    let mut reader = Parser::default();
     if !in_setup {
         reader.header.close();
     }
@@ -146,7 +146,7 @@ pub(crate) fn wishes(beginning: &str, in_setup: bool) -> Wishes {
 
 /// The parser's state.
 #[derive(Default)]
-struct Reader {
+struct Parser {
     header: Header,
     lines: Vec<Line>,
     /// The lines of the open blocks.
@@ -154,7 +154,7 @@ struct Reader {
     errors: Vec<ScenarioError>,
 }
 
-impl Reader {
+impl Parser {
     fn read(&mut self, number: u32, line: &str) -> Result<(), ScenarioError> {
         let mut words = Words::new(number, line);
         if words.at_end() {

@@ -2,15 +2,13 @@
 
 use std::cmp::Ordering;
 
-use super::words::{Wish, Words};
+use super::words::{Parsed, Wish, Words};
 use super::{conditions, values};
 use crate::names::{ANSWERS, words_of};
 use crate::{
     AnswerKind, Decision, Line, Quantity, QuizAnswer, QuizLine, QuizQuestion, ScenarioError, Servers,
     Statement, Traits, Who,
 };
-
-type Parsed<T> = Result<T, ScenarioError>;
 
 impl Words<'_> {
     /// `S1 leads: some text`.

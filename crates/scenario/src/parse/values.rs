@@ -3,13 +3,11 @@
 use raft::{ClientId, Duration, ServerId, ServerSet, Term};
 use sim::{ClockRate, Key, Permille, Span};
 
-use super::words::{Wish, Words};
+use super::words::{Parsed, Wish, Words};
 use crate::{ScenarioError, Servers, Who, names};
 
 /// The maximum time in a scenario: a day.
 const MAX_TIME: Duration = Duration::from_millis(24 * 60 * 60 * 1_000);
-
-type Parsed<T> = Result<T, ScenarioError>;
 
 impl Words<'_> {
     /// A whole number.

@@ -9,6 +9,8 @@ const SHOWN: usize = 40;
 /// The maximum number of expected words that an error lists.
 const LISTED: usize = 12;
 
+pub(super) type Parsed<T> = Result<T, ScenarioError>;
+
 /// The rest of a line.
 #[derive(Clone)]
 pub(super) struct Words<'a> {

@@ -107,7 +107,7 @@ impl<O: Observer> History<O> {
             out.clear();
             most -= 1;
         }
-        let replay = |side: &Side| Replay {
+        let replay = |side: &Side| BranchReplay {
             track: Track::new(common.world().clone(), self.tree.actions(side.branch)),
             end: side.end.events,
             happened: VecDeque::new(),
@@ -116,11 +116,11 @@ impl<O: Observer> History<O> {
         let ends = [sides[0].end.at, sides[1].end.at];
         loop {
             let pair = match (one.next(&mut most, counts), other.next(&mut most, counts)) {
-                (Next::GaveUp, _) | (_, Next::GaveUp) => return Difference::GaveUp,
-                (Next::Event(one), Next::End) if one.at < ends[1] => [Some(one), None],
-                (Next::End, Next::Event(other)) if other.at < ends[0] => [None, Some(other)],
-                (Next::End, _) | (_, Next::End) => return Difference::None,
-                (Next::Event(one), Next::Event(other)) => {
+                (NextEvent::GaveUp, _) | (_, NextEvent::GaveUp) => return Difference::GaveUp,
+                (NextEvent::Event(one), NextEvent::End) if one.at < ends[1] => [Some(one), None],
+                (NextEvent::End, NextEvent::Event(other)) if other.at < ends[0] => [None, Some(other)],
+                (NextEvent::End, _) | (_, NextEvent::End) => return Difference::None,
+                (NextEvent::Event(one), NextEvent::Event(other)) => {
                     if (one.at, &one.kind) == (other.at, &other.kind) {
                         continue;
                     }
@@ -133,30 +133,30 @@ impl<O: Observer> History<O> {
 }
 
 /// A branch being replayed up to its end.
-struct Replay {
+struct BranchReplay {
     track: Track,
     end: u64,
     happened: VecDeque<Event>,
 }
 
-enum Next {
+enum NextEvent {
     Event(Event),
     End,
     GaveUp,
 }
 
-impl Replay {
+impl BranchReplay {
     /// The next event that counts, ignoring actions.
-    fn next(&mut self, most: &mut u64, counts: &dyn Fn(&Event) -> bool) -> Next {
+    fn next(&mut self, most: &mut u64, counts: &dyn Fn(&Event) -> bool) -> NextEvent {
         loop {
             if let Some(event) = self.happened.pop_front() {
-                return Next::Event(event);
+                return NextEvent::Event(event);
             }
             if self.end <= self.track.world().events() {
-                return Next::End;
+                return NextEvent::End;
             }
             if *most == 0 {
-                return Next::GaveUp;
+                return NextEvent::GaveUp;
             }
             *most -= 1;
             let mut out = Vec::new();

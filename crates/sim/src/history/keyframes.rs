@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::tree::{BranchId, Path};
-use super::{Limits, Moment, Target};
+use super::{HistoryLimits, Moment, Target};
 use crate::World;
 
 /// A copy of a world and its observer.
@@ -44,15 +44,15 @@ pub struct Thinned {
 /// The keyframes of all branches. Clones share them.
 #[derive(Clone, Debug)]
 pub(super) struct Keyframes<O> {
-    limits: Limits,
+    limits: HistoryLimits,
     /// The world at the start of the history.
     first: Arc<Keyframe<O>>,
-    /// The other keyframes in order of creation, at multiples of [`Limits::spacing`].
+    /// The other keyframes in order of creation, at multiples of [`HistoryLimits::spacing`].
     laid: Vec<Arc<Keyframe<O>>>,
 }
 
 impl<O: Clone> Keyframes<O> {
-    pub(super) fn new(first: Keyframe<O>, limits: Limits) -> Keyframes<O> {
+    pub(super) fn new(first: Keyframe<O>, limits: HistoryLimits) -> Keyframes<O> {
         Keyframes { limits, first: Arc::new(first), laid: Vec::new() }
     }
 

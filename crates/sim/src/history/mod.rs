@@ -76,7 +76,7 @@ pub struct History<O> {
 
 /// The limits on memory use.
 #[derive(Clone, Copy, Debug)]
-struct Limits {
+struct HistoryLimits {
     /// The number of events between keyframes, which is the most that going back must replay while all
     /// keyframes are kept.
     spacing: u64,
@@ -88,11 +88,11 @@ struct Limits {
     actions: usize,
 }
 
-impl Default for Limits {
+impl Default for HistoryLimits {
     /// An hour at ten requests per second is 1.2 million events, or 300 keyframes, all of them recent. A
     /// whole night at that rate stays below 64 MB.
-    fn default() -> Limits {
-        Limits { spacing: 4_096, keyframes: 400, recent: 320, actions: 100_000 }
+    fn default() -> HistoryLimits {
+        HistoryLimits { spacing: 4_096, keyframes: 400, recent: 320, actions: 100_000 }
     }
 }
 
@@ -106,7 +106,7 @@ impl<O: Observer> History<O> {
     ///
     /// If the setup is invalid.
     pub fn new(setup: Setup, observer: impl FnOnce(&World) -> O) -> Result<History<O>, SetupError> {
-        History::with_limits(setup, observer, Limits::default())
+        History::with_limits(setup, observer, HistoryLimits::default())
     }
 
     /// Like [`History::new`], for callers that only move forward. It keeps no keyframes, so going back
@@ -119,13 +119,13 @@ impl<O: Observer> History<O> {
         setup: Setup,
         observer: impl FnOnce(&World) -> O,
     ) -> Result<History<O>, SetupError> {
-        History::with_limits(setup, observer, Limits { spacing: u64::MAX, ..Limits::default() })
+        History::with_limits(setup, observer, HistoryLimits { spacing: u64::MAX, ..HistoryLimits::default() })
     }
 
     fn with_limits(
         setup: Setup,
         observer: impl FnOnce(&World) -> O,
-        limits: Limits,
+        limits: HistoryLimits,
     ) -> Result<History<O>, SetupError> {
         let world = World::new(setup.clone())?;
         let observer = observer(&world);

@@ -8,7 +8,7 @@ use crate::{Digest, EventKind, LossCause, MessageAction, ServerAction, Span};
 const S1: ServerId = ServerId::new(1);
 const S2: ServerId = ServerId::new(2);
 /// Low enough for a short run to reach every limit.
-const TIGHT: Limits = Limits { spacing: 16, keyframes: 24, recent: 8, actions: 1_000 };
+const TIGHT: HistoryLimits = HistoryLimits { spacing: 16, keyframes: 24, recent: 8, actions: 1_000 };
 
 /// An observer that fingerprints everything it is shown and sometimes asks to be called between events.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -68,7 +68,7 @@ fn instant(seed: u64) -> Setup {
     Setup { latency: Span::millis(0, 0), disk_latency: Span::millis(0, 0), ..busy(seed) }
 }
 
-fn begin(setup: Setup, limits: Limits) -> History<Seen> {
+fn begin(setup: Setup, limits: HistoryLimits) -> History<Seen> {
     History::with_limits(setup, |_| Seen::default(), limits).expect("a valid setup")
 }
 
@@ -148,7 +148,8 @@ fn straight_run(history: &History<Seen>, branch: BranchId) -> (World, Vec<Event>
 #[test]
 fn seeking_restores_every_moment_exactly() {
     for seed in 0..8 {
-        for (setup, limits) in [(busy(seed), TIGHT), (instant(seed), TIGHT), (busy(seed), Limits::default())]
+        for (setup, limits) in
+            [(busy(seed), TIGHT), (instant(seed), TIGHT), (busy(seed), HistoryLimits::default())]
         {
             let dice = &mut Dice::new(seed);
             let mut history = begin(setup, limits);
@@ -385,7 +386,7 @@ fn seeking_restores_dropped_keyframes() {
 
 #[test]
 fn too_many_actions_drop_the_start_of_the_history() {
-    let mut history = begin(busy(1), Limits { actions: 20, ..TIGHT });
+    let mut history = begin(busy(1), HistoryLimits { actions: 20, ..TIGHT });
     let dice = &mut Dice::new(1);
     let mut sights = wander(&mut history, dice, 100);
     let first = history.branch().id();
@@ -420,7 +421,7 @@ fn too_many_actions_drop_the_start_of_the_history() {
 
 #[test]
 fn a_branch_that_splits_off_after_the_new_start_remains() {
-    let mut history = begin(busy(1), Limits { actions: 20, ..TIGHT });
+    let mut history = begin(busy(1), HistoryLimits { actions: 20, ..TIGHT });
     let toggle = |history: &mut History<Seen>| {
         let runs = history.world().server(S1).is_some();
         let action = if runs {

@@ -3,12 +3,12 @@
 
 use raft::{ServerId, Term};
 
-use super::elections::Elections;
-use super::evidence::Evidence;
+use super::elections::TraceElections;
+use super::evidence::TraceEvidence;
 use super::{Report, Says, Seen, SeenRole, Told};
 use crate::Mistake;
 
-impl Evidence {
+impl TraceEvidence {
     /// Whether any server has recorded a vote for this candidate. If none has, the log may call it something else there.
     pub(crate) fn records_vote(&self, term: Term, candidate: ServerId) -> bool {
         self.elections.recorded.contains(&(term, candidate))
@@ -55,7 +55,8 @@ impl Evidence {
 
     /// "votedFor: candidateId that received vote in current term (or null if none)" (Figure 2).
     fn kept_vote(&self, before: &Seen, report: &Report, place: usize) -> Option<Mistake> {
-        let Elections { asking, standing, is_gapless, logs_timeouts, logs_requests, .. } = &self.elections;
+        let TraceElections { asking, standing, is_gapless, logs_timeouts, logs_requests, .. } =
+            &self.elections;
         let (old, new) = before.term.zip(report.after.term).filter(|(old, new)| old < new)?;
         let candidate = report.after.voted_for?.filter(|vote| before.voted_for == Some(Some(*vote)))?;
         let may_be_new = if candidate == report.server {

@@ -9,7 +9,7 @@ use super::{Letter, Report, Says, Seen, SeenRole, Told};
 
 /// What a trace tells about its elections.
 #[derive(Debug, Default)]
-pub(super) struct Elections {
+pub(super) struct TraceElections {
     /// Who asks for votes in which term.
     pub(super) asking: BTreeSet<(Term, ServerId)>,
     /// Who says that it is a candidate or leader in which term.
@@ -25,10 +25,13 @@ pub(super) struct Elections {
     pub(super) logs_requests: [bool; 2],
 }
 
-impl Elections {
+impl TraceElections {
     /// `handled` returns the message that a report handles.
-    pub(super) fn of<'a>(reports: &[Report], handled: impl Fn(&Report) -> Option<&'a Letter>) -> Elections {
-        let mut elections = Elections { is_gapless: gapless(reports), ..Elections::default() };
+    pub(super) fn of<'a>(
+        reports: &[Report],
+        handled: impl Fn(&Report) -> Option<&'a Letter>,
+    ) -> TraceElections {
+        let mut elections = TraceElections { is_gapless: gapless(reports), ..TraceElections::default() };
         for (place, report) in reports.iter().enumerate() {
             let Report { server, told, after: Seen { role, term, voted_for, .. }, .. } = report;
             if let Some(Letter { term, says: Says::RequestVote { pre_vote: false, .. }, .. }) = report.sent()

@@ -6,14 +6,14 @@ use raft::{Membership, ServerId, ServerSet, Term, Time};
 
 use super::commands::other_commands;
 use super::complete::{complete, logs_all_kinds};
-use super::elections::Elections;
+use super::elections::TraceElections;
 use super::interrupted::interrupted;
 use super::slots::slot;
 use super::{Letter, Report, Says, Seen, SeenRole, Told, Trace};
 use crate::Mistake;
 
 /// The place of a report that describes a server's state, and what was durable before it.
-pub(super) type State = (u32, Durable);
+pub(super) type ReportedState = (u32, Durable);
 
 /// What a server can't have forgotten.
 #[derive(Clone, Copy, Default, Debug)]
@@ -24,14 +24,14 @@ pub(super) struct Durable {
 
 /// The evidence in a trace.
 #[derive(Debug)]
-pub(crate) struct Evidence {
+pub(crate) struct TraceEvidence {
     pub(super) trace: Trace,
     /// The reports of messages that were sent, by id.
     sendings: Vec<u32>,
     /// For each line, the latest time up to there.
     clocks: Vec<(u32, Time)>,
     /// For each server, its reports that describe its state, and what was durable before each.
-    pub(super) states: Vec<Vec<State>>,
+    pub(super) states: Vec<Vec<ReportedState>>,
     /// For each report, whether the log has everything that its server has seen until then.
     pub(super) is_complete: Vec<bool>,
     /// The reports after which a server may have crashed before it saved or replied.
@@ -42,17 +42,17 @@ pub(crate) struct Evidence {
     pub(super) votes: BTreeMap<(Term, ServerId), (ServerId, u32)>,
     /// Who led each term, and the last report of that.
     pub(super) leaders: BTreeMap<Term, (ServerId, u32)>,
-    pub(super) elections: Elections,
+    pub(super) elections: TraceElections,
     /// The reports with an entry that has the wrong command.
     other_commands: BTreeMap<usize, Mistake>,
     /// The voters, if all servers were there from the start.
     founders: Option<Membership>,
 }
 
-impl Evidence {
-    pub(crate) fn new(trace: Trace, servers: u8) -> Evidence {
+impl TraceEvidence {
+    pub(crate) fn new(trace: Trace, servers: u8) -> TraceEvidence {
         let has_all_kinds = logs_all_kinds(trace.reports());
-        let mut evidence = Evidence {
+        let mut evidence = TraceEvidence {
             sendings: Vec::new(),
             clocks: clocks(trace.reports()),
             states: vec![Vec::new(); usize::from(ServerId::MAX)],
@@ -61,7 +61,7 @@ impl Evidence {
             servers,
             votes: BTreeMap::new(),
             leaders: BTreeMap::new(),
-            elections: Elections::default(),
+            elections: TraceElections::default(),
             other_commands: other_commands(&trace, servers),
             founders: None,
             trace: trace.clone(),
@@ -118,7 +118,7 @@ impl Evidence {
         }
         evidence.founders = (has_all_kinds && evidence.are_founders())
             .then(|| Membership { voters: ServerSet::first(servers), ..Membership::default() });
-        evidence.elections = Elections::of(evidence.trace.reports(), |report| evidence.message(report));
+        evidence.elections = TraceElections::of(evidence.trace.reports(), |report| evidence.message(report));
         evidence
     }
 
@@ -159,7 +159,7 @@ impl Evidence {
     }
 
     /// The reports about a server's state before a place, and those that are certainly after it.
-    pub(super) fn around(&self, server: ServerId, place: usize) -> (&[State], &[State]) {
+    pub(super) fn around(&self, server: ServerId, place: usize) -> (&[ReportedState], &[ReportedState]) {
         let states = &self.states[slot(server)];
         let settled = self.settled(place);
         let here = states.partition_point(|(state, _)| (*state as usize) < place);

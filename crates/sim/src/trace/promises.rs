@@ -3,7 +3,7 @@
 
 use raft::{LogIndex, Membership, ServerId, ServerSet, Term};
 
-use super::evidence::{Evidence, State};
+use super::evidence::{ReportedState, TraceEvidence};
 use super::slots::{Slot, slot};
 use super::{Letter, Report, Says, SeenRole, Told};
 
@@ -13,7 +13,7 @@ fn reaches(letter: &Letter, index: LogIndex) -> bool {
     !letter.partial && index.0 <= prev_log_index.0.saturating_add(entries.count())
 }
 
-impl Evidence {
+impl TraceEvidence {
     /// The vote that others may rely on, if the server of this report has given one in this term.
     pub(crate) fn promised_vote(&self, place: usize, term: Term) -> Option<ServerId> {
         let durable = self.durable(self.trace.reports()[place].server, place);
@@ -27,7 +27,7 @@ impl Evidence {
         let Some((leader, _)) = self.leaders.get(&term).filter(|(leader, _)| *leader != server) else {
             return false;
         };
-        let leads = |(state, _): &State| {
+        let leads = |(state, _): &ReportedState| {
             let Report { after, clock, .. } = &reports[*state as usize];
             after.term == Some(term) && after.role == Some(SeenRole::Leader) && *clock < reports[place].clock
         };
@@ -44,7 +44,7 @@ impl Evidence {
         let Some((leader, _)) = self.leaders.get(&term).filter(|(leader, _)| *leader != server) else {
             return false;
         };
-        let commits = |(state, _): &State| {
+        let commits = |(state, _): &ReportedState| {
             let Report { after, clock, .. } = &reports[*state as usize];
             after.term == Some(term) && Some(index) <= after.commit && *clock < reports[place].clock
         };
@@ -57,7 +57,7 @@ impl Evidence {
     /// Whether a server had to save this entry, which it had before this place.
     pub(super) fn promised_entry(&self, server: ServerId, place: usize, index: LogIndex) -> bool {
         let (before, _) = self.around(server, place);
-        let report = |(state, _): &State| &self.trace.reports()[*state as usize];
+        let report = |(state, _): &ReportedState| &self.trace.reports()[*state as usize];
         let Some(Slot::Entry(term)) = before.last().map(|last| report(last).after.slot(index)) else {
             return false;
         };

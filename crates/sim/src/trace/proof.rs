@@ -13,12 +13,12 @@ use std::cmp::Ordering;
 
 use raft::{LogIndex, Refusal, ServerId, ServerSet, Term};
 
-use super::evidence::{Evidence, State};
+use super::evidence::{ReportedState, TraceEvidence};
 use super::slots::{Slot, slot};
 use super::{Letter, Report, Says, Seen, SeenRole, Told};
 use crate::Mistake;
 
-impl Evidence {
+impl TraceEvidence {
     /// Whether no correct Raft could have written the report at this place. The mistake is what our own server found.
     pub(crate) fn proves(&self, place: usize, mistake: &Mistake) -> bool {
         let report = &self.trace.reports()[place];
@@ -267,7 +267,8 @@ impl Evidence {
     fn may_hold(&self, holder: ServerId, (index, term): (LogIndex, Term), place: usize) -> bool {
         let (before, _) = self.around(holder, place);
         let reports = self.trace.reports();
-        let held = |(state, _): &State| reports[*state as usize].after.slot(index) == Slot::Entry(term);
+        let held =
+            |(state, _): &ReportedState| reports[*state as usize].after.slot(index) == Slot::Entry(term);
         if before.last().is_some_and(held) {
             return true;
         }

@@ -17,12 +17,12 @@ use raft::{
 };
 
 use super::{Scheduled, World};
-use crate::trace::{Evidence, slot};
+use crate::trace::{TraceEvidence, slot};
 use crate::{
     Action, ClusterAction, Event, EventKind, Flight, HarmlessMistake, Host, Letter, MessageId, Mistake,
     Packet, Report, Says, Seen, SeenRole, Sent, ServerAction, Setup, Told, Trace, purpose,
 };
-use seen::{Before, entries, observed};
+use seen::{BeforeEvent, entries, observed};
 
 /// How long a message that nobody handles stays in flight.
 const LOST_AFTER: Duration = Duration::from_millis(20);
@@ -32,9 +32,9 @@ const MAX_LOG: u64 = 200_000;
 
 /// The trace that a world replays.
 #[derive(Clone, Debug)]
-pub(super) struct Replay {
+pub(super) struct TraceReplay {
     trace: Trace,
-    evidence: Arc<Evidence>,
+    evidence: Arc<TraceEvidence>,
     next: usize,
     /// The same for what happened around the servers.
     next_around: usize,
@@ -45,19 +45,19 @@ pub(super) struct Replay {
     /// Whether the trace tells which replies were handled. Otherwise, a reply may have been handled at any time.
     tells_replies: bool,
     /// For each server, how our own one decided on the last message.
-    decided: Vec<Option<Decision>>,
+    decided: Vec<Option<OwnDecision>>,
     /// The first harmless mistake of each kind.
     harmless: Vec<HarmlessMistake>,
 }
 
 /// How our own server decided on a request.
 #[derive(Clone, Debug)]
-struct Decision {
+struct OwnDecision {
     reason: Reason,
     request: Body,
 }
 
-impl Replay {
+impl TraceReplay {
     /// What happens next around the servers.
     fn around(&self) -> Option<&(Time, EventKind)> {
         self.trace.surroundings().get(self.next_around)
@@ -82,8 +82,8 @@ impl World {
         let Some(trace) = self.setup.trace.clone() else {
             return;
         };
-        self.replay = Some(Replay {
-            evidence: Arc::new(Evidence::new(trace.clone(), self.setup.servers)),
+        self.replay = Some(TraceReplay {
+            evidence: Arc::new(TraceEvidence::new(trace.clone(), self.setup.servers)),
             trace,
             next: 0,
             next_around: 0,
@@ -169,18 +169,18 @@ impl World {
     }
 
     /// A running server before an event.
-    fn before(&self, report: &Report) -> Option<Before> {
+    fn before(&self, report: &Report) -> Option<BeforeEvent> {
         let request = match report.told {
             Told::Handle { message, .. } => self.flight(message).map(|flight| &flight.packet),
             _ => None,
         };
         let server = self.server(report.server)?;
         let is_loyal = self.replay.as_ref().is_some_and(|replay| replay.loyal.contains(report.server));
-        Some(Before::new(server, request, is_loyal || server.is_leader()))
+        Some(BeforeEvent::new(server, request, is_loyal || server.is_leader()))
     }
 
     /// Delivers a message, and notes how our own server decided.
-    fn handle(&mut self, report: &Report, id: MessageId, before: Option<&Before>, out: &mut Vec<Event>) {
+    fn handle(&mut self, report: &Report, id: MessageId, before: Option<&BeforeEvent>, out: &mut Vec<Event>) {
         let server = report.server;
         let Some(Packet::Raft(message)) = self.flight(id).map(|flight| flight.packet.clone()) else {
             return;
@@ -211,7 +211,7 @@ impl World {
             if reason.is_some_and(hears_leader) {
                 replay.loyal.insert(server);
             }
-            replay.decided[slot(server)] = reason.map(|reason| Decision { reason, request });
+            replay.decided[slot(server)] = reason.map(|reason| OwnDecision { reason, request });
         }
     }
 
@@ -227,7 +227,7 @@ impl World {
     }
 
     /// The reason if a server stays in its term because it hears from a leader (thesis 4.2.3).
-    fn ignored(&self, before: &Before, report: &Report, message: &Message) -> Option<Reason> {
+    fn ignored(&self, before: &BeforeEvent, report: &Report, message: &Message) -> Option<Reason> {
         let &Message { from: candidate, term, ref body, .. } = message;
         let grants = matches!(report.told, Told::Handle { grants: Some(true), .. });
         let is_election =
@@ -282,7 +282,7 @@ impl World {
 
     /// Lets a server take on the reported state, and records the mistake if Raft doesn't allow it. The event began at
     /// this place in `out`.
-    fn take_on(&mut self, before: &Before, report: &Report, begun: usize, out: &mut Vec<Event>) {
+    fn take_on(&mut self, before: &BeforeEvent, report: &Report, begun: usize, out: &mut Vec<Event>) {
         let server = report.server;
         let Some(raft) = self.server(server) else {
             return;
@@ -322,7 +322,7 @@ impl World {
     }
 
     /// The vote that a server has given in this term, although its state doesn't say so. The reply counts (§5.2).
-    fn unrecorded_vote(&self, before: &Before, report: &Report, term: Term) -> Option<ServerId> {
+    fn unrecorded_vote(&self, before: &BeforeEvent, report: &Report, term: Term) -> Option<ServerId> {
         let evidence = &self.replay.as_ref()?.evidence;
         // From the next line on, the vote counts as forgotten, unless the log never shows such a vote.
         let earlier =

@@ -5,15 +5,15 @@
 
 use raft::{Observed, ObservedRole, Reason, Role, Server, ServerId, ServerSet, majority};
 
-use super::seen::Before;
-use super::{Decision, Replay, World};
+use super::seen::BeforeEvent;
+use super::{OwnDecision, TraceReplay, World};
 use crate::trace::slot;
 use crate::{Mistake, Report, SeenRole, Told};
 
 /// A report beside what our own server made of the same event.
 struct Case<'a> {
     /// The server before the event.
-    before: &'a Before,
+    before: &'a BeforeEvent,
     /// Our own server after it.
     raft: &'a Server,
     /// How our own server decided, if the event is a request.
@@ -26,7 +26,7 @@ impl World {
     /// What differs from the decisions of our own server. It is only a mistake if the trace proves it.
     pub(super) fn mistakes(
         &self,
-        before: &Before,
+        before: &BeforeEvent,
         raft: &Server,
         report: &Report,
         observed: &Observed,
@@ -35,14 +35,13 @@ impl World {
         let decided = decided.map(|decision| decision.reason);
         let case = Case { before, raft, decided, report, observed };
         let (election, command) =
-            self.replay.as_ref().map_or((None, None), |Replay { evidence, next, .. }| {
+            self.replay.as_ref().map_or((None, None), |TraceReplay { evidence, next, .. }| {
                 (evidence.election_mistake(next - 1), evidence.other_command(next - 1))
             });
         if report.told == Told::Start {
-            let promised = self
-                .replay
-                .as_ref()
-                .and_then(|Replay { evidence, next, .. }| evidence.promised_vote(next - 1, observed.term));
+            let promised = self.replay.as_ref().and_then(|TraceReplay { evidence, next, .. }| {
+                evidence.promised_vote(next - 1, observed.term)
+            });
             return case.forgotten(promised).into_iter().flatten().chain(command).collect();
         }
         // Causes come before what follows from them.
@@ -60,7 +59,7 @@ impl World {
     }
 
     /// How our own server decided on the last request.
-    pub(super) fn decided(&self, server: ServerId) -> Option<&Decision> {
+    pub(super) fn decided(&self, server: ServerId) -> Option<&OwnDecision> {
         self.replay.as_ref()?.decided[slot(server)].as_ref()
     }
 

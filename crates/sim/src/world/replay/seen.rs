@@ -5,11 +5,11 @@ use raft::{
     ServerSet, Term,
 };
 
-use super::{Decision, MAX_LOG};
+use super::{MAX_LOG, OwnDecision};
 use crate::{Packet, Seen, SeenLog, SeenRole};
 
 /// What the comparison needs to know about a server before an event. Copying a long log each time would take too long.
-pub(super) struct Before {
+pub(super) struct BeforeEvent {
     pub(super) term: Term,
     pub(super) voted_for: Option<ServerId>,
     /// Whether it may have heard from a leader since it last started an election.
@@ -20,9 +20,9 @@ pub(super) struct Before {
     tail: (LogIndex, Vec<Term>),
 }
 
-impl Before {
+impl BeforeEvent {
     /// A server that is about to receive this message, if it is one.
-    pub(super) fn new(server: &Server, message: Option<&Packet>, hears_leader: bool) -> Before {
+    pub(super) fn new(server: &Server, message: Option<&Packet>, hears_leader: bool) -> BeforeEvent {
         let (state, log) = (server.state(), server.state().log());
         let from = match message {
             Some(Packet::Raft(raft::Message { body: Body::AppendEntries(request), .. })) => {
@@ -31,7 +31,7 @@ impl Before {
             _ => log.last_index(),
         };
         let terms = (from.0 + 1..=log.last_index().0).map_while(|index| log.term_at(LogIndex(index)));
-        Before {
+        BeforeEvent {
             term: state.current_term(),
             voted_for: state.voted_for(),
             hears_leader,
@@ -51,7 +51,12 @@ impl Before {
 }
 
 /// The state that a report describes. What it leaves out is as our own server has it.
-pub(super) fn observed(before: &Before, raft: &Server, decided: Option<&Decision>, seen: &Seen) -> Observed {
+pub(super) fn observed(
+    before: &BeforeEvent,
+    raft: &Server,
+    decided: Option<&OwnDecision>,
+    seen: &Seen,
+) -> Observed {
     let state = raft.state();
     let term = seen.term.unwrap_or(state.current_term());
     let known_vote = state.voted_for().filter(|_| term == state.current_term());
@@ -77,16 +82,16 @@ fn voters(server: &Server) -> ObservedRole {
 
 /// The last entry that the reported log shares with `raft`, and the entries after it.
 fn seen_log(
-    before: &Before,
+    before: &BeforeEvent,
     raft: &Log,
-    decided: Option<&Decision>,
+    decided: Option<&OwnDecision>,
     seen: &Seen,
     term: Term,
 ) -> (LogIndex, Entries) {
     let last = raft.last_index();
     if let Some(SeenLog::Last(index)) = seen.log
         && index != last
-        && let Some(Decision {
+        && let Some(OwnDecision {
             reason: Reason::RefusedMismatch { .. },
             request: Body::AppendEntries(request),
         }) = decided
