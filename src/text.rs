@@ -1,20 +1,9 @@
 //! Short texts that several views share.
 
-use experiment::{Item, Landmark, News};
-use raft::{
-    AppendOutcome, Body, Command, Duration, InstallOutcome, Membership, ServerId, ServerSet, Time,
-    VotePurpose,
-};
-use scenario::Sentence;
-use sim::{Answer, Ask, Endpoint, EventKind, Flight, Host, Operation, Packet, Status};
+use raft::Duration;
+use sim::{BranchId, Host, Status};
 
-/// Shortens a text so that it can be quoted.
-pub fn short(text: &str) -> String {
-    match text.char_indices().nth(40) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    }
-}
+pub use player::text::*;
 
 /// Says that a name is unknown, with the closest one, or else with what to choose.
 pub(crate) fn unknown(name: &str, what: &str, known: &[&'static str], choice: &str) -> String {
@@ -45,164 +34,10 @@ pub(crate) fn parse_decimal(text: &str) -> Option<u64> {
     format!("{whole}{rest:0<3}").parse().ok()
 }
 
-/// The paper's name for the type of a message.
-pub fn kind(packet: &Packet) -> &'static str {
-    match packet {
-        Packet::Raft(message) => match message.body {
-            Body::RequestVote(_) => "RequestVote",
-            Body::RequestVoteReply(_) => "RequestVoteReply",
-            Body::AppendEntries(_) => "AppendEntries",
-            Body::AppendEntriesReply(_) => "AppendEntriesReply",
-            Body::InstallSnapshot(_) => "InstallSnapshot",
-            Body::InstallSnapshotReply(_) => "InstallSnapshotReply",
-            Body::TimeoutNow => "TimeoutNow",
-        },
-        Packet::Request { .. } => "Request",
-        Packet::Answer { .. } => "Answer",
-    }
-}
-
-/// A message in a short text: *AppendEntries from S3 to S2, term 3, 1 entry*.
-pub fn message(flight: &Flight) -> String {
-    let packet = &flight.packet;
-    let (from, to) = (endpoint(packet.from()), endpoint(packet.to()));
-    let what = match packet {
-        Packet::Raft(message) => format!("term {}, {}", message.term, gist(&message.body)),
-        Packet::Request { ask, .. } => asked(*ask),
-        Packet::Answer { answer: Answer::Done { .. } | Answer::Accepted, .. } => "done".to_owned(),
-        Packet::Answer { answer: Answer::Refused, .. } => "no effect".to_owned(),
-        Packet::Answer { answer: Answer::SessionOpened { .. }, .. } => "session opened".to_owned(),
-        Packet::Answer { answer: Answer::NoSession, .. } => "no session".to_owned(),
-        Packet::Answer { answer: Answer::NotLeader { leader: Some(leader) }, .. } => {
-            format!("not the leader, ask {leader}")
-        }
-        Packet::Answer { answer: Answer::NotLeader { leader: None }, .. } => "not the leader".to_owned(),
-    };
-    format!("{} from {from} to {to}, {what}", kind(packet))
-}
-
-fn gist(body: &Body) -> String {
-    match body {
-        Body::RequestVote(request) if request.purpose == VotePurpose::PreVote => {
-            "asks for a pre-vote".to_owned()
-        }
-        Body::RequestVote(_) => "asks for a vote".to_owned(),
-        Body::RequestVoteReply(reply) if reply.vote_granted => "vote granted".to_owned(),
-        Body::RequestVoteReply(_) => "vote refused".to_owned(),
-        Body::AppendEntries(request) => match request.entries.len() {
-            0 => "heartbeat".to_owned(),
-            n => count(n as u64, "entry", "entries"),
-        },
-        Body::AppendEntriesReply(reply) => match reply.outcome {
-            AppendOutcome::Matches { match_index } => format!("success up to entry {match_index}"),
-            AppendOutcome::Mismatch { .. } | AppendOutcome::StaleTerm => "rejected".to_owned(),
-        },
-        Body::InstallSnapshot(request) => {
-            format!("snapshot up to entry {}", request.meta.last_included_index)
-        }
-        Body::InstallSnapshotReply(reply) => match reply.outcome {
-            InstallOutcome::Wants { next_offset, .. } => {
-                format!("has {}", count(next_offset, "byte", "bytes"))
-            }
-            InstallOutcome::Covers { match_index } => format!("success up to entry {match_index}"),
-            InstallOutcome::StaleTerm => "rejected".to_owned(),
-        },
-        Body::TimeoutNow => "take over now".to_owned(),
-    }
-}
-
-/// Where a message comes from or goes to: *S3* or *client 1*.
-pub fn endpoint(endpoint: Endpoint) -> String {
-    match endpoint {
-        Endpoint::Server(server) => server.to_string(),
-        Endpoint::Client(client) => scenario::client_name(client),
-    }
-}
-
-/// An entry as it appears in a log: *x←3*.
-pub fn assignment(command: &Command) -> String {
-    match command {
-        Command::Noop => "no-op".to_owned(),
-        Command::Unknown => "command".to_owned(),
-        Command::Client(command) => Operation::from_bytes(&command.bytes).map_or("?".to_owned(), operation),
-        Command::OpenSession(client) => format!("open {}", client.0),
-        Command::Configure(membership) => names(membership.all()),
-    }
-}
-
-/// The request in a client's message.
-pub fn asked(ask: Ask) -> String {
-    match ask {
-        Ask::Session => "session".to_owned(),
-        Ask::Operation(asked) => operation(asked),
-    }
-}
-
-/// An operation: *x←3*, *x+5*.
-pub fn operation(operation: Operation) -> String {
-    match operation {
-        Operation::Set { key, value } => format!("{key}←{value}"),
-        Operation::Add { key, by } => format!("{key}{by:+}"),
-        Operation::Swap { key, expected, value } => format!("{key}:{expected}→{value}"),
-        Operation::Get { key } => format!("{key}?"),
-    }
-}
-
 /// The values of a server's state machine: *x=3 y=2*.
 pub fn machine(host: &Host) -> String {
     let pairs: Vec<String> = host.key_value().iter().map(|(key, value)| format!("{key}={value}")).collect();
     pairs.join(" ")
-}
-
-/// The text with a capital first letter.
-pub fn capital(text: &str) -> String {
-    let mut letters = text.chars();
-    // Without `to_uppercase`, which would add tables for all scripts to the download.
-    letters.next().map_or_else(String::new, |first| {
-        std::iter::once(first.to_ascii_uppercase()).chain(letters).collect()
-    })
-}
-
-/// Several servers in a sentence: *S1, S2 and S4*.
-pub fn servers(set: ServerSet) -> String {
-    list(&names(set))
-}
-
-/// A list in a sentence, from one with commas: *S1, S2 and S4*.
-pub fn list(items: &str) -> String {
-    items.rsplit_once(", ").map_or_else(|| items.to_owned(), |(others, last)| format!("{others} and {last}"))
-}
-
-/// Several servers where there is little room: *S1, S2, S4*.
-fn names(set: ServerSet) -> String {
-    let names: Vec<String> = set.iter().map(|server| server.to_string()).collect();
-    names.join(", ")
-}
-
-/// A configuration: *S1–S5*, *S1–S3 → S3–S5 (joint)*, *S1–S3; S4 learns*.
-pub fn configuration(membership: Membership) -> String {
-    let Membership { voters, outgoing, learners } = membership;
-    let mut text = if voters.is_empty() { "no voters".to_owned() } else { row(voters) };
-    if membership.is_joint() {
-        text = format!("{} → {text} (joint)", row(outgoing));
-    }
-    match learners.len() {
-        0 => text,
-        1 => format!("{text}; {} learns", row(learners)),
-        _ => format!("{text}; {} learn", row(learners)),
-    }
-}
-
-/// Several servers, shortened if they are consecutive: *S1–S5*.
-fn row(set: ServerSet) -> String {
-    match (set.iter().next(), set.iter().last()) {
-        (Some(first), Some(last))
-            if 2 < set.len() && u32::from(last.number() - first.number()) + 1 == set.len() =>
-        {
-            format!("{first}–{last}")
-        }
-        _ => names(set),
-    }
 }
 
 /// The symbol of a status, if it has one: *★* for a leader, *✕* for a crashed server.
@@ -214,17 +49,6 @@ pub fn sign(status: Status) -> &'static str {
     }
 }
 
-/// A server or none: *S3* or *none*.
-pub fn server(server: Option<ServerId>) -> String {
-    server.map_or("none".to_owned(), |server| server.to_string())
-}
-
-/// A time in seconds: *12.480*.
-pub fn seconds(at: Time) -> String {
-    let millis = at.as_micros() / 1_000;
-    format!("{}.{:03}", millis / 1_000, millis % 1_000)
-}
-
 /// A duration: *71 ms*, or *3.4 ms* for short ones.
 pub fn millis(length: Duration) -> String {
     match length.as_micros() {
@@ -233,58 +57,31 @@ pub fn millis(length: Duration) -> String {
     }
 }
 
-/// The sentence for an item of the feed. On the page, every action by hand is the visitor's.
-pub fn sentence(item: &Item) -> Option<Sentence> {
-    let mut sentence = item.sentence()?;
-    if let News::Happened(event) = &item.news
-        && let EventKind::Acted(_) = event.kind
-        && !item.is_of_log
-    {
-        sentence.detail = ["You did this.", &sentence.detail].join(" ").trim_end().to_owned();
-    }
-    Some(sentence)
-}
-
-/// The name of a landmark: *election*.
-pub fn landmark(landmark: Landmark) -> &'static str {
-    match landmark {
-        Landmark::Election => "election",
-        Landmark::Commit => "commit",
-        Landmark::Term => "term",
-        Landmark::Action => "manual action",
-        Landmark::Violation => "violation",
-        Landmark::Line => "line of the scenario",
-        Landmark::Sentence => "step of the lesson",
-        Landmark::Change => "change",
-    }
-}
-
-/// A number with its noun: *1 entry*, *1,204 entries*.
-pub fn count(number: u64, one: &str, many: &str) -> String {
-    format!("{} {}", thousands(number), if number == 1 { one } else { many })
-}
-
-/// A number with thousands separators: *1,204*.
-pub fn thousands(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::new();
-    for (place, digit) in digits.chars().enumerate() {
-        if place != 0 && (digits.len() - place).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
-}
-
 /// A number with three decimals: *0.125*. The formatting of the standard library would add 5 KB.
 pub fn thousandths(value: f64) -> String {
     let all = (value * 1_000.0).round() as i64;
     format!("{}{}.{:03}", if all < 0 { "-" } else { "" }, all.abs() / 1_000, all.abs() % 1_000)
 }
 
+/// The letter of a branch: *A* for the first, *AA* for the 27th.
+pub(crate) fn letter(branch: BranchId) -> String {
+    let number = branch.0.saturating_sub(1);
+    let last = char::from(b'A' + (number % 26) as u8).to_string();
+    match number / 26 {
+        0 => last,
+        number => letter(BranchId(number)) + &last,
+    }
+}
+
+/// The name of a branch with its letter: *B: crash S1 instead*.
+pub(crate) fn full_name(branch: BranchId, name: &str) -> String {
+    format!("{}: {name}", letter(branch))
+}
+
 #[cfg(test)]
 mod tests {
+    use raft::{Membership, ServerId, ServerSet, Time};
+
     use super::*;
 
     #[test]

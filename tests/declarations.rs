@@ -1,7 +1,7 @@
 //! The TypeScript declarations match the code.
 
 use raft_playground::api::events::Event;
-use raft_playground::settings::ATTRIBUTES;
+use raft_playground::features::shared::options::ATTRIBUTES;
 
 const DECLARATIONS: &str = include_str!("../www/raft-playground.d.ts");
 

@@ -11,6 +11,7 @@ mod flaws;
 mod follower_server;
 mod history;
 mod imports;
+mod knot;
 #[path = "language/main.rs"]
 mod language;
 mod leader_election;

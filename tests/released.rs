@@ -3,10 +3,10 @@
 mod program;
 
 use homework::{Class, Code, Past, Reply};
+use player::Source;
 use raft_playground::api::state::to_json;
+use raft_playground::features::shared::options::Options;
 use raft_playground::features::{Page, opening, time};
-use raft_playground::model::Source;
-use raft_playground::settings::Options;
 use scenario::Scenario;
 use serde_json::{Value, json};
 
@@ -21,7 +21,7 @@ fn opened(session: &str) -> Value {
     let (options, notices) = Options::parse("seed=1&paused");
     let mut page = Page::new(&options, 1, notices);
     page.update(opening::Command::OpenText(Source::Link, Ok(session.to_owned())), &mut Vec::new());
-    while page.opening.is_arriving() {
+    while page.is_opening() {
         page.update(time::Command::Pass(16_667), &mut Vec::new());
     }
     serde_json::from_str(&to_json(&page)).expect("the state is JSON")

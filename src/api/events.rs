@@ -4,14 +4,15 @@
 //! is only made for real changes.
 
 use check::Property;
+use player::Speed;
 use raft::{LogIndex, Term};
 use serde::Serialize;
 use sim::BranchId;
 
 use crate::api::state;
 use crate::api::state::Violation;
+use crate::features::Page;
 use crate::features::prelude::*;
-use crate::settings::Speed;
 
 /// An event for the host page, with its detail as JSON.
 pub type News = (Event, String);
@@ -247,7 +248,7 @@ impl Known {
 
     /// Starts again for another run or branch.
     fn begin_anew(&mut self, page: &Page) {
-        let here = (page.model.runs, page.model.run.branch().id());
+        let here = (page.runs, page.run.branch().id());
         if self.shown.is_some_and(|shown| (shown.run, shown.branch) != here) {
             self.goals.clear();
             self.violations.clear();
@@ -278,15 +279,15 @@ impl Known {
     }
 
     fn see_line(&mut self, page: &Page, news: &mut Vec<News>) {
-        let line = page.model.run.director().line();
-        let known = line.map(|line| (page.model.runs, line.number));
+        let line = page.run.director().line();
+        let known = line.map(|line| (page.runs, line.number));
         if std::mem::replace(&mut self.line, known) != known {
             news.extend(line.map(|line| begun(page, line)));
         }
     }
 
     fn see_goals(&mut self, page: &Page, news: &mut Vec<News>) {
-        let goals = page.model.run.director().goals();
+        let goals = page.run.director().goals();
         let reached = goals.iter().filter(|goal| goal.reached);
         let new = reached.clone().filter(|goal| !self.goals.contains(&goal.line));
         news.extend(new.map(|goal| reached_goal(page, goal, goals.iter().all(|goal| goal.reached))));
@@ -295,7 +296,7 @@ impl Known {
 
     fn see_violations(&mut self, page: &Page, news: &mut Vec<News>) {
         let name = |verdict: &check::Verdict| (verdict.property, verdict.events.last().copied().unwrap_or(0));
-        let violations = page.model.run.judges().violations();
+        let violations = page.run.judges().violations();
         if violations.len() == self.violations.len()
             && violations.last().map(name) == self.violations.last().copied()
         {
@@ -330,7 +331,7 @@ impl Known {
     }
 
     fn see_presenter(&mut self, page: &Page, news: &mut Vec<News>) {
-        let presented = page.lesson.presented;
+        let presented = page.features.lesson.presented;
         if std::mem::replace(&mut self.presented, presented) < presented {
             news.push((Event::Next, json(&Next { scenario: page.lesson().or(page.scenario_title()) })));
         }
@@ -343,15 +344,15 @@ impl Known {
     }
 
     fn see_shown(&mut self, page: &Page, news: &mut Vec<News>) {
-        let is_still = !page.time.is_playing() && !page.is_under_way();
+        let is_still = !page.is_playing() && !page.is_under_way();
         let shown = Shown {
-            run: page.model.runs,
-            branch: page.model.run.branch().id(),
-            playing: page.time.is_playing(),
-            speed: page.time.speed,
-            selection: page.model.selection,
-            tab: page.model.tab,
-            rest: is_still.then(|| page.model.run.moment()),
+            run: page.runs,
+            branch: page.run.branch().id(),
+            playing: page.is_playing(),
+            speed: page.speed(),
+            selection: page.selection,
+            tab: page.screen.tab,
+            rest: is_still.then(|| page.run.moment()),
         };
         // During a jump there is no resting position.
         let known =
@@ -362,19 +363,19 @@ impl Known {
         self.shown = Some(shown);
         let detail = Change {
             seed: page.seed(),
-            playing: page.time.is_playing(),
-            speed: page.time.speed.to_string(),
+            playing: page.is_playing(),
+            speed: page.speed().to_string(),
             now_us: now_us(page),
             events: page.world().events(),
-            branch: page.model.run.branch().id().0.into(),
-            is_at_end: page.model.run.is_at_end(),
+            branch: page.run.branch().id().0.into(),
+            is_at_end: page.run.is_at_end(),
             scenario: page.lesson().or(page.scenario_title()),
-            selected: match page.model.selection {
+            selected: match page.selection {
                 Some(Selected::Server(server)) => Some(server.to_string()),
                 Some(Selected::Message(id)) => Some(format!("#{}", id.0)),
                 None => None,
             },
-            panel: page.model.tab.name(),
+            panel: page.screen.tab.name(),
         };
         news.push((Event::Change, json(&detail)));
     }
@@ -409,10 +410,11 @@ fn json(detail: &impl Serialize) -> String {
 
 #[cfg(test)]
 mod tests {
+    use player::{Order, Place};
+
     use super::*;
-    use crate::features::console::Order;
+    use crate::features::shared::options::Options;
     use crate::features::{cluster, console, look, opening, time};
-    use crate::settings::Place;
 
     /// A playground, and what its host page knows.
     struct Watched {
@@ -570,13 +572,13 @@ mod tests {
         page.news();
         let end = Command::Time(time::Command::To(time::Step::Next(experiment::Landmark::Violation)));
         let told = page.all(end.clone());
-        let found = page.page.model.run.judges().violations().len();
+        let found = page.page.run.judges().violations().len();
         let count = |news: &[News]| kinds(news).iter().filter(|event| **event == Event::Violation).count();
         assert_eq!(count(&told), found);
         assert!(0 < found);
         assert_eq!(
             detail(&told, Event::Violation)["property"],
-            page.page.model.run.judges().violations()[found - 1].property.name()
+            page.page.run.judges().violations()[found - 1].property.name()
         );
         page.all(Command::Time(time::Command::Beginning));
         assert_eq!(count(&page.all(end)), found);

@@ -3,12 +3,13 @@
 //! This is a public contract: fields may be added, but never changed or removed, even if the types of the
 //! core change.
 
+use player::servers::cut;
 use raft::{AppendOutcome, Body, Timer};
 use serde::{Serialize, Serializer};
 use sim::{Endpoint, Flight, MessageId};
 
+use crate::features::Page;
 use crate::features::prelude::*;
-use crate::model::servers::cut;
 
 /// The state of one playground.
 #[derive(Serialize)]
@@ -132,19 +133,19 @@ pub fn to_json(page: &Page) -> String {
         now_us: world.now().as_micros(),
         events: world.events(),
         digest: format!("{:016x}", world.digest()),
-        playing: page.time.is_playing(),
-        speed: page.time.speed.to_string(),
+        playing: page.is_playing(),
+        speed: page.speed().to_string(),
         leader: world.leader().map(number),
         servers: world.hosts().iter().map(|host| server(host, page)).collect(),
         cut: cut(world).map(|(from, to)| (number(from), number(to))).collect(),
         messages: world.flights().map(|(id, flight)| message(id, flight)).collect(),
-        violations: page.model.run.judges().violations().iter().map(Violation::of).collect(),
+        violations: page.run.judges().violations().iter().map(Violation::of).collect(),
         notices: page.notices.list().iter().map(|notice| notice.text.clone()).collect(),
         caption: page.headline().map(|sentence| sentence.headline.clone()),
-        branch: page.model.run.branch().id().0.into(),
-        branches: page.model.run.history().branches().iter().map(branch).collect(),
-        end_us: page.model.run.end().at.as_micros(),
-        is_at_end: page.model.run.is_at_end(),
+        branch: page.run.branch().id().0.into(),
+        branches: page.run.history().branches().iter().map(branch).collect(),
+        end_us: page.run.end().at.as_micros(),
+        is_at_end: page.run.is_at_end(),
         scenario: page.scenario_title().map(|title| scenario(page, title)),
     };
     // Serializing numbers and strings cannot fail.
@@ -248,7 +249,7 @@ fn scenario(page: &Page, title: &str) -> Scenario {
         sentences: page.sentences().count() as u64,
         sentence: page.sentence().map_or(0, |place| place as u64 + 1),
         over: page.is_over(),
-        failures: page.model.run.failures().iter().map(ToString::to_string).collect(),
+        failures: page.run.failures().iter().map(ToString::to_string).collect(),
     }
 }
 
@@ -268,6 +269,7 @@ impl Violation {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::features::shared::options::Options;
     use crate::features::time;
 
     #[test]

@@ -1,12 +1,13 @@
 //! Conditions and named values, which text on the host page can use.
 
+use player::broken;
+use player::servers::membership;
 use raft::LogIndex;
 use scenario::Condition;
 use sim::Key;
 
-use crate::features::evidence::broken;
+use crate::features::Page;
 use crate::features::prelude::*;
-use crate::model::servers::membership;
 use crate::text::{decimal, only_in_docs};
 
 /// A value at the current moment.
@@ -50,20 +51,16 @@ pub const WHOLE: &[Named<Page>] = &[
         raft::majority(membership(page.world()).voters).to_string()
     }),
     named("messages", "the number of messages in flight", |page| page.world().flights().count().to_string()),
-    named("requests", "the number of client requests", |page| {
-        page.model.run.operations().count().to_string()
-    }),
-    named("answered", "the number of answered requests", |page| {
-        page.model.run.operations().answered().to_string()
-    }),
+    named("requests", "the number of client requests", |page| page.run.operations().count().to_string()),
+    named("answered", "the number of answered requests", |page| page.run.operations().answered().to_string()),
     named("events", "the number of events", |page| page.world().events().to_string()),
     named("violations", "the number of broken guarantees", |page| {
-        broken(page.model.run.judges().violations()).len().to_string()
+        broken(page.run.judges().violations()).len().to_string()
     }),
     named("seed", "the seed of the run", |page| page.seed().to_string()),
-    named("speed", "the playback speed: `1/50`", |page| page.time.speed.to_string()),
+    named("speed", "the playback speed: `1/50`", |page| page.speed().to_string()),
     named("branch", "the name of the current branch", |page| {
-        page.branch_name(page.model.run.branch().id()).to_owned()
+        page.branch_name(page.run.branch().id()).to_owned()
     }),
     named("scenario", "the title of the scenario, or `none`", |page| {
         page.scenario_title().unwrap_or(NONE).to_owned()
@@ -72,7 +69,7 @@ pub const WHOLE: &[Named<Page>] = &[
         page.line_under_way().map_or(NONE.to_owned(), |line| line.to_string())
     }),
     named("goals", "the number of reached goals of the scenario: `1 of 2`", |page| {
-        let goals = page.model.run.director().goals();
+        let goals = page.run.director().goals();
         format!("{} of {}", goals.iter().filter(|goal| goal.reached).count(), goals.len())
     }),
 ];
@@ -146,7 +143,7 @@ impl Value {
 /// If it is invalid: what is wrong, where, and the closest word.
 pub fn holds(condition: &str, page: &Page) -> Result<bool, String> {
     let condition = Condition::parse(condition.trim()).map_err(|error| error.to_string())?;
-    Ok(page.model.run.holds(&condition))
+    Ok(page.run.holds(&condition))
 }
 
 fn server(word: &str) -> Option<ServerId> {
@@ -172,6 +169,7 @@ fn find<T>(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::features::shared::options::Options;
     use crate::features::{console, time};
 
     /// Three servers. S1 leads and has committed a request, and S3 has crashed.
@@ -179,7 +177,7 @@ mod tests {
         let (options, _) = Options::parse("servers=3&paused");
         let mut page = Page::new(&options, 8, Vec::new());
         for line in ["elect S1", "request set x 7", "until all value x 7 and C1 answered", "crash S3"] {
-            let order = crate::features::console::Order::read(line, true).expect(line);
+            let order = player::Order::read(line, true).expect(line);
             page.update(Command::Console(console::Command::CarryOut(order)), &mut Vec::new());
             while page.is_under_way() {
                 page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
@@ -292,7 +290,7 @@ mod tests {
     #[test]
     fn earlier_reasons_count_as_for_a_statement_that_starts_here() {
         let mut page = page();
-        let order = crate::features::console::Order::read("timeout S2", true).expect("it is one");
+        let order = player::Order::read("timeout S2", true).expect("it is one");
         page.update(Command::Console(console::Command::CarryOut(order)), &mut Vec::new());
         assert_eq!(holds("S2 said started-election", &page), Ok(true));
         assert_eq!(holds("S1 said started-election", &page), Ok(false));

@@ -1,6 +1,7 @@
 //! Saving and opening files.
 
 use js_sys::{Array, Uint8Array};
+use player::FilePart;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::JsFuture;
@@ -11,8 +12,8 @@ use web_sys::{
 use yew::Callback;
 
 use super::pack;
+use crate::effect::File;
 use crate::features::{Command, opening};
-use crate::model::{File, FilePart};
 use crate::platform::document;
 
 /// Downloads a file.

@@ -2,20 +2,19 @@
 
 use experiment::{Session, SessionError};
 use js_sys::{Array, Promise, Uint8Array};
+use player::Source;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use yew::Callback;
 
-use crate::features::{Command, opening};
-use crate::model::Source;
-use crate::settings::SessionLink;
-use crate::settings::link::Packing;
+use crate::features::{Command, opening, share};
+use crate::link::{Packing, SessionLink};
 
 /// Makes a link to a page that opens a session there.
 pub(crate) fn pack(session: String, page: String, on: &Callback<Command>) {
     let on = on.clone();
     yew::platform::spawn_local(async move {
-        on.emit(Command::Opening(opening::Command::Packed(link(session, &page).await)));
+        on.emit(Command::Share(share::Command::Packed(link(session, &page).await)));
     });
 }
 

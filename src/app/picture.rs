@@ -11,8 +11,8 @@ use web_sys::{
 use yew::Callback;
 
 use crate::app::file;
+use crate::effect::{File, Picture, PictureForm};
 use crate::features::{Command, notices};
-use crate::model::{File, Picture, PictureForm};
 use crate::platform::{document, window};
 
 const NOT_THERE: &str = "There is no picture to save. Open it first";

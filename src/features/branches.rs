@@ -1,31 +1,30 @@
 //! The branches of the history.
 
 mod command;
-mod compare;
 pub(crate) mod side_by_side;
-mod undo;
 
-use super::command::Remembers;
-use crate::model::Spot;
 pub use command::Command;
-pub use compare::Compare;
 
-/// Where the visitor was.
+pub(super) const PANEL: PanelEntry = PanelEntry {
+    name: "compare",
+    shows: "two branches side by side, during a comparison",
+    control: crate::control::button("open-compare", "Compare", "Branch comparison")
+        .help("Compare two branches"),
+    is_wide: false,
+    pane: Pane::new(Follows::Time, |hall, on| side_by_side::compared(hall, on).into())
+        .unless(Player::waits_for_answer),
+};
+
+use crate::features::prelude::*;
+
+/// It remembers nothing.
 #[derive(Default)]
-pub struct State {
-    /// Before each action, for undo.
-    undo: Vec<Spot>,
-    /// Before each undo, for redo.
-    redo: Vec<Spot>,
-    /// The comparison with another branch.
-    compare: Option<Box<Compare>>,
-}
+pub struct State;
 
-impl Remembers for State {}
-
-impl State {
-    /// Whether two branches are compared.
-    pub(super) fn is_comparing(&self) -> bool {
-        self.compare.is_some()
+impl Feature for State {
+    fn follow(&mut self, player: &Player, screen: &mut Screen) {
+        if screen.tab == Tab::Compare && player.comparison().is_none() {
+            screen.tab = screen.panels.first_tab();
+        }
     }
 }

@@ -3,14 +3,11 @@
 mod attempt;
 mod command;
 pub(crate) mod panel;
-mod record;
 mod suite;
 
 use raft::Flaw;
 
-use super::command::Remembers;
 pub use command::Command;
-pub use record::Record;
 
 /// The open level, and what the visitor's test did.
 #[derive(Default)]
@@ -40,10 +37,18 @@ enum Open {
     All,
 }
 
-impl Remembers for State {
-    fn begin_run(&mut self) {
-        if let Some(tried) = &mut self.tried {
-            tried.shows_both = false;
-        }
+impl Feature for State {
+    fn follow(&mut self, player: &Player, screen: &mut Screen) {
+        screen.keeps_secret = self.keeps_secret(player);
+    }
+
+    fn pass(&mut self, _: u64, _: &mut Player, _: &mut Screen) {
+        self.check_on();
+    }
+
+    fn is_busy(&self) -> bool {
+        self.is_checking()
     }
 }
+
+use crate::features::prelude::*;

@@ -3,9 +3,10 @@
 mod command;
 pub(crate) mod panel;
 
-use super::Page;
+use player::servers::membership;
+
 use crate::features::prelude::*;
-use crate::model::servers::membership;
+
 pub use command::Command;
 
 /// What the visitor prepares.
@@ -15,19 +16,33 @@ pub struct State {
     voters: Option<ServerSet>,
 }
 
-impl Remembers for State {}
+impl Feature for State {
+    fn begin_run(&mut self) {
+        *self = State::default();
+    }
+}
 
-impl Page {
+impl State {
     /// The chosen voters; by default the current ones.
-    pub fn chosen_voters(&self) -> ServerSet {
-        self.cluster.voters.unwrap_or_else(|| membership(self.world()).voters)
+    pub(super) fn chosen_voters(&self, player: &Player) -> ServerSet {
+        self.voters.unwrap_or_else(|| membership(player.world()).voters)
     }
 
-    fn choose_voter(&mut self, server: ServerId) {
-        let mut voters = self.chosen_voters();
+    fn choose_voter(&mut self, server: ServerId, player: &Player) {
+        let mut voters = self.chosen_voters(player);
         if !voters.insert(server) {
             voters = voters.without(server);
         }
-        self.cluster.voters = Some(voters);
+        self.voters = Some(voters);
     }
 }
+
+pub(super) const PANEL: PanelEntry = PanelEntry {
+    name: "cluster",
+    shows: "members and election timers",
+    control: crate::control::button("open-cluster", "Cluster", "Members and timers")
+        .help("Manage members and timers"),
+    is_wide: false,
+    pane: Pane::new(Follows::Events, |hall, on| panel::cluster(&hall.enter(), on).into())
+        .unless(Player::hides_commits),
+};

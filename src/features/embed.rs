@@ -2,23 +2,44 @@
 
 mod command;
 pub(crate) mod dialog;
+pub mod snippet;
 mod start;
+pub mod wish;
 
-use super::command::Remembers;
-use crate::settings::Wish;
+use crate::features::prelude::*;
+
+use start::Found;
+use wish::Wish;
+
 pub use command::Command;
-use start::Dialog;
+
+const DIALOG: &str = "embed";
 
 /// The dialog and its settings.
 #[derive(Default)]
 pub struct State {
     /// The settings.
     wish: Wish,
-    dialog: Option<Dialog>,
+    /// What is known about the starting moment, while the dialog is open.
+    found: Option<Found>,
 }
 
-impl Remembers for State {
-    fn begin_run(&mut self) {
-        self.dialog = None;
+impl Feature for State {
+    fn hear(&mut self, cue: &Cue, _: &mut Player, screen: &mut Screen) {
+        if let Cue::RunBegan = cue {
+            screen.forget_dialog(DIALOG);
+        }
+    }
+
+    fn follow(&mut self, _: &Player, screen: &mut Screen) {
+        self.found.take_if(|_| !screen.has_dialog(DIALOG));
+    }
+
+    fn pass(&mut self, _: u64, _: &mut Player, screen: &mut Screen) {
+        self.go_on_to_start(screen);
+    }
+
+    fn is_busy(&self) -> bool {
+        matches!(self.found, Some(Found::Underway(..)))
     }
 }

@@ -22,3 +22,15 @@ pub enum Task {
     /// It visits everything that can happen.
     Explore,
 }
+
+pub(super) const PANEL: PanelEntry = PanelEntry {
+    name: "experiments",
+    shows: "measurements in many runs, and a search for violations",
+    control: crate::control::button("open-experiments", "Experiments", "Experiments")
+        .help("Measure something in many runs, or search for a violation")
+        .keys(&["T"]),
+    is_wide: true,
+    pane: Pane::new(Follows::Events, |hall, on| panel::experiments(&hall.enter(), on).into()),
+};
+
+use crate::features::prelude::*;

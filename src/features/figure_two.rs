@@ -1,20 +1,41 @@
 //! The Figure 2 panel: the rules of the paper, with the values of a server. Lines light up when they fire.
 
+mod command;
 mod lines;
 mod numbers;
+
+use experiment::News;
+use player::ANSWER_FIRST;
+use raft::{Flaw, Rule};
+
+use crate::features::look;
+use crate::features::prelude::*;
+use crate::platform::scroll;
+use crate::ui::facts;
+
+use lines::{Line, Part, Shown};
+
+pub(super) const PANEL: PanelEntry = PanelEntry {
+    name: "figure-2",
+    shows: "rules of Figure 2, which light up when they fire",
+    control: crate::control::button("open-figure-2", "Figure 2", "Figure 2: the rules of Raft")
+        .help("Show the rules of Raft, and when they fire")
+        .keys(&["F"]),
+    is_wide: true,
+    pane: Pane::new(Follows::Events, |hall, on| figure_two(hall, on).into()),
+};
+
+/// It remembers nothing.
+#[derive(Default)]
+pub struct State;
+
+impl Feature for State {}
+
 #[cfg(test)]
 mod quotes;
 mod state;
 
-use experiment::News;
-use raft::{Flaw, Rule};
-
-use crate::features::lesson::ANSWER_FIRST;
-use crate::features::prelude::*;
-use crate::features::{look, why};
-use crate::platform::scroll;
-use crate::ui::facts;
-use lines::{Line, Part, Shown};
+pub use command::Command;
 
 /// A line as it is now.
 #[derive(PartialEq, Debug)]
@@ -48,12 +69,12 @@ impl Fired {
 }
 
 /// The panel. Unless time passes, the lines that have just fired are visible.
-pub(crate) fn figure_two(page: &Page, on: &Callback<Command>) -> Html {
-    let look = Look::new(page);
-    let step = (!page.time.is_playing()).then(|| page.world().events());
+pub(crate) fn figure_two(hall: &Hall, on: &Callback<super::Command>) -> Html {
+    let look = Look::new(hall);
+    let step = (!hall.is_playing()).then(|| hall.world().events());
     let parts = |parts: &'static [Part]| parts.iter().map(|part| look.part(part, on)).collect::<Html>();
     html! {
-        <Figure {step} server={look.server} rule={page.why.filter.rule}>
+        <Figure {step} server={look.server} rule={hall.screen.filter.rule}>
             <div>{ look.state(on) }{ parts(lines::LEFT) }</div>
             <div>{ parts(lines::RIGHT) }</div>
             <div>{ parts(lines::MORE) }</div>
@@ -87,16 +108,16 @@ fn Figure(FigureProps { step, server, rule, children }: &FigureProps) -> Html {
 }
 
 /// The selected server, or the one of the chosen line, or the leader, or S1.
-fn server(page: &Page) -> ServerId {
-    let world = page.world();
-    let of_line = page.why.filter.server.filter(|_| page.why.filter.rule.is_some());
-    let chosen = page.selected_server().or(of_line).filter(|server| world.host(*server).is_some());
+fn server(hall: &Hall) -> ServerId {
+    let world = hall.world();
+    let of_line = hall.screen.filter.server.filter(|_| hall.screen.filter.rule.is_some());
+    let chosen = hall.selected_server().or(of_line).filter(|server| world.host(*server).is_some());
     chosen.or(world.leader()).unwrap_or(ServerId::new(1))
 }
 
 /// What the lines depend on.
 struct Look<'a> {
-    page: &'a Page,
+    hall: &'a Hall<'a>,
     /// The server whose values are shown. None while a question waits for its answer, which the run must not give away.
     server: Option<ServerId>,
     /// The rules that the server followed in the latest step, in order, with the numbers that it compared.
@@ -112,32 +133,32 @@ struct Look<'a> {
 const GLOW_US: u64 = 600_000;
 
 impl<'a> Look<'a> {
-    fn new(page: &'a Page) -> Look<'a> {
-        let (world, server) = (page.world(), Some(server(page)).filter(|_| !page.waits_for_answer()));
-        let glow = Duration::from_micros(page.time.speed.virtual_us(GLOW_US, 0).0);
-        let choose = why::Command::ChooseRule(ServerId::new(1), Rule::AllServers1);
+    fn new(hall: &'a Hall) -> Look<'a> {
+        let (world, server) = (hall.world(), Some(server(hall)).filter(|_| !hall.waits_for_answer()));
+        let glow = Duration::from_micros(hall.speed().virtual_us(GLOW_US, 0).0);
+        let choose = Command::ChooseRule(ServerId::new(1), Rule::AllServers1);
         Look {
-            page,
+            hall,
             server,
             now: server
-                .filter(|_| !page.time.is_playing())
-                .map_or_else(Vec::new, |server| latest_step(page, server)),
-            since: page.time.is_playing().then(|| world.now() - glow),
-            is_open: page.lock(&choose.into()).is_none(),
-            has_why: page.offer(&Command::Look(look::Command::Open(Tab::Why))) == Offer::Yes,
+                .filter(|_| !hall.is_playing())
+                .map_or_else(Vec::new, |server| latest_step(hall, server)),
+            since: hall.is_playing().then(|| world.now() - glow),
+            is_open: !hall.is_locked(choose),
+            has_why: hall.offer(super::Command::Look(look::Command::Open(Tab::Why))) == Offer::Yes,
         }
     }
 
     /// The state of the server; only its names while a question waits.
     fn values(&self) -> state::Groups {
-        let id = server(self.page);
-        self.page.world().host(id).map_or_else(Default::default, |host| match self.server {
-            Some(_) => state::groups(host, self.page.model.changed.before(id)),
+        let id = server(self.hall);
+        self.hall.world().host(id).map_or_else(Default::default, |host| match self.server {
+            Some(_) => state::groups(host, self.hall.changed.before(id)),
             None => state::without_values(host),
         })
     }
 
-    fn state(&self, on: &Callback<Command>) -> Html {
+    fn state(&self, on: &Callback<super::Command>) -> Html {
         html! {
             <section>
                 <h3>
@@ -161,7 +182,7 @@ impl<'a> Look<'a> {
     }
 
     /// A box, or nothing if none of its lines matters.
-    fn part(&self, part: &'static Part, on: &Callback<Command>) -> Html {
+    fn part(&self, part: &'static Part, on: &Callback<super::Command>) -> Html {
         let groups = part.groups().map(|(heading, lines)| (heading, self.group(part.shown, lines)));
         let groups: Vec<_> = groups.filter(|(_, lines)| !lines.is_empty()).collect();
         if groups.is_empty() {
@@ -196,19 +217,19 @@ impl<'a> Look<'a> {
 
     /// Whether a rule that is not in Figure 2 has an effect in this run.
     fn matters(&self, rule: Rule) -> bool {
-        lines::is_on(rule, &self.page.world().setup().config)
-            || self.page.model.run.firings().has(rule)
+        lines::is_on(rule, &self.hall.world().setup().config)
+            || self.hall.run.firings().has(rule)
             || self.flaws(Some(rule)).next().is_some()
     }
 
     fn flaws(&self, rule: Option<Rule>) -> impl Iterator<Item = Flaw> {
-        let config = &self.page.world().setup().config;
+        let config = &self.hall.world().setup().config;
         config.flaws.iter().filter(move |flaw| Some(flaw.rule()) == rule && flaw.matters(config))
     }
 
     fn line(&self, line: &'static Line, label: String) -> LineView {
         let place = self.now.iter().position(|(known, _)| Some(*known) == line.rule);
-        let (rule, filter) = (line.rule, self.page.why.filter);
+        let (rule, filter) = (line.rule, self.hall.screen.filter);
         LineView {
             line,
             label,
@@ -223,11 +244,11 @@ impl<'a> Look<'a> {
     }
 
     fn fired(&self, rule: Rule) -> Option<Fired> {
-        let at = self.page.model.run.firings().last(self.server?, rule)?.moment.at;
+        let at = self.hall.run.firings().last(self.server?, rule)?.moment.at;
         Some(if self.since.is_some_and(|since| since <= at) { Fired::Lately } else { Fired::Before(at) })
     }
 
-    fn draw(&self, view: &LineView, on: &Callback<Command>) -> Html {
+    fn draw(&self, view: &LineView, on: &Callback<super::Command>) -> Html {
         let is = |class: &'static str, it_is: bool| it_is.then_some(class);
         let class = classes!(
             is("lit", view.fired.is_some_and(Fired::is_now)),
@@ -245,7 +266,7 @@ impl<'a> Look<'a> {
                 <div>
                     if let (Some(rule), Some(server), Some(fired), true) = (view.line.rule, self.server, view.fired, self.is_open) {
                         <button type="button" data-rule={rule.name()} title={format!("{}: go to where it last fired", rule.section())}
-                            onclick={click(Command::Why(why::Command::ChooseRule(server, rule)), on)}>
+                            onclick={click(crate::features::Command::FigureTwo(Command::ChooseRule(server, rule)), on)}>
                             { words }
                             <span class="unseen">{ spoken(fired) }</span>
                         </button>
@@ -264,7 +285,7 @@ impl<'a> Look<'a> {
                     }
                     if view.is_listed {
                         // The focus moves along, because this button goes away.
-                        <button type="button" class="all" onclick={click(Command::Look(look::Command::OpenByKey(Tab::Why)), on)}>
+                        <button type="button" class="all" onclick={click(look::Command::OpenByKey(Tab::Why), on)}>
                             { "List every time" }
                         </button>
                     }
@@ -276,9 +297,9 @@ impl<'a> Look<'a> {
 }
 
 /// The rules that a server followed in the latest step, in order, each with its numbers.
-fn latest_step(page: &Page, server: ServerId) -> Vec<(Rule, Vec<String>)> {
-    let step = page.model.run.moment().events;
-    let items = page.model.run.feed().latest(true).take_while(|item| item.moment().events == step);
+fn latest_step(player: &Player, server: ServerId) -> Vec<(Rule, Vec<String>)> {
+    let step = player.run.moment().events;
+    let items = player.run.feed().latest(true).take_while(|item| item.moment().events == step);
     let reasons = items.filter_map(|item| match &item.news {
         News::Explained(_, decided, reason) if *decided == server => Some(*reason),
         _ => None,

@@ -3,31 +3,40 @@
 mod command;
 pub(crate) mod dialog;
 
-use super::Page;
+use player::Say;
+
 use crate::features::prelude::*;
+
 pub use command::Command;
 
-/// Whether the help is open, and what it has changed.
+pub(crate) const DIALOG: &str = "help";
+
+const NO_SHORTCUTS: &str = "no shortcuts";
+const SAY: &str = "say ";
+
+/// What the visitor has chosen in the help.
 pub struct State {
-    /// Whether it is open.
-    pub is_open: bool,
     /// Whether single-character shortcuts are on.
     pub shortcuts: bool,
 }
 
 impl Default for State {
     fn default() -> State {
-        State { is_open: false, shortcuts: true }
+        State { shortcuts: true }
     }
 }
 
-impl Remembers for State {
-    fn begin_run(&mut self) {}
-}
+impl Feature for State {
+    fn habits(&self, player: &Player, lines: &mut Vec<String>) {
+        let say = player.caption.say;
+        lines.extend((!self.shortcuts).then(|| NO_SHORTCUTS.to_owned()));
+        lines.extend((say != Say::default()).then(|| format!("{SAY}{}", say.name())));
+    }
 
-impl Page {
-    pub(crate) fn toggle_help(&mut self, out: &mut Vec<Effect>) {
-        self.help.is_open = !self.help.is_open;
-        out.push(Effect::Focus(if self.help.is_open { Focus::Dialog } else { Focus::Back }));
+    fn resume(&mut self, line: &str, player: &mut Player) {
+        self.shortcuts &= line != NO_SHORTCUTS;
+        if let Some(say) = Say::ALL.into_iter().find(|say| Some(say.name()) == line.strip_prefix(SAY)) {
+            player.caption.choose(say);
+        }
     }
 }

@@ -5,30 +5,17 @@ mod entry;
 pub(crate) mod panel;
 mod table;
 
-use raft::{LogIndex, ServerId};
+use crate::features::prelude::*;
 
-use super::Page;
-use super::command::Remembers;
+use panel::Logs;
+use table::Table;
+
 pub use command::Command;
-pub(crate) use entry::entry;
-pub(crate) use panel::Logs;
-pub(crate) use table::Table;
 
 /// What is visible and selected.
 #[derive(Default)]
 pub struct State {
-    /// The selected cell.
-    pub(super) cell: Option<LogCell>,
     view: LogView,
-}
-
-/// A cell in the table of logs.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct LogCell {
-    /// The server of its row.
-    pub server: ServerId,
-    /// The index of its column; `None` for the column with the state machine.
-    pub index: Option<LogIndex>,
 }
 
 /// The visible part of the logs.
@@ -46,12 +33,21 @@ impl Default for LogView {
     }
 }
 
-impl Remembers for State {}
-
-impl Page {
-    /// Selects a cell, or closes its card. *Why not?* follows.
-    fn choose_cell(&mut self, cell: Option<LogCell>) {
-        self.logs.cell = cell;
-        self.why_not.forget();
+impl Feature for State {
+    fn begin_run(&mut self) {
+        *self = State::default();
     }
+}
+
+pub(super) const PANEL: PanelEntry = PanelEntry {
+    name: "logs",
+    shows: "log and state machine of each server",
+    control: crate::control::button("open-logs", "Logs", "Logs").help("Show the logs of all servers"),
+    is_wide: false,
+    pane: Pane::new(Follows::Events, |hall, on| logs(&hall.enter(), on).into()),
+};
+
+fn logs(room: &Room<State>, on: &Callback<crate::features::Command>) -> Html {
+    let (table, entry) = (Rc::new(Table::new(room, room.extent)), entry::entry(room, on));
+    html! { <Logs {table} selected={room.selected_server()} {entry} {on} /> }
 }

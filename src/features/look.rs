@@ -1,28 +1,27 @@
 //! What the page shows.
 
 mod command;
-mod habits;
-mod scene;
-mod select;
 
 use crate::features::prelude::*;
 
 pub use command::Command;
-pub use scene::Touch;
+
+/// `www/poster.js` reads this preference, too.
+const SCENE: &str = "scene ";
 
 /// What the visitor prefers.
 #[derive(Default)]
 pub struct State {
     /// The scene that the visitor chose last.
-    last_scene: Option<Scene>,
-    /// How often clients will send requests automatically, once the visitor has all tools.
-    load: Option<Duration>,
-    /// Whether it was tried to fill the screen, which needs a key or a click.
-    pub(crate) has_filled_screen: bool,
-    /// Whether messages jump instead of moving smoothly.
-    pub reduced_motion: bool,
+    pub(super) last_scene: Option<Scene>,
 }
 
-impl Remembers for State {
-    fn begin_run(&mut self) {}
+impl Feature for State {
+    fn habits(&self, _: &Player, lines: &mut Vec<String>) {
+        lines.extend(self.last_scene.map(|scene| format!("{SCENE}{}", scene.name())));
+    }
+
+    fn resume(&mut self, line: &str, _: &mut Player) {
+        self.last_scene = line.strip_prefix(SCENE).and_then(Scene::named).or(self.last_scene);
+    }
 }

@@ -1,212 +1,203 @@
-//! A playground as a whole: how it begins, and what follows from a change.
+//! A playground as a whole: the one door for commands, and the hooks that follow each of them.
 
-use lessons::Lesson;
-use sim::Setup;
+use std::ops::Deref;
 
-use super::Page;
-use super::lesson::Reading;
-use super::notices::Until;
-use super::time::Start;
-use crate::features::prelude::*;
-use crate::model::Model;
-use crate::model::run::{fresh, start_of};
-use crate::settings::Panels;
+use experiment::SessionError;
+use player::ANSWER_FIRST;
+use scenario::Scenario;
 
-/// A page that stays open overnight must not grow, so logs and checks are compacted.
-const COMPACT_AFTER: Option<u32> = Some(250);
+use super::prelude::*;
+use super::shared::locks::locked;
+use super::shared::options::Options;
+use super::{Features, Page, opening, scenarios, time};
+use crate::features::shared::offer::Offered;
+use crate::features::shared::screen::Redraw;
+
+impl Deref for Page {
+    type Target = Player;
+
+    fn deref(&self) -> &Player {
+        &self.player
+    }
+}
 
 impl Page {
     /// A new playground.
     pub fn new(options: &Options, seed: u64, notices: Vec<String>) -> Page {
-        let setup = Setup {
-            servers: options.servers,
-            seed,
-            load_interval: options.load,
-            compact_after: COMPACT_AFTER,
-            ..Setup::default()
-        };
-        let mut page = Page::of(Model::new(fresh(setup)));
-        page.set_speed(Some(options.speed));
-        page.set_playing(options.autoplay.unwrap_or(true));
-        (page.model.panels, page.model.allowed) = (options.panels, options.controls.clone());
-        page.model.presents = options.present;
-        page.model.tab = options.panels.first_tab();
-        page.open_wanted(options);
-        for notice in notices {
-            page.note(notice, true, Until::Dismissed);
+        let (player, is_open) = options.player(seed, notices);
+        let mut page = Page { player, screen: Screen::default(), features: Features::default() };
+        let screen = &mut page.screen;
+        (screen.panels, screen.tab, screen.allowed) =
+            (options.panels, options.panels.first_tab(), options.controls.clone());
+        // The author sees the errors.
+        if let Some(text) =
+            options.text.as_ref().filter(|text| !is_open && screen.can_edit() && Scenario::is_meant(text))
+        {
+            screen.then(scenarios::Command::Correct(text.clone()));
         }
-        page.opening.starts_at(Start::of(options));
-        // A link still has to be unpacked.
-        if options.link.is_none() {
-            page.begin_where_wanted();
-        }
+        page.change(|_| {});
+        page.screen.tab = if is_open { options.panels.first_tab() } else { page.screen.tab };
         page
     }
 
-    fn open_wanted(&mut self, options: &Options) {
-        self.lesson.student.clone_from(&options.student);
-        self.lesson.earlier.clone_from(&options.answers);
-        match (&options.text, options.scenario) {
-            (Some(text), _) => self.open_own(text),
-            (None, Some(lesson)) => self.open_lesson(lesson),
-            (None, None) => {}
+    /// Carries out a command of the visitor and adds its side effects to `out`. If it is locked or not available, the
+    /// visitor is told why.
+    pub fn update(&mut self, command: impl Into<Command>, out: &mut Vec<Effect>) {
+        let command = command.into();
+        let is_next_part =
+            matches!(&command, Command::Opening(opening::Command::OpenPart(part)) if 0 < part.from);
+        let (told, is_idle) = (self.notices.told(), command.control().is_idle || is_next_part);
+        if let Some(why) = self.lock(&command) {
+            self.player.notify(why);
+        } else if let Offer::No(why) = command.offer(self) {
+            self.player.refuse(why);
+            out.extend((why == Refusal::Said(ANSWER_FIRST)).then_some(Effect::Focus(Focus::Answers)));
+        } else {
+            self.update_for_page(command, out);
         }
-        self.fit_scene();
-        if let Some(seed) = options.seed.filter(|_| self.has_scenario() && !self.is_homework()) {
-            self.start(seed);
+        if !is_idle {
+            self.player.drop_notices(told);
         }
     }
 
-    /// Wherever a lesson for beginners opens, it has little around it, unless the host page names panels.
-    fn fit_scene(&mut self) {
-        if self.model.panels == Panels::default() && self.current_lesson().is_some_and(Lesson::is_basic) {
-            self.model.scene = Scene::Simple;
+    /// The same for the host page, which may do everything.
+    pub fn update_for_page(&mut self, command: impl Into<Command>, out: &mut Vec<Effect>) {
+        let scene = self.scene;
+        match command.into() {
+            Command::Time(time::Command::Pass(elapsed_us)) => self.pass(elapsed_us),
+            command => self.run(command),
         }
+        self.settle();
+        if scene == Scene::Lessons && self.scene != scene {
+            // All of the page is new, so a screen reader would read nothing of it.
+            self.screen.focus(Focus::Lesson);
+        }
+        out.append(&mut self.screen.effects);
     }
 
-    /// The host page has changed a setting, and the run goes on.
-    pub(crate) fn adapt(&mut self, name: &str, (options, wrong): (Options, Vec<String>)) {
-        match name {
-            "speed" => self.set_speed(Some(options.speed)),
-            "panels" => {
-                (self.model.panels, self.model.tab) = (options.panels, options.panels.first_tab());
-                self.model.scene = Scene::Full;
-                self.fit_scene();
+    /// Changes the player in a way that has no command.
+    pub fn change<T>(&mut self, change: impl FnOnce(&mut Player) -> T) -> T {
+        let result = change(&mut self.player);
+        self.settle();
+        result
+    }
+
+    fn run(&mut self, command: Command) {
+        command.instead(self).unwrap_or(command).run(self);
+    }
+
+    fn pass(&mut self, elapsed_us: u64) {
+        let (was_under_way, wanted_frames) = (self.is_under_way(), self.wants_frames());
+        let Page { player, screen, features } = self;
+        player.frame(elapsed_us, &mut |run| features.see(run));
+        features.each_mut().for_each(|feature| feature.pass(elapsed_us, player, screen));
+        self.screen.redraw = match () {
+            // Nobody can read what the cursor passes on its way, and drawing all of it takes longer than the way.
+            () if self.is_under_way() => Redraw::Played(0),
+            // There may be no later frame to show the result.
+            () if was_under_way || wanted_frames && !self.wants_frames() => Redraw::All,
+            () => Redraw::Played(elapsed_us),
+        };
+    }
+
+    /// Tells all features what has happened, and runs the commands that follow from it.
+    fn settle(&mut self) {
+        loop {
+            let Page { player, screen, features } = self;
+            player.settle();
+            let cues = player.take_cues();
+            for cue in &cues {
+                screen.hear(cue, player);
+                for feature in features.each_mut() {
+                    if let Cue::RunBegan = cue {
+                        feature.begin_run();
+                    }
+                    feature.hear(cue, player, screen);
+                }
             }
-            _ => self.model.allowed = options.controls,
+            match screen.next.pop_front() {
+                Some(command) => self.run(command),
+                None if cues.is_empty() => break,
+                None => {}
+            }
         }
-        if let Some(wrong) = wrong.into_iter().find(|wrong| wrong.starts_with(name)) {
-            self.note(wrong, true, Until::Dismissed);
-        }
-    }
-
-    /// Before each command.
-    pub(super) fn prepare(&mut self, out: &mut Vec<Effect>) {
-        if !matches!(self.model.selection, Some(Selected::Message(_))) {
-            self.message.focus_next = None;
-        }
-        self.go_on_to_start(out);
-    }
-
-    /// After each command.
-    pub(super) fn settle(&mut self, out: &mut Vec<Effect>) {
-        self.go_on_with_orders(out);
-        self.follow_progress(out);
-        self.follow_homework();
-        self.follow_space_time();
-    }
-
-    /// The current state of the cluster.
-    pub fn world(&self) -> &World {
-        self.model.run.world()
-    }
-
-    /// The selected server, if any.
-    pub fn selected_server(&self) -> Option<ServerId> {
-        match self.model.selection {
-            Some(Selected::Server(server)) => Some(server),
-            _ => None,
+        let Page { player, screen, features } = self;
+        features.each_mut().for_each(|feature| feature.follow(player, screen));
+        let is_only_for_show = player.scene == Scene::Welcome && screen.reduced_motion;
+        player.set_waiting(screen.has_any_dialog() || screen.is_unpacking || is_only_for_show);
+        if std::mem::take(&mut screen.has_new_habit) {
+            let mut lines = Vec::new();
+            features.each().for_each(|feature| feature.habits(player, &mut lines));
+            screen.effects.push(Effect::Remember(lines.join("\n")));
         }
     }
 
-    /// The seed of this run.
-    pub fn seed(&self) -> u64 {
-        self.world().setup().seed
+    /// Restores the preferences of an earlier visit. Unknown lines are ignored.
+    pub fn resume(&mut self, habits: &str) {
+        for line in habits.lines() {
+            self.features.each_mut().for_each(|feature| feature.resume(line, &mut self.player));
+        }
     }
 
-    /// Where the focus goes if its element is gone: from a message that has arrived to its receiver, for
-    /// beginners to what they can do next, otherwise to the playground.
+    /// A visitor opens the page without asking for anything else: the first time with a welcome, and later where they were.
+    pub fn welcome(&mut self) {
+        let scene = self.features.look.last_scene.unwrap_or(Scene::Welcome);
+        self.change(|player| player.welcome(scene));
+    }
+
+    /// Whether the page needs frames.
+    pub fn wants_frames(&self) -> bool {
+        self.player.wants_frames() || self.is_busy()
+    }
+
+    /// Whether a feature has work for the next frame.
+    pub fn is_busy(&self) -> bool {
+        self.features.each().any(Feature::is_busy)
+    }
+
+    /// The session as text, for links, files and reloads.
+    ///
+    /// # Errors
+    ///
+    /// If the beginning of the run is no longer in memory.
+    pub fn session(&self) -> Result<String, SessionError> {
+        self.screen.session(self)
+    }
+
+    /// Where the focus goes if its element is gone: from a message that has arrived to its receiver, for beginners to what they
+    /// can do next, otherwise to the playground.
     pub fn focus_after_loss(&self) -> Focus {
-        match self.message.focus_next {
+        match self.features.message.focus_next {
             Some(server) => Focus::On(Selected::Server(server)),
-            None if self.model.scene == Scene::Full => Focus::Root,
+            None if self.scene == Scene::Full => Focus::Root,
             None => Focus::Turn,
         }
     }
 
-    /// Starts another run. The selected server stays selected if there is one with its number.
-    pub(crate) fn begin(&mut self, run: Experiment) {
-        let reading = Reading::of(&run);
-        self.begin_reading(run, reading);
+    /// Why the visitor may not do this, if so.
+    pub fn lock(&self, command: &Command) -> Option<String> {
+        self.screen.allowed.missing(command.control()).or_else(|| command.missing(self)).map(locked)
     }
 
-    /// The same, if the scenario's text is known.
-    pub(crate) fn begin_reading(&mut self, run: Experiment, reading: Reading) {
-        self.stop();
-        self.release();
-        let server = self.selected_server().filter(|server| run.world().host(*server).is_some());
-        self.begin_anew();
-        self.lesson.reading = reading;
-        self.model.selection = server.map(Selected::Server);
-        self.model.changed = Default::default();
-        self.change_run(run);
-        if self.model.tab == Tab::Compare {
-            self.model.tab = self.model.panels.first_tab();
+    /// Whether a command is available at the moment.
+    pub fn offer(&self, command: &Command) -> Offer {
+        let control = command.control();
+        let is_hidden = control.panel.is_some_and(|panel| !self.screen.visible(self).has(panel));
+        if is_hidden || self.screen.allowed.missing(control).is_some() {
+            Offer::Absent
+        } else {
+            command.offer(self)
         }
     }
 
-    /// The same for a run that is reopened at the cursor.
-    pub(crate) fn reopen(&mut self, run: Experiment) {
-        let start = start_of(&run);
-        self.begin(run);
-        self.model.start = start;
-    }
-
-    /// Replaces the run, and returns the one from before.
-    pub(crate) fn change_run(&mut self, run: Experiment) -> Experiment {
-        self.model.start = run.moment();
-        self.model.runs += 1;
-        let before = std::mem::replace(&mut self.model.run, run);
-        self.follow();
-        before
-    }
-
-    /// The open panel below the logs. On narrow screens it may be the logs.
-    pub fn open_panel(&self) -> Tab {
-        if self.model.tab == Tab::Logs { self.model.panels.below_logs() } else { self.model.tab }
-    }
-
-    /// Whether a panel is open.
-    pub fn is_open(&self, tab: Tab) -> bool {
-        self.open_panel() == tab
-    }
-
-    /// Whether a dialog is open. Nothing behind it can be used.
-    pub fn has_dialog(&self) -> bool {
-        self.help.is_open
-            || self.share.dialog().is_some()
-            || self.embed.is_open()
-            || self.opening.asks_for_fields()
-    }
-
-    /// Opens a panel beside the stage, unless it is hidden.
-    pub(crate) fn open_tab(&mut self, tab: Tab) {
-        if self.model.panels.shows(Panel::Tab(tab)) {
-            self.model.tab = tab;
-        }
-    }
-
-    /// A panel that was not opened by its tab gets the focus, so that a screen reader announces it.
-    pub(crate) fn enter_panel(&self, before: Tab, out: &mut Vec<Effect>) {
-        if self.open_panel() != before {
-            out.push(Effect::Focus(Focus::Panel));
-        }
-    }
-
-    /// Updates what depends on the run, such as the caption and the card of a message, which closes when
-    /// the message is gone.
-    pub(crate) fn follow(&mut self) {
-        self.caption.follow(self.model.run.feed());
-        self.follow_comparison();
-        self.follow_story();
-        self.follow_answer();
-        self.follow_evidence();
-        if let Some(Selected::Message(id)) = self.model.selection
-            && self.world().flight(id).is_none()
-        {
-            self.model.selection = None;
-            self.release();
-        }
+    /// A command, with the reason if it is not available.
+    pub(crate) fn offered(&self, command: Command) -> Offered {
+        let refusal = match self.offer(&command) {
+            Offer::No(why) => Some(why),
+            Offer::Absent => self.screen.allowed.missing(command.control()).map(|_| Refusal::Locked),
+            Offer::Yes => None,
+        };
+        (command, refusal)
     }
 }
 

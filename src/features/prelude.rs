@@ -3,14 +3,20 @@
 pub(crate) use std::rc::Rc;
 
 pub(crate) use experiment::Experiment;
+pub(crate) use player::{Cue, Player, Refusal, Scene, Selected};
 pub(crate) use raft::{Duration, ServerId, ServerSet, Time};
 pub(crate) use sim::{Host, Moment, World};
 pub(crate) use yew::prelude::*;
 
-pub(crate) use super::command::Offer;
-pub(in crate::features) use super::command::{Remembers, commands};
-pub(crate) use super::draw::{button, click};
-pub(crate) use super::{Command, Page};
-pub(crate) use crate::model::{Effect, Focus, Refusal, Scene, Selected};
-pub(crate) use crate::settings::{Options, Panel, Tab};
+pub(crate) use super::shared::command::Does;
+pub(in crate::features) use super::shared::command::commands;
+pub(crate) use super::shared::draw::{button, click};
+pub(crate) use super::shared::feature::Feature;
+pub(crate) use super::shared::offer::Offer;
+pub(crate) use super::shared::pane::{Follows, Pane, PanelEntry};
+pub(crate) use super::shared::panels::Panel;
+pub(crate) use super::shared::room::{Hall, Room};
+pub(crate) use super::shared::screen::Screen;
+pub(crate) use super::{Command, Tab};
+pub(crate) use crate::effect::{Effect, Focus};
 pub(crate) use crate::text;

@@ -9,11 +9,10 @@ mod text;
 use std::rc::Rc;
 
 use scenario::ScenarioError;
-use sim::Setup;
 
-use super::command::Remembers;
+use crate::features::prelude::*;
+
 pub use command::Command;
-pub(crate) use text::{Editor, Written, Wrong};
 
 /// The tabs of the panel.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
@@ -44,10 +43,30 @@ pub struct State {
     typed_us: Option<u64>,
     /// The errors for screen readers.
     pub(super) told: String,
-    /// The setup to return to when the lesson is closed.
-    pub(super) free: Option<Setup>,
 }
 
-impl Remembers for State {
-    fn begin_run(&mut self) {}
+impl Feature for State {
+    fn hear(&mut self, cue: &Cue, player: &mut Player, _: &mut Screen) {
+        if let Cue::Opened(before) = cue {
+            self.keep_draft(before.as_deref(), player);
+        }
+    }
+
+    fn pass(&mut self, elapsed_us: u64, _: &mut Player, _: &mut Screen) {
+        self.tell_errors(elapsed_us);
+    }
+
+    fn is_busy(&self) -> bool {
+        self.typed_us.is_some()
+    }
 }
+
+pub(super) const PANEL: PanelEntry = PanelEntry {
+    name: "scenario",
+    shows: "lessons, scenario text and console",
+    control: crate::control::button("open-scenario", "Scenario", "Lessons and scenarios")
+        .help("Open a lesson, edit its text, or use the console")
+        .keys(&["O"]),
+    is_wide: true,
+    pane: Pane::new(Follows::Actions, |hall, on| panel::scenario(&hall.enter(), on).into()),
+};

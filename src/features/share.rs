@@ -2,16 +2,15 @@
 
 mod command;
 pub(crate) mod dialog;
-mod session;
 
 use experiment::SessionError;
 
-use super::command::Remembers;
 pub use command::Command;
-pub(crate) use dialog::only_here;
 
 /// Many programs cut longer addresses.
 pub const LONGEST_LINK: usize = 8_000;
+
+const DIALOG: &str = "share";
 
 /// The dialog, while it is open.
 #[derive(Default)]
@@ -24,11 +23,19 @@ pub struct Dialog {
     session: Result<String, SessionError>,
     /// `None` until the link is ready.
     link: Option<String>,
-    /// The number of notices so far. Later ones appear in the dialog.
-    told: u64,
 }
 
-impl Remembers for State {}
+impl Feature for State {
+    fn hear(&mut self, cue: &Cue, _: &mut Player, screen: &mut Screen) {
+        if let Cue::RunBegan = cue {
+            screen.forget_dialog(DIALOG);
+        }
+    }
+
+    fn follow(&mut self, _: &Player, screen: &mut Screen) {
+        self.dialog.take_if(|_| !screen.has_dialog(DIALOG));
+    }
+}
 
 impl State {
     /// The state of the dialog, while it is open.
@@ -43,3 +50,5 @@ impl Dialog {
         self.link.as_deref().filter(|link| link.len() <= LONGEST_LINK)
     }
 }
+
+use crate::features::prelude::*;

@@ -2,6 +2,7 @@
 
 mod arc;
 mod bar;
+mod beside;
 mod clients;
 mod command;
 mod gaze;
@@ -19,17 +20,17 @@ mod tools;
 mod traces;
 pub mod traffic;
 
+use player::Dropped;
+use sim::BranchId;
+
 use crate::features::prelude::*;
 
-pub use command::Command;
-pub(crate) use gaze::Gaze;
-pub(crate) use islands::{Group, groups, whole};
-pub(crate) use legend::symbols;
-pub(crate) use picture::{
-    Ground, PictureProps, PictureView, bar, ground, lease_holders, picture, view, view_on,
-};
-pub(crate) use ring::{Point, draw_arrow};
 use traffic::Traffic;
+
+pub(crate) use beside::{beside, name_of_shown};
+pub use command::Command;
+pub(crate) use legend::symbols;
+pub(crate) use picture::PANE;
 
 /// What the visitor does with the network, and what can be seen of it.
 #[derive(Default)]
@@ -38,7 +39,9 @@ pub struct State {
     pub(super) tool: Option<Tool>,
     /// The chosen link, with the lower number first.
     pub(super) link: Option<(ServerId, ServerId)>,
-    pub(super) traffic: Traffic,
+    traffic: Traffic,
+    /// The message that the visitor dropped last, and on which branch.
+    dropped: Option<(Dropped, BranchId)>,
 }
 
 /// The selected tool. Without one, a click on a server opens its card.
@@ -50,21 +53,33 @@ pub enum Tool {
     Cut(Option<ServerId>),
 }
 
-impl Remembers for State {}
+impl Feature for State {
+    fn begin_run(&mut self) {
+        *self = State::default();
+    }
+
+    fn hear(&mut self, cue: &Cue, player: &mut Player, _: &mut Screen) {
+        if let Cue::Dropped(dropped) = cue {
+            self.dropped = Some((dropped.clone(), player.run.branch().id()));
+        }
+    }
+
+    fn see(&mut self, run: &Experiment) {
+        self.traffic.note(run.happened());
+    }
+
+    fn pass(&mut self, _: u64, player: &mut Player, _: &mut Screen) {
+        self.traffic.now = player.world().now();
+    }
+}
 
 impl State {
-    /// Whether the visitor selects the servers of one side of a partition.
-    pub(super) fn is_parting(&self) -> bool {
-        matches!(self.tool, Some(Tool::Part(_)))
-    }
-
-    /// Whether the visitor uses a tool, so that clicks on servers don't open cards.
-    pub(super) fn has_tool(&self) -> bool {
-        self.tool.is_some()
-    }
-
-    /// Puts them away; true if there was one.
-    pub(super) fn put_away(&mut self) -> bool {
-        self.tool.take().is_some() | self.link.take().is_some()
+    /// The message that the visitor dropped last, if that was on this branch and before now.
+    fn dropped(&self, run: &Experiment) -> Option<&Dropped> {
+        let (dropped, branch) = self.dropped.as_ref()?;
+        let is_here = *branch == run.branch().id()
+            && dropped.at <= run.world().now()
+            && run.world().flight(dropped.id).is_none();
+        is_here.then_some(dropped)
     }
 }

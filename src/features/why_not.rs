@@ -6,7 +6,6 @@ mod question;
 
 use scenario::Question;
 
-use super::command::Remembers;
 pub use command::Command;
 
 /// What the visitor asks.
@@ -16,11 +15,24 @@ pub struct State {
     asked: Option<Question>,
 }
 
-impl Remembers for State {}
-
-impl State {
-    /// The question follows the selection again.
-    pub(super) fn forget(&mut self) {
-        self.asked = None;
+impl Feature for State {
+    fn hear(&mut self, cue: &Cue, _: &mut Player, _: &mut Screen) {
+        if let Cue::RunBegan | Cue::Selected = cue {
+            // The question follows the selection again.
+            self.asked = None;
+        }
     }
 }
+
+pub(super) const PANEL: PanelEntry = PanelEntry {
+    name: "why-not",
+    shows: "reasons why something has not happened",
+    control: crate::control::button("open-why-not", "Why not?", "Why not?")
+        .help("Explain why something has not happened")
+        .keys(&["w"]),
+    is_wide: false,
+    pane: Pane::new(Follows::Events, |hall, on| panel::why_not(&hall.enter(), on).into())
+        .unless(Player::waits_for_answer),
+};
+
+use crate::features::prelude::*;

@@ -1,36 +1,37 @@
 //! The caption: the latest important event, large enough for the last row of a lecture hall.
 
+use player::Commits;
+
 use crate::features::lesson::step::{has_words, lesson};
 use crate::features::prelude::*;
-use crate::model::commits::Commits;
 use crate::page::simple;
 use crate::ui::memo;
 use crate::words::{Explained, marked};
 
 /// The area above the stage: the caption or the current step of a lesson, with its announcements.
-pub(crate) fn caption(page: &Page, on: &Callback<Command>) -> Html {
+pub(crate) fn caption(hall: &Hall, on: &Callback<Command>) -> Html {
     html! {
         <div class="caption">
-            if page.model.scene != Scene::Full {
-                { simple::sentence(page) }
-            } else if has_words(page) {
-                { lesson(page, on) }
+            if hall.scene != Scene::Full {
+                { simple::sentence(hall) }
+            } else if has_words(hall) {
+                { lesson(&hall.enter(), on) }
             } else {
-                { latest(page) }
+                { latest(hall) }
             }
             // For beginners, the events have too many technical words.
-            if page.is_plain() {
-                { simple::spoken(page) }
+            if hall.is_plain() {
+                { simple::spoken(hall) }
             } else {
-                { spoken(page) }
+                { spoken(hall) }
             }
         </div>
     }
 }
 
 /// The announcements for screen readers.
-pub(crate) fn spoken(page: &Page) -> Html {
-    let caption = &page.caption;
+pub(crate) fn spoken(player: &Player) -> Html {
+    let caption = &player.caption;
     // A new element is announced even if the text is the same.
     html! { <div class="unseen" aria-live="polite"><p key={caption.times_spoken()}>{ caption.spoken() }</p></div> }
 }
@@ -56,10 +57,10 @@ fn number(number: u64) -> String {
     WORDS.get(number as usize).map_or_else(|| text::thousands(number), |word| (*word).to_owned())
 }
 
-fn latest(page: &Page) -> Html {
-    let (headline, detail) = match page.headline() {
+fn latest(player: &Player) -> Html {
+    let (headline, detail) = match player.headline() {
         Some(sentence) => (sentence.headline.clone(), sentence.detail.clone()),
-        None => beginning(page.world().hosts().len()),
+        None => beginning(player.world().hosts().len()),
     };
     memo(draw, (headline, detail))
 }
@@ -90,12 +91,13 @@ fn beginning(servers: usize) -> (String, String) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::features::{stage, time};
+    use crate::features::shared::options::Options;
+    use crate::features::{Page, stage, time};
 
     #[test]
     fn the_summary_has_the_leader_and_the_number_of_committed_entries() {
         let mut page = Page::new(&Options::default(), 1, Vec::new());
-        assert_eq!(summary(&page.model.run), "Five servers. There is no leader. No entry is committed.");
+        assert_eq!(summary(&page.run), "Five servers. There is no leader. No entry is committed.");
         page.update(
             Command::Time(time::Command::To(time::Step::Next(experiment::Landmark::Election))),
             &mut Vec::new(),
@@ -110,11 +112,11 @@ mod tests {
         );
         let leader = page.world().leader().expect("there is a leader");
         let expected = format!("Five servers. {leader} leads term 1. One entry is committed.");
-        assert_eq!(summary(&page.model.run), expected);
+        assert_eq!(summary(&page.run), expected);
         for server in raft::ServerSet::first(5).iter() {
             let crash = sim::Action::Server(server, sim::ServerAction::Crash);
             page.act(crash);
         }
-        assert_eq!(summary(&page.model.run), "Five servers. There is no leader. One entry is committed.");
+        assert_eq!(summary(&page.run), "Five servers. There is no leader. One entry is committed.");
     }
 }

@@ -3,17 +3,17 @@
 mod simple;
 
 use check::{Judges, Property, Verdict};
+use player::{WrongDecision, broken, broken_later, mistakes};
 use raft::Flaw;
 use scenario::{Sentence, narrate_mistake, narrate_verdict};
 
 use crate::control::icon;
-use crate::features::draw::{icon, worded};
-use crate::features::evidence::{broken, broken_later};
-use crate::features::opening::log::{Wrong, mistakes};
 use crate::features::prelude::*;
 use crate::features::scenarios::Part;
+use crate::features::shared::draw::{icon, worded};
 use crate::features::{cluster, evidence, help, look, scenarios, share};
 use crate::ui::menu;
+
 pub(crate) use simple::simple;
 
 /// A broken guarantee, or a wrong decision.
@@ -43,22 +43,22 @@ fn later((property, moment): (Property, Moment)) -> Broken {
 }
 
 /// A wrong decision of another implementation.
-fn decided(wrong: &Wrong) -> Broken {
+fn decided(wrong: &WrongDecision) -> Broken {
     let Sentence { headline, detail, .. } = narrate_mistake(wrong.server, wrong.mistake);
     let control = Command::Evidence(evidence::Command::GoToBreak(wrong.moment));
     Broken { short: "mistake".to_owned(), headline, detail, at: wrong.moment.at, control }
 }
 
 /// The header.
-pub(crate) fn header(page: &Page, on: &Callback<Command>) -> Html {
-    let has_flaws = !page.world().setup().flaws().is_empty();
+pub(crate) fn header(hall: &Hall, on: &Callback<Command>) -> Html {
+    let has_flaws = !hall.world().setup().flaws().is_empty();
     html! {
         <div class={classes!("top", has_flaws.then_some("stamped"))}>
             <p class="title">{ "Raft" }<span>{ " Playground" }</span></p>
-            { run(page, on) }
-            { stamp(page, on) }
+            { run(hall, on) }
+            { stamp(hall, on) }
             <span class="grow" />
-            { verdict(page, on) }
+            { verdict(hall, on) }
             { button(share::Command::Open, None, on) }
             { button(help::Command::Toggle, None, on) }
         </div>
@@ -66,13 +66,13 @@ pub(crate) fn header(page: &Page, on: &Callback<Command>) -> Html {
 }
 
 /// The run, with a menu to restart it or to open another one.
-fn run(page: &Page, on: &Callback<Command>) -> Html {
-    let title = page.scenario_title();
-    let has_scenarios = page.model.panels.shows(Panel::Tab(Tab::Scenario));
+fn run(hall: &Hall, on: &Callback<Command>) -> Html {
+    let title = hall.scenario_title();
+    let has_scenarios = hall.screen.panels.shows(Panel::Tab(Tab::Scenario));
     let name = html! {
         <>
             <b class="played">{ title.unwrap_or("Free play").to_owned() }</b>
-            <small>{ "seed " }<b data-show="seed">{ page.seed() }</b></small>
+            <small>{ "seed " }<b data-show="seed">{ hall.seed() }</b></small>
             { icon(icon::DOWN) }
         </>
     };
@@ -87,7 +87,7 @@ fn run(page: &Page, on: &Callback<Command>) -> Html {
                 }
                 { button(scenarios::Command::Leave, None, on) }
             }
-            if page.model.has_address {
+            if hall.screen.has_address {
                 { worded(look::Command::Show(Scene::Welcome), "Start page", on) }
             }
             { button(look::Command::Present, None, on) }
@@ -99,8 +99,8 @@ fn run(page: &Page, on: &Callback<Command>) -> Html {
 }
 
 /// Shown while a flaw is on, because this is not correct Raft. Opens the switch.
-fn stamp(page: &Page, on: &Callback<Command>) -> Html {
-    let flaws: Vec<Flaw> = page.world().setup().flaws().iter().collect();
+fn stamp(hall: &Hall, on: &Callback<Command>) -> Html {
+    let flaws: Vec<Flaw> = hall.world().setup().flaws().iter().collect();
     let Some(&first) = flaws.first() else {
         return Html::default();
     };
@@ -115,10 +115,10 @@ fn stamp(page: &Page, on: &Callback<Command>) -> Html {
             <b>{ first.name() }{ more }</b>
         </>
     };
-    if page.keeps_secret() {
+    if hall.screen.keeps_secret {
         return html! { <p class="stamp">{ "⚠ broken Raft" }</p> };
     }
-    if !page.model.panels.shows(Panel::Tab(Tab::World)) {
+    if !hall.screen.panels.shows(Panel::Tab(Tab::World)) {
         return html! { <p class="stamp">{ words }</p> };
     }
     html! {
@@ -130,8 +130,8 @@ fn stamp(page: &Page, on: &Callback<Command>) -> Html {
 }
 
 /// What Raft doesn't allow: broken guarantees, now or later on this branch, and the first wrong decision in a log.
-fn verdict(page: &Page, on: &Callback<Command>) -> Html {
-    let run = &page.model.run;
+fn verdict(player: &Player, on: &Callback<Command>) -> Html {
+    let run = &player.run;
     let violations = run.judges().violations();
     let mut broken: Vec<Broken> =
         broken(violations).into_iter().map(|found| now(violations, found)).collect();
@@ -144,7 +144,7 @@ fn verdict(page: &Page, on: &Callback<Command>) -> Html {
     let (class, short) = match (broken.first(), later.first()) {
         (Some(first), _) => ("broken", format!("✕ {}", first.short)),
         // Nothing can be wrong in a log without decisions.
-        (None, _) if is_unread(page) => ("unread", "? nothing checked".to_owned()),
+        (None, _) if is_unread(player) => ("unread", "? nothing checked".to_owned()),
         (None, Some(_)) => ("safe", "✓ safe so far".to_owned()),
         (None, None) => ("safe", "✓ safe".to_owned()),
     };
@@ -158,7 +158,7 @@ fn verdict(page: &Page, on: &Callback<Command>) -> Html {
             }
         </>
     };
-    let events = text::count(page.world().events(), "event", "events");
+    let events = text::count(player.world().events(), "event", "events");
     let promises = html! {
         <ul>
             if class == "unread" {
@@ -181,8 +181,8 @@ fn verdict(page: &Page, on: &Callback<Command>) -> Html {
 }
 
 /// Whether the page shows a log in which no decision was read.
-fn is_unread(page: &Page) -> bool {
-    let world = page.world();
+fn is_unread(player: &Player) -> bool {
+    let world = player.world();
     world.is_replaying() && world.setup().trace.as_ref().is_some_and(|trace| !trace.has_decisions())
 }
 
@@ -220,3 +220,5 @@ fn violation(Broken { headline, detail, at, control, .. }: &Broken, on: &Callbac
         </li>
     }
 }
+
+pub(super) const PANE: Pane = Pane::new(Follows::Time, |hall, on| header(hall, on).into());

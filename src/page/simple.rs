@@ -4,134 +4,134 @@
 mod state;
 
 use lessons::Lesson;
+use player::servers::{all_of, is_any_cut};
+use player::{Above, Say};
 use sim::{Operation, Status};
 
-use crate::features::caption::Say;
-use crate::features::draw::worded;
-use crate::features::lesson::question::{self, Question};
+use crate::features::lesson::question::Question;
 use crate::features::lesson::step::{OFF_COURSE, Sentence, flaws, said, sentence as step};
-use crate::features::lesson::{Above, class, code};
+use crate::features::lesson::{class, code, question};
 use crate::features::prelude::*;
+use crate::features::shared::draw::worded;
 use crate::features::stage::plain;
 use crate::features::{lesson, look, scenarios, server, share, stage, time};
-use crate::model::servers::{all_of, is_any_cut};
 use crate::ui::{aloud, memo};
 
 const RAFT: &str =
     "Raft is a way to keep the same data on several servers, so that it survives when some of them crash.";
 
 /// The sentence above the cluster. It is the name of its group, so that a screen reader reads it if the focus goes there.
-pub(super) fn sentence(page: &Page) -> Html {
-    let text = words(page);
+pub(super) fn sentence(hall: &Hall) -> Html {
+    let text = words(hall);
     // At the end, the last sentence returns, which was read before.
-    let is_new = above(page) == Above::Step && (page.is_at_sentence() || page.sentence().is_none());
-    let live = if is_new { live(page) } else { "off" };
+    let is_new = above(hall) == Above::Step && (hall.is_at_sentence() || hall.sentence().is_none());
+    let live = if is_new { live(hall) } else { "off" };
     html! {
         <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
             <div id="sentence" aria-live={live}>
-                if page.is_plain() {
+                if hall.is_plain() {
                     <p class="sentence" data-sentence="" aria-atomic="true">{ text }</p>
                 } else {
                     { memo(step, Sentence { text, is_past: false, is_told: false }) }
                 }
             </div>
-            { flaws(page) }
+            { flaws(hall) }
         </div>
     }
 }
 
 /// What happens, for screen readers. It changes faster than they read, so they only hear it when something is due.
-pub(super) fn spoken(page: &Page) -> Html {
-    let words = match above(page) {
-        _ if page.is_readers_turn() => state::sentence(page.world()),
-        Above::Event => words(page),
+pub(super) fn spoken(player: &Player) -> Html {
+    let words = match above(player) {
+        _ if player.is_readers_turn() => state::sentence(player.world()),
+        Above::Event => words(player),
         Above::Step | Above::StepBefore => String::new(),
     };
-    let words = aloud(words, page.caption.times_spoken());
-    html! { <div class="unseen" aria-live={live(page)}>{ words }</div> }
+    let words = aloud(words, player.caption.times_spoken());
+    html! { <div class="unseen" aria-live={live(player)}>{ words }</div> }
 }
 
 /// Whether a screen reader reads what changes.
-fn live(page: &Page) -> &'static str {
-    if page.caption.say == Say::Nothing { "off" } else { "polite" }
+fn live(player: &Player) -> &'static str {
+    if player.caption.say == Say::Nothing { "off" } else { "polite" }
 }
 
-fn above(page: &Page) -> Above {
-    match page.model.scene {
+fn above(player: &Player) -> Above {
+    match player.scene {
         Scene::Welcome => Above::Step,
-        _ if page.is_free() => Above::Event,
-        _ => page.above(),
+        _ if player.is_free() => Above::Event,
+        _ => player.above(),
     }
 }
 
-fn words(page: &Page) -> String {
-    match above(page) {
-        _ if page.model.scene == Scene::Welcome => RAFT.to_owned(),
-        Above::Step => said(page, 0),
+fn words(player: &Player) -> String {
+    match above(player) {
+        _ if player.scene == Scene::Welcome => RAFT.to_owned(),
+        Above::Step => said(player, 0),
         // The question itself is below the cluster.
-        Above::StepBefore => said(page, 1),
-        Above::Event if page.is_free() || page.is_readers_turn() => state::sentence(page.world()),
-        Above::Event if page.is_plain() => state::event(page.world()),
-        Above::Event => page.caption.shown().map_or_else(String::new, |told| told.headline.clone() + "."),
+        Above::StepBefore => said(player, 1),
+        Above::Event if player.is_free() || player.is_readers_turn() => state::sentence(player.world()),
+        Above::Event if player.is_plain() => state::event(player.world()),
+        Above::Event => player.caption.shown().map_or_else(String::new, |told| told.headline.clone() + "."),
     }
 }
 
 /// What the reader can do next, below the cluster.
-pub(crate) fn turn(page: &Page, on: &Callback<Command>) -> Html {
-    let acts = match page.model.scene {
-        Scene::Welcome => welcome(page, on),
-        _ if page.is_free() => play(page, on),
-        _ => next(page, on),
+pub(crate) fn turn(hall: &Hall, on: &Callback<Command>) -> Html {
+    let acts = match hall.scene {
+        Scene::Welcome => welcome(hall, on),
+        _ if hall.is_free() => play(hall, on),
+        _ => next(hall, on),
     };
     html! {
         <div class="turn" role="group" aria-label="Your turn" tabindex="-1">
             // It is always there, because a screen reader only reads what changes in it.
-            <div class="told" aria-live={live(page)}>{ told(page) }</div>
+            <div class="told" aria-live={live(hall)}>{ told(hall) }</div>
             { acts }
         </div>
     }
 }
 
 /// The question, its answer, and what to remember.
-fn told(page: &Page) -> Html {
-    let quiz = page.quiz().filter(|_| page.is_trying() || !page.is_free());
-    let question = quiz.and_then(|quiz| Some((quiz.question.text, question::view(page)?)));
+fn told(hall: &Hall) -> Html {
+    let quiz = hall.quiz().filter(|_| hall.is_trying() || !hall.is_free());
+    let question = quiz.and_then(|quiz| Some((quiz.question.text, question::view(hall)?)));
     let is_open = matches!(question, Some((_, Question::Open(_))));
     html! {
         <>
             if let Some((text, question)) = &question {
-                { question::explained(text.as_str(), question, !page.is_plain()) }
+                { question::explained(text.as_str(), question, !hall.is_plain()) }
                 if !is_open {
-                    { class::votes(page) }
+                    { class::votes(&hall.enter()) }
                 }
             }
-            if is_open && page.is_plain() {
-                <p class="unseen">{ plain::drawn(page) }</p>
+            if is_open && hall.is_plain() {
+                <p class="unseen">{ plain::drawn(hall) }</p>
             }
-            if page.is_off_course() {
+            if hall.is_off_course() {
                 <p class="known">{ OFF_COURSE }</p>
-            } else if !page.is_free() && is_at_end(page) {
-                { known(page) }
+            } else if !hall.is_free() && is_at_end(hall) {
+                { known(hall) }
             }
         </>
     }
 }
 
 /// Whether there is nothing left to do in a lesson.
-fn is_at_end(page: &Page) -> bool {
-    !page.has_next_sentence() && page.has_reached_goals()
+fn is_at_end(player: &Player) -> bool {
+    !player.has_next_sentence() && player.has_reached_goals()
 }
 
-fn welcome(page: &Page, on: &Callback<Command>) -> Html {
+fn welcome(hall: &Hall, on: &Callback<Command>) -> Html {
     let lessons = format!("{} short lessons, 10 minutes", lessons::basics().count());
-    let next = page.lesson.progress.next().or_else(|| lessons::basics().next());
+    let next = hall.progress.next().or_else(|| lessons::basics().next());
     html! {
         <>
             if let Some(lesson) = next {
                 { choice(Command::Scenarios(scenarios::Command::Open(lesson.name)), "Learn Raft", if lesson.is_basic() { &lessons } else { lesson.title() }, on) }
             }
             { choice(Command::Look(look::Command::Show(Scene::Simple)), "Let me play", "crash a server and watch", on) }
-            if page.offer(&share::Command::PickFile.into()) == Offer::Yes {
+            if hall.offer(share::Command::PickFile) == Offer::Yes {
                 <p class="hint">{ "Have you written Raft yourself? " }{ worded(share::Command::PickFile, "Open your own log", on) }</p>
             }
         </>
@@ -144,40 +144,39 @@ fn choice(control: Command, words: &'static str, about: &str, on: &Callback<Comm
 
 // ── Lessons ──
 
-fn next(page: &Page, on: &Callback<Command>) -> Html {
+fn next(hall: &Hall, on: &Callback<Command>) -> Html {
     let control = |control| button(Command::from(control), None, on);
-    match question::view(page) {
+    match question::view(hall) {
         Some(Question::Open(answers)) => {
-            let others =
-                html! { <>{ class::show_answer(page, on) }{ page.button(lesson::Command::Back, on) }</> };
+            let others = html! { <>{ class::show_answer(&hall.enter(), on) }{ hall.button(lesson::Command::Back, on) }</> };
             question::answers(&answers, others, on)
         }
-        _ if is_at_end(page) => html! {
+        _ if is_at_end(hall) => html! {
             <>
-                { code(page, on) }
-                { way(page, onward(page, on), worded(Command::Look(look::Command::Show(Scene::Simple)), "Free play", on), on) }
+                { code(hall, on) }
+                { way(hall, onward(hall, on), worded(Command::Look(look::Command::Show(Scene::Simple)), "Free play", on), on) }
             </>
         },
-        _ if page.is_readers_turn() => html! {
+        _ if hall.is_readers_turn() => html! {
             <>
-                <p class="state">{ state::sentence(page.world()) }</p>
+                <p class="state">{ state::sentence(hall.world()) }</p>
                 <p class="hint">{ HANDS_ON }{ " " }{ worded(Command::Lesson(lesson::Command::ShowMe), "Show me how", on) }</p>
-                { page.button(lesson::Command::Back, on) }
+                { hall.button(lesson::Command::Back, on) }
             </>
         },
         question => {
             let can_try = matches!(question, Some(Question::Decided { can_try: true, .. }));
             let try_it = if can_try { control(lesson::Command::TryIt) } else { Html::default() };
-            way(page, control(lesson::Command::Next), try_it, on)
+            way(hall, control(lesson::Command::Next), try_it, on)
         }
     }
 }
 
 /// The way back and the way forward, which are at the same place in each step.
-fn way(page: &Page, forward: Html, other: Html, on: &Callback<Command>) -> Html {
+fn way(hall: &Hall, forward: Html, other: Html, on: &Callback<Command>) -> Html {
     html! {
         <div class="way">
-            <div>{ page.button(lesson::Command::Back, on) }</div>
+            <div>{ hall.button(lesson::Command::Back, on) }</div>
             <div class="forward">{ forward }</div>
             <div>{ other }</div>
         </div>
@@ -185,14 +184,14 @@ fn way(page: &Page, forward: Html, other: Html, on: &Callback<Command>) -> Html 
 }
 
 /// At the end of a lesson: what to remember, and what comes next.
-fn known(page: &Page) -> Html {
-    let lesson = page.current_lesson();
+fn known(hall: &Hall) -> Html {
+    let lesson = hall.current_lesson();
     html! {
         if let Some(lesson) = lesson {
             <p class="known">
-                <small>{ page.is_readers_turn().then_some("✓ You did it. ") }{ "You now know" }</small>{ " " }{ lesson.about() }
+                <small>{ hall.is_readers_turn().then_some("✓ You did it. ") }{ "You now know" }</small>{ " " }{ lesson.about() }
             </p>
-            if let Some((_, next)) = after(page, lesson) {
+            if let Some((_, next)) = after(hall, lesson) {
                 <p class="hint">{ "Next: " }{ next.title() }</p>
             }
         }
@@ -201,24 +200,24 @@ fn known(page: &Page) -> Html {
 
 /// The lesson that follows, with the words on its button. After the last lesson for beginners, it is the first one that
 /// isn't finished.
-fn after(page: &Page, lesson: &'static Lesson) -> Option<(&'static str, &'static Lesson)> {
+fn after(hall: &Hall, lesson: &'static Lesson) -> Option<(&'static str, &'static Lesson)> {
     let following = match lesson.next().filter(|next| next.is_basic() || !lesson.is_basic()) {
         Some(next) => ("Next lesson", next),
-        None => ("More lessons", page.lesson.progress.next()?),
+        None => ("More lessons", hall.progress.next()?),
     };
     let open = Command::Scenarios(scenarios::Command::Open(following.1.name));
-    (page.offer(&open) != Offer::Absent).then_some(following)
+    (hall.offer(&open) != Offer::Absent).then_some(following)
 }
 
 /// The way to the next lesson or question.
-fn onward(page: &Page, on: &Callback<Command>) -> Html {
-    if let Some(practice) = page.practice() {
+fn onward(hall: &Hall, on: &Callback<Command>) -> Html {
+    if let Some(practice) = hall.practice() {
         return worded(Command::Lesson(lesson::Command::Practice(practice)), "Next question", on);
     }
-    let next = page.current_lesson().and_then(|lesson| after(page, lesson));
+    let next = hall.current_lesson().and_then(|lesson| after(hall, lesson));
     match next {
         Some((words, next)) => worded(Command::Scenarios(scenarios::Command::Open(next.name)), words, on),
-        None if page.model.has_address => {
+        None if hall.screen.has_address => {
             worded(Command::Look(look::Command::Show(Scene::Lessons)), "More lessons", on)
         }
         None => Html::default(),
@@ -229,21 +228,21 @@ fn onward(page: &Page, on: &Callback<Command>) -> Html {
 
 const HANDS_ON: &str = "Click or tap a server to crash it, and again to restart it.";
 
-fn play(page: &Page, on: &Callback<Command>) -> Html {
-    let world = page.world();
-    let time = if page.time.is_playing() { time::Command::Pause } else { time::Command::Play };
+fn play(player: &Player, on: &Callback<Command>) -> Html {
+    let world = player.world();
+    let time = if player.is_playing() { time::Command::Pause } else { time::Command::Play };
     html! {
         <>
             { button(Command::from(time), None, on) }
-            if let Ok(Operation::Set { key, value }) = page.operation() {
+            if let Ok(Operation::Set { key, value }) = player.request.operation() {
                 { act(format!("Set {key} to {value}"), stage::Command::Send, on) }
             }
             { network(world, on) }
-            if !page.is_trying() {
+            if !player.is_trying() {
                 { restarts(world, on) }
             }
-            <p class="hint">{ HANDS_ON }{ (!page.time.is_playing()).then_some(" Press Play to see what happens.") }</p>
-            if page.is_trying() {
+            <p class="hint">{ HANDS_ON }{ (!player.is_playing()).then_some(" Press Play to see what happens.") }</p>
+            if player.is_trying() {
                 <div class="way">
                     <div />
                     <div class="forward">{ worded(Command::Lesson(lesson::Command::Next), "Back to the lesson", on) }</div>
@@ -278,6 +277,8 @@ fn act(words: String, command: impl Into<Command>, on: &Callback<Command>) -> Ht
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::features::Page;
+    use crate::features::shared::options::Options;
 
     /// What is above the cluster while a lesson plays from step to step, without repetitions.
     fn read(name: &str) -> Vec<String> {

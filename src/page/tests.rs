@@ -1,22 +1,22 @@
 //! Whatever has happened, no two sentences on the page contradict each other.
 
 use lessons::LESSONS;
+use player::{FilePart, LogCell};
 use raft::{Flaw, ServerId, ServerSet};
 use sim::{ClusterAction, LinkAction, Links, ServerAction, Setting};
 
 use super::*;
-use crate::features::logs::LogCell;
-use crate::features::tests::{self, Deed};
-use crate::features::{Command, branches, evidence, logs, look, opening, scenarios, stage, time};
-use crate::model::FilePart;
-use crate::settings::Options;
+use crate::features::shared::classes::Extent;
+use crate::features::shared::options::Options;
+use crate::features::tests::Deed;
+use crate::features::{Command, branches, evidence, logs, look, opening, scenarios, stage, tests, time};
 
 // ── What the page says ──
 
 /// The texts of the page, also those for screen readers.
 fn texts(page: &Page) -> Vec<String> {
     let on = Callback::noop();
-    let texts = tests::texts(layout(page, &SlowParts::new(page, Extent::Whole, &on), &on));
+    let texts = tests::texts(layout(page, &Drawings::new(page, Extent::Whole, &on), &on));
     // The timeline's list has the time of everything in it: *1.204 s: Election Safety broken*.
     let is_timed =
         |text: &String| text.starts_with(|first: char| first.is_ascii_digit()) && text.contains(" s: ");
@@ -111,7 +111,7 @@ impl Found {
             }
         }
         // A comparison also shows what has happened on another branch.
-        let opposites = OPPOSITES.into_iter().enumerate().filter(|_| page.model.tab != Tab::Compare);
+        let opposites = OPPOSITES.into_iter().enumerate().filter(|_| page.screen.tab != Tab::Compare);
         for (place, (one, other)) in opposites {
             if let (Some(one), Some(other)) = (find(one), find(other)) {
                 self.note(place, format!("{when}, the page says “{one}” and “{other}”"));
@@ -126,8 +126,8 @@ impl Found {
         if let Some(wrong) = texts.iter().find(|text| !servers.is_empty() && !fits(text, &servers)) {
             self.note(OPPOSITES.len() + 2, format!("{when}, the page says “{wrong}” of {servers:?}"));
         }
-        if let Some(flaw) = find(&["modified Raft", "a flaw ignores", "a flaw accepts"])
-            .filter(|_| !page.model.run.has_flaws())
+        if let Some(flaw) =
+            find(&["modified Raft", "a flaw ignores", "a flaw accepts"]).filter(|_| !page.run.has_flaws())
         {
             self.note(OPPOSITES.len() + 1, format!("{when}, there is no flaw, but “{flaw}”"));
         }
@@ -144,7 +144,7 @@ impl Found {
 
 fn act(page: &mut Page, deed: impl Into<Deed>) {
     deed.into().carry_out(page);
-    while page.is_under_way() || page.opening.percent().is_some() {
+    while page.is_under_way() || page.percent_opened().is_some() {
         page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
     }
     // They tell what has happened, not what is.
@@ -180,14 +180,13 @@ fn any(dice: &mut Dice, page: &Page) -> Deed {
         8 => Deed::World(sim::Action::Links(Links::ALL, LinkAction::Heal)),
         9 | 10 => stage::Command::Send.into(),
         11 | 12 => {
-            let ([from, until], part) =
-                ([page.model.beginning().at, page.model.run.end().at], dice.roll(8) as u64);
+            let ([from, until], part) = ([page.beginning().at, page.run.end().at], dice.roll(8) as u64);
             let time = from + raft::Duration::from_micros(until.since(from).as_micros() * part / 8);
             time::Command::Scrub(time).into()
         }
         13 | 14 => branches::Command::CompareLast.into(),
         15 => {
-            let branches = page.model.run.history().branches();
+            let branches = page.run.history().branches();
             branches::Command::GoTo(branches[dice.roll(branches.len())].id(), None).into()
         }
         16 => Deed::World(sim::Action::Set(Setting::Flaw(Flaw::ALL[dice.roll(Flaw::ALL.len())], true))),
@@ -211,7 +210,7 @@ fn wander(mut page: Page, seed: u64, steps: usize, found: &mut Found) {
         for _ in 0..dice.roll(2) * dice.roll(100) {
             page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
         }
-        if page.model.tab != Tab::Compare {
+        if page.screen.tab != Tab::Compare {
             act(&mut page, Command::Look(look::Command::Open(Tab::ALL[dice.roll(Tab::ALL.len())])));
         }
         found.look(&page, &format!("seed {seed}, after {}", way.join("; ")));
@@ -273,7 +272,7 @@ fn take_over(found: &mut Found) {
     let flaw = Setting::Flaw(Flaw::CommitWithoutQuorum, true);
     act(&mut page, Deed::World(sim::Action::Cluster(ClusterAction::FollowRaft)));
     act(&mut page, Deed::World(sim::Action::Set(flaw)));
-    while page.model.run.judges().violations().is_empty() {
+    while page.run.judges().violations().is_empty() {
         act(&mut page, Command::Stage(stage::Command::Send));
         act(&mut page, Command::Time(time::Command::NextEvent));
     }
@@ -346,7 +345,7 @@ fn no_step_of_a_lesson_is_on_the_page_before_the_reader_comes_to_it() {
             let later: Vec<String> =
                 page.sentences().skip(read).map(|(_, text)| joined(text.as_str())).collect();
             // The text of the scenario has all steps.
-            for tab in Tab::ALL.into_iter().filter(|tab| *tab != Tab::Scenario) {
+            for tab in Tab::ALL.iter().copied().filter(|tab| *tab != Tab::Scenario) {
                 act(&mut page, Command::Look(look::Command::Open(tab)));
                 let all = joined(&texts(&page).concat());
                 let shown = later.iter().find(|later| all.contains(*later));

@@ -1,29 +1,38 @@
 //! The area below the stage: the card of the selection, or a hint.
 
+use sim::{MessageAction, ServerAction};
+
 use crate::features::evidence::evidence;
 use crate::features::message::message_card;
 use crate::features::prelude::*;
 use crate::features::server::server_card;
+use crate::features::shared::pane::answer_first;
 use crate::features::{look, message, server};
 
+pub(super) const PANE: Pane = Pane::new(Follows::Time, |hall, on| {
+    let hides = hall.hides_commits() && hall.selected_server().is_some();
+    html! { <div class="tray">{ if hides { answer_first() } else { tray(hall, on) } }</div> }.into()
+});
+
 /// The current content of the area.
-pub(super) fn tray(page: &Page, on: &Callback<Command>) -> Html {
-    let world = page.world();
-    let card = match page.model.selection {
-        Some(Selected::Server(server)) => world.host(server).map(|host| server_card(page, host, on)),
-        Some(Selected::Message(id)) => world.flight(id).map(|flight| message_card(page, id, flight, on)),
+pub(super) fn tray(hall: &Hall, on: &Callback<Command>) -> Html {
+    let world = hall.world();
+    let card = match hall.selection {
+        Some(Selected::Server(server)) => world.host(server).map(|host| server_card(&hall.enter(), host, on)),
+        Some(Selected::Message(id)) => world.flight(id).map(|flight| message_card(hall, id, flight, on)),
         None => None,
     };
-    card.or_else(|| evidence(page, on)).unwrap_or_else(|| hint(page))
+    card.or_else(|| evidence(hall, on)).unwrap_or_else(|| hint(hall))
 }
 
 /// What the visitor can do, unless that is locked, and what the shapes mean.
-fn hint(page: &Page) -> Html {
-    use message::Command::{Deliver, Drop, Hold};
-    use server::Command::{Crash, Request, TimeOut};
-    let acts = [Crash, TimeOut, Request].map(Command::from);
-    let acts_on_messages = [Hold, Drop, Deliver].map(Command::from);
-    let is_locked = |command: Command| page.lock(&command).is_some();
+fn hint(hall: &Hall) -> Html {
+    use {message::Command::Do as OnMessage, server::Command::Do as OnServer};
+    let acts = [OnServer(ServerAction::Crash), OnServer(ServerAction::TimeOut), server::Command::Request]
+        .map(Command::from);
+    let acts_on_messages =
+        [MessageAction::Hold, MessageAction::Drop, MessageAction::Deliver].map(|deed| OnMessage(deed).into());
+    let is_locked = |command: Command| hall.is_locked(command);
     let words = if is_locked(look::Command::ChooseServer(ServerId::new(1)).into()) {
         None
     } else if acts.into_iter().chain(acts_on_messages).any(is_locked) {

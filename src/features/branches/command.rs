@@ -2,6 +2,7 @@
 
 use sim::BranchId;
 
+use super::State;
 use crate::features::prelude::*;
 
 commands! {
@@ -22,28 +23,41 @@ commands! {
     }
 }
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
         match self {
             Command::CompareLast => Offer::unless(
-                page.model.run.history().branches().len() < 2,
+                room.run.history().branches().len() < 2,
                 "There is only one branch. Go back in time and change something to create another",
             ),
             _ => Offer::Yes,
         }
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
-        let before = page.open_panel();
+    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
+        let shown = player.run.branch().id();
         match self {
-            Command::GoTo(branch, time) => page.go_to_branch(branch, time),
-            Command::Rename(branch, name) => page.rename(branch, &name),
-            Command::Delete(branch) => page.delete(branch),
-            Command::Compare(other) => page.compare_with(Some(other)),
-            Command::CompareLast | Command::CompareNone => page.compare_with(None),
+            Command::GoTo(branch, time) => player.go_to_branch(branch, time),
+            Command::Rename(branch, name) => player.rename(branch, &name),
+            Command::Delete(branch) => player.delete(branch),
+            Command::Compare(other) if other != shown && screen.panels.shows(Panel::Tab(Tab::Compare)) => {
+                player.compare_with(Some(other));
+                screen.enter_tab(Tab::Compare);
+            }
+            Command::Compare(_) => {}
+            Command::CompareLast if player.comparison().is_none() => {
+                let last =
+                    player.run.history().branches().iter().map(sim::Branch::id).rfind(|id| *id != shown);
+                last.into_iter().for_each(|other| screen.then(Command::Compare(other)));
+            }
+            Command::CompareLast | Command::CompareNone => {
+                player.compare_with(None);
+                screen.enter_tab(if screen.tab == Tab::Compare {
+                    screen.panels.first_tab()
+                } else {
+                    screen.tab
+                });
+            }
         }
-        page.enter_panel(before, out);
     }
 }

@@ -2,28 +2,18 @@
 //! since the split.
 
 use experiment::{Comparison, Item, News};
+use player::Compare;
 
-use super::Compare;
+use crate::features::branches;
 use crate::features::prelude::*;
-use crate::features::stage::{Gaze, PictureProps, PictureView};
-use crate::features::time::full_name;
-use crate::features::{branches, look, stage};
-use crate::model::commits::Commits;
-use crate::model::lit::Lit;
-use crate::ui::memo;
 
 /// The most events to compare.
 const MOST_LINES: usize = 24;
 
-/// The open comparison, with the names of the current branch and the other one.
-fn open(page: &Page) -> Option<(&Compare, [String; 2])> {
-    let compare = page
-        .branches
-        .compare
-        .as_deref()
-        .filter(|_| page.model.tab == Tab::Compare || page.shows_both_runs())?;
-    let branches = [page.model.run.branch().id(), compare.branches[1]];
-    Some((compare, branches.map(|branch| full_name(branch, page.branch_name(branch)))))
+/// The comparison, with the names of the current branch and the other one.
+fn open(player: &Player) -> Option<(&Compare, [String; 2])> {
+    let compare = player.comparison()?;
+    Some((compare, compare.branches.map(|branch| text::full_name(branch, player.branch_name(branch)))))
 }
 
 fn difference(found: &Comparison, names: &[String; 2], ends: [Time; 2]) -> String {
@@ -54,17 +44,17 @@ fn state(host: Option<&Host>) -> String {
 }
 
 /// The comparison: first the current branch, then the other one.
-pub(crate) fn compared(page: &Page, on: &Callback<Command>) -> Html {
-    let Some((compare, names)) = open(page) else {
+pub(crate) fn compared(player: &Player, on: &Callback<Command>) -> Html {
+    let Some((compare, names)) = open(player) else {
         return Html::default();
     };
     let (found, other) = (&compare.found, &compare.second);
-    let worlds = [page.world(), other.world()];
+    let worlds = [player.world(), other.world()];
     let ids: ServerSet = worlds.iter().flat_map(|world| world.hosts()).map(Host::id).collect();
     let versus = ids.iter().map(|server| (server, worlds.map(|world| state(world.host(server)))));
     let differ: Vec<_> = versus.filter(|(_, sides)| sides[0] != sides[1]).collect();
     // When each has this state, if that isn't now.
-    let times = worlds.map(|world| match world.now() < page.world().now() {
+    let times = worlds.map(|world| match world.now() < player.world().now() {
         true => format!(" at {} s", text::seconds(world.now())),
         false => String::new(),
     });
@@ -75,7 +65,7 @@ pub(crate) fn compared(page: &Page, on: &Callback<Command>) -> Html {
                 { button(branches::Command::CompareNone, None, on) }
             </div>
             <div class="compare-scroller" tabindex="0" role="group" aria-label="Differences">
-                <p class="difference">{ difference(found, &names, [page.model.run.end().at, other.end().at]) }</p>
+                <p class="difference">{ difference(found, &names, [player.run.end().at, other.end().at]) }</p>
                 if !differ.is_empty() {
                     <table>
                         <thead>
@@ -98,7 +88,7 @@ pub(crate) fn compared(page: &Page, on: &Callback<Command>) -> Html {
                     </table>
                 }
                 <div class="both">
-                    { told(&names[0], page.model.run.told_since(found.parted), found.parted.at) }
+                    { told(&names[0], player.run.told_since(found.parted), found.parted.at) }
                     { told(&names[1], other.told_since(found.parted), found.parted.at) }
                 </div>
             </div>
@@ -129,73 +119,19 @@ fn told<'a>(name: &str, items: impl Iterator<Item = &'a Item>, parted: Time) -> 
     }
 }
 
-/// The cluster on the other branch at the same time, during a comparison.
-pub(crate) fn beside(page: &Page, on: &Callback<Command>) -> Html {
-    let Some((compare, [_, name])) = open(page) else {
-        return Html::default();
-    };
-    let lit = Lit::default();
-    let gaze = Gaze {
-        selection: page.model.selection.filter(|selected| matches!(selected, Selected::Server(_))),
-        lit: &lit,
-        tool: None,
-        link: None,
-        feed: compare.second.feed(),
-        commits: Commits::of(&compare.second),
-        dropped: None,
-        traffic: None,
-        changed: None,
-        ..Gaze::of(page)
-    };
-    let now = compare.second.world().now();
-    let end = if now < page.world().now() {
-        format!(" at its end ({} s)", text::seconds(now))
-    } else {
-        String::new()
-    };
-    html! { <Beside view={stage::view(compare.second.world(), gaze)} name={name + &end} {on} /> }
-}
-
-/// The name of the current branch, during a comparison.
-pub(crate) fn name_of_shown(page: &Page) -> Html {
-    open(page).map_or_else(Html::default, |(_, [name, _])| html! { <p class="branch-name">{ name }</p> })
-}
-
-#[derive(PartialEq, Properties)]
-struct BesideProps {
-    view: PictureView,
-    name: String,
-    on: Callback<Command>,
-}
-
-/// The picture of the other branch, read-only. All actions apply to the current branch.
-#[component]
-fn Beside(BesideProps { view, name, on }: &BesideProps) -> Html {
-    let on = use_callback(on.clone(), |action: Command, on| {
-        if let Command::Look(look::Command::Select(_) | look::Command::ChooseServer(_)) = action {
-            on.emit(action);
-        }
-    });
-    html! {
-        <div class="beside" role="group" aria-label={format!("Cluster on branch {name}")}>
-            <p class="branch-name">{ name }</p>
-            { memo(stage::picture, PictureProps { view: view.clone(), bar: None, on }) }
-        </div>
-    }
-}
-
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use sim::ServerAction;
 
     use super::*;
+    use crate::features::shared::options::Options;
     use crate::features::tests::{Deed, texts};
-    use crate::features::time;
+    use crate::features::{Page, time};
 
     #[test]
     fn a_branch_that_ends_soon_after_the_split_is_reported_as_ended() {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
-        let first = page.model.run.branch().id();
+        let first = page.run.branch().id();
         let mut act = |deed: Deed| deed.carry_out(&mut page);
         for _ in 0..400 {
             act(time::Command::NextEvent.into());

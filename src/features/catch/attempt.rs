@@ -2,24 +2,25 @@
 
 use catch::{Attempt, Catch, Level, MOST_EVENTS, Verdict, attempt};
 use experiment::Destination;
+use player::TestRecord;
 use raft::Flaw;
 use scenario::{Line, Scenario, Statement, Text};
 use sim::{Action, Setting};
 
-use super::{Open, Record};
-use crate::features::lesson::Reading;
+use super::suite::first_tests;
+use super::{Open, State};
 use crate::features::prelude::*;
 
 /// What the latest test did.
 pub(super) struct Tried {
     pub(super) verdict: Verdict,
-    /// Whether the stage shows it on both.
-    pub(super) shows_both: bool,
+    /// The number of the run that shows it on both.
+    pub(super) run: Option<u64>,
 }
 
-impl Page {
+impl State {
     pub(super) fn level(&self) -> Option<Level> {
-        match self.catch.open {
+        match self.open {
             Open::Level(flaw) => Some(Level::of(flaw)),
             Open::Levels | Open::All => None,
         }
@@ -27,39 +28,35 @@ impl Page {
 
     /// The name of the open text in the record.
     fn test_name(&self) -> &'static str {
-        self.level().map_or(Record::ALL, |level| level.flaw.name())
+        self.level().map_or(TestRecord::ALL, |level| level.flaw.name())
     }
 
     /// The visitor's test.
-    pub(super) fn test_text(&self) -> Rc<str> {
-        let first = || self.level().map_or_else(|| self.first_tests(), |level| level.start()).into();
-        self.lesson.progress.tests.text(self.test_name()).unwrap_or_else(first)
+    pub(super) fn test_text(&self, player: &Player) -> Rc<str> {
+        let first = || self.level().map_or_else(|| first_tests(player), |level| level.start()).into();
+        player.progress.tests.text(self.test_name()).unwrap_or_else(first)
     }
 
-    pub(super) fn type_test(&mut self, text: &str) {
+    pub(super) fn type_test(&mut self, text: &str, player: &mut Player) {
         let name = self.test_name();
-        self.lesson.progress.tests.keep(name, 0, text);
-        (self.catch.tried, self.catch.checked) = (None, None);
+        player.progress.tests.keep(name, 0, text);
+        (self.tried, self.checked) = (None, None);
     }
 
-    pub(super) fn show_in_catch(&mut self, open: Open, out: &mut Vec<Effect>) {
-        let is_secret = self.catch.is_secret;
-        self.catch = super::State { open, is_secret, ..Default::default() };
-        self.remember_tests(out);
-        out.push(Effect::Focus(Focus::Panel));
-    }
-
-    pub(super) fn remember_tests(&self, out: &mut Vec<Effect>) {
-        out.push(Effect::RememberProgress(self.lesson.progress.text()));
+    pub(super) fn show_in_catch(&mut self, open: Open, player: &Player, screen: &mut Screen) {
+        let is_secret = self.is_secret;
+        *self = State { open, is_secret, ..Default::default() };
+        screen.remember_progress(player);
+        screen.focus(Focus::Panel);
     }
 
     pub(super) fn has_more_hints(&self) -> bool {
-        self.level().is_some_and(|level| self.catch.hints < level.hints.len())
+        self.level().is_some_and(|level| self.hints < level.hints.len())
     }
 
     /// Opens a level, with a broken cluster to try things.
-    pub(super) fn open_level(&mut self, flaw: Flaw, out: &mut Vec<Effect>) {
-        self.show_in_catch(Open::Level(flaw), out);
+    pub(super) fn open_level(&mut self, flaw: Flaw, player: &mut Player, screen: &mut Screen) {
+        self.show_in_catch(Open::Level(flaw), player, screen);
         let level = Level::of(flaw);
         let text = format!(
             "title {}\n{}flaw {}\nsay These servers are broken. Try what could show it, and then write a test.\n",
@@ -67,72 +64,74 @@ impl Page {
             level.start(),
             flaw.name()
         );
-        self.begin_text(&text).expect("the text of a level is valid");
-        self.set_playing(true);
+        player.begin_text(&text).expect("the text of a level is valid");
+        player.set_playing(true);
     }
 
     /// Writes what was done in this run as the beginning of a test.
-    pub(super) fn take_actions(&mut self) {
-        if let Ok(mut scenario) = self.model.run.scenario_here() {
+    pub(super) fn take_actions(&mut self, player: &mut Player) {
+        if let Ok(mut scenario) = player.run.scenario_here() {
             (scenario.title, scenario.setup.config.flaws) = (None, Default::default());
-            self.type_test(&scenario.to_string());
+            self.type_test(&scenario.to_string(), player);
         }
     }
 
     /// Plays the test on both, and shows the two runs side by side.
-    pub(super) fn play_on_both(&mut self, out: &mut Vec<Effect>) {
+    pub(super) fn play_on_both(&mut self, player: &mut Player, screen: &mut Screen) {
         let Some(level) = self.level() else { return };
-        let text = self.test_text();
+        let text = self.test_text(player);
         let Attempt { verdict, runs } = attempt(&level, &text);
         let stars = if let Verdict::Caught(Catch { stars, .. }) = &verdict { *stars } else { 0 };
-        self.lesson.progress.tests.keep(level.flaw.name(), stars, &text);
-        self.remember_tests(out);
-        let shows_both = runs.and_then(|[_, broken]| self.show_both(broken, level, text)).is_some();
-        self.catch.tried = Some(Tried { verdict, shows_both });
-    }
-
-    /// Replaces the run with one that has two branches: the test on broken servers, and on correct ones. Both are at the end of
-    /// the test.
-    fn show_both(&mut self, mut broken: Scenario, level: Level, text: Rc<str>) -> Option<()> {
-        broken.title = Text::new(level.title);
-        let told = Text::new("This is your test, on broken and on correct servers.")?;
-        broken.lines.insert(0, Line { number: 0, statement: Statement::Say(told) });
-        let mut run = Experiment::new(broken).ok()?;
-        let on_broken = run.branch().id();
-        run.rename(on_broken, "broken servers").ok()?;
-        finish(&mut run);
-        run.go(Destination::Beginning).ok()?;
-        run.act(Action::Set(Setting::Flaw(level.flaw, false))).ok()?;
-        let on_correct = run.branch().id();
-        run.rename(on_correct, "correct servers").ok()?;
-        finish(&mut run);
-        run.go(Destination::Branch(on_broken)).ok()?;
-        let tab = self.model.tab;
-        self.begin_reading(run, Reading::with_text(text));
-        self.set_playing(false);
-        self.compare_with(Some(on_correct));
-        self.model.tab = tab;
-        Some(())
-    }
-
-    /// Whether the page doesn't say what is wrong with the servers, because the visitor wants to find out.
-    pub(crate) fn keeps_secret(&self) -> bool {
-        let is_caught = |tried: &Tried| matches!(tried.verdict, Verdict::Caught(_));
-        self.catch.is_secret
-            && self.level().is_some_and(|level| self.world().setup().flaws().has(level.flaw))
-            && !self.catch.tried.as_ref().is_some_and(is_caught)
+        player.progress.tests.keep(level.flaw.name(), stars, &text);
+        screen.remember_progress(player);
+        let run = runs.and_then(|[_, broken]| show_both(broken, level, text, player)).map(|()| player.runs);
+        self.tried = Some(Tried { verdict, run });
     }
 
     /// Whether the stage shows the two runs of a test while its panel is open.
-    pub(in crate::features) fn shows_both_runs(&self) -> bool {
-        self.model.tab == Tab::Scenario && self.catch.tried.as_ref().is_some_and(|tried| tried.shows_both)
+    pub(crate) fn shows_both_runs(&self, player: &Player, screen: &Screen) -> bool {
+        screen.tab == Tab::Scenario && self.tried.as_ref().is_some_and(|tried| tried.run == Some(player.runs))
     }
+}
+
+/// Replaces the run with one that has two branches: the test on broken servers, and on correct ones. Both are at the end of
+/// the test.
+fn show_both(mut broken: Scenario, level: Level, text: Rc<str>, player: &mut Player) -> Option<()> {
+    broken.title = Text::new(level.title);
+    let told = Text::new("This is your test, on broken and on correct servers.")?;
+    broken.lines.insert(0, Line { number: 0, statement: Statement::Say(told) });
+    let mut run = Experiment::new(broken).ok()?;
+    let on_broken = run.branch().id();
+    run.rename(on_broken, "broken servers").ok()?;
+    finish(&mut run);
+    run.go(Destination::Beginning).ok()?;
+    run.act(Action::Set(Setting::Flaw(level.flaw, false))).ok()?;
+    let on_correct = run.branch().id();
+    run.rename(on_correct, "correct servers").ok()?;
+    finish(&mut run);
+    run.go(Destination::Branch(on_broken)).ok()?;
+
+    player.begin_with_text(run, text);
+    player.set_playing(false);
+    player.compare_with(Some(on_correct));
+
+    Some(())
 }
 
 /// Plays a scenario to its end.
 fn finish(run: &mut Experiment) {
     if !run.director().has_ended() {
         run.run(Time::from_micros(u64::MAX), MOST_EVENTS, |now| now.director().has_ended());
+    }
+}
+
+impl State {
+    /// Whether the page doesn't say what is wrong with the servers, because the visitor wants to find out.
+    pub(super) fn keeps_secret(&self, player: &Player) -> bool {
+        let is_caught = |tried: &Tried| matches!(tried.verdict, Verdict::Caught(_));
+        self.is_secret
+            && self.level().is_some_and(|level| player.world().setup().flaws().has(level.flaw))
+            && !self.tried.as_ref().is_some_and(is_caught)
     }
 }
 
@@ -155,23 +154,22 @@ mod tests {
             update(&mut page, Command::Type(level.solution.to_owned()));
             update(&mut page, Command::Play);
             let name = level.flaw.name();
-            let tried = page.catch.tried.as_ref().expect("it was played");
+            let tried = page.features.catch.tried.as_ref().expect("it was played");
             assert!(matches!(tried.verdict, Verdict::Caught(_)), "{name}: {}", tried.verdict);
-            assert!(page.shows_both_runs(), "{name}");
-            let branches: Vec<BranchId> =
-                page.model.run.history().branches().iter().map(sim::Branch::id).collect();
-            assert!(!page.model.run.failures().is_empty(), "{name}: the broken servers fail the test");
-            page.model.run.switch_to(branches[1]).expect("there are two branches");
-            page.model.run.go(Destination::End).expect("it exists");
-            assert_eq!(page.model.run.failures(), [], "{name}: correct Raft passes it");
+            assert!(page.features.catch.shows_both_runs(&page, &page.screen), "{name}");
+            let branches: Vec<BranchId> = page.run.history().branches().iter().map(sim::Branch::id).collect();
+            assert!(!page.run.failures().is_empty(), "{name}: the broken servers fail the test");
+            page.run.switch_to(branches[1]).expect("there are two branches");
+            page.run.go(Destination::End).expect("it exists");
+            assert_eq!(page.run.failures(), [], "{name}: correct Raft passes it");
         }
-        assert!(Level::all().all(|level| page.lesson.progress.tests.stars(level.flaw.name()) == 3));
+        assert!(Level::all().all(|level| page.progress.tests.stars(level.flaw.name()) == 3));
         update(&mut page, Command::OpenAll);
         update(&mut page, Command::Check);
-        while page.catch.is_checking() {
-            page.catch.check_on();
+        while page.features.catch.is_checking() {
+            page.features.catch.check_on();
         }
-        let checked = page.catch.checked.as_ref().expect("it was checked");
+        let checked = page.features.catch.checked.as_ref().expect("it was checked");
         assert!(checked.found.iter().all(|(_, by)| by.is_some()), "together, they catch all flaws");
     }
 
@@ -181,7 +179,7 @@ mod tests {
         update(&mut page, Command::Open(Flaw::VoteTwice));
         page.act(sim::Action::Server(ServerId::new(2), sim::ServerAction::Crash));
         update(&mut page, Command::TakeActions);
-        let text = page.test_text();
+        let text = page.features.catch.test_text(&page);
         assert!(text.contains("crash") && !text.contains("flaw"), "{text}");
     }
 }

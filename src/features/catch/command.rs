@@ -2,7 +2,7 @@
 
 use raft::Flaw;
 
-use super::Open;
+use super::{Open, State};
 use crate::features::prelude::*;
 
 commands! {
@@ -32,30 +32,28 @@ commands! {
     }
 }
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
         match self {
-            Command::Hint => Offer::present(page.has_more_hints()),
-            Command::CopyCode => Offer::present(page.code_of_tests().is_some()),
+            Command::Hint => Offer::present(room.own.has_more_hints()),
+            Command::CopyCode => Offer::present(room.own.code_of_tests(room).is_some()),
             _ => Offer::Yes,
         }
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::Open(flaw) => page.open_level(flaw, out),
-            Command::Leave => page.show_in_catch(Open::Levels, out),
-            Command::OpenAll => page.show_in_catch(Open::All, out),
-            Command::Play => page.play_on_both(out),
-            Command::Check => page.check_tests(out),
-            Command::TakeActions => page.take_actions(),
-            Command::Hint => page.catch.hints += 1,
-            Command::KeepSecret(is_secret) => page.catch.is_secret = is_secret,
-            Command::CopyCode => out.extend(page.code_of_tests().map(Effect::Copy)),
-            Command::Type(text) => page.type_test(&text),
-            Command::TypeNumber(number) => page.catch.number = number,
+            Command::Open(flaw) => own.open_level(flaw, player, screen),
+            Command::Leave => own.show_in_catch(Open::Levels, player, screen),
+            Command::OpenAll => own.show_in_catch(Open::All, player, screen),
+            Command::Play => own.play_on_both(player, screen),
+            Command::Check => own.check_tests(player, screen),
+            Command::TakeActions => own.take_actions(player),
+            Command::Hint => own.hints += 1,
+            Command::KeepSecret(is_secret) => own.is_secret = is_secret,
+            Command::CopyCode => screen.effects.extend(own.code_of_tests(player).map(Effect::Copy)),
+            Command::Type(text) => own.type_test(&text, player),
+            Command::TypeNumber(number) => own.number = number,
         }
     }
 }

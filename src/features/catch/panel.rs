@@ -4,31 +4,31 @@ use catch::{Catch, Fault, Level, Verdict};
 use scenario::ScenarioErrors;
 
 use super::suite::Checked;
-use super::{Command as Own, Open};
+use super::{Command as Own, Open, State};
 use crate::features::branches;
-use crate::features::draw::{switch, worded};
 use crate::features::prelude::*;
-use crate::features::scenarios::{Editor, Written, Wrong};
+use crate::features::shared::draw::{switch, worded};
+use crate::features::shared::editor::{Editor, Written, Wrong};
 use crate::ui::typed_in;
 
 /// The panel.
-pub(crate) fn catch(page: &Page, on: &Callback<Command>) -> Html {
-    match page.catch.open {
-        Open::Levels => levels(page, on),
-        Open::Level(flaw) => level(page, Level::of(flaw), on),
-        Open::All => all(page, on),
+pub(crate) fn catch(room: &Room<State>, on: &Callback<Command>) -> Html {
+    match room.own.open {
+        Open::Levels => levels(room, on),
+        Open::Level(flaw) => level(room, Level::of(flaw), on),
+        Open::All => all(room, on),
     }
 }
 
-fn levels(page: &Page, on: &Callback<Command>) -> Html {
-    let stars = |level: &Level| page.lesson.progress.tests.stars(level.flaw.name());
+fn levels(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let stars = |level: &Level| room.progress.tests.stars(level.flaw.name());
     let solved = Level::all().filter(|level| 0 < stars(level)).count();
     html! {
         <div class="library catch">
             <p>
                 { "Each of these clusters has one bug. Write a test that correct Raft passes and the broken one fails." }
             </p>
-            { switch(Own::KeepSecret(!page.catch.is_secret), page.catch.is_secret, None,
+            { switch(Own::KeepSecret(!room.own.is_secret), room.own.is_secret, None,
                 html! { "For experts: don’t tell me the bug" }, on) }
             <p role="status">{ format!("{solved} of {} caught", Level::all().count()) }</p>
             <ol class="lessons">
@@ -37,14 +37,14 @@ fn levels(page: &Page, on: &Callback<Command>) -> Html {
                         <button type="button" data-control="catch-level" data-lesson={level.flaw.name()}
                             onclick={click(Own::Open(level.flaw), on)}>{ level.title }</button>
                         { shown(stars(&level)) }
-                        if !page.catch.is_secret {
+                        if !room.own.is_secret {
                             <p>{ level.task() }</p>
                         }
                     </li>
                 }
             </ol>
             <p>{ "How many can you catch with one text? You can also hand it in as homework." }</p>
-            { page.button(Own::OpenAll, on) }
+            { room.button(Own::OpenAll, on) }
         </div>
     }
 }
@@ -71,17 +71,17 @@ fn shown(stars: u8) -> Html {
     }
 }
 
-fn level(page: &Page, level: Level, on: &Callback<Command>) -> Html {
-    let tried = page.catch.tried.as_ref();
+fn level(room: &Room<State>, level: Level, on: &Callback<Command>) -> Html {
+    let tried = room.own.tried.as_ref();
     let errors = match tried.map(|tried| &tried.verdict) {
         Some(Verdict::Invalid(errors)) => wrong(errors),
         _ => Vec::new(),
     };
     html! {
         <div class="text catch">
-            <div class="text-acts">{ page.button(Own::Leave, on) }<h3>{ level.title }</h3></div>
+            <div class="text-acts">{ room.button(Own::Leave, on) }<h3>{ level.title }</h3></div>
             <p>
-                if page.keeps_secret() {
+                if room.own.keeps_secret(room) {
                     { "These servers have a bug. " }
                     { worded(Own::KeepSecret(false), "What is it?", on) }
                 } else {
@@ -92,20 +92,20 @@ fn level(page: &Page, level: Level, on: &Callback<Command>) -> Html {
                 { "Write what happens, and end with what you expect. Correct Raft must pass, and the broken servers must fail. " }
                 { "New leaders add an empty entry (§8) only if your test needs it." }
             </p>
-            <Editor of={Written::Test} text={page.test_text()} errors={errors}
+            <Editor of={Written::Test} text={room.own.test_text(room)} errors={errors}
                 {on} />
             <div class="text-acts" role="group" aria-label="Test">
-                { page.buttons([Own::Play, Own::TakeActions], on) }
-                { page.present([Own::Hint], on) }
+                { room.buttons([Own::Play, Own::TakeActions], on) }
+                { room.present([Own::Hint], on) }
             </div>
             <div role="status">
                 if let Some(tried) = tried {
-                    { verdict(page, &tried.verdict, level, on) }
+                    { verdict(room, &tried.verdict, level, on) }
                 }
             </div>
-            if 0 < page.catch.hints {
+            if 0 < room.own.hints {
                 <ol class="hints" aria-label="Hints" aria-live="polite">
-                    for hint in level.hints.iter().take(page.catch.hints) {
+                    for hint in level.hints.iter().take(room.own.hints) {
                         <li>{ coded(hint) }</li>
                     }
                 </ol>
@@ -118,7 +118,7 @@ fn wrong(ScenarioErrors(errors): &ScenarioErrors) -> Vec<Wrong> {
     errors.iter().map(|error| (error.line, error.column, error.message())).collect()
 }
 
-fn verdict(page: &Page, verdict: &Verdict, level: Level, on: &Callback<Command>) -> Html {
+fn verdict(player: &Player, verdict: &Verdict, level: Level, on: &Callback<Command>) -> Html {
     match verdict {
         Verdict::Invalid(errors) => html! {
             <ul class="errors" id="text-errors">
@@ -149,7 +149,7 @@ fn verdict(page: &Page, verdict: &Verdict, level: Level, on: &Callback<Command>)
                 <p>{ format!("On the broken servers, {failure}.") }</p>
                 <p>
                     { format!("The two runs differ from {} s on. ", text::seconds(*parted)) }
-                    { worded(branches::Command::GoTo(page.model.run.branch().id(), Some(*parted)), "Go there", on) }
+                    { worded(branches::Command::GoTo(player.run.branch().id(), Some(*parted)), "Go there", on) }
                 </p>
                 <p>{ format!("Your test has {} points, and the shortest known one has {}. Each step is one point, and each fault one more.",
                     effort.points(), level.shortest().points()) }</p>
@@ -161,8 +161,8 @@ fn verdict(page: &Page, verdict: &Verdict, level: Level, on: &Callback<Command>)
     }
 }
 
-fn all(page: &Page, on: &Callback<Command>) -> Html {
-    let checked = page.catch.checked.as_ref();
+fn all(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let checked = room.own.checked.as_ref();
     let errors =
         checked.iter().flat_map(|checked| &checked.suite.tests).filter_map(|test| match &test.scenario {
             Err(Fault::Invalid(errors)) => Some(wrong(errors)),
@@ -170,19 +170,19 @@ fn all(page: &Page, on: &Callback<Command>) -> Html {
         });
     html! {
         <div class="text catch">
-            <div class="text-acts">{ page.button(Own::Leave, on) }<h3>{ "One text for all" }</h3></div>
+            <div class="text-acts">{ room.button(Own::Leave, on) }<h3>{ "One text for all" }</h3></div>
             <p>{ "Write several tests, each with a title. How many bugs do they catch?" }</p>
-            <Editor of={Written::Test} text={page.test_text()} errors={errors.flatten().collect::<Vec<_>>()}
+            <Editor of={Written::Test} text={room.own.test_text(room)} errors={errors.flatten().collect::<Vec<_>>()}
                 {on} />
-            <div class="text-acts">{ page.button(Own::Check, on) }</div>
+            <div class="text-acts">{ room.button(Own::Check, on) }</div>
             if let Some(checked) = checked {
-                { found(page, checked, on) }
+                { found(room, checked, on) }
             }
         </div>
     }
 }
 
-fn found(page: &Page, Checked { suite, found }: &Checked, on: &Callback<Command>) -> Html {
+fn found(room: &Room<State>, Checked { suite, found }: &Checked, on: &Callback<Command>) -> Html {
     let caught = found.iter().filter(|(_, by)| by.is_some()).count();
     let typed = on.reform(|event: InputEvent| Command::Catch(Own::TypeNumber(typed_in(event))));
     html! {
@@ -193,7 +193,7 @@ fn found(page: &Page, Checked { suite, found }: &Checked, on: &Callback<Command>
                 }
             }
             <p role="status">
-                if page.catch.is_checking() {
+                if room.own.is_checking() {
                     { "Checking …" }
                 } else {
                     <b>{ format!("{caught} of {} caught", found.len()) }</b>
@@ -202,21 +202,21 @@ fn found(page: &Page, Checked { suite, found }: &Checked, on: &Callback<Command>
             <table>
                 for (level, by) in found {
                     <tr>
-                        <th scope="row">{ if page.catch.is_secret { level.title.to_owned() } else { level.task() } }</th>
+                        <th scope="row">{ if room.own.is_secret { level.title.to_owned() } else { level.task() } }</th>
                         <td>{ by.map_or("–".to_owned(), |place| name(&suite.tests[place].title, suite.tests[place].line)) }</td>
                     </tr>
                 }
             </table>
-            if 0 < caught && !page.catch.is_checking() {
+            if 0 < caught && !room.own.is_checking() {
                 <p>{ "Is this your homework? The completion code contains your tests." }</p>
-                if !page.is_homework() {
+                if room.student().is_none() {
                     <label class="field">
                         <span>{ "Your student number" }</span>
-                        <input value={page.catch.number.clone()} maxlength="40" autocomplete="off" oninput={typed} />
+                        <input value={room.own.number.clone()} maxlength="40" autocomplete="off" oninput={typed} />
                     </label>
                 }
-                if let Some(code) = page.code_of_tests() {
-                    <div class="completion"><code>{ code }</code>{ page.button(Own::CopyCode, on) }</div>
+                if let Some(code) = room.own.code_of_tests(room) {
+                    <div class="completion"><code>{ code }</code>{ room.button(Own::CopyCode, on) }</div>
                 }
             }
         </>

@@ -3,7 +3,7 @@
 use catch::{Level, Suite};
 use homework::{Code, Number};
 
-use super::Open;
+use super::{Open, State};
 use crate::features::prelude::*;
 
 /// What a visitor begins with who hasn't caught anything yet.
@@ -24,12 +24,12 @@ pub(super) struct Checked {
 
 impl super::State {
     /// Whether some flaws are still to be checked.
-    pub(in crate::features) fn is_checking(&self) -> bool {
+    pub(super) fn is_checking(&self) -> bool {
         self.checked.as_ref().is_some_and(|checked| checked.found.len() < Level::all().count())
     }
 
     /// Checks the next flaw, so that the page stays alive.
-    pub(in crate::features) fn check_on(&mut self) {
+    pub(super) fn check_on(&mut self) {
         let Some(Checked { suite, found }) = &mut self.checked else { return };
         if let Some(level) = Level::all().nth(found.len()) {
             found.push((level, suite.tests.iter().position(|test| test.catches(level.flaw))));
@@ -37,30 +37,29 @@ impl super::State {
     }
 }
 
-impl Page {
-    /// What the visitor begins with: the tests of the solved levels.
-    pub(super) fn first_tests(&self) -> String {
-        let tests = &self.lesson.progress.tests;
-        let solved = Level::all().filter(|level| 0 < tests.stars(level.flaw.name()));
-        let text =
-            |level: Level| Some(format!("title {}\n{}\n", level.title, tests.text(level.flaw.name())?));
-        let texts: String = solved.filter_map(text).collect();
-        if texts.is_empty() { FIRST_TEXT.to_owned() } else { texts }
-    }
-
-    pub(super) fn check_tests(&mut self, out: &mut Vec<Effect>) {
-        self.remember_tests(out);
-        self.catch.checked = Some(Checked { suite: Suite::read(&self.test_text()), found: Vec::new() });
+impl State {
+    pub(super) fn check_tests(&mut self, player: &Player, screen: &mut Screen) {
+        screen.remember_progress(player);
+        self.checked = Some(Checked { suite: Suite::read(&self.test_text(player)), found: Vec::new() });
     }
 
     /// The completion code, once all flaws are checked and the student's number is known.
-    pub(super) fn code_of_tests(&self) -> Option<String> {
-        let checked = self.catch.checked.as_ref().filter(|_| !self.catch.is_checking())?;
-        if self.catch.open != Open::All || checked.found.iter().all(|(_, by)| by.is_none()) {
+    pub(super) fn code_of_tests(&self, player: &Player) -> Option<String> {
+        let checked = self.checked.as_ref().filter(|_| !self.is_checking())?;
+        if self.open != Open::All || checked.found.iter().all(|(_, by)| by.is_none()) {
             return None;
         }
-        let typed = Number::typed(&self.catch.number);
-        let number = self.lesson.student.clone().or(typed)?;
+        let typed = Number::typed(&self.number);
+        let number = player.student().cloned().or(typed)?;
         Some(Code::of_caught(&number, &checked.suite)?.to_string())
     }
+}
+
+/// What the visitor begins with: the tests of the solved levels.
+pub(super) fn first_tests(player: &Player) -> String {
+    let tests = &player.progress.tests;
+    let solved = Level::all().filter(|level| 0 < tests.stars(level.flaw.name()));
+    let text = |level: Level| Some(format!("title {}\n{}\n", level.title, tests.text(level.flaw.name())?));
+    let texts: String = solved.filter_map(text).collect();
+    if texts.is_empty() { FIRST_TEXT.to_owned() } else { texts }
 }

@@ -1,40 +1,42 @@
 //! The Clients panel: requests and answers, and whether they are consistent.
 
+use player::NextRequest;
 use raft::ClientId;
 use sim::Client;
 
 use super::chart::short;
-use super::{State, chart, request, verdict};
-use crate::features::draw::menu;
+use super::{State, chart, verdict};
 use crate::features::prelude::*;
+use crate::features::shared::draw::menu;
+use crate::features::shared::request;
 use crate::features::{clients, cluster};
 
 /// The panel.
-pub(crate) fn clients(page: &Page, on: &Callback<Command>) -> Html {
+pub(crate) fn clients(room: &Room<State>, on: &Callback<Command>) -> Html {
     html! {
         <div role="group" class="clients" aria-label="Clients" tabindex="0">
-            { verdict::verdict(page, on) }
-            { ask(page, on) }
-            { table(page.world().clients(), on) }
-            if !page.shown_operations().is_empty() {
+            { verdict::verdict(room, on) }
+            { ask(room, on) }
+            { table(room.world().clients(), on) }
+            if !room.own.shown_operations(room).is_empty() {
                 <div class="acts">
                     <h2>{ "Requests over time" }</h2>
-                    { page.button(clients::Command::Earlier, on) }
-                    { page.present([clients::Command::Newest], on) }
+                    { room.button(clients::Command::Earlier, on) }
+                    { room.present([clients::Command::Newest], on) }
                 </div>
-                { chart::chart(page, on) }
+                { chart::chart(room, on) }
             }
         </div>
     }
 }
 
 /// The client, the receiver and the operation of the next request.
-fn ask(page: &Page, on: &Callback<Command>) -> Html {
+fn ask(room: &Room<State>, on: &Callback<Command>) -> Html {
     use clients::Command::{As, Ask, Via, Write};
-    let State { request, client, via, .. } = &page.clients;
+    let (NextRequest { text: request, client }, via) = (&room.request, &room.own.via);
     let clients = (1..=World::MAX_CLIENTS).map(|id| (format!("C{id}"), As(ClientId(id)).into()));
     let servers =
-        page.world().hosts().iter().map(|host| (host.id().to_string(), Via(Some(host.id())).into()));
+        room.world().hosts().iter().map(|host| (host.id().to_string(), Via(Some(host.id())).into()));
     let receivers = [("the leader".to_owned(), Via(None).into())].into_iter().chain(servers);
     let words: Vec<&str> = request.split_whitespace().collect();
     let (key, value) = (words.get(1).unwrap_or(&"x"), words.get(2).unwrap_or(&"1"));
@@ -56,7 +58,7 @@ fn ask(page: &Page, on: &Callback<Command>) -> Html {
             { menu("via", "Send to", receivers.collect(), Via(*via), on) }
             <span>{ "to" }</span>
             { menu("verb", "Operation", verbs.into(), verb, on) }
-            { request::form(page, Ask, on) }
+            { request::form(room, Ask, on) }
         </div>
     }
 }

@@ -3,6 +3,7 @@
 use raft::{Change, ClientId};
 use sim::{ClusterAction, MessagePattern};
 
+use super::State;
 use crate::features::prelude::*;
 
 commands! {
@@ -58,10 +59,10 @@ commands! {
 
 impl Command {
     /// What it does to the world, if it doesn't start a new one.
-    fn deed(&self, page: &Page) -> Option<sim::Action> {
+    fn deed(&self, own: &State, player: &Player) -> Option<sim::Action> {
         let change = |change| ClusterAction::ChangeMembership { via: None, change };
         Some(sim::Action::Cluster(match *self {
-            Command::ReplaceVoters => change(Change::Replace(page.chosen_voters())),
+            Command::ReplaceVoters => change(Change::Replace(own.chosen_voters(player))),
             Command::SpreadTimers => ClusterAction::SpreadTimers,
             Command::LineUpTimers => ClusterAction::LineUpTimers,
             Command::FollowRaft => ClusterAction::FollowRaft,
@@ -77,27 +78,27 @@ impl Command {
             }
         }))
     }
+}
 
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
-        match self.deed(page) {
-            Some(_) if *self == Command::FollowRaft => Offer::present(page.world().is_replaying()),
-            Some(deed) => Offer::of(page.check(Ok(deed))),
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        match self.deed(room.own, room) {
+            Some(_) if *self == Command::FollowRaft => Offer::present(room.world().is_replaying()),
+            Some(deed) => Offer::of(room.check(Ok(deed))),
             None => Offer::Yes,
         }
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
-        if let Some(deed) = self.deed(page) {
-            page.act(deed);
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+        if let Some(deed) = self.deed(own, player) {
+            player.act(deed);
         }
         match self {
-            Command::StartAgain => page.start(page.seed()),
-            Command::NewSeed => out.push(Effect::RollSeed),
-            Command::Start(seed) => page.start(seed),
-            Command::ChooseVoter(server) => page.choose_voter(server),
-            Command::ReplaceVoters => page.cluster.voters = None,
+            Command::StartAgain => player.start(player.seed()),
+            Command::NewSeed => screen.effects.push(Effect::RollSeed),
+            Command::Start(seed) => player.start(seed),
+            Command::ChooseVoter(server) => own.choose_voter(server, player),
+            Command::ReplaceVoters => own.voters = None,
             _ => {}
         }
     }

@@ -1,38 +1,39 @@
 //! The Cluster panel: the members, and the controls for the whole cluster.
 
+use player::servers::membership;
 use raft::{LogIndex, Membership};
 use sim::{Event, EventKind, MessagePattern, Setup};
 
+use super::State;
 use crate::features::cluster;
 use crate::features::prelude::*;
-use crate::model::servers::membership;
 
 /// The panel.
-pub(crate) fn cluster(page: &Page, on: &Callback<Command>) -> Html {
+pub(crate) fn cluster(room: &Room<State>, on: &Callback<Command>) -> Html {
     use cluster::Command::{LineUpTimers, ReplaceVoters, SpreadTimers};
-    let world = page.world();
+    let world = room.world();
     let (leader, members) = (text::server(world.leader()), text::configuration(membership(world)));
-    let chosen = text::configuration(Membership::of(page.chosen_voters()));
+    let chosen = text::configuration(Membership::of(room.own.chosen_voters(room)));
     html! {
         <div role="group" class="cluster" aria-label="Members and timers" tabindex="0">
             <h2>{ format!("Leader: {leader}. Members: {members}") }</h2>
             <ul class="members">
-                for server in world.hosts().iter().map(Host::id).chain(newcomers(page)) {
-                    { member(page, server, on) }
+                for server in world.hosts().iter().map(Host::id).chain(newcomers(room)) {
+                    { member(room, server, on) }
                 }
             </ul>
             <div class="acts">
-                { page.button(ReplaceVoters, on) }
+                { room.button(ReplaceVoters, on) }
                 <span>{ "with " }{ chosen }{ ", through a joint configuration" }</span>
             </div>
             <h3>{ "Election timers" }</h3>
-            <div class="acts">{ page.buttons([SpreadTimers, LineUpTimers], on) }</div>
+            <div class="acts">{ room.buttons([SpreadTimers, LineUpTimers], on) }</div>
             if !world.rules().is_empty() {
                 <h3>{ "Rules for messages" }</h3>
                 <ul class="waiting">
                     for (pattern, how) in world.rules() {
                         <li>
-                            <span>{ rule(page, *pattern, *how) }</span>
+                            <span>{ rule(room, *pattern, *how) }</span>
                             { button(cluster::Command::EndRule(*pattern), None, on) }
                         </li>
                     }
@@ -43,23 +44,23 @@ pub(crate) fn cluster(page: &Page, on: &Callback<Command>) -> Html {
 }
 
 /// A rule for future messages in words.
-fn rule(page: &Page, pattern: MessagePattern, how: sim::Interception) -> Option<String> {
+fn rule(player: &Player, pattern: MessagePattern, how: sim::Interception) -> Option<String> {
     let action = sim::Action::Cluster(sim::ClusterAction::Intercept(pattern, how));
-    let event = Event { at: page.world().now(), step: 0, kind: EventKind::Acted(action) };
+    let event = Event { at: player.world().now(), step: 0, kind: EventKind::Acted(action) };
     scenario::narrate(&event).map(|sentence| sentence.headline)
 }
 
 /// The servers that can be added: the next one, and if that or later ones are chosen, one more.
-fn newcomers(page: &Page) -> impl Iterator<Item = ServerId> {
-    let there = page.world().hosts().len() as u8;
-    let chosen = page.chosen_voters().iter().last().map_or(0, ServerId::number);
+fn newcomers(room: &Room<State>) -> impl Iterator<Item = ServerId> {
+    let there = room.world().hosts().len() as u8;
+    let chosen = room.own.chosen_voters(room).iter().last().map_or(0, ServerId::number);
     (there + 1..=there.max(chosen) + 1).filter(|number| *number <= Setup::MAX_SERVERS).map(ServerId::new)
 }
 
 /// A server with its role in the current configuration, or the next one that can be added.
-fn member(page: &Page, server: ServerId, on: &Callback<Command>) -> Html {
+fn member(room: &Room<State>, server: ServerId, on: &Callback<Command>) -> Html {
     use cluster::Command::*;
-    let (membership, host) = (membership(page.world()), page.world().host(server));
+    let (membership, host) = (membership(room.world()), room.world().host(server));
     let learns = membership.learners.contains(server);
     let role = match (membership.voters.contains(server), membership.outgoing.contains(server)) {
         (true, true) => "voter, old and new",
@@ -82,12 +83,12 @@ fn member(page: &Page, server: ServerId, on: &Callback<Command>) -> Html {
     let onchange = on.reform(move |_| choose.clone().into());
     html! {
         <li data-member={server.number().to_string()} key={server.number()}>
-            <input type="checkbox" data-control={id} checked={page.chosen_voters().contains(server)}
+            <input type="checkbox" data-control={id} checked={room.own.chosen_voters(room).contains(server)}
                 aria-label={format!("{server} is a new voter")} {onchange} />
             <b>{ server.to_string() }</b>
             <span>{ role }</span>
             <span class="uses">{ host.map(uses) }</span>
-            <div class="acts">{ page.buttons(controls, on) }</div>
+            <div class="acts">{ room.buttons(controls, on) }</div>
         </li>
     }
 }
@@ -112,8 +113,9 @@ mod tests {
     use raft::Change;
 
     use super::*;
+    use crate::features::shared::options::Options;
     use crate::features::tests::texts;
-    use crate::features::{stage, time};
+    use crate::features::{Page, stage, time};
 
     fn at_start(servers: u8) -> Page {
         Page::new(&Options { servers, ..Options::default() }, 1, Vec::new())
@@ -121,9 +123,10 @@ mod tests {
 
     /// The number of each server in the list, and what is said about it.
     fn shown(page: &Page) -> Vec<(u8, String, String)> {
-        let servers = page.world().hosts().iter().map(Host::id).chain(newcomers(page));
+        let room = page.hall().enter();
+        let servers = page.world().hosts().iter().map(Host::id).chain(newcomers(&room));
         let told = |server: ServerId| {
-            let texts = texts(member(page, server, &Callback::noop()));
+            let texts = texts(member(&page.hall().enter(), server, &Callback::noop()));
             let after = |name: &str| texts.iter().position(|text| text == name).expect("its name") + 1;
             let place = after(&server.to_string());
             let uses = texts[place + 1].clone();

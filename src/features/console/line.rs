@@ -2,11 +2,11 @@
 
 use std::collections::VecDeque;
 
+use player::{NoStatement, Outcome, read_statement};
 use scenario::{Completion, ScenarioError, complete};
 
-use super::order::{NoStatement, read_statement};
+use super::State;
 use crate::features::prelude::*;
-use crate::features::time::{Outcome, Whose};
 
 /// The line that is being written, its suggestions, and the results of earlier lines.
 #[derive(Default)]
@@ -128,83 +128,83 @@ impl Line {
         self.answers.push_back(Answer { number: self.answered, line: line.to_owned(), outcome });
     }
 
-    /// Updates the result of the latest line.
+    /// The oldest line that was still running has ended.
     pub(super) fn amend(&mut self, outcome: Outcome) {
-        if let Some(answer) = self.answers.back_mut() {
+        if let Some(answer) = self.answers.iter_mut().find(|answer| answer.outcome == Outcome::UnderWay) {
             answer.outcome = outcome;
         }
     }
 }
 
-impl Page {
+impl State {
     // ── Editing ──
 
     /// Puts the cursor at the end of the line.
-    pub(crate) fn put_line_caret(&self, out: &mut Vec<Effect>) {
-        self.put_caret_at(self.console.line.text.len(), out);
+    pub(super) fn put_line_caret(&self, screen: &mut Screen) {
+        self.put_caret_at(self.line.text.len(), screen);
     }
 
-    fn put_caret_at(&self, at: usize, out: &mut Vec<Effect>) {
-        let units = self.console.line.text[..at].encode_utf16().count();
-        out.push(Effect::Focus(Focus::Console(units as u32)));
+    fn put_caret_at(&self, at: usize, screen: &mut Screen) {
+        let units = self.line.text[..at].encode_utf16().count();
+        screen.focus(Focus::Console(units as u32));
     }
 
-    pub(crate) fn type_line(&mut self, line: String, cursor: usize) {
-        let completion = complete(&line, cursor, Some(self.world()));
+    pub(super) fn type_line(&mut self, line: String, cursor: usize, player: &Player) {
+        let completion = complete(&line, cursor, Some(player.world()));
         let is_begun = completion.from < cursor;
         let typed = line.get(completion.from..cursor).unwrap_or_default();
         let is_there = matches!(&*completion.words, [word] if word == typed);
-        let console = &mut self.console.line;
+        let console = &mut self.line;
         console.open = !line.trim().is_empty() && !completion.words.is_empty() && !is_there;
         console.chosen = (console.open && is_begun).then_some(Chosen { place: 0, by_hand: false });
         (console.text, console.completion) = (line, completion);
     }
 
-    pub(crate) fn walk(&mut self, forward: bool, out: &mut Vec<Effect>) {
-        if self.console.line.open {
-            self.console.line.choose(forward);
-        } else if self.console.line.go_back(forward) {
-            self.put_line_caret(out);
+    pub(super) fn walk(&mut self, forward: bool, screen: &mut Screen) {
+        if self.line.open {
+            self.line.choose(forward);
+        } else if self.line.go_back(forward) {
+            self.put_line_caret(screen);
         }
     }
 
     /// Replaces the word at the cursor with a suggestion, followed by a space.
-    pub(crate) fn accept(&mut self, place: usize, out: &mut Vec<Effect>) {
-        let Completion { from, to, words, .. } = &self.console.line.completion;
+    pub(super) fn accept(&mut self, place: usize, player: &Player, screen: &mut Screen) {
+        let Completion { from, to, words, .. } = &self.line.completion;
         let Some(word) = words.get(place) else {
             return;
         };
-        let (before, after) = (&self.console.line.text[..*from], self.console.line.text[*to..].trim_start());
+        let (before, after) = (&self.line.text[..*from], self.line.text[*to..].trim_start());
         let line = format!("{before}{word} {after}");
         let cursor = from + word.len() + 1;
-        self.type_line(line, cursor);
-        self.put_caret_at(cursor, out);
+        self.type_line(line, cursor, player);
+        self.put_caret_at(cursor, screen);
     }
 
     // ── Running ──
 
     /// Runs the line, or accepts the suggestion that the visitor selected.
-    pub(crate) fn enter_line(&mut self, out: &mut Vec<Effect>) {
-        match self.console.line.chosen.filter(|chosen| chosen.by_hand) {
-            Some(Chosen { place, .. }) if self.console.line.open => self.accept(place, out),
-            _ => self.run_line(out),
+    pub(super) fn enter_line(&mut self, player: &mut Player, screen: &mut Screen) {
+        match self.line.chosen.filter(|chosen| chosen.by_hand) {
+            Some(Chosen { place, .. }) if self.line.open => self.accept(place, player, screen),
+            _ => self.run_line(player, screen),
         }
     }
 
-    fn run_line(&mut self, out: &mut Vec<Effect>) {
-        let line = self.console.line.text.trim().to_owned();
+    fn run_line(&mut self, player: &mut Player, screen: &mut Screen) {
+        let line = self.line.text.trim().to_owned();
         if line.is_empty() {
             return;
         }
-        self.stop();
-        self.console.line.remember(&line);
+        player.stop();
+        self.line.remember(&line);
         let outcome = match read_statement(&line) {
-            Ok(Some(statement)) => match self.lock_of_statement(&statement) {
+            Ok(Some(statement)) => match screen.allowed.lock_of_statement(&statement) {
                 Some(why) => Outcome::Refused(why),
                 None => {
-                    self.console.line.write(String::new());
-                    self.console.line.answer(&line, Outcome::UnderWay);
-                    return self.set_out_on(statement, Whose::Console);
+                    self.line.write(String::new());
+                    self.line.answer(&line, Outcome::UnderWay);
+                    return player.run_typed(statement);
                 }
             },
             Ok(None) => Outcome::Done(vec![A_COMMENT.to_owned()]),
@@ -213,16 +213,9 @@ impl Page {
         };
         // A line with an error stays, so that it can be corrected.
         let stays = if matches!(outcome, Outcome::Wrong(..)) { line.clone() } else { String::new() };
-        self.console.line.write(stays);
-        self.console.line.answer(&line, outcome);
-        self.put_line_caret(out);
-    }
-
-    // ── My actions ──
-
-    /// Everything that was done up to now, as a scenario that replays it.
-    pub fn what_i_did(&self) -> Option<String> {
-        self.model.run.scenario_here().ok().map(|scenario| scenario.to_string())
+        self.line.write(stays);
+        self.line.answer(&line, outcome);
+        self.put_line_caret(screen);
     }
 }
 

@@ -1,11 +1,12 @@
 //! The console, at the bottom of the panel.
 
+use player::Outcome;
 use web_sys::{HtmlElement, HtmlInputElement};
 
+use super::State;
 use super::line::{Answer, Line};
 use crate::features::console;
 use crate::features::prelude::*;
-use crate::features::time::Outcome;
 use crate::platform::keyboard;
 
 /// The ids that other elements refer to.
@@ -13,8 +14,8 @@ const WORDS: &str = "statement-words";
 const HINT: &str = "statement-hint";
 
 /// The console.
-pub(crate) fn console(page: &Page, on: &Callback<Command>) -> Html {
-    let line = &page.console.line;
+pub(crate) fn console(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let line = &room.own.line;
     let submit = on.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
@@ -27,7 +28,7 @@ pub(crate) fn console(page: &Page, on: &Callback<Command>) -> Html {
                     <span>{ "Statement" }</span>
                     { field(line, on) }
                 </label>
-                { page.button(console::Command::Enter, on) }
+                { room.button(console::Command::Enter, on) }
                 { button(console::Command::WhatIDid, None, on) }
                 { button(console::Command::SaveWhatIDid, None, on) }
             </form>

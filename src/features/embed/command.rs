@@ -1,9 +1,10 @@
 //! The code that embeds the playground.
 
+use super::snippet::Form;
+use super::wish::{Start, Wish};
+use super::{DIALOG, State};
 use crate::control::{Control, button};
 use crate::features::prelude::*;
-use crate::settings::Wish;
-use crate::settings::snippet::Form;
 
 commands! {
     "share", "Sharing" {
@@ -16,6 +17,8 @@ commands! {
         Copy(Form) => FORMS;
         /// Change the settings.
         Wish(Box<Wish>);
+        /// The link to the starting moment is ready.
+        Packed(String) = IDLE;
     }
 }
 
@@ -26,24 +29,34 @@ const FORMS: &[(Form, Control)] = &[
     (Form::Markdown, button("copy-markdown", "Copy Markdown", "Copy the Markdown")),
 ];
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
         match self {
-            Command::Copy(form) => page.copy_refusal(*form).map_or(Offer::Yes, |why| Offer::No(why.into())),
+            Command::Copy(form) => {
+                room.own.copy_refusal(*form, room.screen).map_or(Offer::Yes, |why| Offer::No(why.into()))
+            }
             _ => Offer::Yes,
         }
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::Open => page.open_embedding(out),
-            Command::Close => page.close_embedding(out),
-            Command::Copy(form) => {
-                out.extend(page.snippet().map(|snippet| Effect::Copy(snippet.write(form))))
+            Command::Open => {
+                (own.wish.start, own.wish.speed) = (Start::Here, player.speed());
+                own.find_start(player, screen);
+                screen.open_dialog(DIALOG, player);
             }
-            Command::Wish(wish) => page.wish_for(*wish, out),
+            Command::Close if screen.has_dialog(DIALOG) => screen.close_dialog(player),
+            Command::Close => {}
+            Command::Packed(link) => own.take_link(&link),
+            Command::Copy(form) => {
+                screen.effects.extend(own.snippet(screen).map(|snippet| Effect::Copy(snippet.write(form))))
+            }
+            Command::Wish(wish) => {
+                if std::mem::replace(&mut own.wish, *wish).start != own.wish.start {
+                    own.find_start(player, screen);
+                }
+            }
         }
     }
 }

@@ -1,26 +1,32 @@
 //! The Embed dialog: what an embedded playground shows, what is locked, and where it starts, with a live
 //! preview.
 
-use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use player::Speed;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement, KeyboardEvent};
+use yew::Callback;
 
+use super::State;
+use super::snippet::{Form, Snippet, Way};
+use super::wish::{PANELS, PRESETS, SIZES, Start, Wish};
 use crate::features::prelude::*;
-use crate::features::share::only_here;
-use crate::features::{self, embed};
-use crate::settings::snippet::{Form, Snippet, Way};
-use crate::settings::wish::{PANELS, PRESETS, SIZES, Start};
-use crate::settings::{Speed, Theme, Wish};
+use crate::features::shared::controls::groups;
+use crate::features::shared::local::only_here;
+use crate::features::shared::options::Theme;
+use crate::features::shared::room::{Hall, Room};
+use crate::features::{Command, embed};
+use crate::text;
 use crate::ui::{Select, style, typed_in};
 
 /// The dialog, while it is open.
-pub(crate) fn embed(page: &Page, on: &Callback<Command>) -> Html {
-    if !page.embed.is_open() {
+pub(crate) fn embed(room: &Room<State>, on: &Callback<Command>) -> Html {
+    if room.own.found.is_none() {
         return Html::default();
     }
     // The browser closes the dialog on Escape, so the model is told.
     let onclose = on.reform(move |_: Event| Command::Embed(embed::Command::Close));
-    let (wish, snippet) = (&page.embed.wish, page.snippet());
+    let (wish, snippet) = (&room.own.wish, room.own.snippet(room.screen));
     let wished = on.reform(|wish| Command::Embed(embed::Command::Wish(Box::new(wish))));
-    let told = page.told_while_embedding().map(|notice| notice.text.clone());
+    let told = room.screen.told_in_dialog(room).map(|notice| notice.text.clone());
     html! {
         <dialog class="share embed" aria-labelledby="embed-title" {onclose}>
             <div class="card-top">
@@ -28,19 +34,19 @@ pub(crate) fn embed(page: &Page, on: &Callback<Command>) -> Html {
             </div>
             <div class="made">
                 <div class="wishes">
-                    { start(page, &wished) }
+                    { start(room, &wished) }
                     { size(wish, &wished) }
                     { panels(wish, &wished) }
                     { locks(wish, &wished) }
                 </div>
                 <div class="result">
-                    <p class="error" role="alert">{ page.embed_error().unwrap_or_default() }</p>
+                    <p class="error" role="alert">{ room.own.embed_error().unwrap_or_default() }</p>
                     if let Some(snippet) = &snippet {
                         { preview(snippet) }
                         <h3>{ "Copy into your page" }</h3>
-                        { only_here("These snippets work", &page.model.address) }
+                        { only_here("These snippets work", &room.screen.address) }
                         for form in Form::ALL {
-                            { copied(snippet, form, page, on) }
+                            { copied(snippet, form, room, on) }
                         }
                     }
                 </div>
@@ -52,9 +58,9 @@ pub(crate) fn embed(page: &Page, on: &Callback<Command>) -> Html {
 
 // ── Settings ──
 
-fn start(page: &Page, on: &Callback<Wish>) -> Html {
-    let wish = page.embed.wish.clone();
-    let here = format!("Now, {} s", text::seconds(page.world().now()));
+fn start(room: &Room<State>, on: &Callback<Wish>) -> Html {
+    let wish = room.own.wish.clone();
+    let here = format!("Now, {} s", text::seconds(room.world().now()));
     let names = vec![here, "Beginning".to_owned(), "Another moment or line".to_owned()];
     let chosen = match wish.start {
         Start::Here => 0,
@@ -143,14 +149,14 @@ fn locks(wish: &Wish, on: &Callback<Wish>) -> Html {
         <fieldset>
             <legend>{ "Locked controls" }</legend>
             <div class="checks">
-                for (group, _) in features::groups() {
+                for (group, _) in groups() {
                     { lock(group, words(group)) }
                 }
             </div>
             <details>
                 <summary>{ "Individual controls" }</summary>
                 <div>
-                    for (group, controls) in features::groups() {
+                    for (group, controls) in groups() {
                         if !wish.locked.contains(&group) {
                             <h3>{ words(group) }</h3>
                             <div class="checks">
@@ -244,7 +250,7 @@ fn preview(snippet: &Snippet) -> Html {
 }
 
 /// A snippet, with a button that copies it.
-fn copied(snippet: &Snippet, form: Form, page: &Page, on: &Callback<Command>) -> Html {
+fn copied(snippet: &Snippet, form: Form, hall: &Hall, on: &Callback<Command>) -> Html {
     let control = Command::Embed(embed::Command::Copy(form));
     let (name, help) = match form {
         Form::Tag => ("Tag", "for pages that allow scripts. Text on the page can control the playground"),
@@ -259,7 +265,7 @@ fn copied(snippet: &Snippet, form: Form, page: &Page, on: &Callback<Command>) ->
                 <textarea readonly=true rows="3" spellcheck="false" data-snippet={control.id()}
                     value={snippet.write(form)} onfocus={select} />
             </label>
-            { page.button(control, on) }
+            { hall.button(control, on) }
         </div>
     }
 }

@@ -1,27 +1,20 @@
 //! The state of the Embed dialog.
 
+use experiment::Session;
 use lessons::Lesson;
+use player::{Pin, Place, Source};
 use scenario::{Scenario, Statement};
 
-use super::State;
-use crate::features::notices::Notice;
+use super::snippet::{AttributeValue, Form, Snippet, Way};
+use super::wish::Start;
+use super::{State, snippet};
 use crate::features::prelude::*;
-use crate::model::Source;
-use crate::settings::snippet::{AttributeValue, Form, Snippet, Way};
-use crate::settings::wish::Start;
-use crate::settings::{Pin, Place, Wish, snippet};
-
-/// The state while the dialog is open.
-pub(super) struct Dialog {
-    /// The number of notices so far. Later ones appear in the dialog.
-    told: u64,
-    found: Found,
-}
+use crate::features::shared::options::Options;
 
 /// What is known about the starting moment.
-enum Found {
-    /// A second playground is on its way there.
-    Underway(Box<Page>, Way),
+pub(super) enum Found {
+    /// A second player is on its way there.
+    Underway(Box<Player>, Way),
     /// It has arrived, and its link is being made.
     Packing(Spot, String),
     /// Everything is known.
@@ -32,7 +25,7 @@ enum Found {
 
 /// A starting moment.
 #[derive(Clone)]
-struct Spot {
+pub(super) struct Spot {
     way: Way,
     pin: String,
     title: String,
@@ -42,241 +35,195 @@ struct Spot {
 pub(crate) const LONGEST_ADDRESS: usize = 7_500;
 
 impl State {
-    /// Whether the dialog is shown.
-    pub fn is_open(&self) -> bool {
-        self.dialog.is_some()
-    }
-
-    /// Whether the second playground is still on its way.
-    pub(crate) fn is_underway(&self) -> bool {
-        matches!(&self.dialog, Some(Dialog { found: Found::Underway(..), .. }))
-    }
-}
-
-impl Page {
-    pub(crate) fn open_embedding(&mut self, out: &mut Vec<Effect>) {
-        self.embed.wish.start = Start::Here;
-        // Only one dialog can be open.
-        self.share = Default::default();
-        self.embed.wish.speed = self.time.speed;
-        self.embed.dialog = Some(Dialog { told: self.notices.told(), found: self.set_out_to_start() });
-        self.pack_start(out);
-        out.push(Effect::Focus(Focus::Dialog));
-    }
-
-    pub(crate) fn close_embedding(&mut self, out: &mut Vec<Effect>) {
-        if let Some(dialog) = self.embed.dialog.take() {
-            self.leave_dialog(dialog.told, out);
-        }
-    }
-
-    /// Changes the settings.
-    pub(crate) fn wish_for(&mut self, wish: Wish, out: &mut Vec<Effect>) {
-        let before = std::mem::replace(&mut self.embed.wish, wish);
-        if before.start != self.embed.wish.start {
-            let found = self.set_out_to_start();
-            self.learn(found);
-            self.pack_start(out);
-        }
+    /// Looks for the starting moment that the visitor wishes.
+    pub(super) fn find_start(&mut self, player: &Player, screen: &mut Screen) {
+        let found = self.set_out_to_start(player, screen);
+        self.learn(found, screen);
     }
 
     /// Why there is no code, if so.
-    pub fn embed_error(&self) -> Option<String> {
-        match &self.embed.dialog.as_ref()?.found {
+    pub(super) fn embed_error(&self) -> Option<String> {
+        match self.found.as_ref()? {
             Found::Nowhere(why) => Some(why.clone()),
-            Found::Underway(..) | Found::Packing(..) | Found::There(_) => self.embed.wish.size().err(),
+            Found::Underway(..) | Found::Packing(..) | Found::There(_) => self.wish.size().err(),
         }
     }
 
     /// The code; `None` until everything is known.
-    pub fn snippet(&self) -> Option<Snippet> {
-        let Found::There(Spot { way, pin, title }) = &self.embed.dialog.as_ref()?.found else {
+    pub(super) fn snippet(&self, screen: &Screen) -> Option<Snippet> {
+        let Found::There(Spot { way, pin, title }) = self.found.as_ref()? else {
             return None;
         };
         // The embedded playground has nothing to compare at first.
-        let tab = Some(self.model.tab).filter(|tab| *tab != Tab::Compare).unwrap_or_default();
-        let mut settings = self.embed.wish.settings(tab);
+        let tab = Some(screen.tab).filter(|tab| *tab != Tab::Compare).unwrap_or_default();
+        let mut settings = self.wish.settings(tab);
         settings.push(("pin", pin.clone()));
         Some(Snippet {
-            page: self.model.address.clone(),
+            page: screen.address.clone(),
             title: title.clone(),
             settings,
             way: way.clone(),
-            size: self.embed.wish.size().ok()?,
+            size: self.wish.size().ok()?,
         })
     }
 
     /// Why it cannot be copied, if so.
-    pub fn copy_refusal(&self, form: Form) -> Option<&'static str> {
-        let Some(snippet) = self.snippet() else {
+    pub(super) fn copy_refusal(&self, form: Form, screen: &Screen) -> Option<&'static str> {
+        let Some(snippet) = self.snippet(screen) else {
             return Some("The code is not ready");
         };
         let is_long = form != Form::Tag && LONGEST_ADDRESS < snippet.write(Form::Link).len();
         is_long.then_some("The address is too long for web servers. Use the tag instead")
     }
 
-    /// The latest notice since the dialog was opened.
-    pub fn told_while_embedding(&self) -> Option<&Notice> {
-        self.notices.since(self.embed.dialog.as_ref()?.told)
-    }
-
     // ── The starting moment ──
 
     /// What is known immediately about the starting moment.
-    fn set_out_to_start(&self) -> Found {
-        match &self.embed.wish.start {
-            Start::Here => self.spot_here(),
-            Start::Beginning => self.set_out_for_start(Place::Start, None),
+    fn set_out_to_start(&self, player: &Player, screen: &Screen) -> Found {
+        match &self.wish.start {
+            Start::Here => spot_here(player, screen),
+            Start::Beginning => set_out_for_start(Place::Start, None, player, screen),
             Start::At(text) => match Place::parse(text) {
-                Ok(place) => self.set_out_for_start(place, Some(text.trim().to_owned())),
+                Ok(place) => set_out_for_start(place, Some(text.trim().to_owned()), player, screen),
                 Err(why) => Found::Nowhere(why),
             },
         }
     }
+}
 
-    fn spot_here(&self) -> Found {
-        let is_beginning = !self.model.has_past();
-        // A time means the moment after all events at that time.
-        let is_exact = self.model.run.next_at().is_none_or(|next| self.world().now() < next);
-        let way = match self.way_of() {
-            _ if !is_beginning && !is_exact => Way::Link(String::new()),
-            way if is_beginning => way,
-            way => starting_at(way, self.time_in_words()),
-        };
-        self.spot(way)
-    }
+fn spot_here(player: &Player, screen: &Screen) -> Found {
+    let is_beginning = !player.has_past();
+    // A time means the moment after all events at that time.
+    let is_exact = player.run.next_at().is_none_or(|next| player.world().now() < next);
+    let way = match way_of(player) {
+        _ if !is_beginning && !is_exact => Way::Link(String::new()),
+        way if is_beginning => way,
+        way => starting_at(way, time_in_words(player)),
+    };
+    spot(way, player, screen)
+}
 
-    /// The current time in the format of the setting `start`.
-    fn time_in_words(&self) -> String {
-        let at = Statement::At { time: self.world().now(), event: None }.to_string();
-        at.trim_start_matches("at").trim().to_owned()
-    }
+/// The current time in the format of the setting `start`.
+fn time_in_words(player: &Player) -> String {
+    let at = Statement::At { time: player.world().now(), event: None }.to_string();
+    at.trim_start_matches("at").trim().to_owned()
+}
 
-    /// Starts a second playground, as the embedded one will start, and sends it to the chosen place.
-    fn set_out_for_start(&self, place: Place, words: Option<String>) -> Found {
-        let way = self.way_of();
-        let mut options = match &way {
-            Way::Settings(settings) => read(settings),
-            Way::Text { text, .. } => Options { text: Some(text.clone()), ..Options::default() },
-            Way::Link(link) => Options { link: Some(link.clone()), ..Options::default() },
-        };
-        (options.start, options.autoplay) = (Some(place), Some(false));
-        let mut page = Page::new(&options, self.seed(), Vec::new());
-        if let Way::Link(_) = way {
-            let opened = self.session().map_err(|error| error.to_string());
-            if let Err(why) = opened.and_then(|session| page.open_text(Source::Reload, &session)) {
-                return Found::Nowhere(why);
-            }
-        }
-        let way = match words {
-            Some(words) => starting_at(way, words),
-            None => way,
-        };
-        Found::Underway(Box::new(page), way)
-    }
-
-    /// Continues the second playground for one frame.
-    pub(crate) fn go_on_to_start(&mut self, out: &mut Vec<Effect>) {
-        let Some(Dialog { found: Found::Underway(page, way), .. }) = &mut self.embed.dialog else {
-            return;
-        };
-        page.frame(0);
-        if page.is_under_way() || page.opening.is_opening() {
-            return;
-        }
-        let found = match page.notices.list().first() {
-            Some(wrong) => Found::Nowhere(wrong.text.clone()),
-            None => page.spot(way.clone()),
-        };
-        self.learn(found);
-        self.pack_start(out);
-    }
-
-    fn learn(&mut self, found: Found) {
-        if let Some(dialog) = &mut self.embed.dialog {
-            dialog.found = found;
+/// Starts a second player, as the embedded one will start, and sends it to the chosen place.
+fn set_out_for_start(place: Place, words: Option<String>, player: &Player, screen: &Screen) -> Found {
+    let way = way_of(player);
+    let mut options = match &way {
+        Way::Settings(settings) => read(settings),
+        Way::Text { text, .. } => Options { text: Some(text.clone()), ..Options::default() },
+        Way::Link(link) => Options { link: Some(link.clone()), ..Options::default() },
+    };
+    (options.start, options.autoplay) = (Some(place), Some(false));
+    let (mut second, _) = options.player(player.seed(), Vec::new());
+    if let Way::Link(_) = way {
+        match screen.session(player).and_then(|session| Session::parse(&session)) {
+            Ok(session) => second.open_session(Source::Reload, session),
+            Err(why) => return Found::Nowhere(why.to_string()),
         }
     }
+    let way = match words {
+        Some(words) => starting_at(way, words),
+        None => way,
+    };
+    Found::Underway(Box::new(second), way)
+}
 
-    /// The current moment, with the way to reach it.
-    fn spot(&self, way: Way) -> Found {
-        let servers = text::count(self.world().hosts().len() as u64, "server", "servers");
-        let mut title = self.scenario_title().map_or(format!("Raft cluster with {servers}"), str::to_owned);
-        if self.model.has_past() {
-            title += &format!(", at {} s", text::seconds(self.world().now()));
+/// The current moment, with the way to reach it.
+fn spot(way: Way, player: &Player, screen: &Screen) -> Found {
+    let servers = text::count(player.world().hosts().len() as u64, "server", "servers");
+    let mut title = player.scenario_title().map_or(format!("Raft cluster with {servers}"), str::to_owned);
+    if player.has_past() {
+        title += &format!(", at {} s", text::seconds(player.world().now()));
+    }
+    let spot = Spot { pin: Pin::of(player.world()).to_string(), way, title };
+    // The settings of the embedded playground decide its panel and its speed.
+    match (&spot.way, screen.session_with(Vec::new(), player)) {
+        (Way::Settings(_), _) => Found::There(spot),
+        (_, Ok(session)) => Found::Packing(spot, session),
+        (_, Err(error)) => Found::Nowhere(error.to_string()),
+    }
+}
+
+/// The shortest way to reproduce this run.
+fn way_of(player: &Player) -> Way {
+    let experiment = &player.run;
+    let [branch] = experiment.history().branches() else {
+        return Way::Link(String::new());
+    };
+    if branch.actions().iter().any(|timed| !timed.was_wanted) {
+        return Way::Link(String::new());
+    }
+    let is_same = |options: &Options| {
+        options.player(player.seed(), Vec::new()).0.run.scenario() == experiment.scenario()
+    };
+    let settings = settings_of(player);
+    if is_same(&read(&settings)) {
+        return Way::Settings(settings);
+    }
+    match player.reading.own_text().filter(|text| snippet::fits(text)) {
+        Some(text) if is_same(&Options { text: Some(text.to_owned()), ..Options::default() }) => {
+            Way::Text { text: text.to_owned(), settings: Vec::new(), link: String::new() }
         }
-        let spot = Spot { pin: Pin::of(self.world()).to_string(), way, title };
-        match (&spot.way, self.session_to_embed()) {
-            (Way::Settings(_), _) => Found::There(spot),
-            (_, Ok(session)) => Found::Packing(spot, session),
-            (_, Err(error)) => Found::Nowhere(error.to_string()),
+        _ => Way::Link(String::new()),
+    }
+}
+
+/// The settings that start the same run without a link.
+fn settings_of(player: &Player) -> Vec<AttributeValue> {
+    let setup = player.world().setup();
+    let seed = ("seed", setup.seed.to_string());
+    match player.lesson() {
+        Some(name) => {
+            let own = Lesson::named(name).and_then(|lesson| Scenario::parse(lesson.text()).ok());
+            let has_own_seed = own.is_some_and(|own| own.setup.seed == setup.seed);
+            [Some(("scenario", name.to_owned())), (!has_own_seed).then_some(seed)]
+                .into_iter()
+                .flatten()
+                .collect()
+        }
+        None => {
+            // The load is always written, because the playground's own page has one by default.
+            let load = setup.load_interval.map_or(0, raft::Duration::as_millis);
+            vec![seed, ("servers", setup.servers.to_string()), ("load", format!("{load}ms"))]
         }
     }
+}
 
-    /// The shortest way to reproduce this run.
-    fn way_of(&self) -> Way {
-        let experiment = &self.model.run;
-        let [branch] = experiment.history().branches() else {
-            return Way::Link(String::new());
-        };
-        if branch.actions().iter().any(|timed| !timed.was_wanted) {
-            return Way::Link(String::new());
-        }
-        let is_same = |options: &Options| {
-            Page::new(options, self.seed(), Vec::new()).model.run.scenario() == experiment.scenario()
-        };
-        let settings = self.settings_of();
-        if is_same(&read(&settings)) {
-            return Way::Settings(settings);
-        }
-        match self.lesson.reading.own_text().filter(|text| snippet::fits(text)) {
-            Some(text) if is_same(&Options { text: Some(text.to_owned()), ..Options::default() }) => {
-                Way::Text { text: text.to_owned(), settings: Vec::new(), link: String::new() }
-            }
-            _ => Way::Link(String::new()),
-        }
-    }
-
-    /// The settings that start the same run without a link.
-    fn settings_of(&self) -> Vec<AttributeValue> {
-        let setup = self.world().setup();
-        let seed = ("seed", setup.seed.to_string());
-        match self.lesson() {
-            Some(name) => {
-                let own = Lesson::named(name).and_then(|lesson| Scenario::parse(lesson.text()).ok());
-                let has_own_seed = own.is_some_and(|own| own.setup.seed == setup.seed);
-                [Some(("scenario", name.to_owned())), (!has_own_seed).then_some(seed)]
-                    .into_iter()
-                    .flatten()
-                    .collect()
-            }
-            None => {
-                // The load is always written, because the playground's own page has one by default.
-                let load = setup.load_interval.map_or(0, raft::Duration::as_millis);
-                vec![seed, ("servers", setup.servers.to_string()), ("load", format!("{load}ms"))]
-            }
+impl State {
+    /// Continues the second player for one frame.
+    pub(super) fn go_on_to_start(&mut self, screen: &mut Screen) {
+        let Some(Found::Underway(second, way)) = &mut self.found else { return };
+        second.frame(0, &mut |_| {});
+        if !second.is_under_way() && !second.is_opening() {
+            let found = match second.notices.list().first() {
+                Some(wrong) => Found::Nowhere(wrong.text.clone()),
+                None => spot(way.clone(), second, screen),
+            };
+            self.learn(found, screen);
         }
     }
 
     /// Asks for a link, if one is needed.
-    fn pack_start(&self, out: &mut Vec<Effect>) {
-        if let Some(Dialog { found: Found::Packing(_, session), .. }) = &self.embed.dialog {
-            out.push(Effect::Pack(session.clone()));
+    fn learn(&mut self, found: Found, screen: &mut Screen) {
+        if let Found::Packing(_, session) = &found {
+            screen.effects.push(Effect::Pack(session.clone()));
         }
+        self.found = Some(found);
     }
 
     /// The link is ready.
-    pub(crate) fn packed_start(&mut self, address: &str) {
-        let Some(Dialog { found: Found::Packing(spot, _), .. }) = &mut self.embed.dialog else {
-            return;
-        };
+    pub(super) fn take_link(&mut self, address: &str) {
+        let Some(Found::Packing(spot, _)) = &mut self.found else { return };
         if let (Way::Link(link) | Way::Text { link, .. }, Some((_, fragment))) =
             (&mut spot.way, address.split_once('#'))
         {
             fragment.clone_into(link);
         }
-        let found = Found::There(spot.clone());
-        self.learn(found);
+        self.found = Some(Found::There(spot.clone()));
     }
 }
 

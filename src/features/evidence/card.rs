@@ -2,9 +2,9 @@
 
 use check::Property;
 use experiment::{Evidence, Witness};
+use player::moment_of;
 use scenario::narrate_verdict;
 
-use super::proof::moment_of;
 use crate::features::prelude::*;
 use crate::features::{evidence, look};
 
@@ -33,9 +33,9 @@ fn deciding(found: &Evidence) -> evidence::Command {
 }
 
 /// The card, if it is open.
-pub(crate) fn evidence(page: &Page, on: &Callback<Command>) -> Option<Html> {
-    let found = &page.evidence.proof.as_ref()?.found;
-    let now = page.model.run.moment();
+pub(crate) fn evidence(hall: &Hall, on: &Callback<Command>) -> Option<Html> {
+    let found = hall.spotlight.evidence()?;
+    let now = hall.run.moment();
     let clients =
         (found.verdict.property == Property::Linearizability).then_some(look::Command::Open(Tab::Clients));
     Some(html! {
@@ -54,8 +54,8 @@ pub(crate) fn evidence(page: &Page, on: &Callback<Command>) -> Option<Html> {
             }
             { majorities(found) }
             <div class="acts">
-                { page.buttons([deciding(found), evidence::Command::WithoutFlaws], on) }
-                { page.buttons(clients, on) }
+                { hall.buttons([deciding(found), evidence::Command::WithoutFlaws], on) }
+                { hall.buttons(clients, on) }
             </div>
         </div>
     })

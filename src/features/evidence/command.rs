@@ -1,10 +1,13 @@
 //! Broken guarantees, and the flaws that break them.
 
+use player::{NO_FLAW, Spotlight};
 use raft::Flaw;
 use sim::Setting;
 
-use super::proof::{NO_FLAW, NOTHING_BROKEN};
+use super::State;
 use crate::features::prelude::*;
+
+const NOTHING_BROKEN: &str = "No guarantee is broken on this branch";
 
 commands! {
     "promises", "Broken guarantees" {
@@ -34,40 +37,47 @@ commands! {
     }
 }
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
+/// Goes to where a guarantee breaks, and shows the evidence of the violation at this place, or of the latest one.
+fn look_at(broken: Option<(Moment, Option<usize>)>, player: &mut Player, screen: &mut Screen) {
+    let Some((moment, place)) = broken else { return player.notify(NOTHING_BROKEN.to_owned()) };
+    player.deselect();
+    player.spotlight = Spotlight::Awaited(moment, place);
+    player.go_to_moment(moment);
+    screen.focus(Focus::Evidence);
+}
+
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
         match self {
-            Command::LookInto => Offer::unless(page.broken_at(None).is_none(), NOTHING_BROKEN),
+            Command::LookInto => Offer::unless(room.broken_at(None).is_none(), NOTHING_BROKEN),
             Command::WithoutFlaws => {
-                let run = &page.model.run;
+                let run = &room.run;
                 Offer::unless(!run.has_flaws() && !run.has_surroundings(), NO_FLAW)
             }
             Command::Switch(flaw, is_on) => {
-                Offer::of(page.check(Ok(sim::Action::Set(Setting::Flaw(*flaw, *is_on)))))
+                Offer::of(room.check(Ok(sim::Action::Set(Setting::Flaw(*flaw, *is_on)))))
             }
             _ => Offer::Yes,
         }
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
+    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::LookInto => page.look_into(None, out),
-            Command::Broken(place) => page.look_into(Some(place), out),
-            Command::BrokenLater(moment) => page.look_at(moment, None, out),
+            Command::LookInto => look_at(player.broken_at(None), player, screen),
+            Command::Broken(place) => look_at(player.broken_at(Some(place)), player, screen),
+            Command::BrokenLater(moment) => look_at(Some((moment, None)), player, screen),
             Command::Witness(moment) | Command::GoToBreak(moment) | Command::GoToVote(moment) => {
-                page.go_to_moment(moment);
+                player.go_to_moment(moment);
             }
-            Command::WithoutFlaws => page.begin_without_flaws(),
+            Command::WithoutFlaws => player.begin_without_flaws(),
             Command::ShowFlaw(flaw) => {
-                page.open_tab(Tab::World);
-                out.push(Effect::Focus(Focus::Flaw(flaw)));
+                screen.open_tab(Tab::World);
+                screen.focus(Focus::Flaw(flaw));
             }
-            Command::Switch(flaw, is_on) => page.act(sim::Action::Set(Setting::Flaw(flaw, is_on))),
+            Command::Switch(flaw, is_on) => player.act(sim::Action::Set(Setting::Flaw(flaw, is_on))),
             Command::Close => {
-                page.close_evidence();
-                out.push(Effect::Focus(Focus::Root));
+                player.spotlight = Spotlight::Off;
+                screen.focus(Focus::Root);
             }
         }
     }

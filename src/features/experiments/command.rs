@@ -3,7 +3,7 @@
 use raft::Flaw;
 use trials::Question;
 
-use super::Task;
+use super::{State, Task};
 use crate::control::{Control, button};
 use crate::features::prelude::*;
 
@@ -61,10 +61,9 @@ commands! {
     }
 }
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
-        let (task, survey) = (page.experiments.task(), &page.experiments.survey);
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        let (task, survey) = (room.own.task(), &room.own.survey);
         Offer::present(match self {
             Command::Measure => task != Some(Task::Measure),
             Command::StopMeasuring => task == Some(Task::Measure),
@@ -73,40 +72,44 @@ impl Command {
             }
             Command::Search => task != Some(Task::Search),
             Command::StopSearch => task == Some(Task::Search),
-            Command::Trouble => page.experiments.trouble.is_none(),
-            Command::EndTrouble => page.experiments.trouble.is_some(),
+            Command::Trouble => room.own.trouble.is_none(),
+            Command::EndTrouble => room.own.trouble.is_some(),
             Command::Explore => task != Some(Task::Explore),
             Command::StopExploring => task == Some(Task::Explore),
             Command::Decide => task != Some(Task::Decide),
             Command::StopDeciding => task == Some(Task::Decide),
-            Command::ToDecision => page.deciding().is_some(),
-            Command::WatchFound => page.experiments.search.found.is_some(),
+            Command::ToDecision => room.own.deciding(room).is_some(),
+            Command::WatchFound => room.own.search.found.is_some(),
             _ => true,
         })
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
+    fn missing(&self, room: &Room<State>) -> Option<&'static str> {
+        matches!(self, Command::OpenTrial(..) | Command::WatchFound)
+            .then(|| room.screen.allowed.missing_for_any_text())?
+    }
+
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::Measure => page.measure(out),
-            Command::Search => page.search(out),
-            Command::Explore => page.explore(out),
-            Command::Decide => page.decide(out),
+            Command::Measure => own.measure(player, screen),
+            Command::Search => own.search(screen),
+            Command::Explore => own.explore(player, screen),
+            Command::Decide => own.decide(player, screen),
             Command::StopMeasuring | Command::StopSearch | Command::StopExploring | Command::StopDeciding => {
-                page.stop_task(out)
+                own.stop_task(screen)
             }
-            Command::SaveCurves => page.save_curves(out),
-            Command::SaveValues => page.save_values(out),
-            Command::WatchFound => page.watch_found(out),
-            Command::Trouble => page.begin_trouble(),
-            Command::EndTrouble => page.experiments.trouble = None,
-            Command::ToDecision => page.go_to_decision(out),
-            Command::OpenTrial(curve, point, seed) => page.open_trial(curve, point, seed),
-            Command::Ask(question) => page.choose_question(question, out),
-            Command::Suspect(flaw) => page.suspect(flaw, out),
-            Command::Bound(limit, most) => page.bound(limit, most, out),
-            Command::Expect(outcome) => page.experiments.outcome = outcome,
-            Command::Answered(request, answer, ms) => page.hear_helper(request, &answer, ms, out),
+            Command::SaveCurves => own.save_curves(screen),
+            Command::SaveValues => own.save_values(screen),
+            Command::WatchFound => own.watch_found(player, screen),
+            Command::Trouble => own.begin_trouble(player),
+            Command::EndTrouble => own.trouble = None,
+            Command::ToDecision => own.go_to_decision(player, screen),
+            Command::OpenTrial(curve, point, seed) => own.open_trial(curve, point, seed, player, screen),
+            Command::Ask(question) => own.choose_question(question, screen),
+            Command::Suspect(flaw) => own.suspect(flaw, screen),
+            Command::Bound(limit, most) => own.bound(limit, most, screen),
+            Command::Expect(outcome) => own.outcome = outcome,
+            Command::Answered(request, answer, ms) => own.hear_helper(request, &answer, ms, screen),
         }
     }
 }

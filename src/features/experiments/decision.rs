@@ -4,7 +4,7 @@ use raft::Server;
 use sim::BranchId;
 use trials::{Chance, Chances};
 
-use super::Task;
+use super::{State, Task};
 use crate::features::prelude::*;
 
 /// How likely an outcome was at earlier moments.
@@ -21,8 +21,8 @@ pub struct Decision {
 }
 
 /// What can be traced back from here, in words and as a condition.
-pub(crate) fn outcomes(page: &Page) -> Vec<(String, String)> {
-    let world = page.world();
+pub(crate) fn outcomes(player: &Player) -> Vec<(String, String)> {
+    let world = player.world();
     let mut found = vec![match world.leader() {
         Some(leader) => (format!("{leader} leads"), format!("{leader} leads")),
         None => ("there is no leader".to_owned(), "not a leader".to_owned()),
@@ -40,48 +40,55 @@ pub(crate) fn outcomes(page: &Page) -> Vec<(String, String)> {
     found
 }
 
-impl Page {
+impl State {
     /// Starts to trace back what holds now, if the beginning of the run is still in memory.
-    pub(crate) fn decide(&mut self, out: &mut Vec<Effect>) {
-        let Some(scenario) = self.run_up_to_here() else {
+    pub(super) fn decide(&mut self, player: &mut Player, screen: &mut Screen) {
+        let Some(scenario) = run_up_to_here(player) else {
             return;
         };
-        let mut all = outcomes(self);
-        let (outcome, condition) = all.swap_remove(self.experiments.outcome.min(all.len() - 1));
-        self.experiments.decision = Some(Decision {
+        let mut all = outcomes(player);
+        let (outcome, condition) = all.swap_remove(self.outcome.min(all.len() - 1));
+        self.decision = Some(Decision {
             outcome,
-            chances: Chances::new(self.model.run.moment().events),
+            chances: Chances::new(player.run.moment().events),
             condition,
             scenario,
-            of: (self.model.runs, self.model.run.branch().id()),
+            of: (player.runs, player.run.branch().id()),
         });
-        self.begin_task(Task::Decide, out);
+        self.begin_task(Task::Decide, screen);
     }
 
     /// What was traced back, if it was on this branch.
-    pub fn decision_here(&self) -> Option<&Decision> {
-        let here = (self.model.runs, self.model.run.branch().id());
-        self.experiments.decision.as_ref().filter(|decision| decision.of == here)
+    pub(super) fn decision_here(&self, player: &Player) -> Option<&Decision> {
+        let here = (player.runs, player.run.branch().id());
+        self.decision.as_ref().filter(|decision| decision.of == here)
     }
 
     /// The chances at earlier moments of this branch, if they were asked for.
-    pub fn chances(&self) -> &[Chance] {
-        self.decision_here().map_or(&[], |decision| decision.chances.known())
+    pub fn chances(&self, player: &Player) -> &[Chance] {
+        self.decision_here(player).map_or(&[], |decision| decision.chances.known())
     }
 
     /// The moment after the event that decided it.
-    pub fn deciding(&self) -> Option<Moment> {
-        self.decision_here()?.chances.step().map(|[_, after]| after.moment)
+    pub(super) fn deciding(&self, player: &Player) -> Option<Moment> {
+        self.decision_here(player)?.chances.step().map(|[_, after]| after.moment)
     }
 
-    pub(crate) fn go_to_decision(&mut self, out: &mut Vec<Effect>) {
-        if let Some(moment) = self.deciding() {
-            let before = self.open_panel();
-            self.open_tab(Tab::Why);
+    pub(super) fn go_to_decision(&mut self, player: &mut Player, screen: &mut Screen) {
+        if let Some(moment) = self.deciding(player) {
+            screen.enter_tab(Tab::Why);
             // It is often a heartbeat, which restarts a timer.
-            self.why.filter.routine = true;
-            self.go_to_moment(moment);
-            self.enter_panel(before, out);
+            screen.filter.routine = true;
+            player.go_to_moment(moment);
         }
     }
+}
+
+/// The scenario that repeats this run, or a notice if its beginning is no longer in memory.
+pub(super) fn run_up_to_here(player: &mut Player) -> Option<String> {
+    let scenario = player.what_i_did();
+    if scenario.is_none() {
+        player.notify("The beginning of this run is no longer in memory. Start a new run".to_owned());
+    }
+    scenario
 }

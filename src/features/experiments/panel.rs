@@ -4,23 +4,23 @@ use raft::Flaw;
 use scenario::{Statement, flaw_does};
 use trials::{Chance, Question, Survey};
 
-use super::Task;
 use super::curves::{Curves, Diagram};
 use super::decision::outcomes;
 use super::job::{Ending, Explored};
 use super::task::Found;
-use crate::features::draw::menu;
+use super::{State, Task};
 use crate::features::experiments;
 use crate::features::prelude::*;
+use crate::features::shared::draw::menu;
 use crate::ui::aloud;
 
 /// The panel.
-pub(crate) fn experiments(page: &Page, on: &Callback<Command>) -> Html {
+pub(crate) fn experiments(room: &Room<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::*;
-    let state = &page.experiments;
+    let state = &room.own;
     let questions = Question::ALL.map(|question| (question.title().to_owned(), Ask(question).into()));
     let survey = state.survey.as_ref().filter(|survey| 0 < survey.done());
-    let (words, due) = spoken(page);
+    let (words, due) = spoken(room);
     html! {
         <div role="group" class="experiments" aria-label="Experiments" tabindex="0">
             <div class="unseen" role="status">{ aloud(words, due) }</div>
@@ -30,16 +30,16 @@ pub(crate) fn experiments(page: &Page, on: &Callback<Command>) -> Html {
                 <Curves diagram={Rc::new(Diagram::new(survey))} {on} />
             }
             <div class="acts">
-                { page.present([Measure, StopMeasuring, SaveCurves, SaveValues], on) }
+                { room.present([Measure, StopMeasuring, SaveCurves, SaveValues], on) }
                 if let Some(survey) = state.survey.as_ref().filter(|_| state.task() == Some(Task::Measure)) {
                     <progress value={survey.done().to_string()} max={survey.count().to_string()} aria-label="Runs" />
-                    <span>{ progress(page, survey) }</span>
+                    <span>{ progress(room, survey) }</span>
                 }
             </div>
             { table(&survey.map_or(Vec::new(), Survey::table)) }
-            { trace_back(page, on) }
-            { search(page, on) }
-            { explore(page, on) }
+            { trace_back(room, on) }
+            { search(room, on) }
+            { explore(room, on) }
         </div>
     }
 }
@@ -49,39 +49,39 @@ const QUIET_MS: u64 = 15_000;
 
 /// What a screen reader reads: the start of a task, its progress now and then, and its end. The visible numbers change
 /// several times a second. It is due again when the second part differs.
-fn spoken(page: &Page) -> (String, (Option<Task>, u64)) {
-    let state = &page.experiments;
+fn spoken(room: &Room<State>) -> (String, (Option<Task>, u64)) {
+    let state = &room.own;
     let survey = state.survey.as_ref();
     let (begun, result) = match state.latest {
         None => ("", String::new()),
         Some(Task::Measure) => {
-            ("Measuring. ", survey.map_or_else(String::new, |survey| progress(page, survey)))
+            ("Measuring. ", survey.map_or_else(String::new, |survey| progress(room, survey)))
         }
-        Some(Task::Search) => ("Searching. ", searched(page)),
-        Some(Task::Decide) => ("Going back. ", decided(page)),
-        Some(Task::Explore) => ("Trying every order. ", explored(page)),
+        Some(Task::Search) => ("Searching. ", searched(room)),
+        Some(Task::Decide) => ("Going back. ", decided(room)),
+        Some(Task::Explore) => ("Trying every order. ", explored(room)),
     };
     let begun = if state.task().is_some() { begun } else { "" };
     (format!("{begun}{result}"), (state.task(), state.spent_ms / QUIET_MS))
 }
 
 /// How far a measurement got, and how long it will probably take; or how many runs there were.
-fn progress(page: &Page, survey: &Survey) -> String {
+fn progress(room: &Room<State>, survey: &Survey) -> String {
     let (done, all) = (survey.done(), survey.count());
-    if page.experiments.task() != Some(Task::Measure) {
+    if room.own.task() != Some(Task::Measure) {
         return format!("{} measured.", text::count(done, "run", "runs"));
     }
-    let left_ms = (page.experiments.spent_ms * (all - done)).checked_div(done);
+    let left_ms = (room.own.spent_ms * (all - done)).checked_div(done);
     let left = left_ms.map_or(String::new(), |ms| format!(", {} s left", ms.div_ceil(1_000)));
     format!("{} of {} runs{left}", text::thousands(done), text::thousands(all))
 }
 
 /// How many states there are, and what came of it.
-fn explored(page: &Page) -> String {
-    let Some((Explored { states, depth, elected, end }, from)) = page.explored() else {
+fn explored(room: &Room<State>) -> String {
+    let Some((Explored { states, depth, elected, end }, from)) = room.own.explored(room) else {
         return String::new();
     };
-    let now = page.model.run.moment();
+    let now = room.run.moment();
     let here = if from == now { String::new() } else { format!("From {} s on: ", text::seconds(from.at)) };
     let states = text::count(*states, "state", "states");
     let leaders = match elected.len() {
@@ -107,8 +107,8 @@ fn explored(page: &Page) -> String {
 }
 
 /// The moment that made the difference.
-fn decided(page: &Page) -> String {
-    let Some(decision) = page.decision_here() else {
+fn decided(room: &Room<State>) -> String {
+    let Some(decision) = room.own.decision_here(room) else {
         return String::new();
     };
     let percent = |chance: Chance| chance.permille / 10;
@@ -131,8 +131,8 @@ fn decided(page: &Page) -> String {
 }
 
 /// How far the search got.
-fn searched(page: &Page) -> String {
-    let search = &page.experiments.search;
+fn searched(room: &Room<State>) -> String {
+    let search = &room.own.search;
     let runs = text::count(search.runs, "run", "runs");
     match &search.found {
         Some(found) => {
@@ -182,23 +182,23 @@ fn table(rows: &[Vec<String>]) -> Html {
     }
 }
 
-fn trace_back(page: &Page, on: &Callback<Command>) -> Html {
+fn trace_back(room: &Room<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::{Decide, Expect, StopDeciding, ToDecision};
-    let outcomes = outcomes(page).into_iter().enumerate();
+    let outcomes = outcomes(room).into_iter().enumerate();
     let outcomes: Vec<_> = outcomes.map(|(place, (words, _))| (words, Expect(place).into())).collect();
-    let chosen = Expect(page.experiments.outcome.min(outcomes.len() - 1));
+    let chosen = Expect(room.own.outcome.min(outcomes.len() - 1));
     html! {
         <section>
             <h2>{ "When was it decided?" }</h2>
             <p>{ "Goes back to earlier moments, and replays from each one two hundred times, with new random timeouts and delays." }</p>
             <div class="acts">
                 { menu("outcome", "Outcome", outcomes, chosen, on) }
-                { page.present([Decide, StopDeciding, ToDecision], on) }
+                { room.present([Decide, StopDeciding, ToDecision], on) }
             </div>
-            if let Some(decision) = page.decision_here() {
+            if let Some(decision) = room.own.decision_here(room) {
                 <Curves diagram={Rc::new(Diagram::of_chances(decision))} {on} />
             }
-            <p>{ decided(page) }</p>
+            <p>{ decided(room) }</p>
         </section>
     }
 }
@@ -206,11 +206,11 @@ fn trace_back(page: &Page, on: &Callback<Command>) -> Html {
 /// The names of the limits, and the largest numbers.
 const LIMITS: [(&str, u8); 3] = [("timeouts", 4), ("requests", 3), ("crashes", 3)];
 
-fn explore(page: &Page, on: &Callback<Command>) -> Html {
+fn explore(room: &Room<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::{Bound, Explore, StopExploring};
     let limit = |(place, (name, most)): (usize, (&'static str, u8))| {
         let items = (0..=most).map(|count| (count.to_string(), Bound(place, count).into()));
-        let chosen = Bound(place, page.limits()[place]);
+        let chosen = Bound(place, room.own.limits()[place]);
         html! { <>{ menu(name, name, items.collect(), chosen, on) }<span>{ name }</span></> }
     };
     html! {
@@ -219,17 +219,17 @@ fn explore(page: &Page, on: &Callback<Command>) -> Html {
             <p>{ "Tries every order of events from this moment on, with messages lost, late or doubled. More servers and larger numbers take much longer." }</p>
             <div class="acts">
                 { for LIMITS.into_iter().enumerate().map(limit) }
-                { page.present([Explore, StopExploring], on) }
+                { room.present([Explore, StopExploring], on) }
             </div>
-            <p>{ explored(page) }</p>
-            if let Some((Explored { end: Some(Ending::Broken(_, story)), .. }, _)) = page.explored() {
+            <p>{ explored(room) }</p>
+            if let Some((Explored { end: Some(Ending::Broken(_, story)), .. }, _)) = room.own.explored(room) {
                 <ol>for line in story { <li>{ line }</li> }</ol>
             }
         </section>
     }
 }
 
-fn search(page: &Page, on: &Callback<Command>) -> Html {
+fn search(room: &Room<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::{EndTrouble, Search, StopSearch, Suspect, Trouble, WatchFound};
     let name = |flaw: Option<Flaw>| flaw.map_or("none", Flaw::name).replace('-', " ");
     let flaws = [None].into_iter().chain(Flaw::ALL.map(Some));
@@ -240,14 +240,14 @@ fn search(page: &Page, on: &Callback<Command>) -> Html {
             <p>{ "Tests other clusters, with random faults, until a guarantee breaks. Choose a flaw to add a bug. Without one, nothing should ever break." }</p>
             <div class="acts">
                 <span>{ "Flaw" }</span>
-                { menu("suspect", "Flaw", flaws.collect(), Suspect(page.experiments.flaw), on) }
-                { page.present([Search, StopSearch, WatchFound, Trouble, EndTrouble], on) }
+                { menu("suspect", "Flaw", flaws.collect(), Suspect(room.own.flaw), on) }
+                { room.present([Search, StopSearch, WatchFound, Trouble, EndTrouble], on) }
             </div>
-            if let Some(flaw) = page.experiments.flaw {
+            if let Some(flaw) = room.own.flaw {
                 <p>{ text::capital(flaw_does(flaw)) }{ "." }</p>
             }
-            <p>{ searched(page) }</p>
-            if let Some(found) = &page.experiments.search.found {
+            <p>{ searched(room) }</p>
+            if let Some(found) = &room.own.search.found {
                 <ol>for line in told(found) { <li><code>{ line }</code></li> }</ol>
             }
         </section>

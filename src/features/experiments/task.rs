@@ -1,18 +1,18 @@
 //! The state of the Experiments panel: what many runs have measured, and the search for a violation.
 
+use player::{Place, Spotlight};
 use raft::{Flaw, Flaws};
 use scenario::{Scenario, Statement};
 use sim::BranchId;
 use swarm::Trouble;
 use trials::{Chance, Question, Survey, cluster_of};
 
-use super::Task;
-use super::decision::Decision;
-use super::job;
+use super::decision::{Decision, run_up_to_here};
 use super::job::{Ending, Explored};
+use super::{Task, job};
+use crate::effect::{File, Picture, PictureForm};
 use crate::features::prelude::*;
-use crate::model::{File, Picture, PictureForm};
-use crate::settings::Place;
+use crate::features::shared::screen::Redraw;
 
 /// The state of the Experiments panel. It stays when another run starts, so that a visitor can look at one of its runs.
 #[derive(Default)]
@@ -46,9 +46,20 @@ pub struct State {
     pub(super) trouble: Option<Trouble>,
 }
 
-impl Remembers for State {
+impl Feature for State {
     fn begin_run(&mut self) {
         self.trouble = None;
+    }
+
+    /// Does the next random fault when its time has come. In the past, it waits.
+    fn pass(&mut self, _: u64, player: &mut Player, _: &mut Screen) {
+        if let Some(trouble) =
+            self.trouble.as_mut().filter(|_| player.time_passes().is_some() && player.run.is_at_end())
+            && let Some(action) = trouble.next(player.world())
+        {
+            // It may be impossible at the moment. Then the next one follows.
+            let _ = player.run.act(action);
+        }
     }
 }
 
@@ -115,145 +126,134 @@ impl Found {
     }
 }
 
-impl Page {
-    pub(crate) fn choose_question(&mut self, question: Question, out: &mut Vec<Effect>) {
-        self.end_task(Task::Measure, out);
-        self.experiments.question = question;
-        self.experiments.survey = None;
+impl State {
+    pub(super) fn choose_question(&mut self, question: Question, screen: &mut Screen) {
+        self.end_task(Task::Measure, screen);
+        self.question = question;
+        self.survey = None;
     }
 
-    pub(crate) fn measure(&mut self, out: &mut Vec<Effect>) {
-        let cluster = cluster_of(self.world());
-        let survey = Survey::starting_from(self.experiments.question, cluster, Survey::TRIALS);
-        self.experiments.survey = Some(survey);
-        self.begin_task(Task::Measure, out);
+    pub(super) fn measure(&mut self, player: &Player, screen: &mut Screen) {
+        let cluster = cluster_of(player.world());
+        let survey = Survey::starting_from(self.question, cluster, Survey::TRIALS);
+        self.survey = Some(survey);
+        self.begin_task(Task::Measure, screen);
     }
 
     /// Chooses the flaw for the search, or none.
-    pub(crate) fn suspect(&mut self, flaw: Option<Flaw>, out: &mut Vec<Effect>) {
-        self.end_task(Task::Search, out);
-        self.experiments.flaw = flaw;
-        self.experiments.search = Search::default();
+    pub(super) fn suspect(&mut self, flaw: Option<Flaw>, screen: &mut Screen) {
+        self.end_task(Task::Search, screen);
+        self.flaw = flaw;
+        self.search = Search::default();
     }
 
-    pub(crate) fn search(&mut self, out: &mut Vec<Effect>) {
-        self.experiments.search = Search::default();
-        self.begin_task(Task::Search, out);
+    pub(super) fn search(&mut self, screen: &mut Screen) {
+        self.search = Search::default();
+        self.begin_task(Task::Search, screen);
     }
 
-    pub(crate) fn begin_trouble(&mut self) {
-        self.experiments.trouble = Some(Trouble::new(self.world()));
-        self.set_playing(true);
+    pub(super) fn begin_trouble(&mut self, player: &mut Player) {
+        self.trouble = Some(Trouble::new(player.world()));
+        player.set_playing(true);
     }
 
     /// Chooses how much may happen while everything is visited.
-    pub(crate) fn bound(&mut self, limit: usize, most: u8, out: &mut Vec<Effect>) {
-        self.end_task(Task::Explore, out);
+    pub(super) fn bound(&mut self, limit: usize, most: u8, screen: &mut Screen) {
+        self.end_task(Task::Explore, screen);
         let mut limits = self.limits();
         limits[limit] = most;
-        self.experiments.limits = Some(limits);
-        self.experiments.explored = None;
+        self.limits = Some(limits);
+        self.explored = None;
     }
 
-    pub(crate) fn stop_task(&mut self, out: &mut Vec<Effect>) {
-        if self.experiments.task.take().is_some() {
-            out.push(Effect::DismissHelper);
+    pub(super) fn stop_task(&mut self, screen: &mut Screen) {
+        if self.task.take().is_some() {
+            screen.effects.push(Effect::DismissHelper);
         }
     }
 
     /// The helper has done some of the work.
-    pub(crate) fn hear_helper(&mut self, request: u64, answer: &str, ms: u64, out: &mut Vec<Effect>) {
-        if request == self.experiments.requests && self.experiments.task.is_some() {
-            self.experiments.spent_ms += ms;
-            self.experiments.task = self.experiments.hear(answer);
-            self.request(out);
+    pub(super) fn hear_helper(&mut self, request: u64, answer: &str, ms: u64, screen: &mut Screen) {
+        if request == self.requests && self.task.is_some() {
+            self.spent_ms += ms;
+            self.task = self.note_answer(answer);
+            self.request(screen);
+        }
+        if self.task.is_some() {
+            // This happens several times a second.
+            screen.redraw = Redraw::Panel;
         }
     }
 
-    pub(crate) fn save_curves(&self, out: &mut Vec<Effect>) {
-        let name = self.experiments.file_name();
-        out.push(Effect::SavePicture(Picture { selector: ".curves svg", name, form: PictureForm::Svg }));
+    pub(super) fn save_curves(&self, screen: &mut Screen) {
+        let name = self.file_name();
+        screen.effects.push(Effect::SavePicture(Picture {
+            selector: ".curves svg",
+            name,
+            form: PictureForm::Svg,
+        }));
     }
 
-    pub(crate) fn save_values(&self, out: &mut Vec<Effect>) {
-        if let Some(survey) = &self.experiments.survey {
-            let name = format!("{}.csv", self.experiments.file_name());
-            out.push(Effect::Save(File { name, kind: "text/csv", text: survey.csv() }));
+    pub(super) fn save_values(&self, screen: &mut Screen) {
+        if let Some(survey) = &self.survey {
+            let name = format!("{}.csv", self.file_name());
+            screen.effects.push(Effect::Save(File { name, kind: "text/csv", text: survey.csv() }));
         }
     }
 
-    /// Does the next random fault when its time has come. In the past, it waits.
-    pub(crate) fn make_trouble(&mut self) {
-        if let Some(mut trouble) = self.experiments.trouble.take() {
-            if self.model.run.is_at_end()
-                && let Some(action) = trouble.next(self.model.run.world())
-            {
-                // It may be impossible at the moment. Then the next one follows.
-                let _ = self.model.run.act(action);
-            }
-            self.experiments.trouble = Some(trouble);
+    pub(super) fn explore(&mut self, player: &mut Player, screen: &mut Screen) {
+        if let Some(scenario) = run_up_to_here(player) {
+            let limits = self.limits.unwrap_or(GROWING[0]);
+            let (of, moment) = (explorable(player), player.run.moment());
+            self.origin = Some(Origin { of, moment, scenario, limits });
+            self.explored = None;
+            self.begin_task(Task::Explore, screen);
         }
-    }
-
-    pub(crate) fn explore(&mut self, out: &mut Vec<Effect>) {
-        if let Some(scenario) = self.run_up_to_here() {
-            let limits = self.experiments.limits.unwrap_or(GROWING[0]);
-            let (of, moment) = (self.explorable(), self.model.run.moment());
-            self.experiments.origin = Some(Origin { of, moment, scenario, limits });
-            self.experiments.explored = None;
-            self.begin_task(Task::Explore, out);
-        }
-    }
-
-    fn explorable(&self) -> (u64, BranchId, Flaws) {
-        (self.model.runs, self.model.run.branch().id(), self.world().setup().flaws())
     }
 
     /// The limits that the visitor has chosen, or those of the latest answer.
-    pub fn limits(&self) -> Limits {
-        let answered = || self.experiments.explored.as_ref().map(|(_, limits)| *limits);
-        self.experiments.limits.or_else(answered).unwrap_or(GROWING[0])
+    pub(super) fn limits(&self) -> Limits {
+        let answered = || self.explored.as_ref().map(|(_, limits)| *limits);
+        self.limits.or_else(answered).unwrap_or(GROWING[0])
     }
 
     /// What a visit to everything has found on this branch, and where it began.
-    pub fn explored(&self) -> Option<(&Explored, Moment)> {
-        let origin = self.experiments.origin.as_ref().filter(|origin| origin.of == self.explorable())?;
-        Some((&self.experiments.explored.as_ref()?.0, origin.moment))
+    pub(super) fn explored(&self, player: &Player) -> Option<(&Explored, Moment)> {
+        let origin = self.origin.as_ref().filter(|origin| origin.of == explorable(player))?;
+        Some((&self.explored.as_ref()?.0, origin.moment))
     }
 
-    /// The scenario that repeats this run, or a notice if its beginning is no longer in memory.
-    pub(crate) fn run_up_to_here(&mut self) -> Option<String> {
-        let scenario = self.what_i_did();
-        if scenario.is_none() {
-            self.notify("The beginning of this run is no longer in memory. Start a new run".to_owned());
-        }
-        scenario
+    pub(super) fn begin_task(&mut self, task: Task, screen: &mut Screen) {
+        (self.task, self.latest) = (Some(task), Some(task));
+        self.spent_ms = 0;
+        self.request(screen);
     }
 
-    pub(super) fn begin_task(&mut self, task: Task, out: &mut Vec<Effect>) {
-        (self.experiments.task, self.experiments.latest) = (Some(task), Some(task));
-        self.experiments.spent_ms = 0;
-        self.request(out);
-    }
-
-    fn end_task(&mut self, task: Task, out: &mut Vec<Effect>) {
-        if self.experiments.task == Some(task) {
-            self.stop_task(out);
+    fn end_task(&mut self, task: Task, screen: &mut Screen) {
+        if self.task == Some(task) {
+            self.stop_task(screen);
         }
     }
 
     /// Requests the next piece of work, or dismisses the helper.
-    fn request(&mut self, out: &mut Vec<Effect>) {
-        let Some(job) = self.experiments.job() else {
-            return out.push(Effect::DismissHelper);
+    fn request(&mut self, screen: &mut Screen) {
+        let Some(job) = self.job() else {
+            return screen.effects.push(Effect::DismissHelper);
         };
-        self.experiments.requests += 1;
-        out.push(Effect::Request(self.experiments.requests, job));
+        self.requests += 1;
+        screen.effects.push(Effect::Request(self.requests, job));
     }
 
     /// Opens a run of the experiment at its last action.
-    pub(crate) fn open_trial(&mut self, curve: usize, point: usize, seed: u64) {
-        let scenario = self.experiments.survey.as_ref().and_then(|survey| {
+    pub(super) fn open_trial(
+        &mut self,
+        curve: usize,
+        point: usize,
+        seed: u64,
+        player: &mut Player,
+        screen: &mut Screen,
+    ) {
+        let scenario = self.survey.as_ref().and_then(|survey| {
             let point = survey.curves().get(curve)?.points.get(point)?;
             Some(survey.trial_of(point, seed).scenario())
         });
@@ -262,36 +262,40 @@ impl Page {
         };
         let does = |line: &&scenario::Line| matches!(line.statement, Statement::Do(_));
         let last = scenario.lines.iter().rfind(does).map(|line| line.number);
-        self.open_run(scenario, last);
+        open_run(scenario, last, player, screen);
     }
 
     /// Opens the run that breaks a guarantee, and the evidence.
-    pub(crate) fn watch_found(&mut self, out: &mut Vec<Effect>) {
-        let Some(found) = &self.experiments.search.found else {
+    pub(super) fn watch_found(&mut self, player: &mut Player, screen: &mut Screen) {
+        let Some(found) = &self.search.found else {
             return;
         };
         let (scenario, end) = (found.scenario.clone(), found.end());
-        self.open_run(scenario, end.map(|(_, line)| line));
+        open_run(scenario, end.map(|(_, line)| line), player, screen);
         if let Some((events, _)) = end {
-            self.await_evidence(Moment { events, at: raft::Time::ZERO });
-            out.push(Effect::Focus(Focus::Evidence));
+            player.spotlight = Spotlight::Awaited(Moment { events, at: Time::ZERO }, None);
+            screen.focus(Focus::Evidence);
         }
     }
+}
 
-    fn open_run(&mut self, scenario: Scenario, line: Option<u32>) {
-        if let Err(errors) = self.begin_text(&scenario.to_string()) {
-            return self.notify(errors.to_string());
-        }
-        self.model.tab = self.model.panels.first_tab();
-        if let Some(line) = line {
-            self.seek(Place::Line(line));
-        }
+fn explorable(player: &Player) -> (u64, BranchId, Flaws) {
+    (player.runs, player.run.branch().id(), player.world().setup().flaws())
+}
+
+fn open_run(scenario: Scenario, line: Option<u32>, player: &mut Player, screen: &mut Screen) {
+    if let Err(errors) = player.begin_text(&scenario.to_string()) {
+        return player.notify(errors.to_string());
+    }
+    screen.tab = screen.panels.first_tab();
+    if let Some(line) = line {
+        player.seek(Place::Line(line));
     }
 }
 
 impl State {
     /// Notes an answer, and returns what is left to do.
-    fn hear(&mut self, answer: &str) -> Option<Task> {
+    fn note_answer(&mut self, answer: &str) -> Option<Task> {
         if answer.is_empty() {
             return None;
         }

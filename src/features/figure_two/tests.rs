@@ -1,8 +1,8 @@
 use sim::Setting;
 
 use super::*;
-use crate::features::{Command, lesson, look, time, why, world};
-use crate::settings::Options;
+use crate::features::shared::options::Options;
+use crate::features::{Command, Page, lesson, look, time, world};
 
 fn update(page: &mut Page, action: Command) {
     page.update(action, &mut Vec::new());
@@ -13,7 +13,8 @@ fn page() -> Page {
 }
 
 fn lines(page: &Page) -> Vec<LineView> {
-    let look = Look::new(page);
+    let hall = page.hall();
+    let look = Look::new(&hall);
     let parts = [lines::LEFT, lines::RIGHT, lines::MORE].into_iter().flatten();
     let groups = parts.flat_map(|part| part.groups().map(|(_, lines)| (part.shown, lines)));
     let lines = groups.flat_map(|(shown, lines)| look.group(shown, lines));
@@ -25,7 +26,7 @@ fn line(page: &Page, rule: Rule) -> Option<LineView> {
 }
 
 fn value(page: &Page, name: &str) -> (String, bool) {
-    let mut facts = Look::new(page).values().into_iter().flat_map(|(_, facts)| facts);
+    let mut facts = Look::new(&page.hall()).values().into_iter().flat_map(|(_, facts)| facts);
     facts.find(|fact| fact.name == name).map(|fact| (fact.value, fact.changed)).unwrap()
 }
 
@@ -33,7 +34,7 @@ fn value(page: &Page, name: &str) -> (String, bool) {
 fn vote(page: &mut Page) -> (ServerId, ServerId) {
     loop {
         update(page, Command::Time(time::Command::NextEvent));
-        let vote = page.model.run.feed().latest(false).find_map(|item| match item.news {
+        let vote = page.run.feed().latest(false).find_map(|item| match item.news {
             News::Explained(_, voter, raft::Reason::GrantedVote { candidate, .. }) => {
                 Some((voter, candidate))
             }
@@ -87,20 +88,19 @@ fn an_election_follows_two_rules() {
 fn a_line_goes_back_to_where_it_last_fired_and_filters_the_reasons() {
     let mut page = page();
     let (voter, _) = vote(&mut page);
-    let then = page.model.run.moment();
+    let then = page.run.moment();
     update(&mut page, Command::Time(time::Command::NextEvent));
     let fired = |page: &Page| line(page, Rule::RequestVote2).unwrap().fired;
     assert_eq!(fired(&page), Some(Fired::Before(then.at)));
-    update(&mut page, Command::Why(why::Command::ChooseRule(voter, Rule::RequestVote2)));
-    assert_eq!((page.model.run.moment(), fired(&page)), (then, Some(Fired::InStep(2))));
+    update(&mut page, super::Command::ChooseRule(voter, Rule::RequestVote2).into());
+    assert_eq!((page.run.moment(), fired(&page)), (then, Some(Fired::InStep(2))));
     assert_eq!(value(&page, "currentTerm"), ("0 → 1".to_owned(), true), "with what it changed");
     assert!(line(&page, Rule::RequestVote2).unwrap().is_listed);
     let items = page
-        .model
         .run
         .feed()
-        .latest(page.why.filter.has_routine())
-        .filter(|item| page.why.filter.admits(item));
+        .latest(page.screen.filter.has_routine())
+        .filter(|item| page.screen.filter.admits(item));
     let rules: Vec<_> = items.map(|item| item.follows(Rule::RequestVote2)).collect();
     assert_eq!(rules, [true]);
     update(&mut page, Command::Time(time::Command::PreviousEvent));
@@ -114,10 +114,10 @@ fn the_panel_stays_at_the_server_of_the_chosen_line() {
         update(&mut page, Command::Time(time::Command::NextEvent));
     }
     let leader = page.world().leader();
-    assert_eq!(Look::new(&page).server, leader);
+    assert_eq!(Look::new(&page.hall()).server, leader);
     // At that moment there was no leader.
-    update(&mut page, Command::Why(why::Command::ChooseRule(leader.unwrap(), Rule::Followers2)));
-    assert_eq!((page.world().leader(), Look::new(&page).server), (None, leader));
+    update(&mut page, super::Command::ChooseRule(leader.unwrap(), Rule::Followers2).into());
+    assert_eq!((page.world().leader(), Look::new(&page.hall()).server), (None, leader));
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn figure_13_appears_with_the_first_snapshot() {
     let text = "servers 3\noption compact-after 1\noption load-interval 20ms\nwait 60s\n";
     let mut page = Page::new(&Options { text: Some(text.to_owned()), ..Options::default() }, 1, Vec::new());
     assert!(!has_figure(&page));
-    while !page.model.run.firings().has(Rule::Compaction) {
+    while !page.run.firings().has(Rule::Compaction) {
         update(&mut page, Command::Time(time::Command::NextEvent));
     }
     assert!(has_figure(&page));
@@ -173,7 +173,7 @@ fn nothing_is_given_away_while_a_question_waits() {
     while !page.waits_for_answer() {
         update(&mut page, Command::Lesson(lesson::Command::Next));
     }
-    assert_eq!(Look::new(&page).server, None);
+    assert_eq!(Look::new(&page.hall()).server, None);
     assert!(lines(&page).iter().all(|line| line.fired.is_none() && line.numbers.is_empty()));
     assert_eq!(value(&page, "commitIndex"), (String::new(), false));
     update(&mut page, Command::Lesson(lesson::Command::ShowMe));

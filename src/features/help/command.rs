@@ -1,5 +1,8 @@
 //! The help and the shortcuts.
 
+use player::Say;
+
+use super::{DIALOG, State};
 use crate::features::prelude::*;
 
 commands! {
@@ -8,21 +11,19 @@ commands! {
         Toggle = button("help", "", "Keyboard shortcuts").icon(icon::HELP).help("Show or hide the keyboard shortcuts").keys(&["?"]);
         /// Switch single-character shortcuts on or off.
         Shortcuts = button("shortcuts", "", "Single-key shortcuts").always();
+        /// Choose how much a screen reader announces.
+        Say(Say);
     }
 }
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, _: &Page) -> Offer {
-        Offer::Yes
-    }
-
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
+impl Does<State> for Command {
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::Toggle => return page.toggle_help(out),
-            Command::Shortcuts => page.help.shortcuts = !page.help.shortcuts,
+            Command::Toggle if screen.has_dialog(DIALOG) => return screen.close_dialog(player),
+            Command::Toggle => return screen.open_dialog(DIALOG, player),
+            Command::Say(say) => player.caption.choose(say),
+            Command::Shortcuts => own.shortcuts = !own.shortcuts,
         }
-        out.push(Effect::Remember(page.habits()));
+        screen.has_new_habit = true;
     }
 }

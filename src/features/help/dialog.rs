@@ -1,13 +1,15 @@
 //! The help dialog.
 
 use lessons::Lesson;
+use player::Say;
 use yew::prelude::*;
 
-use crate::features::caption::{self, Say};
-use crate::features::draw::{button, switch};
-use crate::features::stage::symbols;
-use crate::features::{Command, HelpLine, Page, help, look, scenarios, shortcuts};
-use crate::settings::Allowed;
+use super::State;
+use crate::features::shared::allowed::Allowed;
+use crate::features::shared::draw::{button, switch};
+use crate::features::shared::keys::{HelpLine, shortcuts};
+use crate::features::shared::room::{Inset, Room};
+use crate::features::{Command, help, look, scenarios};
 use crate::ui::Select;
 use crate::words::glossary::{WORDS, Word};
 
@@ -22,11 +24,11 @@ const GESTURES: [(&str, &str); 5] = [
 
 /// The symbols and words, and then the keys or gestures. The browser keeps the focus in the dialog while it is
 /// open.
-pub(crate) fn help(page: &Page, on: &Callback<Command>) -> Html {
-    let allowed = &page.model.allowed;
-    let chosen = Say::ALL.iter().position(|known| *known == page.caption.say).unwrap_or(0);
+pub(crate) fn help(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let allowed = &room.screen.allowed;
+    let chosen = Say::ALL.iter().position(|known| *known == room.caption.say).unwrap_or(0);
     let choose = on.reform(|place: usize| {
-        Command::Caption(caption::Command::Say(Say::ALL.get(place).copied().unwrap_or_default()))
+        Command::Help(help::Command::Say(Say::ALL.get(place).copied().unwrap_or_default()))
     });
     let names: Vec<String> = Say::ALL.map(|say| say.name().to_owned()).into();
     // The browser has other ways to close the dialog, so the model is told.
@@ -43,9 +45,7 @@ pub(crate) fn help(page: &Page, on: &Callback<Command>) -> Html {
             <div class="card-top"><h2 id="help-title">{ "Help" }</h2>{ button(Command::Look(look::Command::Close), None, on) }</div>
             <h3>{ "Symbols" }</h3>
             <ul class="symbols">
-                for (drawing, meaning) in symbols() {
-                    <li>{ drawing }<span>{ meaning }</span></li>
-                }
+                { room.inset(Inset::Symbols, on) }
                 <li><i class="swatch done" /><span>{ "Committed entry in a log. The colour is its term." }</span></li>
                 <li><i class="swatch open" /><span>{ "Entry that is not committed yet." }</span></li>
             </ul>
@@ -65,7 +65,7 @@ pub(crate) fn help(page: &Page, on: &Callback<Command>) -> Html {
             </div>
             <div class="keys">
                 <h3>{ "Keyboard shortcuts" }</h3>
-                { switch(Command::Help(help::Command::Shortcuts), page.help.shortcuts, None, about, on) }
+                { switch(Command::Help(help::Command::Shortcuts), room.own.shortcuts, None, about, on) }
                 { shortcut_groups(allowed) }
             </div>
             <label class="say">{ "Screen reader announces " }

@@ -1,81 +1,72 @@
 //! A lesson in front of a class: a presentation remote has one button to go on, and the class votes.
 
-use crate::features::draw::field;
-use crate::features::lesson;
+use super::State;
 use crate::features::prelude::*;
-use crate::features::scenarios;
+use crate::features::shared::draw::field;
+use crate::features::{lesson, scenarios};
 
 /// What the first press says at a question.
 const WANTED: &str = "What do you think? Press again for the answer";
 
-/// What the lecturer has typed, and where.
-#[derive(Default)]
-pub(crate) struct Class {
-    /// The votes for the question in this line.
-    votes: (u32, String),
-    /// Whether the class was asked for its answer.
-    is_asked: bool,
-}
-
-impl Page {
+impl State {
     /// Goes on while presenting: at a question, the first press asks for an answer, and the second one shows it. After the
     /// last step comes the next lesson.
-    pub(super) fn next_for_class(&mut self, out: &mut Vec<Effect>) {
-        if !std::mem::replace(&mut self.look.has_filled_screen, true) {
+    pub(super) fn next_for_class(&mut self, player: &mut Player, screen: &mut Screen) {
+        if !std::mem::replace(&mut screen.has_filled, true) {
             // The browser didn't allow it before the first press.
-            out.push(Effect::FullScreen(true));
+            screen.effects.push(Effect::FullScreen(true));
         }
-        if self.waits_for_class() {
-            let is_asked = &mut self.lesson.reading.answers.class.is_asked;
+        if waits_for_class(player) {
+            let is_asked = &mut self.is_asked;
             if std::mem::replace(is_asked, true) {
                 *is_asked = false;
-                lesson::Command::ShowMe.run(self, out);
+                screen.then(lesson::Command::ShowMe);
             } else {
-                self.inform(WANTED);
+                player.inform(WANTED);
             }
-        } else if self.has_next_sentence() {
-            self.next_sentence();
+        } else if player.has_next_sentence() {
+            player.next_sentence();
         } else {
-            self.lesson.presented += 1;
-            let next = self.current_lesson().and_then(lessons::Lesson::next);
+            self.presented += 1;
+            let next = player.current_lesson().and_then(lessons::Lesson::next);
             let open = next.map(|lesson| Command::Scenarios(scenarios::Command::Open(lesson.name)));
             // If the host page has locked this, it opens the next one itself.
-            if let Some(open) = open.filter(|open| self.lock(open).is_none()) {
-                open.run(self, out);
+            if let Some(open) = open.filter(|open| screen.allowed.missing(open.control()).is_none()) {
+                screen.then(open);
             }
         }
     }
 
-    /// Whether there is a question or a task for the class.
-    fn waits_for_class(&self) -> bool {
-        self.waits_for_answer() || self.is_readers_turn() && !self.has_reached_goals()
-    }
-
-    pub(super) fn take_votes(&mut self, votes: String) {
-        if let Some(quiz) = self.quiz() {
-            self.lesson.reading.answers.class.votes = (quiz.question.line, votes);
+    pub(super) fn take_votes(&mut self, votes: String, player: &Player) {
+        if let Some(quiz) = player.quiz() {
+            self.votes = (quiz.question.line, votes);
         }
     }
 
     /// The votes for the question at which the reader is.
-    fn votes(&self) -> &str {
-        let (line, votes) = &self.lesson.reading.answers.class.votes;
-        if self.quiz().is_some_and(|quiz| quiz.question.line == *line) { votes } else { "" }
+    fn votes(&self, player: &Player) -> &str {
+        let (line, votes) = &self.votes;
+        if player.quiz().is_some_and(|quiz| quiz.question.line == *line) { votes } else { "" }
     }
+}
+
+/// Whether there is a question or a task for the class.
+fn waits_for_class(player: &Player) -> bool {
+    player.waits_for_answer() || player.is_readers_turn() && !player.has_reached_goals()
 }
 
 /// The button that shows the answer; while presenting, after a field for the votes of the class.
-pub(crate) fn show_answer(page: &Page, on: &Callback<Command>) -> Html {
-    if !page.model.presents {
-        return page.button(lesson::Command::ShowMe, on);
+pub(crate) fn show_answer(room: &Room<State>, on: &Callback<Command>) -> Html {
+    if !room.presents {
+        return room.button(lesson::Command::ShowMe, on);
     }
     let typed = on.reform(|votes| lesson::Command::Vote(votes).into());
-    field("Votes of the class", page.votes(), None, lesson::Command::ShowMe, None, typed, on)
+    field("Votes of the class", room.own.votes(room), None, lesson::Command::ShowMe, None, typed, on)
 }
 
 /// The votes of the class, next to the answer.
-pub(crate) fn votes(page: &Page) -> Html {
-    let votes = page.votes();
+pub(crate) fn votes(room: &Room<State>) -> Html {
+    let votes = room.own.votes(room);
     html! {
         if !votes.is_empty() {
             <p class="votes">{ "The class: " }{ votes }</p>
@@ -85,10 +76,11 @@ pub(crate) fn votes(page: &Page) -> Html {
 
 #[cfg(test)]
 mod tests {
+    use player::Source;
+
     use super::*;
     use crate::features::tests::{page as open, update};
-    use crate::features::{look, opening, time};
-    use crate::model::Source;
+    use crate::features::{Page, look, opening, time};
 
     /// Presses a key of a presentation remote, and waits until nothing moves.
     fn press(page: &mut Page, key: &str) {
@@ -111,10 +103,10 @@ mod tests {
         let mut page = open("scenario=basics-1-crash&present");
         let (mut read, mut asked) = (vec!["basics-1-crash"], 0);
         for key in ["PageDown", "ArrowRight"].into_iter().cycle().take(1_500) {
-            let waits = page.waits_for_class();
+            let waits = waits_for_class(&page);
             press(&mut page, key);
             if waits {
-                assert_eq!((told(&page), page.waits_for_class()), (vec![WANTED], true));
+                assert_eq!((told(&page), waits_for_class(&page)), (vec![WANTED], true));
                 press(&mut page, key);
                 assert_eq!(told(&page), [""; 0], "{read:?}");
                 asked += 1;
@@ -132,17 +124,17 @@ mod tests {
     #[test]
     fn the_votes_of_the_class_stand_beside_the_answer() {
         let mut page = open("scenario=basics-1-crash&present");
-        while !page.waits_for_class() {
+        while !waits_for_class(&page) {
             press(&mut page, "PageDown");
         }
         update(&mut page, Command::Lesson(lesson::Command::Vote("12 yes, 31 no".to_owned())));
         press(&mut page, "PageDown");
         press(&mut page, "PageDown");
-        assert_eq!(page.votes(), "12 yes, 31 no");
-        while !page.waits_for_class() {
+        assert_eq!(page.features.lesson.votes(&page), "12 yes, 31 no");
+        while !waits_for_class(&page) {
             press(&mut page, "PageDown");
         }
-        assert_eq!(page.votes(), "", "this is another question");
+        assert_eq!(page.features.lesson.votes(&page), "", "this is another question");
     }
 
     #[test]
@@ -150,9 +142,9 @@ mod tests {
         let mut page = open("scenario=basics-1-crash&present&speeed=1");
         assert_eq!(told(&page).len(), 1);
         press(&mut page, "Escape");
-        assert_eq!((told(&page).len(), page.model.presents), (0, true));
+        assert_eq!((told(&page).len(), page.presents), (0, true));
         press(&mut page, "Escape");
-        assert!(!page.model.presents);
+        assert!(!page.presents);
     }
 
     #[test]
@@ -160,19 +152,19 @@ mod tests {
         let mut first = open("");
         update(&mut first, Command::Scenarios(scenarios::Command::Open("basics-3-leader")));
         update(&mut first, Command::Look(look::Command::Present));
-        while !first.waits_for_class() {
+        while !waits_for_class(&first) {
             press(&mut first, "PageDown");
         }
         let session = first.session().expect("it can be told");
         let mut again = open("");
         update(&mut again, Command::Opening(opening::Command::OpenText(Source::Reload, Ok(session.clone()))));
         let shown = |page: &Page| {
-            (page.model.presents, page.lesson(), page.is_plain(), page.sentence(), page.waits_for_class())
+            (page.presents, page.lesson(), page.is_plain(), page.sentence(), waits_for_class(page))
         };
         assert_eq!(shown(&again), shown(&first));
         let mut other = open("");
         update(&mut other, Command::Opening(opening::Command::OpenText(Source::Link, Ok(session))));
-        assert!(!other.model.presents, "a link is for readers");
+        assert!(!other.presents, "a link is for readers");
     }
 
     #[test]
@@ -182,6 +174,6 @@ mod tests {
             press(&mut page, "PageDown");
         }
         assert_eq!(page.lesson(), Some("basics-1-crash"));
-        assert!(0 < page.lesson.presented);
+        assert!(0 < page.features.lesson.presented);
     }
 }

@@ -5,12 +5,12 @@ use homework::Task;
 use crate::features::prelude::*;
 use crate::features::scenarios;
 
-pub(crate) fn code(page: &Page, on: &Callback<Command>) -> Html {
+pub(crate) fn code(hall: &Hall, on: &Callback<Command>) -> Html {
     let copy = Command::Scenarios(scenarios::Command::CopyCode);
-    let shown = if page.completed_task() == Some(Task::Shown) { " (solution shown)" } else { "" };
+    let shown = if hall.completed_task() == Some(Task::Shown) { " (solution shown)" } else { "" };
     html! {
         // Without its button, the host page collects the codes.
-        if let Some((number, code)) = page.completion_code().filter(|_| page.offer(&copy) == Offer::Yes) {
+        if let Some((number, code)) = hall.completion_code().filter(|_| hall.offer(&copy) == Offer::Yes) {
             <div class="completion">
                 <span>{ format!("Completion code for {number}{shown}") }</span>
                 <code>{ code }</code>

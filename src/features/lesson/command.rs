@@ -1,8 +1,10 @@
 //! The steps and the questions of the open lesson.
 
 use lessons::Practice;
+use player::ANSWER_FIRST;
 use scenario::QuizAnswer;
 
+use super::State;
 use crate::features::prelude::*;
 
 commands! {
@@ -40,46 +42,42 @@ commands! {
     }
 }
 
-impl Command {
-    /// Whether time goes on, which has to wait while a question is open.
-    pub(in crate::features) fn goes_on(&self, page: &Page) -> bool {
-        matches!(self, Command::OnItsOwn) || matches!(self, Command::Next) && !page.model.presents
-    }
-
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
         match self {
-            Command::Next | Command::Back if !page.has_scenario() => Offer::Absent,
-            Command::Next if page.model.presents => Offer::Yes,
-            Command::Next => Offer::unless(!page.has_next_sentence(), "This is the last step"),
-            Command::Back => Offer::unless(!page.has_previous_sentence(), "This is the beginning"),
-            Command::OnItsOwn => Offer::present(page.has_scenario() && !page.lesson.reading.is_on_its_own()),
-            Command::StepByStep => Offer::present(page.has_scenario() && page.lesson.reading.is_on_its_own()),
-            Command::EnterAnswer => Offer::of(page.missing_in_answer().map_or(Ok(()), Err)),
+            Command::Next | Command::Back if !room.has_scenario() => Offer::Absent,
+            Command::Next if room.presents => Offer::Yes,
+            Command::OnItsOwn if !room.has_scenario() || room.reading.is_on_its_own() => Offer::Absent,
+            Command::Next | Command::OnItsOwn if room.waits_for_answer() => Offer::No(ANSWER_FIRST.into()),
+            Command::Next => Offer::unless(!room.has_next_sentence(), "This is the last step"),
+            Command::Back => Offer::unless(!room.has_previous_sentence(), "This is the beginning"),
+            Command::StepByStep => Offer::present(room.has_scenario() && room.reading.is_on_its_own()),
+            Command::EnterAnswer => Offer::of(room.missing_in_answer().map_or(Ok(()), Err)),
             _ => Offer::Yes,
         }
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
-        let before = page.model.scene;
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+        let (answered, is_trial) = (player.predicted().1, self == Command::TryIt);
         match self {
-            Command::Next if page.model.presents => page.next_for_class(out),
-            Command::Next => page.next_sentence(),
-            Command::Back => page.previous_sentence(),
-            Command::OnItsOwn => page.play_on_its_own(true),
-            Command::StepByStep => page.play_on_its_own(false),
-            Command::Answer(answer) => page.answer(answer, out),
-            Command::ChooseAnswer(server) => page.choose_answer(server),
-            Command::EnterAnswer => page.enter_answer(out),
-            Command::TypeAnswer(text) => page.lesson.reading.answers.typed = text,
-            Command::Vote(votes) => page.take_votes(votes),
-            Command::ShowMe if page.is_readers_turn() || page.has_open_task() => page.solve(),
-            Command::ShowMe => page.show_answer(None, out),
-            Command::TryIt => page.try_question(out),
-            Command::AskAgain => page.ask_again(),
-            Command::Practice(practice) => page.practise(practice),
+            Command::Next if player.presents => own.next_for_class(player, screen),
+            Command::Next => player.next_sentence(),
+            Command::Back => player.previous_sentence(),
+            Command::OnItsOwn => player.play_on_its_own(true),
+            Command::StepByStep => player.play_on_its_own(false),
+            Command::Answer(answer) => player.show_answer(Some(answer)),
+            Command::ChooseAnswer(server) => player.choose_answer(server),
+            Command::EnterAnswer => player.enter_answer(),
+            Command::TypeAnswer(text) => player.type_answer(text),
+            Command::Vote(votes) => own.take_votes(votes, player),
+            Command::ShowMe if player.is_readers_turn() || player.has_open_task() => player.solve(),
+            Command::ShowMe => player.show_answer(None),
+            Command::TryIt => player.try_question(),
+            Command::AskAgain => player.ask_again(),
+            Command::Practice(practice) => player.practise(practice),
         }
-        page.enter_lesson(before, out);
+        if is_trial || answered < player.predicted().1 {
+            screen.focus(Focus::Turn);
+        }
     }
 }

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use lessons::Lesson;
+use player::{Quiz, QuizStage};
 use scenario::{AnswerKind, Decision, Measure, Quantity, QuizAnswer, QuizQuestion, Sentence};
 use sim::Operation;
 
-use super::reading::{Quiz, QuizStage};
-use crate::features::draw::field;
 use crate::features::lesson;
 use crate::features::prelude::*;
+use crate::features::shared::draw::field;
 use crate::ui::source;
 
 /// The part of the lesson below the text of the question.
@@ -47,26 +47,26 @@ pub(crate) struct Answers {
 }
 
 /// The question at which the reader is.
-pub(crate) fn view(page: &Page) -> Option<Question> {
-    let Quiz { question, stage, given } = page.quiz()?;
+pub(crate) fn view(hall: &Hall) -> Option<Question> {
+    let Quiz { question, stage, given } = hall.quiz()?;
     let said = given.map(|answer| words(&question, answer));
     Some(match (stage, question.answer) {
-        (QuizStage::Open, _) => Question::Open(Answers::of(page, &question)),
+        (QuizStage::Open, _) => Question::Open(Answers::of(hall, &question)),
         (QuizStage::Decided, Some(right)) => Question::Decided {
             said,
             answer: words(&question, right),
             reply: given.and_then(|given| question.reply_to(given)).map(|reply| reply.as_str().to_owned()),
-            reason: page.reason_of_answer().cloned(),
-            can_try: page.offer(&Command::Lesson(lesson::Command::TryIt)) == Offer::Yes,
+            reason: hall.reason_of_answer().cloned(),
+            can_try: hall.offer(Command::Lesson(lesson::Command::TryIt)) == Offer::Yes,
         },
-        _ => Question::Answered { said, is_paused: !page.is_moving() },
+        _ => Question::Answered { said, is_paused: !hall.is_moving() },
     })
 }
 
 impl Answers {
-    fn of(page: &Page, question: &QuizQuestion) -> Answers {
-        let servers = || page.world().hosts().iter().map(Host::id);
-        let (most, draft) = (page.most_servers(question), &page.lesson.reading.answers);
+    fn of(player: &Player, question: &QuizQuestion) -> Answers {
+        let servers = || player.world().hosts().iter().map(Host::id);
+        let most = player.most_servers(question);
         let mut answers: Vec<QuizAnswer> = match question.kind {
             AnswerKind::YesOrNo => vec![QuizAnswer::Yes, QuizAnswer::No],
             AnswerKind::Choice => (0..).zip(&question.choices).map(|(n, _)| QuizAnswer::Choice(n)).collect(),
@@ -75,7 +75,7 @@ impl Answers {
             }
             AnswerKind::Number => match most {
                 Some(most) => (0..=most).map(QuizAnswer::Number).collect(),
-                None => values(page, question).into_iter().map(QuizAnswer::Number).collect(),
+                None => values(player, question).into_iter().map(QuizAnswer::Number).collect(),
             },
             AnswerKind::Servers => Vec::new(),
         };
@@ -84,25 +84,25 @@ impl Answers {
             answers.push(QuizAnswer::None);
         }
         let is_several = question.kind == AnswerKind::Servers;
-        let chosen = |id: ServerId| (id, draft.chosen.contains(id));
+        let chosen = |id: ServerId| (id, player.reading.chosen_servers().contains(id));
         Answers {
             buttons: answers.into_iter().map(|answer| (answer, words(question, answer))).collect(),
             servers: servers().filter(|_| is_several).map(chosen).collect(),
-            typed: typed.then(|| draft.typed.clone()),
-            missing: page.missing_in_answer(),
+            typed: typed.then(|| player.reading.typed_answer().to_owned()),
+            missing: player.missing_in_answer(),
         }
     }
 }
 
 /// The values in all logs, if the question of a lesson is about one of them and there are few. Other questions have a field,
 /// because the run may bring a value that isn't there yet.
-fn values(page: &Page, question: &QuizQuestion) -> BTreeSet<i64> {
+fn values(player: &Player, question: &QuizQuestion) -> BTreeSet<i64> {
     const MOST: usize = 5;
     let is_value = matches!(question.decision.1, Decision::Number(Quantity::Value(..) | Quantity::Answer(_)));
-    if !is_value || !page.current_lesson().is_some_and(Lesson::is_basic) {
+    if !is_value || !player.current_lesson().is_some_and(Lesson::is_basic) {
         return BTreeSet::new();
     }
-    let entries = page.world().hosts().iter().flat_map(|host| host.log().iter());
+    let entries = player.world().hosts().iter().flat_map(|host| host.log().iter());
     let values: BTreeSet<i64> = entries
         .filter_map(|entry| match &entry.command {
             raft::Command::Client(command) => Operation::from_bytes(&command.bytes),
@@ -252,14 +252,15 @@ fn answer(control: lesson::Command, words: &str, is_chosen: Option<bool>, on: &C
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::features::time;
+    use crate::features::shared::options::Options;
+    use crate::features::{Page, time};
 
     /// The buttons for the answers to the question of a lesson.
     fn buttons(lesson: &str) -> Vec<String> {
         let (options, _) = Options::parse(&format!("scenario={lesson}"));
         let mut page = Page::new(&options, 1, Vec::new());
         loop {
-            if let Some(Question::Open(answers)) = view(&page) {
+            if let Some(Question::Open(answers)) = view(&page.hall()) {
                 return answers.buttons.into_iter().map(|(_, words)| words).collect();
             }
             page.update(Command::Lesson(lesson::Command::Next), &mut Vec::new());
@@ -276,7 +277,7 @@ mod tests {
             let mut page = Page::new(&options, 1, Vec::new());
             let mut buttons: Vec<String> = Vec::new();
             for _ in 0..5_000 {
-                match view(&page) {
+                match view(&page.hall()) {
                     Some(Question::Open(answers)) => {
                         assert_eq!(answers.typed, None, "{}", lesson.name);
                         buttons = answers.buttons.into_iter().map(|(_, words)| words).collect();

@@ -1,14 +1,13 @@
 //! The current step of the lesson, above the stage.
 
 use check::Verdict;
+use player::{Say, broken};
 use scenario::{Statement, flaw_does};
 
 use super::question::Question;
-use super::{class, code as completion, question};
-use crate::features::caption::Say;
-use crate::features::draw::{choice, worded};
-use crate::features::evidence::broken;
+use super::{State, class, code as completion, question};
 use crate::features::prelude::*;
+use crate::features::shared::draw::{choice, worded};
 use crate::features::{lesson, scenarios};
 use crate::ui::memo;
 use crate::words::{Explained, marked};
@@ -22,101 +21,101 @@ type Ending = (char, String, u32);
 
 /// Whether the scenario has anything to read. One that has ended without a step, as on some host pages,
 /// leaves the space to the caption.
-pub(crate) fn has_words(page: &Page) -> bool {
-    let says = page.sentences().next().is_some() || !page.lesson.reading.about().is_empty();
-    page.has_scenario() && (says || !page.is_over() || !endings(page).is_empty())
+pub(crate) fn has_words(player: &Player) -> bool {
+    let says = player.sentences().next().is_some() || !player.reading.about().is_empty();
+    player.has_scenario() && (says || !player.is_over() || !endings(player).is_empty())
 }
 
 /// The current step, with the buttons.
-pub(crate) fn lesson(page: &Page, on: &Callback<Command>) -> Html {
-    let question = question::view(page);
+pub(crate) fn lesson(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let question = question::view(room);
     let is_open = matches!(question, Some(Question::Open(_)));
-    let is_over = page.offered(lesson::Command::Next).1.is_some() && !is_open;
-    let is_last = !page.has_next_sentence() || page.is_off_course();
-    let endings = if is_last { endings(page) } else { Vec::new() };
-    let practice = page.practice().filter(|_| is_last && page.is_over());
-    let live = if page.caption.say == Say::Nothing { "off" } else { "polite" };
+    let is_over = room.offered(lesson::Command::Next).1.is_some() && !is_open;
+    let is_last = !room.has_next_sentence() || room.is_off_course();
+    let endings = if is_last { endings(room) } else { Vec::new() };
+    let practice = room.practice().filter(|_| is_last && room.is_over());
+    let live = if room.caption.say == Say::Nothing { "off" } else { "polite" };
     html! {
         <div class={classes!("lesson", (!is_over).then_some("going"))} role="group" aria-label="Lesson" tabindex="-1">
             <p class="lesson-top">
-                { dots(page) }
+                { dots(room) }
             </p>
-            { steps(page, on) }
+            { steps(room, on) }
             <div class="said" aria-live={live}>
                 { memo(sentence, Sentence {
-                    text: said(page, 0),
-                    is_past: page.sentence().is_some() && !page.is_at_sentence() && !page.is_readers_turn(),
-                    is_told: is_told(page),
+                    text: said(room, 0),
+                    is_past: room.sentence().is_some() && !room.is_at_sentence() && !room.is_readers_turn(),
+                    is_told: is_told(room),
                 }) }
-                { flaws(page) }
+                { flaws(room) }
                 if let Some(question) = &question {
                     { question::answered(question, on) }
                     if !is_open {
-                        { class::votes(page) }
+                        { class::votes(room) }
                     }
                 }
-                if page.is_off_course() {
+                if room.is_off_course() {
                     <p>{ OFF_COURSE }</p>
                 }
                 for ending in &endings {
-                    { draw_ending(page, ending, on) }
+                    { draw_ending(room, ending, on) }
                 }
-                if is_last && page.has_open_task() {
+                if is_last && room.has_open_task() {
                     { worded(lesson::Command::ShowMe, "Show me how", on) }
                 }
                 if let Some(practice) = practice {
                     { worded(lesson::Command::Practice(practice), "Next question", on) }
                 }
             </div>
-            { completion::code(page, on) }
+            { completion::code(room, on) }
             if let Some(Question::Open(answers)) = &question {
-                { question::answers(answers, class::show_answer(page, on), on) }
+                { question::answers(answers, class::show_answer(room, on), on) }
             }
             if endings.is_empty() && question.is_none() {
-                <p class="detail">{ page.headline().map_or_else(String::new, |told| told.headline.clone()) }</p>
+                <p class="detail">{ room.headline().map_or_else(String::new, |told| told.headline.clone()) }</p>
             }
         </div>
     }
 }
 
 /// What is wrong in a lesson that breaks Raft on purpose, so that nobody takes it for Raft.
-pub(crate) fn flaws(page: &Page) -> Html {
-    let does: Vec<&str> = page.world().setup().flaws().iter().map(flaw_does).collect();
+pub(crate) fn flaws(hall: &Hall) -> Html {
+    let does: Vec<&str> = hall.world().setup().flaws().iter().map(flaw_does).collect();
     html! {
-        if page.has_scenario() && !does.is_empty() && !page.keeps_secret() {
+        if hall.has_scenario() && !does.is_empty() && !hall.screen.keeps_secret {
             <p class="flawed">{ "In this lesson, Raft is wrong on purpose: " }{ does.join("; ") }{ "." }</p>
         }
     }
 }
 
 /// Whether the sentence was already announced as the result of the visitor's step.
-fn is_told(page: &Page) -> bool {
-    page.caption.spoken() == said(page, 0)
+fn is_told(player: &Player) -> bool {
+    player.caption.spoken() == said(player, 0)
 }
 
 /// The buttons again, in reach of the thumb. The style sheet shows one of the two places.
-pub(crate) fn pager(page: &Page, on: &Callback<Command>) -> Html {
-    if page.has_scenario() { steps(page, on) } else { Html::default() }
+pub(crate) fn pager(hall: &Hall, on: &Callback<Command>) -> Html {
+    if hall.has_scenario() { steps(hall, on) } else { Html::default() }
 }
 
 /// Whether these buttons take the place of the step buttons on narrow screens.
-pub(crate) fn has_pager(page: &Page) -> bool {
-    page.has_scenario() && page.lock(&lesson::Command::Next.into()).is_none()
+pub(crate) fn has_pager(hall: &Hall) -> bool {
+    hall.has_scenario() && !hall.is_locked(lesson::Command::Next)
 }
 
 /// The text of the current step, or of an earlier one.
-pub(crate) fn said(page: &Page, steps_ago: usize) -> String {
-    let place = page.sentence().and_then(|place| place.checked_sub(steps_ago));
-    let text = place.and_then(|place| page.sentences().nth(place));
-    text.map_or_else(|| first_words(page), |(_, text)| text.as_str().to_owned())
+pub(crate) fn said(player: &Player, steps_ago: usize) -> String {
+    let place = player.sentence().and_then(|place| place.checked_sub(steps_ago));
+    let text = place.and_then(|place| player.sentences().nth(place));
+    text.map_or_else(|| first_words(player), |(_, text)| text.as_str().to_owned())
 }
 
 /// The text before the first step.
-fn first_words(page: &Page) -> String {
-    match page.lesson.reading.about() {
+fn first_words(player: &Player) -> String {
+    match player.reading.about() {
         // The description gives answers away.
-        _ if page.model.scene != Scene::Full => page.scenario_title().unwrap_or_default().to_owned(),
-        "" if page.is_over() => "The scenario has ended.".to_owned(),
+        _ if player.scene != Scene::Full => player.scenario_title().unwrap_or_default().to_owned(),
+        "" if player.is_over() => "The scenario has ended.".to_owned(),
         "" => "This scenario has no description.".to_owned(),
         about => about.to_owned(),
     }
@@ -124,15 +123,15 @@ fn first_words(page: &Page) -> String {
 
 /// The results of a finished scenario: failures, or success with the guarantees that it broke on purpose;
 /// then warnings and goals.
-fn endings(page: &Page) -> Vec<Ending> {
-    let (experiment, line) = (&page.model.run, |line| page.line_in_text(line));
+fn endings(player: &Player) -> Vec<Ending> {
+    let (experiment, line) = (&player.run, |line| player.line_in_text(line));
     let (director, violations) = (experiment.director(), experiment.judges().violations());
     let failures = experiment.failures().into_iter();
     let failures = failures.map(|failure| ('✕', text::capital(&failure.message), line(failure.line)));
     let mut endings: Vec<Ending> = failures.collect();
     let is_missed = director.goals().iter().any(|goal| !goal.reached);
     if endings.is_empty() && !is_missed && (expects(experiment) || !violations.is_empty()) {
-        endings.push(match page.predicted() {
+        endings.push(match player.predicted() {
             (right, all) if right < all => ('·', format!("You predicted {right} of {all} answers."), 0),
             _ => ('✓', success(violations), 0),
         });
@@ -183,8 +182,8 @@ pub(crate) fn sentence(Sentence { text, is_past, is_told }: &Sentence) -> Html {
 /// With more steps than this, there are no dots.
 const MOST_DOTS: usize = 12;
 
-fn dots(page: &Page) -> Html {
-    let (here, places) = (page.sentence().map_or(0, |place| place + 1), page.sentences().count());
+fn dots(player: &Player) -> Html {
+    let (here, places) = (player.sentence().map_or(0, |place| place + 1), player.sentences().count());
     let class = |place| match () {
         () if place < here => "past",
         () if place == here => "here",
@@ -204,23 +203,23 @@ fn dots(page: &Page) -> Html {
     }
 }
 
-fn steps(page: &Page, on: &Callback<Command>) -> Html {
-    let is_on = page.lesson.reading.is_on_its_own();
+fn steps(hall: &Hall, on: &Callback<Command>) -> Html {
+    let is_on = hall.reading.is_on_its_own();
     let own = if is_on { lesson::Command::StepByStep } else { lesson::Command::OnItsOwn };
     html! {
         <div class="lesson-steps" role="group" aria-label="Steps">
-            { page.buttons([lesson::Command::Back, lesson::Command::Next], on) }
+            { hall.buttons([lesson::Command::Back, lesson::Command::Next], on) }
             { choice(own, is_on, on) }
         </div>
     }
 }
 
-fn draw_ending(page: &Page, (sign, words, line): &Ending, on: &Callback<Command>) -> Html {
+fn draw_ending(hall: &Hall, (sign, words, line): &Ending, on: &Callback<Command>) -> Html {
     let control = Command::Scenarios(scenarios::Command::ToLine(*line));
     html! {
         <p class={match sign { '✓' => "safe", '✕' => "broken", _ => "" }}>
             { sign }{ " " }{ words }
-            if *line != 0 && page.model.panels.shows(Panel::Tab(Tab::Scenario)) {
+            if *line != 0 && hall.screen.panels.shows(Panel::Tab(Tab::Scenario)) {
                 { " " }
                 <button type="button" class="small" data-control={control.id()}
                     title={control.control().name} onclick={click(control, on)}>
@@ -233,11 +232,12 @@ fn draw_ending(page: &Page, (sign, words, line): &Ending, on: &Callback<Command>
 
 #[cfg(test)]
 mod tests {
+    use player::Place;
     use scenario::QuizAnswer;
 
     use super::*;
-    use crate::features::time;
-    use crate::settings::Place;
+    use crate::features::shared::options::Options;
+    use crate::features::{Page, time};
 
     fn act(page: &mut Page, action: impl Into<Command>) {
         page.update(action, &mut Vec::new());

@@ -1,6 +1,8 @@
 //! The table of logs.
 
-use super::{LogCell, LogView};
+use player::LogCell;
+
+use super::{LogView, State};
 use crate::features::prelude::*;
 
 commands! {
@@ -16,19 +18,13 @@ commands! {
     }
 }
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, _: &Page) -> Offer {
-        Offer::Yes
-    }
-
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, _: &mut Vec<Effect>) {
+impl Does<State> for Command {
+    fn run(self, own: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
-            Command::End => page.logs.view.from = None,
-            Command::CloseEntry => page.choose_cell(None),
-            Command::Choose(cell) => page.choose_cell(Some(cell)),
-            Command::Scroll(view) => page.logs.view = view,
+            Command::End => own.view.from = None,
+            Command::CloseEntry => player.select_cell(None),
+            Command::Choose(cell) => player.select_cell(Some(cell)),
+            Command::Scroll(view) => own.view = view,
         }
     }
 }

@@ -2,26 +2,26 @@
 //! added.
 
 use experiment::{Item, News};
+use player::servers::all_of;
 use raft::{LogIndex, Reason, Term};
 use scenario::Question;
 
-use crate::features::classes::term_class;
 use crate::features::prelude::*;
+use crate::features::shared::classes::term_class;
 use crate::features::{logs, look, why};
-use crate::model::servers::all_of;
 use crate::ui::{Fact, facts, source};
 
 /// The card, if a cell is selected and no question waits for an answer.
-pub(crate) fn entry(page: &Page, on: &Callback<Command>) -> Html {
-    let cell = page.logs.cell.filter(|_| !page.waits_for_answer());
-    let Some((host, index)) = cell.and_then(|cell| Some((page.world().host(cell.server)?, cell.index)))
+pub(crate) fn entry(player: &Player, on: &Callback<Command>) -> Html {
+    let cell = player.cell.filter(|_| !player.waits_for_answer());
+    let Some((host, index)) = cell.and_then(|cell| Some((player.world().host(cell.server)?, cell.index)))
     else {
         return Html::default();
     };
     let term = index.map_or(Some(host.term()), |index| host.log().term_at(index));
     let (name, what, known) = match index {
         Some(index) => {
-            let holders = term.map_or_else(Vec::new, |term| holders(page.world(), index, term));
+            let holders = term.map_or_else(Vec::new, |term| holders(player.world(), index, term));
             (format!("Entry {index} on {}", host.id()), content(host, index), holders)
         }
         None => (format!("State of {}", host.id()), applied(host), vec![Fact::new("values", machine(host))]),
@@ -38,8 +38,8 @@ pub(crate) fn entry(page: &Page, on: &Callback<Command>) -> Html {
             </div>
             { facts(&known) }
             if let Some(index) = index {
-                { because(page, host.id(), index) }
-                { term.and_then(|term| came(page, host.id(), index, term, on)) }
+                { because(player, host.id(), index) }
+                { term.and_then(|term| came(player, host.id(), index, term, on)) }
             }
         </div>
     }
@@ -77,9 +77,9 @@ fn machine(host: &Host) -> String {
 }
 
 /// Why it is committed, or why not.
-fn because(page: &Page, server: ServerId, index: LogIndex) -> Html {
+fn because(player: &Player, server: ServerId, index: LogIndex) -> Html {
     let question = Question::Commits(server, index);
-    let answers = scenario::why_not_after(page.world(), page.model.run.judges(), question);
+    let answers = scenario::why_not_after(player.world(), player.run.judges(), question);
     html! {
         if let Some(because) = answers.first() {
             <p><b>{ &because.headline }{ "." }</b>{ " " }{ &because.detail }{ " " }{ source(because.source) }</p>
@@ -88,7 +88,13 @@ fn because(page: &Page, server: ServerId, index: LogIndex) -> Html {
 }
 
 /// When the entry was added to this log or created by its leader, if the feed still has it.
-fn came(page: &Page, server: ServerId, index: LogIndex, term: Term, on: &Callback<Command>) -> Option<Html> {
+fn came(
+    player: &Player,
+    server: ServerId,
+    index: LogIndex,
+    term: Term,
+    on: &Callback<Command>,
+) -> Option<Html> {
     let is_it = |item: &&Item| {
         let News::Explained(_, decided, reason) = &item.news else { return false };
         match *reason {
@@ -101,7 +107,7 @@ fn came(page: &Page, server: ServerId, index: LogIndex, term: Term, on: &Callbac
             _ => false,
         }
     };
-    let item = page.model.run.feed().latest(true).find(is_it)?;
+    let item = player.run.feed().latest(true).find(is_it)?;
     let how = match &item.news {
         News::Explained(_, _, Reason::AppendedEntries { leader, .. }) => {
             format!("Received from the leader {leader}")

@@ -1,12 +1,13 @@
 //! The logs, aligned by index, with the state machines beside them.
 
+use player::LogCell;
 use raft::{LogIndex, Term};
 use web_sys::Element;
 
+use super::LogView;
 use super::table::{Cell, Columns, Row, Table};
-use super::{LogCell, LogView};
-use crate::features::classes::{committed_class, term_class};
 use crate::features::prelude::*;
+use crate::features::shared::classes::{committed_class, term_class};
 use crate::features::{logs, look};
 use crate::ui::{Kept, keyed, style, use_kept, use_width};
 use crate::words;

@@ -1,13 +1,13 @@
 //! The table of logs, with a column for each index. Only the visible columns and a few more are rendered,
 //! so a long log costs no more than a short one.
 
+use player::{Commits, LogCell};
 use raft::{Command, Entry, LogIndex, Progress};
 use sim::Status;
 
-use super::{LogCell, LogView};
-use crate::features::classes::Extent;
+use super::{LogView, State};
 use crate::features::prelude::*;
-use crate::model::commits::Commits;
+use crate::features::shared::classes::Extent;
 
 /// The logs of all servers, aligned by index.
 #[derive(PartialEq, Eq, Debug)]
@@ -86,8 +86,8 @@ const BESIDE: u64 = 6;
 
 impl Table {
     /// The current logs.
-    pub(crate) fn new(page: &Page, extent: Extent) -> Table {
-        let (world, view) = (page.world(), page.logs.view);
+    pub(crate) fn new(room: &Room<State>, extent: Extent) -> Table {
+        let (world, view) = (room.world(), room.own.view);
         let hosts = || world.hosts().iter().map(Host::log);
         let start = hosts().map(|log| log.base_index().0).min().unwrap_or(0) + 1;
         let end = hosts().map(|log| log.last_index().0).max().unwrap_or(0);
@@ -98,7 +98,7 @@ impl Table {
         let first = from.saturating_sub(beside).max(start);
         let until = (from + view.room + beside).min(last);
         let progress = progress(world);
-        let hides_commits = page.hides_commits();
+        let hides_commits = room.hides_commits();
         let row = |host: &Host| {
             let log = host.log();
             Row {
@@ -106,17 +106,17 @@ impl Table {
                 status: host.status(),
                 base: log.base_index().0,
                 base_term: log.term_at(log.base_index()).map_or(0, |term| term.0),
-                cells: cells(page, host, first..=until),
+                cells: cells(room, host, first..=until),
                 machine: host.server().filter(|_| !hides_commits).map(|_| text::machine(host)),
                 progress: progress
                     .iter()
                     .find(|(follower, _)| *follower == host.id())
                     .map(|(_, marks)| *marks),
-                chosen: page.logs.cell.filter(|cell| cell.server == host.id()),
+                chosen: room.cell.filter(|cell| cell.server == host.id()),
             }
         };
         let rows = world.hosts().iter().map(row).map(Rc::new).collect();
-        Table { columns: Columns { start, first, until, last }, view, chosen: page.logs.cell, rows }
+        Table { columns: Columns { start, first, until, last }, view, chosen: room.cell, rows }
     }
 
     /// Whether there are more columns than fit.
@@ -160,9 +160,9 @@ impl Row {
     }
 }
 
-fn cells(page: &Page, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> Vec<Cell> {
-    let (own, hides_commits) = (host.server().map(raft::Server::state), page.hides_commits());
-    let commits = Commits::of(&page.model.run);
+fn cells(player: &Player, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> Vec<Cell> {
+    let (own, hides_commits) = (host.server().map(raft::Server::state), player.hides_commits());
+    let commits = Commits::of(&player.run);
     let on_disk = |entry: &Entry| own.is_none_or(|state| entry.index <= state.log().durable_index());
     let cell = |entry: &Entry| Cell {
         term: entry.term.0,
@@ -170,7 +170,7 @@ fn cells(page: &Page, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> Vec<
         command: text::assignment(&entry.command),
         committed: (!hides_commits).then(|| commits.has(host, entry)),
         on_disk: on_disk(entry),
-        changed: page.model.changed.entry(host, entry.index),
+        changed: player.changed.entry(host, entry.index),
     };
     let first = (*drawn.start()).max(host.log().base_index().0 + 1);
     (first..=*drawn.end()).map_while(|index| host.log().entry(LogIndex(index))).map(cell).collect()
@@ -196,7 +196,8 @@ fn progress(world: &World) -> Vec<(ServerId, Marks)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::features::{lesson, logs, time};
+    use crate::features::shared::options::Options;
+    use crate::features::{Page, lesson, logs, time};
 
     fn page(query: &str, frames: u32) -> Page {
         let (options, notices) = Options::parse(query);
@@ -209,7 +210,7 @@ mod tests {
 
     fn look(page: &mut Page, action: impl Into<crate::features::Command>) -> Table {
         page.update(action, &mut Vec::new());
-        Table::new(page, Extent::Whole)
+        Table::new(&page.hall().enter(), Extent::Whole)
     }
 
     fn row(table: &Table, server: ServerId) -> &Row {
@@ -218,7 +219,7 @@ mod tests {
 
     #[test]
     fn an_empty_table_has_space_for_new_entries() {
-        let table = Table::new(&page("servers=3", 0), Extent::Whole);
+        let table = Table::new(&page("servers=3", 0).hall().enter(), Extent::Whole);
         assert_eq!(
             (table.columns.start, table.columns.last, table.rows.len()),
             (1, LogView::default().room, 3)
@@ -229,7 +230,7 @@ mod tests {
     #[test]
     fn only_the_visible_part_of_a_long_log_is_rendered() {
         let mut page = page("servers=3&load=100&speed=1", 1_200);
-        let table = Table::new(&page, Extent::Whole);
+        let table = Table::new(&page.hall().enter(), Extent::Whole);
         assert!(120 < table.columns.last, "{} entries", table.columns.last);
         assert_eq!(
             (table.columns.until, table.columns.until - table.columns.first),
@@ -237,7 +238,7 @@ mod tests {
         );
         let cells = |table: &Table| table.rows.iter().map(|row| row.cells.len()).max();
         assert_eq!(cells(&table), Some(8 + BESIDE as usize), "the end is followed");
-        let cut = Table::new(&page, Extent::InSight);
+        let cut = Table::new(&page.hall().enter(), Extent::InSight);
         assert_eq!(
             (cut.columns.last, cut.columns.until - cut.columns.first),
             (table.columns.last, 7),
@@ -257,9 +258,9 @@ mod tests {
     fn entries_that_all_servers_have_compacted_have_no_columns() {
         let mut page = page("servers=3&load=100&speed=1", 600);
         let leader = page.world().leader().unwrap();
-        let before = Table::new(&page, Extent::Whole);
+        let before = Table::new(&page.hall().enter(), Extent::Whole);
         page.act(sim::Action::Server(leader, sim::ServerAction::Compact));
-        let table = Table::new(&page, Extent::Whole);
+        let table = Table::new(&page.hall().enter(), Extent::Whole);
         assert_eq!(
             (table.columns.start, table.columns.last),
             (before.columns.start, before.columns.last),
@@ -273,19 +274,22 @@ mod tests {
             page.act(compact);
         }
         let least = page.world().hosts().iter().map(|host| host.log().base_index().0).min();
-        assert_eq!(Some(Table::new(&page, Extent::Whole).columns.start), least.map(|base| base + 1));
+        assert_eq!(
+            Some(Table::new(&page.hall().enter(), Extent::Whole).columns.start),
+            least.map(|base| base + 1)
+        );
     }
 
     #[test]
     fn the_progress_of_followers_and_committed_entries_of_crashed_servers_are_shown() {
         let mut page = page("servers=3&load=250&speed=1", 200);
         let leader = page.world().leader().unwrap();
-        let table = Table::new(&page, Extent::Whole);
+        let table = Table::new(&page.hall().enter(), Extent::Whole);
         for row in &table.rows {
             assert_eq!(row.progress.is_none(), row.server == leader);
         }
         page.act(sim::Action::Server(leader, sim::ServerAction::Crash));
-        let table = Table::new(&page, Extent::Whole);
+        let table = Table::new(&page.hall().enter(), Extent::Whole);
         let row = row(&table, leader);
         assert_eq!((row.status, &row.machine), (Status::Crashed, &None));
         assert!(row.cells.iter().any(|cell| cell.committed == Some(true)));
@@ -299,7 +303,7 @@ mod tests {
         let mut seen = (false, false);
         for _ in 0..400 {
             page.update(time::Command::NextEvent, &mut Vec::new());
-            let table = Table::new(&page, Extent::Whole);
+            let table = Table::new(&page.hall().enter(), Extent::Whole);
             for cell in table.rows.iter().flat_map(|row| &row.cells) {
                 seen = (seen.0 | cell.on_disk, seen.1 | !cell.on_disk);
             }
@@ -313,7 +317,7 @@ mod tests {
         let [s1, s2] = [1, 2].map(ServerId::new);
         let at = |server, index: u64| Some(LogCell { server, index: Some(LogIndex(index)) });
         let state = |server| Some(LogCell { server, index: None });
-        let last = Table::new(&page, Extent::Whole).columns.last;
+        let last = Table::new(&page.hall().enter(), Extent::Whole).columns.last;
         for (from, key, to) in [
             (at(s1, 1), "ArrowRight", at(s1, 2)),
             (at(s1, 2), "ArrowDown", at(s2, 2)),
@@ -346,7 +350,8 @@ mod tests {
             while !page.waits_for_answer() {
                 page.update(lesson::Command::Next, &mut Vec::new());
             }
-            let shown = |page: &Page| Table::new(page, Extent::Whole).rows[0].cells[0].committed;
+            let shown =
+                |page: &Page| Table::new(&page.hall().enter(), Extent::Whole).rows[0].cells[0].committed;
             let before = shown(&page);
             page.update(lesson::Command::ShowMe, &mut Vec::new());
             [before, shown(&page)]

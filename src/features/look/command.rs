@@ -1,9 +1,13 @@
 //! What the page shows.
 
+use player::{Spotlight, Touch};
 use sim::MessageId;
 
+use super::State;
 use crate::control::{Control, button};
 use crate::features::prelude::*;
+use crate::features::shared::options::Options;
+use crate::features::{lesson, stage};
 
 commands! {
     "look", "View" {
@@ -64,45 +68,145 @@ const SCENES: &[(Scene, Control)] = &[
     (Scene::Full, button("all-tools", "All tools", "Show all tools").always()),
 ];
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
-        match self {
-            Command::ChooseServer(server) => Offer::present(page.world().host(*server).is_some()),
-            Command::Close => Offer::present(page.has_something_to_close()),
-            Command::Open(Tab::Compare) => Offer::present(page.branches.is_comparing()),
-            Command::Present => Offer::present(!page.model.presents),
-            Command::EndPresenting => Offer::present(page.model.presents),
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        Offer::present(match self {
+            Command::ChooseServer(server) => room.world().host(*server).is_some(),
+            Command::Close => has_something_to_close(room),
+            Command::Open(Tab::Compare) => room.comparison().is_some(),
+            Command::Present => !room.presents,
+            Command::EndPresenting => room.presents,
             // Enter separates the selected servers, even while a card is open.
-            Command::EnterCard => Offer::present(page.model.selection.is_some() && !page.stage.is_parting()),
-            _ => Offer::Yes,
-        }
+            Command::EnterCard => {
+                room.selection.is_some() && room.offer(stage::Command::Part) == Offer::Absent
+            }
+            _ => true,
+        })
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
+    fn instead(&self, room: &Room<State>) -> Option<crate::features::Command> {
+        let on_stage = match *self {
+            Command::Select(server) | Command::ChooseServer(server) if room.is_plain() => {
+                return match room.touch_on(server)? {
+                    Touch::Answer(answer) => Some(lesson::Command::Answer(answer).into()),
+                    Touch::Choose => Some(lesson::Command::ChooseAnswer(server).into()),
+                    Touch::Act(_) => None,
+                };
+            }
+            Command::Select(server) | Command::ChooseServer(server) => stage::Command::Pick(server),
+            Command::Close if !is_covered(room) => stage::Command::Clear,
+            _ => return None,
+        };
+        (room.offer(on_stage.clone()) == Offer::Yes).then(|| on_stage.into())
+    }
+
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+        let has_card = screen.visible(player).shows(Panel::Card);
         match self {
-            Command::Select(server) | Command::ChooseServer(server) if page.is_plain() => {
-                page.touch(server, out);
+            Command::Select(server) | Command::ChooseServer(server) if player.is_plain() => {
+                if let Some(Touch::Act(act)) = player.touch_on(server) {
+                    player.act(sim::Action::Server(server, act));
+                }
             }
-            Command::SelectMessage(_) if page.is_plain() => {}
-            Command::Select(server) => page.select(Selected::Server(server)),
-            Command::SelectMessage(message) => page.select(Selected::Message(message)),
-            Command::ChooseServer(server) => page.select_by_key(Selected::Server(server), out),
-            Command::NextMessage => page.walk_messages(true, out),
-            Command::PreviousMessage => page.walk_messages(false, out),
-            Command::EnterCard => out.push(Effect::Focus(Focus::Card)),
-            Command::Close => page.close(out),
-            Command::Open(tab) => page.open_tab(tab),
+            Command::SelectMessage(_) if player.is_plain() => {}
+            Command::Select(server) => player.select(Selected::Server(server), has_card),
+            Command::SelectMessage(message) => player.select(Selected::Message(message), has_card),
+            Command::ChooseServer(server) => {
+                screen.focus(Focus::On(Selected::Server(server)));
+                player.select(Selected::Server(server), has_card);
+            }
+            Command::NextMessage | Command::PreviousMessage => {
+                match neighbour(player, self == Command::NextMessage) {
+                    Some(id) => {
+                        screen.focus(Focus::On(Selected::Message(id)));
+                        player.select(Selected::Message(id), has_card);
+                    }
+                    None => player.notify("No message is in flight at the moment".to_owned()),
+                }
+            }
+            Command::EnterCard => screen.focus(Focus::Card),
+            Command::Close => close(player, screen),
+            Command::Open(tab) => screen.open_tab(tab),
             Command::OpenByKey(tab) => {
-                page.open_tab(tab);
-                out.push(Effect::Focus(Focus::Panel));
+                screen.open_tab(tab);
+                screen.focus(Focus::Panel);
             }
-            Command::Present => page.set_presenting(true, out),
-            Command::EndPresenting => page.set_presenting(false, out),
-            Command::Show(scene) => page.show_scene(scene, out),
-            Command::Adapt(name, settings) => page.adapt(&name, *settings),
-            Command::ReduceMotion(reduce) => page.look.reduced_motion = reduce,
+            Command::Present | Command::EndPresenting => {
+                (player.presents, screen.has_filled) = (self == Command::Present, true);
+                screen.effects.push(Effect::FullScreen(player.presents));
+            }
+            Command::Show(scene) => {
+                player.show_scene(scene);
+                (own.last_scene, screen.has_new_habit) = (Some(scene), true);
+            }
+            Command::Adapt(name, settings) => adapt(&name, *settings, player, screen),
+            Command::ReduceMotion(reduce) => screen.reduced_motion = reduce,
+        }
+    }
+}
+
+/// The host page has changed a setting, and the run goes on.
+fn adapt(name: &str, (options, wrong): (Options, Vec<String>), player: &mut Player, screen: &mut Screen) {
+    match name {
+        "speed" => player.set_speed(options.speed),
+        "panels" => {
+            (screen.panels, screen.tab, player.scene) =
+                (options.panels, options.panels.first_tab(), Scene::Full);
+            options.panels.fit(player);
+        }
+        _ => screen.allowed = options.controls,
+    }
+    if let Some(wrong) = wrong.into_iter().find(|wrong| wrong.starts_with(name)) {
+        player.warn(wrong);
+    }
+}
+
+/// The next or previous message in flight, in the order of sending.
+fn neighbour(player: &Player, forward: bool) -> Option<MessageId> {
+    let ids: Vec<MessageId> = player.world().flights().map(|(id, _)| id).collect();
+    let here = ids.iter().position(|id| player.selection == Some(Selected::Message(*id)));
+    let place = match here {
+        Some(place) if forward => (place + 1) % ids.len(),
+        None if forward => 0,
+        place => place.unwrap_or(0).checked_sub(1).unwrap_or(ids.len().saturating_sub(1)),
+    };
+    ids.get(place).copied()
+}
+
+/// Whether something is in front of the stage, which closes first.
+fn is_covered(hall: &Hall) -> bool {
+    hall.screen.has_any_dialog() || hall.presents || hall.is_under_way() || hall.is_opening()
+}
+
+fn is_explaining(player: &Player) -> bool {
+    player.spotlight.story().is_some() || player.spotlight.evidence().is_some()
+}
+
+fn has_something_to_close(hall: &Hall) -> bool {
+    let on_stage = hall.selection.is_some() || hall.offer(stage::Command::Clear) == Offer::Yes;
+    is_covered(hall)
+        || on_stage
+        || hall.cell.is_some()
+        || is_explaining(hall)
+        || !hall.notices.list().is_empty()
+}
+
+/// Closes what is in front.
+fn close(player: &mut Player, screen: &mut Screen) {
+    match () {
+        () if screen.has_any_dialog() => screen.close_dialog(player),
+        () if player.presents && player.notices.list().is_empty() => screen.then(Command::EndPresenting),
+        () if player.presents => player.notices.clear(),
+        () if player.is_under_way() || player.is_opening() => player.cancel_all(),
+        () if player.selection.is_some() => {
+            player.deselect();
+            screen.focus(Focus::Back);
+        }
+        () if player.cell.is_some() => player.cell = None,
+        () if is_explaining(player) => player.spotlight = Spotlight::Off,
+        () => {
+            player.notices.clear();
+            screen.focus(Focus::Back);
         }
     }
 }

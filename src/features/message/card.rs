@@ -4,17 +4,16 @@ use raft::{AppendEntries, AppendOutcome, Body, InstallOutcome, LogIndex, Term, V
 use scenario::Sentence;
 use sim::{Answer, Ask, Flight, MessageId, Packet};
 
-use crate::features::card::{card, section};
-use crate::features::message;
 use crate::features::prelude::*;
+use crate::features::shared::card::{card, section};
 use crate::ui::Fact;
 
 /// A field of a message and its value.
 type Field = (&'static str, String);
 
 /// The card of a message.
-pub(crate) fn message_card(page: &Page, id: MessageId, flight: &Flight, on: &Callback<Command>) -> Html {
-    use message::Command::{Delay, Deliver, Drop, Duplicate, Hold, Release};
+pub(crate) fn message_card(hall: &Hall, id: MessageId, flight: &Flight, on: &Callback<Command>) -> Html {
+    use sim::MessageAction::{Delay, Deliver, Drop, Duplicate, Hold, Release};
     let packet = &flight.packet;
     let (from, to) = (text::endpoint(packet.from()), text::endpoint(packet.to()));
     let term = match packet {
@@ -24,19 +23,20 @@ pub(crate) fn message_card(page: &Page, id: MessageId, flight: &Flight, on: &Cal
     let mut facts: Vec<Fact> =
         fields(packet).into_iter().map(|(name, value)| Fact::new(name, value)).collect();
     facts.push(Fact::new("sent", format!("{} s", text::seconds(flight.sent))));
-    facts.push(arrival(page, flight, &to));
+    facts.push(arrival(hall, flight, &to));
     let hold = if flight.held.is_some() { Release } else { Hold };
-    let acts = page.buttons([Deliver, hold, Drop, Duplicate, Delay], on);
-    let foreseen = scenario::foresee(page.world(), id).filter(|_| !page.waits_for_answer());
+    let acts =
+        hall.buttons([Deliver, hold, Drop, Duplicate, Delay(super::LATER)].map(super::Command::Do), on);
+    let foreseen = scenario::foresee(hall.world(), id).filter(|_| !hall.waits_for_answer());
     let details = html! { <>{ foreseen.as_ref().map(draw_foreseen) }{ section("", &facts) }</> };
     card(text::kind(packet), &format!("{from} → {to}"), term, acts, Html::default(), details, on)
 }
 
-fn arrival(page: &Page, flight: &Flight, to: &str) -> Fact {
+fn arrival(player: &Player, flight: &Flight, to: &str) -> Fact {
     match flight.held {
         Some(since) => Fact::new("held", format!("since {} s", text::seconds(since))),
         None if flight.waits => Fact::new("waits", format!("until {to} resumes")),
-        None => Fact::new("arrives in", text::millis(flight.arrives.since(page.world().now()))),
+        None => Fact::new("arrives in", text::millis(flight.arrives.since(player.world().now()))),
     }
 }
 

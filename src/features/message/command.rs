@@ -2,51 +2,61 @@
 
 use sim::MessageAction;
 
-use super::{LATER, NO_MESSAGE};
+use super::{LATER, NO_MESSAGE, State};
+use crate::control::{Control, button};
 use crate::features::prelude::*;
 
 commands! {
     "message", "Selected message" {
-        /// Deliver it now.
-        Deliver = button("deliver", "Deliver", "Deliver now").help("Deliver it now").keys(&["i"]);
-        /// Hold it where it is.
-        Hold = button("hold", "Hold", "Hold").help("Hold it where it is until you release it").keys(&["f"]);
-        /// Release it.
-        Release = button("release", "Release", "Release")
-            .help("Let it continue from where it was held").keys(&["f"]);
-        /// Drop it.
-        Drop = button("drop", "Drop", "Drop").help("Drop it, so that it never arrives").keys(&["d"]);
-        /// Send a copy.
-        Duplicate = button("twice", "Duplicate", "Duplicate").help("Send a copy of it now").keys(&["y"]);
-        /// Delay it.
-        Delay = button("later", "Delay", "Delay by 20 ms").help("Deliver it 20 ms later").keys(&["u"]);
+        /// Do this to it.
+        Do(MessageAction) => DEEDS;
     }
 }
 
+const DEEDS: &[(MessageAction, Control)] = &[
+    (MessageAction::Deliver, button("deliver", "Deliver", "Deliver now").help("Deliver it now").keys(&["i"])),
+    (
+        MessageAction::Hold,
+        button("hold", "Hold", "Hold").help("Hold it where it is until you release it").keys(&["f"]),
+    ),
+    (
+        MessageAction::Release,
+        button("release", "Release", "Release").help("Let it continue from where it was held").keys(&["f"]),
+    ),
+    (
+        MessageAction::Drop,
+        button("drop", "Drop", "Drop").help("Drop it, so that it never arrives").keys(&["d"]),
+    ),
+    (
+        MessageAction::Duplicate,
+        button("twice", "Duplicate", "Duplicate").help("Send a copy of it now").keys(&["y"]),
+    ),
+    (
+        MessageAction::Delay(LATER),
+        button("later", "Delay", "Delay by 20 ms").help("Deliver it 20 ms later").keys(&["u"]),
+    ),
+];
+
 impl Command {
+    /// Delays it.
+    pub const DELAY: Command = Command::Do(MessageAction::Delay(LATER));
+
     /// What it does to the world.
-    fn deed(&self, page: &Page) -> Result<sim::Action, Refusal> {
-        let Some(Selected::Message(id)) = page.model.selection else {
+    fn deed(&self, player: &Player) -> Result<sim::Action, Refusal> {
+        let Some(Selected::Message(id)) = player.selection else {
             return Err(NO_MESSAGE.into());
         };
-        let deed = match self {
-            Command::Deliver => MessageAction::Deliver,
-            Command::Hold => MessageAction::Hold,
-            Command::Release => MessageAction::Release,
-            Command::Drop => MessageAction::Drop,
-            Command::Duplicate => MessageAction::Duplicate,
-            Command::Delay => MessageAction::Delay(LATER),
-        };
+        let Command::Do(deed) = *self;
         Ok(sim::Action::Message(id, deed))
     }
+}
 
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
-        Offer::of(page.check(self.deed(page)))
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        Offer::of(room.check(self.deed(room)))
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, _: &mut Vec<Effect>) {
-        page.act_if_possible(self.deed(page));
+    fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
+        player.act_if_possible(self.deed(player));
     }
 }

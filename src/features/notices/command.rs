@@ -1,5 +1,6 @@
 //! Notices for the visitor.
 
+use super::State;
 use crate::features::prelude::*;
 
 commands! {
@@ -13,18 +14,12 @@ commands! {
     }
 }
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, _: &Page) -> Offer {
-        Offer::Yes
-    }
-
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, _: &mut Vec<Effect>) {
+impl Does<State> for Command {
+    fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
-            Command::Dismiss(id) => page.notices.list.retain(|notice| notice.id != id),
-            Command::Notify(text) => page.notify(text.to_owned()),
-            Command::Inform(text) => page.inform(text),
+            Command::Dismiss(id) => player.notices.dismiss(id),
+            Command::Notify(text) => player.notify(text.to_owned()),
+            Command::Inform(text) => player.inform(text),
         }
     }
 }

@@ -1,7 +1,10 @@
 //! Opening links and files.
 
+use player::{FilePart, Source};
+
+use super::State;
+use super::session::{open_file, open_link, open_saved};
 use crate::features::prelude::*;
-use crate::model::{FilePart, Source};
 
 const FILES: &[&str] = &["pick-file", "drop-file"];
 
@@ -29,32 +32,23 @@ commands! {
         OpenLink(Source, String) = IDLE;
         /// Open a session, or report why it could not be read.
         OpenText(Source, Result<String, String>);
-        /// The link for the Share dialog is ready.
-        Packed(String) = IDLE;
     }
 }
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, _: &Page) -> Offer {
-        Offer::Yes
-    }
-
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
+impl Does<State> for Command {
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::OpenPart(part) => page.open_part(&part, out),
-            Command::OpenFile(text) => page.open_file("this file", text, out),
-            Command::OpenFiles(files) => page.open_files(files, out),
-            Command::SayField(place, known) => page.say_field(place, known),
-            Command::OpenWithNames => page.open_with_names(out),
-            Command::CopyNames => out.extend(page.names_line().map(Effect::Copy)),
-            Command::CloseFields => page.close_fields(out),
-            Command::ShowRun(place) => page.choose_run(place),
-            Command::Drag(is_dragged) => page.opening.is_dragged = is_dragged,
-            Command::OpenLink(source, fragment) => page.open_link(source, &fragment, out),
-            Command::OpenText(source, text) => page.open_session(source, text, out),
-            Command::Packed(link) => page.take_link(link),
+            Command::OpenPart(part) => own.open_part(&part, player, screen),
+            Command::OpenFile(text) => open_file("this file", text, player, screen),
+            Command::OpenFiles(files) => own.open_files(files, player, screen),
+            Command::SayField(place, known) => own.say_field(place, known),
+            Command::OpenWithNames => own.open_with_names(player, screen),
+            Command::CopyNames => screen.effects.extend(own.names_line().map(Effect::Copy)),
+            Command::CloseFields => screen.close_dialog(player),
+            Command::ShowRun(place) => player.choose_run(place),
+            Command::Drag(is_dragged) => own.is_dragged = is_dragged,
+            Command::OpenLink(source, fragment) => open_link(source, &fragment, player, screen),
+            Command::OpenText(source, text) => open_saved(source, text, player, screen),
         }
     }
 }

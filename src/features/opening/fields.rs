@@ -1,11 +1,11 @@
 //! Logs whose fields have other names, and several files of one run.
 
+use player::{Arriving, FilePart};
 use trace::{FoundField, Names, Opened, Problem};
 
-use super::log::Arriving;
+use super::{DIALOG, State};
+use crate::features::opening;
 use crate::features::prelude::*;
-use crate::features::{look, opening};
-use crate::model::FilePart;
 use crate::ui::Select;
 
 /// A log whose fields aren't known yet.
@@ -15,8 +15,6 @@ pub(crate) struct Unknown {
     fields: Vec<(FoundField, Option<&'static str>)>,
     /// Why it still can't be opened.
     problem: String,
-    /// The number of notices before the dialog.
-    told: u64,
 }
 
 /// The fields of an event that can have another name. The rest of the known names are values.
@@ -37,33 +35,27 @@ impl Unknown {
     }
 }
 
-impl Page {
+impl State {
     /// Opens files that were dropped together. Those that belong to one run become one.
-    pub(crate) fn open_files(&mut self, files: Vec<FilePart>, out: &mut Vec<Effect>) {
+    pub(super) fn open_files(&mut self, files: Vec<FilePart>, player: &mut Player, screen: &mut Screen) {
         if files.is_empty() {
             return;
         }
-        self.close_dialog(out);
-        match read(&files, &self.opening.names) {
-            Ok(read) => self.open_read(read),
+        screen.close_dialog(player);
+        match read(&files, &self.names) {
+            Ok(read) => open_read(read, player),
             Err(Problem::NoEvents { fields, .. }) if !fields.is_empty() => {
                 let fields = with_meanings(fields);
-                let told = self.notices.told();
-                self.opening.unknown = Some(Unknown { files, fields, problem: String::new(), told });
-                out.push(Effect::Focus(Focus::Dialog));
+
+                self.unknown = Some(Unknown { files, fields, problem: String::new() });
+                screen.open_dialog(DIALOG, player);
             }
-            Err(problem) => self.notify(format!("Can't open {}: {problem}", named(&files))),
+            Err(problem) => player.notify(format!("Can't open {}: {problem}", named(&files))),
         }
     }
 
-    fn open_read(&mut self, (opened, problems): Contents) {
-        self.stop();
-        self.opening.arriving = Some(Arriving::read(opened));
-        problems.into_iter().for_each(|problem| self.notify(problem));
-    }
-
     pub(super) fn say_field(&mut self, place: usize, known: Option<&'static str>) {
-        if let Some(unknown) = &mut self.opening.unknown {
+        if let Some(unknown) = &mut self.unknown {
             let others = unknown.fields.iter_mut().filter(|(_, other)| known.is_some() && *other == known);
             others.for_each(|(_, other)| *other = None);
             unknown.fields[place].1 = known;
@@ -72,30 +64,29 @@ impl Page {
     }
 
     /// Opens the log with the names that the visitor has given, and remembers them.
-    pub(super) fn open_with_names(&mut self, out: &mut Vec<Effect>) {
-        let Some(unknown) = &mut self.opening.unknown else { return };
+    pub(super) fn open_with_names(&mut self, player: &mut Player, screen: &mut Screen) {
+        let Some(unknown) = &mut self.unknown else { return };
         let names = unknown.names();
         match read(&unknown.files, &names) {
             Ok(read) => {
-                self.close_fields(out);
-                self.opening.names = names;
-                out.push(Effect::Remember(self.habits()));
-                self.open_read(read);
+                screen.close_dialog(player);
+                self.names = names;
+                screen.has_new_habit = true;
+                open_read(read, player);
             }
             Err(problem) => unknown.problem = problem.to_string(),
         }
     }
 
-    pub(super) fn close_fields(&mut self, out: &mut Vec<Effect>) {
-        if let Some(unknown) = self.opening.unknown.take() {
-            self.leave_dialog(unknown.told, out);
-        }
-    }
-
     /// The line that tells the names at the top of a log.
     pub(super) fn names_line(&self) -> Option<String> {
-        self.opening.unknown.as_ref().map(|unknown| unknown.names().line())
+        self.unknown.as_ref().map(|unknown| unknown.names().line())
     }
+}
+
+fn open_read((opened, problems): Contents, player: &mut Player) {
+    player.open_log(Arriving::read(opened));
+    problems.into_iter().for_each(|problem| player.notify(problem));
 }
 
 /// The fields, each with what it probably means. The visitor checks that.
@@ -137,9 +128,9 @@ fn named(files: &[FilePart]) -> String {
 }
 
 /// The dialog in which the visitor says what the fields mean.
-pub(crate) fn fields(page: &Page, on: &Callback<Command>) -> Html {
-    let Some(unknown) = &page.opening.unknown else { return Html::default() };
-    let onclose = on.reform(|_: Event| Command::Look(look::Command::Close));
+pub(crate) fn fields(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let Some(unknown) = &room.own.unknown else { return Html::default() };
+    let onclose = on.reform(|_: Event| Command::from(opening::Command::CloseFields));
     let names = || ["–"].into_iter().chain(known()).map(str::to_owned).collect::<Vec<_>>();
     let row = |(place, (field, means)): (usize, &(FoundField, Option<&'static str>))| {
         let chosen =
@@ -170,9 +161,9 @@ pub(crate) fn fields(page: &Page, on: &Callback<Command>) -> Html {
                 </table>
             </div>
             <p class="error" role="alert">{ &unknown.problem }</p>
-            <p class="row">{ page.button(opening::Command::OpenWithNames, on) }</p>
+            <p class="row">{ room.button(opening::Command::OpenWithNames, on) }</p>
             <p>{ "The playground remembers this. For others, put this line at the top of the log:" }</p>
-            <p class="row"><code>{ page.names_line() }</code>{ page.button(opening::Command::CopyNames, on) }</p>
+            <p class="row"><code>{ room.own.names_line() }</code>{ room.button(opening::Command::CopyNames, on) }</p>
         </dialog>
     }
 }
@@ -181,7 +172,7 @@ pub(crate) fn fields(page: &Page, on: &Callback<Command>) -> Html {
 mod tests {
     use super::*;
     use crate::features::tests::{page, update};
-    use crate::features::time;
+    use crate::features::{Page, time};
 
     fn file(name: &str, text: &str) -> FilePart {
         FilePart { name: name.to_owned(), size: text.len() as u64, from: 0, bytes: text.as_bytes().to_vec() }
@@ -193,7 +184,7 @@ mod tests {
     }
 
     fn arrive(page: &mut Page) {
-        while page.opening.percent().is_some() || page.is_under_way() {
+        while page.percent_opened().is_some() || page.is_under_way() {
             update(page, time::Command::Pass(16_000));
         }
     }
@@ -218,8 +209,7 @@ mod tests {
         let Err(Problem::NoEvents { fields, .. }) = trace::read(log.as_bytes()) else {
             panic!("it has no server")
         };
-        let unknown =
-            Unknown { files: Vec::new(), fields: with_meanings(fields), problem: String::new(), told: 0 };
+        let unknown = Unknown { files: Vec::new(), fields: with_meanings(fields), problem: String::new() };
         assert_eq!(unknown.names().line(), r#"{"fields":{"server":"node","currentTerm":"epoch"}}"#);
     }
 
@@ -229,17 +219,17 @@ mod tests {
         let log = "{\"who\":1,\"epoch\":2}\n{\"who\":2,\"epoch\":2}\n";
         open(&mut page, vec![file("a.log", log)]);
         let place = |page: &Page, name: &str| {
-            let unknown = page.opening.unknown.as_ref().expect("the page asks");
+            let unknown = page.features.opening.unknown.as_ref().expect("the page asks");
             unknown.fields.iter().position(|(field, _)| field.name == name).expect("it was found")
         };
-        assert!(page.has_dialog());
+        assert!(page.screen.has_any_dialog());
         let (who, epoch) = (place(&page, "who"), place(&page, "epoch"));
         update(&mut page, opening::Command::SayField(epoch, Some("currentTerm")));
         update(&mut page, opening::Command::OpenWithNames);
-        assert!(page.has_dialog(), "it needs a server");
+        assert!(page.screen.has_any_dialog(), "it needs a server");
         update(&mut page, opening::Command::SayField(who, Some("server")));
         assert_eq!(
-            page.names_line().as_deref(),
+            page.features.opening.names_line().as_deref(),
             Some(r#"{"fields":{"server":"who","currentTerm":"epoch"}}"#)
         );
         let out = update(&mut page, opening::Command::OpenWithNames);
@@ -247,11 +237,11 @@ mod tests {
             .iter()
             .find_map(|effect| if let Effect::Remember(text) = effect { Some(text.clone()) } else { None });
         arrive(&mut page);
-        assert!(page.world().is_replaying() && !page.has_dialog());
+        assert!(page.world().is_replaying() && !page.screen.has_any_dialog());
 
         let mut next = crate::features::tests::page("seed=1");
         next.resume(&habits.expect("the names are remembered"));
         open(&mut next, vec![file("b.log", log)]);
-        assert!(next.world().is_replaying() && !next.has_dialog());
+        assert!(next.world().is_replaying() && !next.screen.has_any_dialog());
     }
 }

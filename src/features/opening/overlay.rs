@@ -1,25 +1,22 @@
 //! The progress of opening, and the area to drop a file.
 
+use super::State;
 use crate::features::look;
 use crate::features::prelude::*;
 
 /// Both, as long as there is a use for them.
-pub(crate) fn overlay(page: &Page, on: &Callback<Command>) -> Html {
-    let what = if page.opening.arriving.is_some() {
-        "Opening the log … "
-    } else {
-        "Replaying to this moment … "
-    };
+pub(crate) fn overlay(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let what = if room.is_opening_log() { "Opening the log … " } else { "Replaying to this moment … " };
     html! {
         <>
-            if let Some(percent) = page.opening.percent().or_else(|| page.percent_sought()) {
+            if let Some(percent) = room.percent_opened().or_else(|| room.percent_sought()) {
                 <div class="opening" role="alert">
                     { what }
                     <progress max="100" value={percent.to_string()} aria-hidden="true" />
                     { button(look::Command::Close, None, on) }
                 </div>
             }
-            if page.opening.is_dragged {
+            if room.own.is_dragged {
                 <p class="drop">{ "Drop a session, a scenario or the log of your own Raft. It stays on this computer" }</p>
             }
         </>

@@ -1,51 +1,20 @@
 //! Opening links and files.
 
-use experiment::{Opening, Session, SessionError};
-use scenario::{Instruction, Scenario};
+use experiment::Session;
+use player::{Arriving, FilePart, Progress, Source};
+use scenario::Scenario;
 
-use super::log::Arriving;
-use crate::features::lesson::Progress;
-use crate::features::lesson::{says_nothing, told};
-use crate::features::locks::locked_content;
-use crate::features::notices::MAY_DIFFER;
+use super::State;
 use crate::features::prelude::*;
-use crate::features::time::Motion;
-use crate::model::run::EVENTS_PER_FRAME_OF_OPENING;
-use crate::model::{FilePart, Source};
-use crate::settings::{SessionLink, Speed};
-use crate::text::{seconds, short};
+use crate::features::scenarios;
+use crate::features::shared::locks::locked_content;
+use crate::link::SessionLink;
+use crate::text::short;
 
-impl Page {
-    /// Opens the fragment of an address, if it is a link.
-    pub(crate) fn open_link(&mut self, source: Source, fragment: &str, out: &mut Vec<Effect>) {
-        match SessionLink::read(fragment) {
-            Some(Ok(link)) => {
-                self.opening.is_unpacking = true;
-                out.push(Effect::Unpack(source, link));
-            }
-            Some(Err(error)) => self.refuse_to_open(source, &error.to_string()),
-            None => {}
-        }
-    }
-
-    /// Opens a session, or reports why it could not be read.
-    pub(crate) fn open_session(
-        &mut self,
-        source: Source,
-        text: Result<String, String>,
-        out: &mut Vec<Effect>,
-    ) {
-        self.opening.is_unpacking = false;
-        self.close_dialog(out);
-        if let Err(error) = text.and_then(|text| self.open_text(source, &text)) {
-            self.refuse_to_open(source, &error);
-        }
-    }
-
-    pub(crate) fn open_part(&mut self, part: &FilePart, out: &mut Vec<Effect>) {
+impl State {
+    pub(super) fn open_part(&mut self, part: &FilePart, player: &mut Player, screen: &mut Screen) {
         if 0 < part.from {
-            self.opening.arriving.iter_mut().for_each(|log| log.read_on(part));
-            return;
+            return player.read_on(part);
         }
         let (arriving, name) = (Arriving::new(part), short(&part.name));
         let is_short = part.size <= 2 * Session::MAX_BYTES as u64;
@@ -59,461 +28,102 @@ impl Page {
             && part.bytes.len() as u64 == part.size
             && !text().is_ok_and(is_known)
         {
-            return self.open_files(vec![part.clone()], out);
+            return self.open_files(vec![part.clone()], player, screen);
         }
         if is_short && (!is_log || text().is_ok_and(is_known)) || !is_log && !scenario::is_text(&part.bytes) {
-            return self.open_file(&name, text(), out);
+            return open_file(&name, text(), player, screen);
         }
-        self.close_dialog(out);
-        self.stop();
+        screen.close_dialog(player);
+
         if Arriving::MAX_BYTES < part.size {
             let most = Arriving::MAX_BYTES / 1_000_000;
-            return self.notify(format!(
+            return player.notify(format!(
                 "Can't open {name}: it is larger than {most} MB. Keep the part around the failure"
             ));
         }
-        self.opening.arriving = Some(arriving);
+        player.open_log(arriving);
     }
+}
 
-    /// Opens a file or a pasted text, whatever it is.
-    pub(crate) fn open_file(&mut self, name: &str, text: Result<String, String>, out: &mut Vec<Effect>) {
-        self.close_dialog(out);
-        let readable = text.map_err(|why| format!("{why}. {OPENABLE}"));
-        let opened = readable.and_then(|text| match &*text {
-            text if Progress::is_meant(text) => {
-                self.lesson.progress.add(text);
-                out.push(Effect::RememberProgress(self.lesson.progress.text()));
-                self.inform("Your progress was added");
-                Ok(())
-            }
-            text if Session::is_meant(text) => self.open_text(Source::File, text),
-            // It would start a default cluster, which would surprise the visitor.
-            text if says_nothing(text) => Err(format!("it is empty. {OPENABLE}")),
-            text => self.open_scenario(name, text, out),
-        });
-        if let Err(why) = opened {
-            self.notify(format!("Can't open {name}: {why}"));
+/// Opens the fragment of an address, if it is a link.
+pub(super) fn open_link(source: Source, fragment: &str, player: &mut Player, screen: &mut Screen) {
+    match SessionLink::read(fragment) {
+        Some(Ok(link)) => {
+            screen.is_unpacking = true;
+            screen.effects.push(Effect::Unpack(source, link));
         }
+        Some(Err(error)) => player.refuse_to_open(source, &error.to_string()),
+        None => {}
     }
+}
 
-    /// Plays a scenario. One with errors opens in the editor.
-    fn open_scenario(&mut self, name: &str, text: &str, out: &mut Vec<Effect>) -> Result<(), String> {
-        if let Some(right) = self.missing_for_text(text) {
-            return Err(locked_content(right));
-        }
-        match self.begin_text(text) {
-            Ok(()) => Ok(()),
-            Err(_) if !Scenario::is_meant(text) => Err(match trace::read(text.as_bytes()) {
-                Err(problem) if text.trim_start().starts_with(['{', '[']) => problem.to_string(),
-                _ => format!("the playground doesn't know what it is. {OPENABLE}"),
-            }),
-            Err(errors) if self.can_edit() && text.len() <= Scenario::MAX_BYTES => {
-                self.correct(text);
-                self.go_to_error(0, out);
-                self.notify(format!("Can't run {name} yet: {}", told(&errors)));
-                Ok(())
-            }
-            Err(errors) => Err(told(&errors)),
-        }
+/// Opens a session, or reports why it could not be read.
+pub(super) fn open_saved(
+    source: Source,
+    text: Result<String, String>,
+    player: &mut Player,
+    screen: &mut Screen,
+) {
+    screen.is_unpacking = false;
+    screen.close_dialog(player);
+    if let Err(error) = text.and_then(|text| open_text(source, &text, player, screen)) {
+        player.refuse_to_open(source, &error);
     }
+}
 
-    pub(crate) fn open_text(&mut self, source: Source, text: &str) -> Result<(), String> {
-        let told = |error: SessionError| error.to_string();
-        let session = Session::parse(text).map_err(told)?;
-        if !matches!(source, Source::Page | Source::Return)
-            && let Some(right) = self.missing_for_session(&session)
-        {
-            return Err(locked_content(right));
+/// Opens a file or a pasted text, whatever it is.
+pub(super) fn open_file(name: &str, text: Result<String, String>, player: &mut Player, screen: &mut Screen) {
+    screen.close_dialog(player);
+    let readable = text.map_err(|why| format!("{why}. {OPENABLE}"));
+    let opened = readable.and_then(|text| match &*text {
+        text if Progress::is_meant(text) => {
+            player.progress.add(text);
+            screen.remember_progress(player);
+            player.inform("Your progress was added");
+            Ok(())
         }
-        let view = session.view.clone();
-        self.stop();
-        self.opening.session = Some((source, Opening::new(session).map_err(told)?, view));
-        // A short session opens at once.
-        self.go_on_opening();
-        Ok(())
+        text if Session::is_meant(text) => open_text(Source::File, text, player, screen),
+        // It would start a default cluster, which would surprise the visitor.
+        text if text::says_nothing(text) => Err(format!("it is empty. {OPENABLE}")),
+        text => open_scenario(name, text, player, screen),
+    });
+    if let Err(why) = opened {
+        player.notify(format!("Can't open {name}: {why}"));
     }
+}
 
-    /// Continues opening. The current run stays visible until it succeeds.
-    pub(crate) fn go_on_opening(&mut self) {
-        let Some((source, mut opening, view)) = self.opening.session.take() else {
-            return self.go_on_with_log();
-        };
-        match opening.go_on(EVENTS_PER_FRAME_OF_OPENING) {
-            Ok(false) => self.opening.session = Some((source, opening, view)),
-            Ok(true) => {
-                let told = opening.has_changed().then(|| updated(source, opening.skipped()));
-                // Orders that wait for the session run there.
-                self.keeping_orders(|page| page.reopen(opening.finish()));
-                self.view_as(&view, source);
-                self.arrive(None);
-                match told {
-                    Some(told) => self.inform(&told),
-                    None if !source.is_again() => self.inform(OPENED),
-                    None => {}
-                }
-                match source {
-                    // It has already started there.
-                    Source::Return => _ = self.opening.take_start(),
-                    _ => self.begin_where_wanted(),
-                }
-            }
-            Err(error) => self.refuse_to_open(source, &error.to_string()),
+fn open_text(source: Source, text: &str, player: &mut Player, screen: &Screen) -> Result<(), String> {
+    let session = Session::parse(text).map_err(|error| error.to_string())?;
+    if !matches!(source, Source::Page | Source::Return)
+        && let Some(right) = screen.allowed.missing_for_session(&session, player)
+    {
+        return Err(locked_content(right));
+    }
+    player.open_session(source, session);
+    Ok(())
+}
+
+/// Plays a scenario. One with errors opens in the editor.
+fn open_scenario(name: &str, text: &str, player: &mut Player, screen: &mut Screen) -> Result<(), String> {
+    if let Some(right) = screen.allowed.missing_for_text(text, player) {
+        return Err(locked_content(right));
+    }
+    match player.begin_text(text) {
+        Ok(()) => Ok(()),
+        Err(_) if !Scenario::is_meant(text) => Err(match trace::read(text.as_bytes()) {
+            Err(problem) if text.trim_start().starts_with(['{', '[']) => problem.to_string(),
+            _ => format!("the playground doesn't know what it is. {OPENABLE}"),
+        }),
+        Err(errors) if screen.can_edit() && text.len() <= Scenario::MAX_BYTES => {
+            screen.then(scenarios::Command::Correct(text.to_owned()));
+            screen.then(scenarios::Command::ToError(0));
+            player.notify(format!("Can't run {name} yet: {}", text::first_error(&errors)));
+            Ok(())
         }
-    }
-
-    fn refuse_to_open(&mut self, source: Source, error: &str) {
-        let what = match source {
-            Source::Link | Source::Page => "this link",
-            Source::File => "this file",
-            Source::Reload => "your session from before the reload",
-            Source::Return => "your earlier session",
-        };
-        self.notify(format!("Can't open {what}: {error}"));
-    }
-
-    /// Unknown lines are ignored, because the view does not change the run.
-    fn view_as(&mut self, lines: &[String], source: Source) {
-        (self.model.selection, self.why.filter.routine) = (None, false);
-        // A link leads to the moment with all tools.
-        self.model.scene = if source.is_again() { self.model.scene } else { Scene::Full };
-        // A shared moment opens paused, so that the receiver can see it.
-        self.time.motion = Motion::Paused;
-        self.model.presents &= !source.is_again();
-        for line in lines {
-            match line.split_once(' ').unwrap_or((line, "")) {
-                ("tab", name) => {
-                    // A shared moment opens with its explanation, not with the list of lessons.
-                    let is_for_all =
-                        |tab: &Tab| *tab != Tab::Compare && (source.is_again() || *tab != Tab::Scenario);
-                    let tab = Tab::ALL.into_iter().find(|tab| tab.name() == name).filter(is_for_all);
-                    self.open_tab(tab.unwrap_or(self.model.panels.first_tab()));
-                }
-                ("speed", speed) => self.time.speed = Speed::parse(speed).unwrap_or(self.time.speed),
-                ("select", number) => {
-                    let servers = self.world().hosts().iter().map(Host::id);
-                    let server = servers.into_iter().find(|server| server.number().to_string() == number);
-                    self.model.selection = server.map(Selected::Server);
-                }
-                ("routine", _) => self.why.filter.routine = true,
-                ("lesson", name) if source.is_again() => self.recognize(name),
-                ("step", step) if source.is_again() => self.read(step.parse().unwrap_or_default()),
-                ("presents", _) if source.is_again() => self.model.presents = true,
-                ("plays", _) if source.is_again() => self.time.motion = Motion::Playing,
-                ("scene", name) if source.is_again() => {
-                    self.model.scene = Scene::named(name).unwrap_or_default()
-                }
-                _ => {}
-            }
-        }
+        Err(errors) => Err(text::first_error(&errors)),
     }
 }
 
 /// What visitors can open.
-const OPENABLE: &str =
+pub(in crate::features) const OPENABLE: &str =
     "You can open a scenario, a saved session, saved progress, or the log of your own Raft";
-
-/// Tells that the run may differ from the original, and which actions were skipped.
-fn updated(source: Source, skipped: &[(Time, Instruction)]) -> String {
-    let since = match source {
-        Source::Link | Source::Page => "this link was made",
-        Source::File => "this file was saved",
-        Source::Reload | Source::Return => "this page was last loaded",
-    };
-    let mut text = format!("Raft Playground has changed since {since}, {MAY_DIFFER}");
-    if let Some(more) = skipped.len().checked_sub(1) {
-        let listed =
-            skipped.iter().take(MOST_LISTED).map(|(at, what)| format!("{what} at {} s", seconds(*at)));
-        text +=
-            &format!(". Skipped, because it no longer applies: {}", listed.collect::<Vec<_>>().join("; "));
-        if MOST_LISTED <= more {
-            text += &format!("; and {} more", more + 1 - MOST_LISTED);
-        }
-    }
-    text
-}
-
-/// A longer list would fill the screen.
-const MOST_LISTED: usize = 3;
-
-const OPENED: &str = "You opened a shared moment. Press play, or go back to the start";
-
-#[cfg(test)]
-mod tests {
-
-    use super::*;
-    use crate::features::share::LONGEST_LINK;
-    use crate::features::tests::{page, update};
-    use crate::features::{look, opening, server, share, time};
-    use crate::settings::link::Packing;
-
-    const FRAME: Command = Command::Time(time::Command::Pass(16_667));
-
-    fn open(page: &mut Page, source: Source, text: &str) {
-        update(
-            page,
-            match source {
-                Source::File => opening::Command::OpenFile(Ok(text.to_owned())),
-                source => opening::Command::OpenText(source, Ok(text.to_owned())),
-            },
-        );
-        while page.opening.is_opening() {
-            assert!(page.is_moving(), "frames are asked for");
-            update(page, FRAME);
-        }
-    }
-
-    /// A cluster after a few seconds, with a crash, another open panel, and a step back.
-    fn played() -> Page {
-        let mut page = page("seed=7&load=100&speed=10");
-        for _ in 0..100 {
-            update(&mut page, FRAME);
-        }
-        update(&mut page, Command::Look(look::Command::Select(ServerId::new(2))));
-        update(&mut page, Command::Server(server::Command::Crash));
-        for _ in 0..400 {
-            update(&mut page, FRAME);
-        }
-        update(&mut page, Command::Time(time::Command::PreviousEvent));
-        update(&mut page, Command::Look(look::Command::Open(Tab::Cluster)));
-        page
-    }
-
-    fn place(page: &Page) -> (u64, sim::Moment, sim::Moment, sim::Moment) {
-        let run = &page.model.run;
-        (page.world().digest(), page.model.beginning(), run.moment(), run.end())
-    }
-
-    #[test]
-    fn an_opened_session_shows_the_same_moment_and_panel() {
-        let sent = played();
-        let text = sent.session().expect("it can be told");
-        let mut other = page("servers=3");
-        open(&mut other, Source::Link, &text);
-        assert_eq!(place(&other), place(&sent));
-        assert_eq!(
-            (other.model.tab, other.model.selection, other.time.speed),
-            (sent.model.tab, sent.model.selection, sent.time.speed)
-        );
-        assert!(!other.time.is_playing() && !other.is_moving());
-        assert_eq!(other.notices.list().last().map(|notice| &*notice.text), Some(OPENED));
-        assert_eq!(other.session().expect("it can be told"), text);
-    }
-
-    #[test]
-    fn a_reload_continues_playback_without_a_notice() {
-        let mut sent = played();
-        update(&mut sent, Command::Time(time::Command::Play));
-        let mut other = page("servers=3&paused");
-        open(&mut other, Source::Reload, &sent.session().expect("it can be told"));
-        assert_eq!(place(&other), place(&sent));
-        assert!(other.time.is_playing() && other.notices.list().is_empty());
-    }
-
-    /// A changed session with a valid checksum.
-    fn changed(text: &str, from: &str, to: &str) -> String {
-        let (_, body) = text.split_once("sum ").and_then(|(_, rest)| rest.split_once('\n')).expect("a sum");
-        assert!(body.contains(from), "{from} is not in {body}");
-        let body = body.replacen(from, to, 1);
-        let step = |sum: u32, _| if sum & 1 == 1 { sum >> 1 ^ 0xEDB8_8320 } else { sum >> 1 };
-        let sum = !body.bytes().fold(!0, |sum, byte| (0..8).fold(sum ^ u32::from(byte), step));
-        format!("raft-session 1\nsum {sum:08x}\n{body}")
-    }
-
-    #[test]
-    fn a_session_from_an_older_version_opens_with_one_notice() {
-        let sent = played();
-        let text = sent.session().expect("it can be told");
-        let check = |source, text: &str, expected: &str| {
-            let mut other = page("servers=3");
-            open(&mut other, source, text);
-            assert_eq!(other.world().now(), sent.world().now());
-            let told: Vec<&str> = other.notices.list().iter().map(|notice| &*notice.text).collect();
-            assert_eq!(told, [expected]);
-        };
-        let digest = format!("{:016x}", sent.world().digest());
-        let updated = changed(&text, &digest, "0123456789abcdef");
-        check(
-            Source::Link,
-            &updated,
-            "Raft Playground has changed since this link was made, so this run may differ",
-        );
-        check(
-            Source::File,
-            &updated,
-            "Raft Playground has changed since this file was saved, so this run may differ",
-        );
-        check(
-            Source::Reload,
-            &updated,
-            "Raft Playground has changed since this page was last loaded, so this run may differ",
-        );
-        let twice = changed(&text, "crash    S2\n", "crash    S2\ncrash    S2\n");
-        let mut other = page("");
-        open(&mut other, Source::Link, &twice);
-        let told = &other.notices.list().last().expect("it is said").text;
-        assert!(told.contains("may differ. Skipped, because it no longer applies: crash S2 at "), "{told}");
-    }
-
-    #[test]
-    fn an_invalid_session_is_reported_and_changes_nothing() {
-        let mut page = played();
-        let (before, text) = (place(&page), page.session().expect("it can be told"));
-        let mut check = |source, text: &str, expected: &str| {
-            open(&mut page, source, text);
-            assert_eq!(place(&page), before);
-            let told = &page.notices.list().last().expect("it is said").text;
-            assert!(told.starts_with(expected), "{told}");
-        };
-        check(Source::Link, &text[..200], "Can't open this link: it is damaged");
-        check(Source::File, &text[..200], "Can't open this file: it is damaged");
-        check(Source::Link, "servers 3", "Can't open this link: it is not a Raft Playground session");
-        check(
-            Source::File,
-            "buy milk",
-            "Can't open this file: the playground doesn't know what it is. You can open a scenario, ",
-        );
-        let mailed = format!("Hi, this is my session:\n{text}");
-        check(
-            Source::File,
-            &mailed,
-            "Can't open this file: it is not a Raft Playground session: the first line",
-        );
-        check(Source::File, "\n# nothing\n", "Can't open this file: it is empty");
-        check(Source::Reload, "", "Can't open your session from before the reload: ");
-        update(&mut page, Command::Opening(opening::Command::OpenLink(Source::Link, "#r2z.AAAA".to_owned())));
-        assert!(page.notices.list().last().expect("it is said").text.contains("its format is 2"));
-        let notices = page.notices.list().len();
-        assert_eq!(
-            update(&mut page, Command::Opening(opening::Command::OpenLink(Source::Link, "#main".to_owned()))),
-            []
-        );
-        assert_eq!(page.notices.list().len(), notices, "other fragments are ignored");
-    }
-
-    fn bring(page: &mut Page, name: &str, bytes: &[u8]) -> Vec<Effect> {
-        let (name, size, bytes) = (name.to_owned(), bytes.len() as u64, bytes.to_vec());
-        update(page, Command::Opening(opening::Command::OpenPart(FilePart { name, size, from: 0, bytes })))
-    }
-
-    #[test]
-    fn a_scenario_with_errors_opens_in_the_editor_with_all_of_them() {
-        let text = "title Mine\nserfers 3\nelect S1\ncrahs S1\nsay Done.\nuntil a leeder\n";
-        for (name, scene) in
-            [("mine.raft", Scene::Full), ("notes.txt", Scene::Simple), ("pasted text", Scene::Welcome)]
-        {
-            let mut page = page("");
-            page.model.scene = scene;
-            let before = place(&page);
-            let out = bring(&mut page, name, text.as_bytes());
-            let lines: Vec<u32> = page.scenarios.errors().iter().map(|error| error.line).collect();
-            assert_eq!((&*page.text(), lines), (text, vec![2, 4, 6]), "{name}");
-            assert!(page.is_open(Tab::Scenario) && page.model.scene == Scene::Full, "{name}");
-            assert!(
-                matches!(out.last(), Some(Effect::Focus(Focus::Text { line: 2, .. }))),
-                "{name}: {out:?}"
-            );
-            let told = &page.notices.list().last().expect("it is said").text;
-            assert!(told.ends_with("did you mean “servers”? (the first of 3 errors)"), "{told}");
-            assert_eq!(place(&page), before, "the cluster goes on");
-        }
-        let mut hidden = page("panels=why");
-        bring(&mut hidden, "mine.raft", text.as_bytes());
-        let told = &hidden.notices.list().last().expect("it is said").text;
-        assert!(told.starts_with("Can't open mine.raft: line 2, column 1: "), "{told}");
-    }
-
-    #[test]
-    fn other_files_are_answered_with_what_can_be_opened() {
-        let mut page = page("");
-        let mut check = |name: &str, bytes: &[u8]| {
-            bring(&mut page, name, bytes);
-            let told = &page.notices.list().last().expect("it is said").text;
-            assert!(told.starts_with(&format!("Can't open {name}: ")) && told.ends_with(OPENABLE), "{told}");
-        };
-        check("photo.png", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\x05");
-        check("photo.jpg", b"\xff\xd8\xff\xe0\0\x10JFIF\0\x01\x01");
-        check("icon.ico", b"\0\0\x01\0\x01\0\x10\x10\0\0\x01\0");
-        check(
-            "paper.pdf",
-            b"%PDF-1.7\n%\xe2\xe3\xcf\xd3\n1 0 obj\nstream\nx\x9c\x03\0\0\0\0\x01\nendstream\n",
-        );
-        check("homework.docx", b"PK\x03\x04\x14\0\x06\0\x08\0\0\0!\0");
-        check("program.wasm", b"\0asm\x01\0\0\0\x01");
-        check("empty.raft", b"");
-        check("letter.txt", b"Dear all,\nthe cluster is down.\nAdd a server, please.\n");
-        check("drawing.svg", b"<svg xmlns=\"http://www.w3.org/2000/svg\">\n<path d=\"M0 0h1\"/>\n</svg>\n");
-        let large = [&b"\x89PNG\r\n\x1a\n"[..], &[0; 4_000_000]].concat();
-        let (name, size) = ("large.png".to_owned(), 20_000_000);
-        update(
-            &mut page,
-            Command::Opening(opening::Command::OpenPart(FilePart { name, size, from: 0, bytes: large })),
-        );
-        assert!(
-            page.opening.percent().is_none() && page.notices.list().last().unwrap().text.ends_with(OPENABLE)
-        );
-        let folder = Err("this browser can't read it".to_owned());
-        update(&mut page, Command::Opening(opening::Command::OpenFile(folder)));
-        assert!(page.notices.list().last().unwrap().text.ends_with(OPENABLE), "a folder");
-    }
-
-    #[test]
-    fn a_file_can_be_a_scenario() {
-        let mut page = page("");
-        open(&mut page, Source::File, "title Three\nservers 3\nwait 1s\n");
-        assert_eq!(page.world().hosts().len(), 3);
-        assert!(page.notices.list().is_empty() && page.has_scenario());
-    }
-
-    #[test]
-    fn playback_waits_until_a_link_is_open() {
-        let (sent, mut page) = (played(), page("seed=1&speed=1"));
-        let link = SessionLink { packing: Packing::Text, bytes: Vec::new() }.write();
-        update(&mut page, Command::Opening(opening::Command::OpenLink(Source::Link, link)));
-        let before = page.model.run.moment();
-        update(&mut page, FRAME);
-        assert_eq!((page.opening.is_arriving(), page.model.run.moment()), (true, before));
-        open(&mut page, Source::Link, &sent.session().expect("it can be told"));
-        assert_eq!((page.opening.is_arriving(), place(&page)), (false, place(&sent)));
-    }
-
-    #[test]
-    fn opening_a_link_can_be_canceled() {
-        let text = {
-            let mut sent = page("load=100&speed=10");
-            while sent.world().events() < EVENTS_PER_FRAME_OF_OPENING * 5 / 4 {
-                update(&mut sent, FRAME);
-            }
-            sent.session().expect("it can be told")
-        };
-        let mut page = played();
-        let before = place(&page);
-        update(&mut page, Command::Opening(opening::Command::OpenFile(Ok(text))));
-        assert!(page.opening.percent().is_some_and(|percent| 0 < percent && percent < 100));
-        update(&mut page, Command::Look(look::Command::Close));
-        assert_eq!((page.opening.percent(), place(&page)), (None, before));
-    }
-
-    #[test]
-    fn playback_pauses_while_the_dialog_is_open() {
-        let mut page = played();
-        update(&mut page, Command::Time(time::Command::Play));
-        let text = page.session().expect("it can be told");
-        let out = update(&mut page, Command::Share(share::Command::Open));
-        assert_eq!(out, [Effect::Pack(text.clone()), Effect::Focus(Focus::Dialog)]);
-        assert!(!page.is_moving());
-        update(&mut page, FRAME);
-        assert_eq!(page.session(), Ok(text.clone()));
-        assert_eq!(update(&mut page, Command::Share(share::Command::CopyLink)), [], "it is not made yet");
-        let long = "x".repeat(LONGEST_LINK + 1);
-        update(&mut page, Command::Opening(opening::Command::Packed(long)));
-        assert_eq!(update(&mut page, Command::Share(share::Command::CopyLink)), [], "it is too long");
-        update(&mut page, Command::Opening(opening::Command::Packed("#r1z.A".to_owned())));
-        let out = update(&mut page, Command::Share(share::Command::CopyLink));
-        assert_eq!(out, [Effect::Copy("#r1z.A".to_owned())]);
-        let out = update(&mut page, Command::Share(share::Command::SaveFile));
-        assert!(matches!(&out[..], [Effect::Save(file)] if file.text == text));
-        let out = update(&mut page, Command::Share(share::Command::Close));
-        assert_eq!(out, [Effect::Focus(Focus::Back)]);
-        assert!(page.is_moving(), "and goes on when it is closed");
-    }
-}

@@ -1,38 +1,37 @@
 //! What the open log of another implementation shows: the first decision that Raft doesn't allow, and the other runs.
 
 use ::trace::{Remark, Run};
+use player::{OpenLog, WrongDecision};
 use scenario::{Sentence, narrate_mistake};
 
-use super::log;
-use super::log::{Log, Wrong};
-use crate::features::draw::worded;
 use crate::features::prelude::*;
+use crate::features::shared::draw::worded;
 use crate::features::{cluster, evidence, opening, scenarios};
 use crate::ui::{Select, memo};
 
 /// The strip above the cluster, for a run that comes from a log.
-pub(crate) fn trace(page: &Page, on: &Callback<Command>) -> Html {
-    let verdict = wrong(page, on).or_else(|| harmless(page)).ok_or_else(|| until(page));
+pub(crate) fn trace(hall: &Hall, on: &Callback<Command>) -> Html {
+    let verdict = wrong(hall, on).or_else(|| harmless(hall)).ok_or_else(|| until(hall));
     html! {
         <section class="trace" aria-label="Log of your Raft">
-            if let Some((log, shown)) = &page.opening.log {
-                { file(log, *shown, on) }
-                { taken(log, *shown) }
-                { remarks(log.runs.get(*shown).map(|(run, _)| run), |line| line_of(page, line), verdict.as_ref().err().map(|until| &**until)) }
-            } else if let Some(trace) = &page.world().setup().trace {
+            if let Some((log, shown)) = hall.log() {
+                { file(log, shown, on) }
+                { taken(log, shown) }
+                { remarks(log.runs.get(shown).map(|(run, _)| run), |line| line_of(hall, line), verdict.as_ref().err().map(|until| &**until)) }
+            } else if let Some(trace) = &hall.world().setup().trace {
                 { memo(reopened, Reopened { trace: trace.clone(), until: verdict.as_ref().err().cloned() }) }
             }
             { verdict.ok() }
-            if page.world().is_replaying() && page.model.run.has_surroundings() {
+            if hall.world().is_replaying() && hall.run.has_surroundings() {
                 { worded(Command::Evidence(evidence::Command::WithoutFlaws), "Try it on correct Raft", on) }
             }
-            { page.present([cluster::Command::FollowRaft], on) }
+            { hall.present([cluster::Command::FollowRaft], on) }
         </section>
     }
 }
 
 /// A choice of the file's runs, the servers' names in it, and how much of it isn't part of the trace.
-fn file(log: &Log, shown: usize, on: &Callback<Command>) -> Html {
+fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
     let name = |(place, (run, is_wrong)): (usize, &(Run, bool))| {
         let sign = match is_wrong {
             true => '✗',
@@ -64,7 +63,7 @@ fn file(log: &Log, shown: usize, on: &Callback<Command>) -> Html {
 }
 
 /// How the log was read, where that isn't obvious.
-fn taken(log: &Log, shown: usize) -> Html {
+fn taken(log: &OpenLog, shown: usize) -> Html {
     let of_file = log.file_of(shown).into_iter().flat_map(|file| &file.taken).map(String::as_str);
     let of_run = log.runs.get(shown).into_iter().flat_map(|(run, _)| run.taken.iter().copied());
     let all: Vec<&str> = of_file.chain(of_run).collect();
@@ -76,8 +75,8 @@ fn taken(log: &Log, shown: usize) -> Html {
 }
 
 /// A line of the log, with its file if there are several.
-fn line_of(page: &Page, line: u32) -> String {
-    let file = page.opening.log.as_ref().and_then(|(log, shown)| log.file_of(*shown));
+fn line_of(player: &Player, line: u32) -> String {
+    let file = player.log().and_then(|(log, shown)| log.file_of(shown));
     match file.map(|file| file.place(line)) {
         Some((Some(name), line)) => format!("Line {line} of {name}"),
         _ => format!("Line {line}"),
@@ -127,10 +126,10 @@ fn reopened(Reopened { trace, until }: &Reopened) -> Html {
 }
 
 /// The first wrong decision, with the way there.
-fn wrong(page: &Page, on: &Callback<Command>) -> Option<Html> {
-    let mut mistakes = log::mistakes(&page.model.run);
-    let Some(Wrong { moment, server, line, mistake }) = mistakes.next() else {
-        return broken(page, on);
+fn wrong(player: &Player, on: &Callback<Command>) -> Option<Html> {
+    let mut mistakes = player::mistakes(&player.run);
+    let Some(WrongDecision { moment, server, line, mistake }) = mistakes.next() else {
+        return broken(player, on);
     };
     let Sentence { headline, .. } = narrate_mistake(server, mistake);
     let more = match mistakes.count() {
@@ -141,8 +140,8 @@ fn wrong(page: &Page, on: &Callback<Command>) -> Option<Html> {
     let lesson = mistake.flaw().and_then(lessons::with_flaw);
     Some(html! {
         <p class="mistake">
-            <span><b>{ format!("{}: {headline}.", line_of(page, line)) }</b>{ more }</span>
-            { go_there(page, moment, on) }
+            <span><b>{ format!("{}: {headline}.", line_of(player, line)) }</b>{ more }</span>
+            { go_there(player, moment, on) }
             if let Some(lesson) = lesson {
                 { worded(Command::Scenarios(scenarios::Command::Open(lesson.name)), "Lesson", on) }
             }
@@ -151,40 +150,40 @@ fn wrong(page: &Page, on: &Callback<Command>) -> Option<Html> {
 }
 
 /// A mistake that has the same effect as a lost message. A link only knows those up to the current moment.
-fn harmless(page: &Page) -> Option<Html> {
-    let in_file = page.opening.log.as_ref().and_then(|(log, shown)| *log.harmless.get(*shown)?);
-    let made = in_file.or_else(|| page.world().harmless_mistakes().first().copied())?;
+fn harmless(player: &Player) -> Option<Html> {
+    let in_file = player.log().and_then(|(log, shown)| *log.harmless.get(shown)?);
+    let made = in_file.or_else(|| player.world().harmless_mistakes().first().copied())?;
     let Sentence { headline, .. } = narrate_mistake(made.server, made.mistake);
     let told = format!(
         "{}: {headline}. This does no harm, and no other mistake was found.",
-        line_of(page, made.line)
+        line_of(player, made.line)
     );
     Some(html! { <p class="follows">{ told }</p> })
 }
 
-fn go_there(page: &Page, moment: Moment, on: &Callback<Command>) -> Html {
+fn go_there(player: &Player, moment: Moment, on: &Callback<Command>) -> Html {
     html! {
-        if page.model.run.moment() != moment {
+        if player.run.moment() != moment {
             { worded(Command::Evidence(evidence::Command::GoToBreak(moment)), "Go there", on) }
         }
     }
 }
 
 /// A log can break a guarantee although every decision in it looks right, because it doesn't tell everything.
-fn broken(page: &Page, on: &Callback<Command>) -> Option<Html> {
-    let is_in_log = |moment: &Moment| log::taken_over(&page.model.run).is_none_or(|end| *moment <= end);
-    let (property, moment) = log::broken(&page.model.run).filter(|(_, moment)| is_in_log(moment))?;
+fn broken(player: &Player, on: &Callback<Command>) -> Option<Html> {
+    let is_in_log = |moment: &Moment| player::taken_over(&player.run).is_none_or(|end| *moment <= end);
+    let (property, moment) = player::broken_guarantee(&player.run).filter(|(_, moment)| is_in_log(moment))?;
     Some(html! {
         <p class="mistake">
             <span><b>{ format!("{} is broken.", property.name()) }</b>{ " The log doesn't tell why." }</span>
-            { go_there(page, moment, on) }
+            { go_there(player, moment, on) }
         </p>
     })
 }
 
 /// How far the log reaches, if our own servers have taken over.
-fn until(page: &Page) -> String {
-    let taken_over = log::taken_over(&page.model.run);
+fn until(player: &Player) -> String {
+    let taken_over = player::taken_over(&player.run);
     taken_over.map_or_else(String::new, |end| format!("Up to {} s, ", text::seconds(end.at)))
 }
 

@@ -1,6 +1,7 @@
 use experiment::Landmark;
+use player::Source;
 use raft::{Duration, LogIndex, Time};
-use sim::{MessageId, ServerAction};
+use sim::{MessageAction, MessageId, ServerAction};
 
 use super::*;
 use crate::features::tests::{Deed, page, update};
@@ -40,7 +41,7 @@ fn results_do_not_depend_on_the_frame_rate() {
     play(&mut slow, 1_000, 60_000);
     assert_eq!(fast.world().now(), slow.world().now());
     assert_eq!(fast.world().digest(), slow.world().digest());
-    assert_eq!(fast.model.run.feed().count(), slow.model.run.feed().count());
+    assert_eq!(fast.run.feed().count(), slow.run.feed().count());
 }
 
 #[test]
@@ -48,7 +49,7 @@ fn only_actions_of_the_visitor_are_shown_as_theirs() {
     let mut page = page("load=250");
     page.act(sim::Action::Server(S1, sim::ServerAction::Crash));
     play(&mut page, 1_000, 16_667);
-    let told = page.model.run.feed().latest(true).filter_map(crate::text::sentence).map(|told| told.detail);
+    let told = page.run.feed().latest(true).filter_map(crate::text::sentence).map(|told| told.detail);
     let theirs: Vec<String> = told.filter(|detail| detail.contains("You")).collect();
     assert_eq!(
         theirs,
@@ -93,7 +94,7 @@ fn a_paused_playground_steps_event_by_event() {
     update(&mut page, Command::Time(time::Command::NextEvent));
     update(&mut page, Command::Time(time::Command::NextEvent));
     assert_eq!(page.world().events(), 2);
-    assert!(!page.time.is_playing());
+    assert!(!page.is_playing());
 }
 
 #[test]
@@ -102,8 +103,8 @@ fn an_unavailable_action_gives_a_notice_that_can_be_dismissed() {
     let leader = page.world().leader().unwrap();
     let (digest, events) = (page.world().digest(), page.world().events());
     update(&mut page, Command::Look(look::Command::Select(leader)));
-    update(&mut page, Command::Server(server::Command::TimeOut));
-    update(&mut page, Command::Server(server::Command::TimeOut));
+    update(&mut page, Command::Server(server::Command::Do(ServerAction::TimeOut)));
+    update(&mut page, Command::Server(server::Command::Do(ServerAction::TimeOut)));
     assert_eq!((page.world().digest(), page.world().events()), (digest, events));
     assert_eq!(page.notices.list().len(), 1, "said once");
     assert!(page.notices.list()[0].text.contains("election timer"));
@@ -134,7 +135,7 @@ fn a_crashed_leader_is_replaced_and_comes_back() {
     assert_ne!(new, old);
     press(&mut page, "c");
     assert!(page.world().server(old).is_some());
-    assert_eq!(page.model.run.judges().violations(), []);
+    assert_eq!(page.run.judges().violations(), []);
 }
 
 #[test]
@@ -142,7 +143,7 @@ fn a_request_reaches_the_logs_and_the_next_one_differs() {
     let mut page = with_leader("speed=1");
     update(&mut page, Command::Clients(clients::Command::Write("set k 7".to_owned())));
     update(&mut page, Command::Stage(stage::Command::Send));
-    assert_eq!(page.clients.request(), "set k 8");
+    assert_eq!(page.request.text, "set k 8");
     update(&mut page, Command::Time(time::Command::Play));
     play(&mut page, 60, 16_667);
     for host in page.world().hosts() {
@@ -155,9 +156,9 @@ fn a_request_reaches_the_logs_and_the_next_one_differs() {
 fn an_invalid_request_is_not_sent() {
     let mut page = page("");
     update(&mut page, Command::Clients(clients::Command::Write("put x".to_owned())));
-    assert!(page.request_error().is_some());
+    assert!(page.request.error().is_some());
     update(&mut page, Command::Stage(stage::Command::Send));
-    assert_eq!((page.notices.list().len(), page.clients.request()), (1, "put x"));
+    assert_eq!((page.notices.list().len(), &*page.request.text), (1, "put x"));
     assert_eq!(page.world().events(), 0);
 }
 
@@ -166,14 +167,14 @@ fn playback_pauses_while_the_card_of_a_message_is_open() {
     let mut page = with_leader("");
     update(&mut page, Command::Time(time::Command::Play));
     update(&mut page, Command::Look(look::Command::NextMessage));
-    let Some(Selected::Message(first)) = page.model.selection else { panic!("heartbeats are in flight") };
-    assert!(!page.time.is_playing());
+    let Some(Selected::Message(first)) = page.selection else { panic!("heartbeats are in flight") };
+    assert!(!page.is_playing());
     update(&mut page, Command::Look(look::Command::NextMessage));
-    assert_ne!(page.model.selection, Some(Selected::Message(first)));
-    assert!(!page.time.is_playing());
-    let effects = update(&mut page, Command::Message(message::Command::Drop));
-    assert_eq!(page.model.selection, None);
-    assert!(page.time.is_playing(), "it goes on when the card is gone");
+    assert_ne!(page.selection, Some(Selected::Message(first)));
+    assert!(!page.is_playing());
+    let effects = update(&mut page, Command::Message(message::Command::Do(MessageAction::Drop)));
+    assert_eq!(page.selection, None);
+    assert!(page.is_playing(), "it goes on when the card is gone");
     assert_eq!(effects, [], "the focus goes back, because its message is gone");
 }
 
@@ -182,7 +183,7 @@ fn a_card_that_was_opened_while_paused_does_not_start_playback() {
     let mut page = with_leader("");
     update(&mut page, Command::Look(look::Command::NextMessage));
     let effects = update(&mut page, Command::Look(look::Command::Close));
-    assert!(!page.time.is_playing());
+    assert!(!page.is_playing());
     assert_eq!(effects, [Effect::Focus(Focus::Back)]);
 }
 
@@ -193,7 +194,7 @@ fn the_card_closes_when_its_message_arrives() {
     for _ in 0..200 {
         update(&mut page, Command::Time(time::Command::NextEvent));
     }
-    assert_eq!(page.model.selection, None);
+    assert_eq!(page.selection, None);
     page.act(sim::Action::Message(MessageId(1), sim::MessageAction::Drop));
     assert_eq!(page.notices.list().len(), 1);
 }
@@ -218,9 +219,9 @@ fn escape_closes_the_help_before_the_card() {
     update(&mut page, Command::Look(look::Command::Select(S1)));
     update(&mut page, Command::Help(help::Command::Toggle));
     update(&mut page, Command::Look(look::Command::Close));
-    assert_eq!((page.help.is_open, page.model.selection), (false, Some(Selected::Server(S1))));
+    assert_eq!((page.screen.has_dialog(help::DIALOG), page.selection), (false, Some(Selected::Server(S1))));
     let effects = update(&mut page, Command::Look(look::Command::Close));
-    assert_eq!(page.model.selection, None);
+    assert_eq!(page.selection, None);
     assert_eq!(effects, [Effect::Focus(Focus::Back)]);
 }
 
@@ -242,14 +243,14 @@ fn clusters_of_all_sizes_elect_a_leader_and_commit() {
         let leader = page.world().leader().expect("three seconds are enough");
         let committed = page.world().server(leader).unwrap().state().commit_index();
         assert!(LogIndex(3) < committed, "{servers} servers committed {committed}");
-        assert_eq!(page.model.run.judges().violations(), []);
+        assert_eq!(page.run.judges().violations(), []);
     }
 }
 
 #[test]
 fn stepping_back_and_forward_leads_to_the_same_moments() {
     let mut page = page("load=250&paused");
-    let here = |page: &Page| (page.world().digest(), page.model.run.feed().count(), page.model.selection);
+    let here = |page: &Page| (page.world().digest(), page.run.feed().count(), page.selection);
     let mut seen = vec![here(&page)];
     for _ in 0..80 {
         press(&mut page, "ArrowRight");
@@ -272,13 +273,13 @@ fn home_goes_to_the_beginning_and_the_run_replays() {
     let mut page = page("load=250&speed=1");
     let start = page.world().now();
     play(&mut page, 100, 16_667);
-    let (digest, violations) = (page.world().digest(), page.model.run.judges().violations().len());
+    let (digest, violations) = (page.world().digest(), page.run.judges().violations().len());
     press(&mut page, "Home");
-    assert_eq!((page.world().now(), page.world().events(), page.time.is_playing()), (start, 0, false));
+    assert_eq!((page.world().now(), page.world().events(), page.is_playing()), (start, 0, false));
     assert!(page.caption.shown().is_none());
     press(&mut page, " ");
     play(&mut page, 100, 16_667);
-    assert_eq!((page.world().digest(), page.model.run.judges().violations().len()), (digest, violations));
+    assert_eq!((page.world().digest(), page.run.judges().violations().len()), (digest, violations));
 }
 
 #[test]
@@ -286,12 +287,12 @@ fn going_through_time_never_starts_playback() {
     let mut page = page("load=250&speed=1");
     play(&mut page, 200, 16_667);
     press(&mut page, " ");
-    let past = page.model.run.moment();
+    let past = page.run.moment();
     let keys = ["ArrowLeft", "End", "E", "K", "N", "End", "Home", "ArrowRight", "e", "k", "End", "Ctrl+z"];
     for key in keys {
         press(&mut page, key);
         go_on(&mut page);
-        assert!(!page.time.is_playing(), "{key}");
+        assert!(!page.is_playing(), "{key}");
     }
     for action in [
         time::Command::Beginning,
@@ -301,7 +302,7 @@ fn going_through_time_never_starts_playback() {
     ] {
         update(&mut page, Command::from(action.clone()));
         go_on(&mut page);
-        assert!(!page.time.is_playing(), "{action:?}");
+        assert!(!page.is_playing(), "{action:?}");
     }
 }
 
@@ -311,17 +312,17 @@ fn at_the_end_time_passes_only_if_it_did_before() {
     press(&mut page, " ");
     press(&mut page, "End");
     go_on(&mut page);
-    assert!(page.time.is_playing());
+    assert!(page.is_playing());
     // The card of a message only holds playback.
     press(&mut page, "m");
-    assert!(!page.time.is_playing());
+    assert!(!page.is_playing());
     press(&mut page, "End");
     go_on(&mut page);
-    assert!(page.time.is_playing());
+    assert!(page.is_playing());
     press(&mut page, " ");
     press(&mut page, "End");
     go_on(&mut page);
-    assert!(!page.time.is_playing());
+    assert!(!page.is_playing());
 }
 
 #[test]
@@ -341,9 +342,9 @@ fn an_action_in_the_past_leads_to_another_future() {
 fn going_back_closes_the_card_of_a_message_that_was_not_sent_yet() {
     let mut page = with_leader("");
     press(&mut page, "m");
-    assert!(matches!(page.model.selection, Some(Selected::Message(_))));
+    assert!(matches!(page.selection, Some(Selected::Message(_))));
     press(&mut page, "Home");
-    assert_eq!(page.model.selection, None);
+    assert_eq!(page.selection, None);
 }
 
 fn go_on(page: &mut Page) {
@@ -362,11 +363,11 @@ fn scrub(page: &mut Page, ms: u64) {
 }
 
 fn branch_names(page: &Page) -> Vec<&str> {
-    page.model.run.history().branches().iter().map(sim::Branch::name).collect()
+    page.run.history().branches().iter().map(sim::Branch::name).collect()
 }
 
 fn here(page: &Page) -> (u64, sim::BranchId, u64) {
-    (page.world().now().as_micros(), page.model.run.branch().id(), page.world().digest())
+    (page.world().now().as_micros(), page.run.branch().id(), page.world().digest())
 }
 
 #[test]
@@ -374,20 +375,20 @@ fn dragging_the_timeline_goes_to_the_last_position_before_each_frame() {
     let mut page = page("load=250&speed=1");
     play(&mut page, 200, 16_667);
     press(&mut page, " ");
-    let (end, count) = (here(&page), page.model.run.feed().count());
+    let (end, count) = (here(&page), page.run.feed().count());
     for ms in [3_000, 100, 2_000, 1_234] {
         update(&mut page, Command::Time(time::Command::Scrub(Time::from_micros(1_000 * ms))));
         assert_eq!(here(&page), end, "it goes there with the frame");
         assert_eq!(page.dragged_to(), Some(Time::from_micros(1_000 * ms)));
     }
     update(&mut page, Command::Time(time::Command::Pass(16_667)));
-    assert_eq!((page.world().now(), page.time.is_playing()), (Time::from_micros(1_234_000), false));
+    assert_eq!((page.world().now(), page.is_playing()), (Time::from_micros(1_234_000), false));
     for ms in [2_500, 0, 9_999, 700] {
         scrub(&mut page, ms);
     }
     scrub(&mut page, 99_999);
-    assert_eq!((here(&page), page.model.run.feed().count()), (end, count), "past the end is the end");
-    assert_eq!(page.model.run.history().branches().len(), 1);
+    assert_eq!((here(&page), page.run.feed().count()), (end, count), "past the end is the end");
+    assert_eq!(page.run.history().branches().len(), 1);
 }
 
 #[test]
@@ -414,7 +415,7 @@ fn a_step_uses_the_chosen_size_at_every_speed() {
             go_on(&mut page);
             let first = here(&page);
             update(&mut page, Command::Time(time::Command::StepBy(Some(measure))));
-            let control = time::Command::forward(page.time.step_by);
+            let control = time::Command::forward(page.features.time.step_by);
             for _ in 0..2 {
                 update(&mut page, control.clone());
                 go_on(&mut page);
@@ -464,7 +465,7 @@ fn an_action_in_the_past_creates_a_branch_and_undo_leaves_it() {
     let mut page = with_leader("load=250&speed=1");
     press(&mut page, " ");
     play(&mut page, 120, 16_667);
-    let (end, first) = (here(&page), page.model.run.branch().id());
+    let (end, first) = (here(&page), page.run.branch().id());
     scrub(&mut page, 1_000);
     let past = here(&page);
     let crash = |server| Deed::World(sim::Action::Server(ServerId::new(server), ServerAction::Crash));
@@ -474,7 +475,7 @@ fn an_action_in_the_past_creates_a_branch_and_undo_leaves_it() {
     play(&mut page, 30, 16_667);
     crash(2).carry_out(&mut page);
     let crashed = here(&page);
-    assert_eq!(page.model.run.history().branches().len(), 2, "at the end it goes on");
+    assert_eq!(page.run.history().branches().len(), 2, "at the end it goes on");
     press(&mut page, " ");
     play(&mut page, 30, 16_667);
     let on_branch = here(&page);
@@ -504,22 +505,22 @@ fn an_action_in_the_past_creates_a_branch_and_undo_leaves_it() {
 fn playback_in_the_past_continues_after_the_end() {
     let mut page = page("load=250&speed=1");
     play(&mut page, 120, 16_667);
-    let end = page.model.run.end();
+    let end = page.run.end();
     let mut straight = crate::features::tests::page("load=250&speed=1");
     play(&mut straight, 240, 16_667);
     scrub(&mut page, 500);
-    assert!(!page.model.run.is_at_end());
+    assert!(!page.run.is_at_end());
     press(&mut page, " ");
     while page.world().now() < straight.world().now() {
         play(&mut page, 1, 1_000);
     }
-    assert!(end < page.model.run.end() && page.model.run.is_at_end());
+    assert!(end < page.run.end() && page.run.is_at_end());
     assert_eq!(page.world().digest(), straight.world().digest());
     press(&mut page, "Home");
     press(&mut page, " ");
     press(&mut page, "End");
     go_on(&mut page);
-    assert!(page.model.run.is_at_end() && page.time.is_playing(), "it follows the end");
+    assert!(page.run.is_at_end() && page.is_playing(), "it follows the end");
 }
 
 #[test]
@@ -528,7 +529,7 @@ fn a_branch_can_be_renamed_and_deleted_or_the_reason_is_reported() {
     play(&mut page, 60, 16_667);
     scrub(&mut page, 400);
     page.act(sim::Action::Server(S1, ServerAction::Crash));
-    let [first, second] = [0, 1].map(|place| page.model.run.history().branches()[place].id());
+    let [first, second] = [0, 1].map(|place| page.run.history().branches()[place].id());
     let branch = |action| action;
     update(&mut page, branch(branches::Command::Rename(second, "  without S1 ".to_owned())));
     update(&mut page, branch(branches::Command::Rename(first, " ".to_owned())));
@@ -547,7 +548,7 @@ fn a_branch_can_be_renamed_and_deleted_or_the_reason_is_reported() {
     update(&mut page, branch(branches::Command::Delete(second)));
     assert_eq!(branch_names(&page), ["the first run"]);
     press(&mut page, "Ctrl+z");
-    assert_eq!(page.model.run.branch().id(), first);
+    assert_eq!(page.run.branch().id(), first);
 }
 
 #[test]
@@ -556,7 +557,7 @@ fn the_latest_changes_are_highlighted_until_playback_starts() {
     press(&mut page, "e");
     go_on(&mut page);
     let stands = |page: &Page| {
-        let changed = page.world().hosts().iter().filter(|host| page.model.changed.server(host));
+        let changed = page.world().hosts().iter().filter(|host| page.changed.server(host));
         changed.map(sim::Host::status).collect::<Vec<_>>()
     };
     assert_eq!(stands(&page), [sim::Status::Candidate]);
@@ -564,7 +565,7 @@ fn the_latest_changes_are_highlighted_until_playback_starts() {
     go_on(&mut page);
     let leader = page.world().leader().unwrap();
     let host = page.world().host(leader).unwrap();
-    assert!(page.model.changed.entry(host, LogIndex(1)) && !page.model.changed.entry(host, LogIndex(99)));
+    assert!(page.changed.entry(host, LogIndex(1)) && !page.changed.entry(host, LogIndex(99)));
     press(&mut page, " ");
     play(&mut page, 1, 16_667);
     assert_eq!(stands(&page), []);
@@ -573,14 +574,13 @@ fn the_latest_changes_are_highlighted_until_playback_starts() {
 #[test]
 fn a_shared_lesson_opens_without_the_list_of_lessons() {
     use crate::features::scenarios::Part;
-    use crate::model::Source;
     let mut sent = page("scenario=election-first");
     update(&mut sent, Command::Scenarios(scenarios::Command::Show(Part::Library)));
     let text = sent.session().expect("it can be told");
     for (source, expected) in [(Source::Link, Tab::Why), (Source::Reload, Tab::Scenario)] {
         let mut other = page("");
         update(&mut other, Command::Opening(opening::Command::OpenText(source, Ok(text.clone()))));
-        assert_eq!(other.model.tab, expected, "{source:?}");
+        assert_eq!(other.screen.tab, expected, "{source:?}");
     }
 }
 
@@ -593,7 +593,7 @@ fn no_shortcut_works_behind_an_open_dialog() {
         assert_eq!(page.key(key), None, "{key}");
     }
     assert_eq!(press(&mut page, "Escape"), [Effect::Focus(Focus::Back)]);
-    assert!(!page.help.is_open && page.model.selection.is_some(), "only the dialog is closed");
+    assert!(!page.screen.has_dialog(help::DIALOG) && page.selection.is_some(), "only the dialog is closed");
 }
 
 #[test]
@@ -608,7 +608,7 @@ fn the_focus_moves_from_a_message_to_its_receiver() {
     };
     let (id, receiver) = servers(&page).expect("heartbeats are in flight");
     update(&mut page, Command::Look(look::Command::SelectMessage(id)));
-    while page.model.selection.is_some() {
+    while page.selection.is_some() {
         update(&mut page, Command::Time(time::Command::NextEvent));
     }
     assert_eq!(page.focus_after_loss(), Focus::On(Selected::Server(receiver)));

@@ -1,13 +1,12 @@
 //! The lessons and the scenario text.
 
-use lessons::Lesson;
-use scenario::Scenario;
+use player::lesson_given;
 
-use super::Part;
+use super::{Part, State};
 use crate::control::{Control, button};
-use crate::features::lesson::{says_nothing, told};
+use crate::effect::File;
+use crate::features::look;
 use crate::features::prelude::*;
-use crate::model::File;
 
 commands! {
     "scenario", "Lessons" {
@@ -39,6 +38,10 @@ commands! {
         Search(String);
         /// Edit the text.
         Type(String);
+        /// Put a text into the panel and show it.
+        Write(String);
+        /// The same for a text with errors, whatever is visible at the moment.
+        Correct(String);
         /// Save what the visitor has learned as a file.
         SaveProgress = button("save-progress", "Save progress", "Save your progress as a file").always();
         /// Forget what the visitor has learned.
@@ -56,76 +59,75 @@ const PARTS: &[(Part, Control)] = &[
 ];
 
 impl Command {
-    /// Reads a scenario from outside: the name of a lesson, or a text. A name has no spaces; a text always has some.
+    /// Opens a scenario from outside: the name of a lesson, or a text.
     ///
     /// # Errors
     ///
-    /// If there is no lesson of that name, with the closest name; or if the text has errors, with the first one.
+    /// What is wrong with it.
     pub fn read(scenario: &str) -> Result<Command, String> {
-        let name = scenario.trim();
-        if let Some(lesson) = Lesson::named(name) {
-            return Ok(Command::Open(lesson.name));
-        }
-        if !name.is_empty() && !name.contains(char::is_whitespace) {
-            return Err(lessons::no_such(&text::short(name)));
-        }
-        if says_nothing(scenario) {
-            return Err("the scenario is empty: write a statement, such as until a leader".to_owned());
-        }
-        match Scenario::parse(scenario) {
-            Ok(_) => Ok(Command::OpenText(scenario.to_owned())),
-            Err(errors) => Err(told(&errors)),
-        }
+        let lesson = lesson_given(scenario)?;
+        Ok(lesson.map_or_else(|| Command::OpenText(scenario.to_owned()), |lesson| Command::Open(lesson.name)))
     }
+}
 
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
         match self {
-            Command::Leave => Offer::present(page.has_scenario()),
-            Command::Revert => {
-                Offer::unless(page.scenarios.edited.is_none(), "You have not changed the text")
-            }
-            Command::BringBack => Offer::present(page.scenarios.kept.is_some()),
-            Command::CopyCode => Offer::present(page.completion_code().is_some()),
+            Command::Leave => Offer::present(room.has_scenario()),
+            Command::Revert => Offer::unless(room.own.edited.is_none(), "You have not changed the text"),
+            Command::BringBack => Offer::present(room.own.kept.is_some()),
+            Command::CopyCode => Offer::present(room.completion_code().is_some()),
             _ => Offer::Yes,
         }
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
-        let before = page.model.scene;
+    fn missing(&self, room: &Room<State>) -> Option<&'static str> {
+        let Command::OpenText(text) = self else { return None };
+        room.screen.allowed.missing_for_text(text, room)
+    }
+
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Show(part) => {
-                let before = page.open_panel();
-                if page.model.scene != Scene::Full {
-                    page.show_scene(Scene::Full, out);
+                if player.scene != Scene::Full {
+                    screen.then(look::Command::Show(Scene::Full));
                 }
-                page.show_part(part);
-                page.enter_panel(before, out);
+                own.part = part;
+                screen.enter_tab(Tab::Scenario);
             }
-            Command::Leave => page.leave_scenario(),
-            Command::Run => page.run_text(out),
-            Command::Copy => out.push(Effect::Copy(page.text().to_string())),
+            Command::Leave => player.leave_scenario(),
+            Command::Run => own.run_text(player, screen),
+            Command::Copy => screen.effects.push(Effect::Copy(own.text(player).to_string())),
             Command::CopyCode => {
-                out.extend(page.completion_code().map(|(_, code)| Effect::Copy(code.to_owned())));
+                screen
+                    .effects
+                    .extend(player.completion_code().map(|(_, code)| Effect::Copy(code.to_owned())));
             }
-            Command::Revert => page.revert_text(),
-            Command::BringBack => page.bring_back_text(),
-            Command::Open(name) => page.open_named(name),
-            Command::OpenText(text) => page.open_text_of_page(&text),
-            Command::ToLine(line) => page.go_to_line(line, out),
-            Command::ToError(place) => page.go_to_error(place, out),
-            Command::Search(words) => page.scenarios.search = words,
-            Command::Type(text) => page.type_text(text),
+            Command::Revert => own.revert_text(player),
+            Command::BringBack => own.bring_back_text(player),
+            Command::Open(name) => player.open_named(name),
+            Command::OpenText(text) => player.open_text_of_page(&text),
+            Command::ToLine(line) => own.go_to_line(line, player, screen),
+            Command::ToError(place) => own.go_to_error(place, player, screen),
+            Command::Search(words) => own.search = words,
+            Command::Type(text) => own.type_text(text, player),
+            Command::Write(text) => own.write(text, player, screen),
+            Command::Correct(text) => {
+                (player.scene, player.presents) = (Scene::Full, false);
+                own.write(text, player, screen);
+            }
             Command::SaveProgress => {
                 let name = "raft-progress.txt".to_owned();
-                out.push(Effect::Save(File { name, kind: "text/plain", text: page.lesson.progress.text() }));
+                screen.effects.push(Effect::Save(File {
+                    name,
+                    kind: "text/plain",
+                    text: player.progress.text(),
+                }));
             }
             Command::ForgetProgress => {
-                page.lesson.progress = Default::default();
-                out.push(Effect::RememberProgress(String::new()));
+                player.progress = Default::default();
+                screen.effects.push(Effect::RememberProgress(String::new()));
             }
         }
-        page.enter_lesson(before, out);
     }
 }

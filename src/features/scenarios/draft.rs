@@ -3,9 +3,8 @@
 use scenario::{Scenario, ScenarioError};
 
 use super::{Part, State};
-use crate::features::locks::locked_content;
 use crate::features::prelude::*;
-use crate::features::scenarios;
+use crate::features::shared::locks::locked_content;
 
 /// The text to start with when no scenario is open.
 const FIRST_TEXT: &str = "\
@@ -31,13 +30,8 @@ impl State {
         &self.errors
     }
 
-    /// Whether errors will be announced soon.
-    pub(crate) fn is_to_tell(&self) -> bool {
-        self.typed_us.is_some()
-    }
-
     /// Wall-clock time has passed.
-    pub(crate) fn pass(&mut self, elapsed_us: u64) {
+    pub(super) fn tell_errors(&mut self, elapsed_us: u64) {
         let State { errors, typed_us, told, .. } = self;
         let Some(passed_us) = typed_us else {
             return;
@@ -53,6 +47,17 @@ impl State {
         }
     }
 
+    /// Keeps the visitor's text when another scenario is opened, unless it is the same text.
+    pub(super) fn keep_draft(&mut self, before: Option<&str>, player: &mut Player) {
+        let played = player.reading.text().map(|text| &**text);
+        if played == self.edited.as_deref() {
+            (self.edited, self.errors) = (None, Vec::new());
+        } else if played.is_some() && played != Some(before.unwrap_or(FIRST_TEXT)) && self.keep() {
+            self.errors.clear();
+            player.inform("Your text is kept. Choose Restore in the Scenario panel to get it back");
+        }
+    }
+
     /// True if there was anything to keep.
     fn keep(&mut self) -> bool {
         let edited = self.edited.take();
@@ -62,129 +67,94 @@ impl State {
     }
 }
 
-impl Page {
+impl State {
     /// The text in the panel.
-    pub fn text(&self) -> Rc<str> {
-        self.scenarios.edited.clone().unwrap_or_else(|| self.original_text())
+    pub(in crate::features) fn text(&self, player: &Player) -> Rc<str> {
+        self.edited.clone().unwrap_or_else(|| original_text(player))
     }
 
-    /// The text before any changes.
-    fn original_text(&self) -> Rc<str> {
-        self.lesson.reading.text().map_or_else(|| FIRST_TEXT.into(), Rc::clone)
-    }
-
-    fn set_text(&mut self, text: Option<Rc<str>>) {
-        let text = text.filter(|text| **text != *self.original_text());
-        self.scenarios.errors = match text.as_deref().map(Scenario::parse) {
+    fn set_text(&mut self, text: Option<Rc<str>>, player: &Player) {
+        let text = text.filter(|text| **text != *original_text(player));
+        self.errors = match text.as_deref().map(Scenario::parse) {
             Some(Err(errors)) => errors.0,
             _ => Vec::new(),
         };
-        self.scenarios.edited = text;
+        self.edited = text;
     }
 
-    pub(crate) fn type_text(&mut self, text: String) {
-        self.set_text(Some(text.into()));
-        self.scenarios.typed_us = Some(0);
+    pub(super) fn type_text(&mut self, text: String, player: &Player) {
+        self.set_text(Some(text.into()), player);
+        self.typed_us = Some(0);
     }
 
-    pub(crate) fn revert_text(&mut self) {
-        self.scenarios.keep();
-        self.set_text(None);
+    pub(super) fn revert_text(&mut self, player: &Player) {
+        self.keep();
+        self.set_text(None, player);
     }
 
-    pub(crate) fn bring_back_text(&mut self) {
-        if let Some(text) = self.scenarios.kept.take() {
-            self.scenarios.keep();
-            self.set_text(Some(text));
-            self.scenarios.part = Part::Text;
+    pub(super) fn bring_back_text(&mut self, player: &Player) {
+        if let Some(text) = self.kept.take() {
+            self.keep();
+            self.set_text(Some(text), player);
+            self.part = Part::Text;
         }
     }
 
-    pub(super) fn show_part(&mut self, part: Part) {
-        self.scenarios.part = part;
-        self.open_tab(Tab::Scenario);
+    pub(super) fn show_part(&mut self, part: Part, screen: &mut Screen) {
+        self.part = part;
+        screen.open_tab(Tab::Scenario);
     }
 
     /// Puts a text into the panel and shows it. The open scenario stays as it is.
-    pub(crate) fn write(&mut self, text: String) {
-        self.scenarios.keep();
-        self.set_text(Some(text.into()));
-        self.show_part(Part::Text);
+    pub(super) fn write(&mut self, text: String, player: &Player, screen: &mut Screen) {
+        self.keep();
+        self.set_text(Some(text.into()), player);
+        self.show_part(Part::Text, screen);
     }
 
-    /// Opens the scenario of the host page, or reports what is wrong with it and shows its errors to the author.
-    pub(crate) fn open_own(&mut self, text: &str) {
-        match scenarios::Command::read(text) {
-            // The focus stays where it is.
-            Ok(command) => command.run(self, &mut Vec::new()),
-            Err(why) => {
-                if self.can_edit() && Scenario::is_meant(text) {
-                    self.correct(text);
-                }
-                self.refuse_own(&why);
-            }
-        }
-    }
-
-    /// Whether the visitor can see a text and the errors in it.
-    pub(crate) fn can_edit(&self) -> bool {
-        self.model.panels.shows(Panel::Tab(Tab::Scenario)) && self.model.allowed.allows("show-text")
-    }
-
-    /// Shows a text with errors, whatever is visible at the moment. The run stays as it is.
-    pub(crate) fn correct(&mut self, text: &str) {
-        (self.model.scene, self.model.presents) = (Scene::Full, false);
-        self.write(text.to_owned());
-    }
-
-    /// Keeps the visitor's text when another scenario is opened, unless it is the same text.
-    pub(crate) fn keep_draft(&mut self, played: Option<&str>) {
-        if played == Some(&*self.text()) {
-            self.set_text(None);
-        } else if played.is_some() && played != Some(&*self.original_text()) && self.scenarios.keep() {
-            self.set_text(None);
-            self.inform("Your text is kept. Choose Restore in the Scenario panel to get it back");
-        }
-    }
-
-    pub(crate) fn run_text(&mut self, out: &mut Vec<Effect>) {
-        let text = self.text();
-        if self.scenarios.edited.is_some()
-            && let Some(right) = self.missing_for_text(&text)
+    pub(super) fn run_text(&mut self, player: &mut Player, screen: &mut Screen) {
+        let text = self.text(player);
+        if self.edited.is_some()
+            && let Some(right) = screen.allowed.missing_for_text(&text, player)
         {
-            return self.notify(format!("Can't run this text: {}", locked_content(right)));
+            return player.notify(format!("Can't run this text: {}", locked_content(right)));
         }
-        match self.begin_text(&text) {
-            Ok(()) if self.sentence().is_none() && self.has_next_sentence() => self.next_sentence(),
+        match player.begin_text(&text) {
+            Ok(()) if player.sentence().is_none() && player.has_next_sentence() => player.next_sentence(),
             Ok(()) => {}
             Err(errors) => {
                 if let Some(first) = errors.0.first() {
-                    self.notify(format!("The text has an error in {first}"));
+                    player.notify(format!("The text has an error in {first}"));
                 }
-                self.go_to_error(0, out);
+                self.go_to_error(0, player, screen);
             }
         }
     }
 
-    pub(crate) fn go_to_line(&mut self, line: u32, out: &mut Vec<Effect>) {
-        let text = self.text();
+    pub(super) fn go_to_line(&mut self, line: u32, player: &Player, screen: &mut Screen) {
+        let text = self.text(player);
         let start = units_before(&text, line, 1);
         let length = text.split('\n').nth(line.saturating_sub(1) as usize).map_or(0, units);
-        self.put_caret(line, start, start + length, out);
+        self.put_caret(line, start, start + length, screen);
     }
 
-    pub(crate) fn go_to_error(&mut self, place: usize, out: &mut Vec<Effect>) {
-        if let Some(error) = self.scenarios.errors().get(place) {
+    pub(super) fn go_to_error(&mut self, place: usize, player: &Player, screen: &mut Screen) {
+        if let Some(error) = self.errors().get(place) {
             let (line, column) = (error.line, error.column);
-            let at = units_before(&self.text(), line, column);
-            self.put_caret(line, at, at, out);
+            let at = units_before(&self.text(player), line, column);
+            self.put_caret(line, at, at, screen);
         }
     }
 
-    fn put_caret(&mut self, line: u32, from: u32, until: u32, out: &mut Vec<Effect>) {
-        self.show_part(Part::Text);
-        out.push(Effect::Focus(Focus::Text { line, from, until }));
+    fn put_caret(&mut self, line: u32, from: u32, until: u32, screen: &mut Screen) {
+        self.show_part(Part::Text, screen);
+        screen.focus(Focus::Text { line, from, until });
     }
+}
+
+/// The text before any changes.
+fn original_text(player: &Player) -> Rc<str> {
+    player.reading.text().map_or_else(|| FIRST_TEXT.into(), Rc::clone)
 }
 
 /// The length of a text in UTF-16 units, as browsers count.

@@ -2,16 +2,17 @@
 
 use lessons::{LESSONS, Lesson, Practice, study};
 
-use crate::features::draw::worded;
+use super::State;
 use crate::features::prelude::*;
+use crate::features::shared::draw::worded;
 use crate::features::{lesson, scenarios, share};
 use crate::ui::typed_in;
 
 /// The list.
-pub(crate) fn library(page: &Page, on: &Callback<Command>) -> Html {
+pub(crate) fn library(room: &Room<State>, on: &Callback<Command>) -> Html {
     let oninput =
         on.reform(|event: InputEvent| Command::Scenarios(scenarios::Command::Search(typed_in(event))));
-    let (words, progress) = (&page.scenarios.search, &page.lesson.progress);
+    let (words, progress) = (&room.own.search, &room.progress);
     let found: Vec<&'static Lesson> = LESSONS.iter().filter(|lesson| lesson.fits(words)).collect();
     let count = text::count(found.len() as u64, "scenario", "scenarios");
     html! {
@@ -24,11 +25,11 @@ pub(crate) fn library(page: &Page, on: &Callback<Command>) -> Html {
             <p class="unseen" role="status">{ if words.is_empty() { String::new() } else { count } }</p>
             <div class="lessons">
                 for group in found.chunk_by(|one, other| one.topic == other.topic) {
-                    { topic(group, page, on) }
+                    { topic(group, room, on) }
                 }
                 if words.is_empty() {
                     { practice(on) }
-                    { user_study(page, on) }
+                    { user_study(room, on) }
                 }
                 if progress.has_any() && words.is_empty() {
                     { keeping(on) }
@@ -68,9 +69,9 @@ fn practice(on: &Callback<Command>) -> Html {
 }
 
 /// The questions of the Raft user study, and how the reader did.
-fn user_study(page: &Page, on: &Callback<Command>) -> Html {
+fn user_study(hall: &Hall, on: &Callback<Command>) -> Html {
     let all = study::lessons().count();
-    let progress = &page.lesson.progress;
+    let progress = &hall.progress;
     let is_done = study::lessons().all(|lesson| progress.has_done(lesson));
     let right = study::lessons().filter(|lesson| progress.was_right(lesson)).count();
     html! {
@@ -82,7 +83,7 @@ fn user_study(page: &Page, on: &Callback<Command>) -> Html {
             </p>
             <ul>
                 for lesson in study::lessons() {
-                    { entry(lesson, page, on) }
+                    { entry(lesson, hall, on) }
                 }
             </ul>
             if is_done {
@@ -109,27 +110,27 @@ fn keeping(on: &Callback<Command>) -> Html {
     }
 }
 
-fn topic(group: &[&'static Lesson], page: &Page, on: &Callback<Command>) -> Html {
+fn topic(group: &[&'static Lesson], room: &Room<State>, on: &Callback<Command>) -> Html {
     let name = group.first().map_or("", |lesson| lesson.topic);
     html! {
         <section key={name} aria-label={name}>
             <h3>{ name }</h3>
             <ul>
                 for lesson in group.iter() {
-                    { entry(lesson, page, on) }
+                    { entry(lesson, room, on) }
                 }
             </ul>
-            if page.scenarios.search.is_empty() && group.iter().any(|lesson| lesson.is_basic()) {
+            if room.own.search.is_empty() && group.iter().any(|lesson| lesson.is_basic()) {
                 { also(on) }
             }
         </section>
     }
 }
 
-fn entry(lesson: &'static Lesson, page: &Page, on: &Callback<Command>) -> Html {
+fn entry(lesson: &'static Lesson, player: &Player, on: &Callback<Command>) -> Html {
     let control = Command::Scenarios(scenarios::Command::Open(lesson.name));
-    let progress = &page.lesson.progress;
-    let current = (page.lesson() == Some(lesson.name)).then_some("true");
+    let progress = &player.progress;
+    let current = (player.lesson() == Some(lesson.name)).then_some("true");
     let (is_done, is_next) = (progress.has_done(lesson), progress.next() == Some(lesson));
     let class = classes!(is_done.then_some("done"), is_next.then_some("next"));
     html! {

@@ -1,13 +1,14 @@
 //! The Scenario panel: lessons, text and console.
 
-use super::{Part, library, text};
-use crate::features::draw::choice;
+use super::{Part, State, library, text};
 use crate::features::prelude::*;
-use crate::features::{catch, console, scenarios};
+use crate::features::scenarios;
+use crate::features::shared::draw::choice;
+use crate::features::shared::room::Inset;
 
 /// The panel.
-pub(crate) fn scenario(page: &Page, on: &Callback<Command>) -> Html {
-    let chosen = page.scenarios.part;
+pub(crate) fn scenario(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let chosen = room.own.part;
     html! {
         <div class="scenario">
             <h2 class="unseen">{ "Lessons and scenarios" }</h2>
@@ -16,18 +17,18 @@ pub(crate) fn scenario(page: &Page, on: &Callback<Command>) -> Html {
                     { choice(scenarios::Command::Show(part), part == chosen, on) }
                 }
             </div>
-            if page.scenarios.kept.is_some() {
+            if room.own.kept.is_some() {
                 <p class="kept">
                     { "Your earlier text is kept." }
                     { button(scenarios::Command::BringBack, None, on) }
                 </p>
             }
             { match chosen {
-                Part::Library => html! { <div key="library">{ library::library(page, on) }</div> },
-                Part::Text => html! { <div key="text">{ text::text(page, on) }</div> },
-                Part::Catch => html! { <div key="catch">{ catch::panel::catch(page, on) }</div> },
+                Part::Library => html! { <div key="library">{ library::library(room, on) }</div> },
+                Part::Text => html! { <div key="text">{ text::text(room, on) }</div> },
+                Part::Catch => html! { <div key="catch">{ room.inset(Inset::Catch, on) }</div> },
             } }
-            { console::panel::console(page, on) }
+            { room.inset(Inset::Console, on) }
         </div>
     }
 }

@@ -1,27 +1,26 @@
 //! The card of a server: its state, its timers, and the actions on it.
 
-use raft::{Candidate, DiskWrite, Entries, Leader, LogIndex, Role, Snapshot, State, Timer};
-use sim::ClockRate;
+use player::servers::is_cut_off;
+use raft::{Candidate, DiskWrite, Entries, Leader, LogIndex, Role, Snapshot, Timer};
+use sim::{ClockRate, ServerAction};
 use web_sys::Element;
 
-use super::{Own, followers, is_cut_off};
+use super::command::DEEDS;
+use super::{Own, State, followers};
 use crate::control::icon;
-use crate::features::card::{card, section};
-use crate::features::clients::request;
-use crate::features::draw::{field, icon};
 use crate::features::prelude::*;
-use crate::features::world::Dial;
+use crate::features::shared::card::{card, section};
+use crate::features::shared::dial::Dial;
+use crate::features::shared::draw::{field, icon};
+use crate::features::shared::request;
 use crate::features::{look, server};
 use crate::ui::Fact;
 
 /// The card of a server.
-pub(crate) fn server_card(page: &Page, host: &Host, on: &Callback<Command>) -> Html {
-    let (world, id) = (page.world(), host.id());
+pub(crate) fn server_card(room: &Room<State>, host: &Host, on: &Callback<Command>) -> Html {
+    let (world, id) = (room.world(), host.id());
     let marked = |title, facts: fn(&Host, &World) -> Vec<Fact>| {
-        section(
-            title,
-            &mark(facts(host, world), page.model.changed.before(id).map(|before| facts(before, world))),
-        )
+        section(title, &mark(facts(host, world), room.changed.before(id).map(|before| facts(before, world))))
     };
     let details = match host.server() {
         Some(server) => html! {
@@ -42,7 +41,7 @@ pub(crate) fn server_card(page: &Page, host: &Host, on: &Callback<Command>) -> H
     if is_cut_off(world, id) {
         what += " · cut off";
     }
-    card(&id.to_string(), &what, host.term(), acts(page, host, on), more(page, id, on), details, on)
+    card(&id.to_string(), &what, host.term(), acts(room, host, on), more(room, id, on), details, on)
 }
 
 /// Highlights what has changed.
@@ -56,57 +55,65 @@ fn mark(mut facts: Vec<Fact>, before: Option<Vec<Fact>>) -> Vec<Fact> {
 }
 
 /// Of two opposite actions, only the available one is shown.
-fn either(page: &Page, one: Command, other: Command) -> Command {
-    let makes_sense = |command: &Command| page.offered(command).1.is_none();
+fn either(hall: &Hall, one: Command, other: Command) -> Command {
+    let makes_sense = |command: &Command| hall.offered(command).1.is_none();
     if !makes_sense(&one) && makes_sense(&other) { other } else { one }
 }
 
+/// The other ones are behind *More*.
+const COMMON: [ServerAction; 5] = [
+    ServerAction::TimeOut,
+    ServerAction::Crash,
+    ServerAction::Restart,
+    ServerAction::Pause,
+    ServerAction::Resume,
+];
+
 /// The common actions.
-fn acts(page: &Page, host: &Host, on: &Callback<Command>) -> Html {
-    use server::Command::{Crash, Pause, Request, Restart, Resume, TimeOut};
-    let runs =
-        if host.server().is_some() { either(page, Pause.into(), Resume.into()) } else { Restart.into() };
+fn acts(hall: &Hall, host: &Host, on: &Callback<Command>) -> Html {
+    let [time_out, crash, restart, pause, resume] =
+        COMMON.map(|deed| Command::from(server::Command::Do(deed)));
+    let runs = if host.server().is_some() { either(hall, pause, resume) } else { restart };
     html! {
         <>
-            { page.buttons([TimeOut.into(), Crash.into(), runs], on) }
-            { request::form(page, Request, on) }
+            { hall.buttons([time_out, crash, runs], on) }
+            { request::form(hall, server::Command::Request, on) }
         </>
     }
 }
 
 /// The other actions.
-fn more(page: &Page, server: ServerId, on: &Callback<Command>) -> Html {
-    use server::Command::{
-        Compact, CrashLossy, CrashSynced, CrashTorn, CutOff, HandOver, Read, Reconnect, Set, Wipe,
-    };
-    let first = [look::Command::Open(Tab::WhyNot).into(), either(page, CutOff.into(), Reconnect.into())];
-    let others = [Read, HandOver, Compact, CrashSynced, CrashTorn, CrashLossy, Wipe];
+fn more(room: &Room<State>, server: ServerId, on: &Callback<Command>) -> Html {
+    use server::Command::{CutOff, Do, HandOver, Read, Reconnect, Set};
+    let first = [look::Command::Open(Tab::WhyNot).into(), either(room, CutOff.into(), Reconnect.into())];
+    let rare = DEEDS.iter().filter(|(deed, _)| !COMMON.contains(deed)).map(|(deed, _)| Do(deed.clone()));
+    let others = [Read, HandOver].into_iter().chain(rare);
     let all: Vec<Command> = first.into_iter().chain(others.map(Command::from)).collect();
     let values = [Own::Clock, Own::Disk];
     let mut locked = all.iter().cloned().chain(values.map(|own| Set(own).into()));
-    if locked.all(|command| page.offered(command).1 == Some(Refusal::Locked)) {
+    if locked.all(|command| room.offered(command).1 == Some(Refusal::Locked)) {
         return Html::default();
     }
     html! {
         <More>
-            { page.buttons(all, on) }
+            { room.buttons(all, on) }
             for own in values {
-                { value(page, server, own, on) }
+                { value(room, server, own, on) }
             }
         </More>
     }
 }
 
 /// A setting of this server, which *World* has for all of them.
-fn value(page: &Page, server: ServerId, own: Own, on: &Callback<Command>) -> Html {
+fn value(room: &Room<State>, server: ServerId, own: Own, on: &Callback<Command>) -> Html {
     let dial = own.of(server);
     let label = if own == Own::Clock { "Clock speed" } else { "Disk latency" };
-    let (set, refusal) = page.offered(server::Command::Set(own));
+    let (set, refusal) = room.offered(server::Command::Set(own));
     let typed = on.reform(move |text| server::Command::Type(own, text).into());
-    field(label, &page.value_of(dial), page.wrong_value(dial), set, refusal, typed, on)
+    field(label, &room.own.0.value_of(dial, room), room.own.0.wrong(dial), set, refusal, typed, on)
 }
 
-// ── State ──
+// ── raft::State ──
 
 fn memory(host: &Host, _: &World) -> Vec<Fact> {
     let Some(server) = host.server() else {
@@ -185,7 +192,7 @@ fn written(entries: &Entries) -> String {
     }
 }
 
-fn votes(state: &State, candidate: &Candidate) -> String {
+fn votes(state: &raft::State, candidate: &Candidate) -> String {
     let (granted, refused) = (candidate.granted(), candidate.refused());
     let membership = state.membership();
     let waiting = membership.voters.union(membership.outgoing).difference(granted).difference(refused).len();
@@ -231,7 +238,7 @@ fn timers(world: &World, host: &Host, server: &raft::Server) -> Vec<Fact> {
     facts
 }
 
-fn lease(leader: &Leader, state: &State, local: raft::Time) -> Option<Fact> {
+fn lease(leader: &Leader, state: &raft::State, local: raft::Time) -> Option<Fact> {
     let text = match leader.lease(state, local) {
         Some(until) => format!("for {}", text::millis(until.since(local))),
         None => "none".to_owned(),

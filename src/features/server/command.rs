@@ -2,29 +2,17 @@
 
 use sim::{ClusterAction, LinkAction, Links, Operation, ServerAction};
 
-use super::NO_SERVER;
-use crate::control::{Control, button};
+use super::{NO_SERVER, State};
+use crate::control::{Control, button, icon};
 use crate::features::prelude::*;
-use crate::features::world::Dial;
+use crate::features::shared::dial::Dial;
 
 const NOT_TYPED: &str = "Type a value first";
 
 commands! {
     "server", "Selected server" {
-        /// Make its election timer expire.
-        TimeOut = button("time-out", "Time out", "Trigger an election timeout").icon(icon::TIMEOUT)
-            .help("Make its election timer expire now").keys(&["t"]);
-        /// Crash it.
-        Crash = button("crash", "Crash", "Crash").icon(icon::CRASH)
-            .help("Crash it. Everything that is not on disk is lost").keys(&["c"]);
-        /// Restart it.
-        Restart = button("restart", "Restart", "Restart").icon(icon::RESTART).help("Restart it with the data on its disk").keys(&["c"]);
-        /// Pause it.
-        Pause = button("pause-server", "Pause", "Pause")
-            .help("Freeze it. It keeps its memory, but doesn't handle messages").keys(&["p"]);
-        /// Resume it.
-        Resume = button("resume-server", "Resume", "Resume")
-            .help("Resume it. It handles the messages that arrived in the meantime").keys(&["p"]);
+        /// Do this to it.
+        Do(ServerAction) => DEEDS;
         /// Cut all of its links.
         CutOff = button("cut-off", "Cut off", "Cut off")
             .help("Cut all links between it and the other servers").keys(&["x"]);
@@ -39,21 +27,6 @@ commands! {
         /// Transfer leadership to it.
         HandOver = button("hand-over", "Make leader", "Make it the leader")
             .help("Transfer leadership to it (thesis 3.10)").keys(&["h"]);
-        /// Replace the entries that it has applied with a snapshot.
-        Compact = button("compact", "Compact", "Compact the log")
-            .help("Replace the entries that it has applied with a snapshot (§7)").keys(&["o"]);
-        /// Crash it, but let pending disk writes finish.
-        CrashSynced = button("crash-synced", "Crash, keep writes", "Crash after pending writes")
-            .help("Crash it, but let pending disk writes finish");
-        /// Crash it in the middle of a write.
-        CrashTorn = button("crash-torn", "Crash, torn write", "Crash during a write")
-            .help("Crash it in the middle of a write. Half of the pending writes reach the disk, and the next one is torn");
-        /// Crash it, and lose the last write that its disk had confirmed.
-        CrashLossy = button("crash-lossy", "Crash, lossy disk", "Crash and lose the last write")
-            .help("Crash it, and lose the last write that its disk confirmed. Raft does not protect against this");
-        /// Empty its disk.
-        Wipe = button("wipe", "Wipe disk", "Wipe the disk")
-            .help("Erase its disk. Raft does not protect against this");
         /// Apply the value that was typed for it.
         Set(Own) => VALUES;
         /// Restart this server.
@@ -62,6 +35,29 @@ commands! {
         Type(Own, String);
     }
 }
+
+/// What can be done to a server itself. A row is all that a fault needs for its button, its key and its lock.
+pub(super) const DEEDS: &[(ServerAction, Control)] = &[
+(ServerAction::TimeOut, button("time-out", "Time out", "Trigger an election timeout").icon(icon::TIMEOUT)
+            .help("Make its election timer expire now").keys(&["t"])),
+(ServerAction::Crash, button("crash", "Crash", "Crash").icon(icon::CRASH)
+            .help("Crash it. Everything that is not on disk is lost").keys(&["c"])),
+(ServerAction::Restart, button("restart", "Restart", "Restart").icon(icon::RESTART).help("Restart it with the data on its disk").keys(&["c"])),
+(ServerAction::Pause, button("pause-server", "Pause", "Pause")
+            .help("Freeze it. It keeps its memory, but doesn't handle messages").keys(&["p"])),
+(ServerAction::Resume, button("resume-server", "Resume", "Resume")
+            .help("Resume it. It handles the messages that arrived in the meantime").keys(&["p"])),
+(ServerAction::Compact, button("compact", "Compact", "Compact the log")
+            .help("Replace the entries that it has applied with a snapshot (§7)").keys(&["o"])),
+(ServerAction::CrashSynced, button("crash-synced", "Crash, keep writes", "Crash after pending writes")
+            .help("Crash it, but let pending disk writes finish")),
+(ServerAction::CrashTorn, button("crash-torn", "Crash, torn write", "Crash during a write")
+            .help("Crash it in the middle of a write. Half of the pending writes reach the disk, and the next one is torn")),
+(ServerAction::CrashLossy, button("crash-lossy", "Crash, lossy disk", "Crash and lose the last write")
+            .help("Crash it, and lose the last write that its disk confirmed. Raft does not protect against this")),
+(ServerAction::WipeDisk, button("wipe", "Wipe disk", "Wipe the disk")
+            .help("Erase its disk. Raft does not protect against this")),
+];
 
 /// A setting of a server itself, which *World* has for all of them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -93,60 +89,56 @@ const VALUES: &[(Own, Control)] = &[
 
 impl Command {
     /// What it does to the world.
-    fn deed(&self, page: &Page) -> Result<sim::Action, Refusal> {
-        let server = || page.selected_server().ok_or(Refusal::Said(NO_SERVER));
-        let on_server = |deed| Ok(sim::Action::Server(server()?, deed));
+    fn deed(&self, player: &Player) -> Result<sim::Action, Refusal> {
+        let server = || player.selected_server().ok_or(Refusal::Said(NO_SERVER));
         let on_links = |deed| {
             let from = ServerSet::from_iter([server()?]);
             Ok(sim::Action::Links(Links { from, to: Links::ALL.to, both_ways: true }, deed))
         };
         match self {
-            Command::TimeOut => on_server(ServerAction::TimeOut),
-            Command::Crash => on_server(ServerAction::Crash),
-            Command::Restart => on_server(ServerAction::Restart),
+            Command::Do(deed) => Ok(sim::Action::Server(server()?, deed.clone())),
             Command::RestartOne(server) => Ok(sim::Action::Server(*server, ServerAction::Restart)),
-            Command::Pause => on_server(ServerAction::Pause),
-            Command::Resume => on_server(ServerAction::Resume),
             Command::CutOff => on_links(LinkAction::Cut),
             Command::Reconnect => on_links(LinkAction::Heal),
-            Command::Request => page.ask(page.selected_server()),
+            Command::Request => player.request.ask(player.selected_server()),
             Command::Read => {
-                let operation = Operation::Get { key: page.operation()?.key() };
-                Ok(page.ask_for(Some(server()?), operation))
+                let operation = Operation::Get { key: player.request.operation()?.key() };
+                Ok(player.request.ask_for(Some(server()?), operation))
             }
             Command::HandOver => {
                 Ok(sim::Action::Cluster(ClusterAction::TransferLeadership { via: None, to: server()? }))
             }
-            Command::Compact => on_server(ServerAction::Compact),
-            Command::CrashSynced => on_server(ServerAction::CrashSynced),
-            Command::CrashTorn => on_server(ServerAction::CrashTorn),
-            Command::CrashLossy => on_server(ServerAction::CrashLossy),
-            Command::Wipe => on_server(ServerAction::WipeDisk),
             // The settings of *World* do that.
             Command::Set(_) | Command::Type(..) => server().and(Err(NOT_TYPED.into())),
         }
     }
+}
 
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
         match self {
             Command::Type(..) => Offer::Yes,
-            Command::Set(own)
-                if page.selected_server().is_some_and(|server| page.has_typed(own.of(server))) =>
+            Command::Set(which)
+                if room
+                    .selected_server()
+                    .is_some_and(|server| room.own.0.typed(which.of(server)).is_some()) =>
             {
                 Offer::Yes
             }
-            _ => Offer::of(page.check(self.deed(page))),
+            _ => Offer::of(room.check(self.deed(room))),
         }
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, _: &mut Vec<Effect>) {
-        match (self, page.selected_server()) {
-            (Command::Request, server) => page.send(server),
-            (Command::Set(own), Some(server)) => page.enter_dial(own.of(server)),
-            (Command::Type(own, text), Some(server)) => page.type_dial(own.of(server), text),
-            (command, _) => _ = page.act_if_possible(command.deed(page)),
+    fn missing(&self, room: &Room<State>) -> Option<&'static str> {
+        (*self == Command::Request).then(|| room.screen.allowed.missing_for_request(room))?
+    }
+
+    fn run(self, own: &mut State, player: &mut Player, _: &mut Screen) {
+        match (self, player.selected_server()) {
+            (Command::Request, server) => player.send(server),
+            (Command::Set(which), Some(server)) => own.0.enter(which.of(server), player),
+            (Command::Type(which, text), Some(server)) => own.0.type_in(which.of(server), text, player),
+            (command, _) => _ = player.act_if_possible(command.deed(player)),
         }
     }
 }

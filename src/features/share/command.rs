@@ -1,7 +1,9 @@
 //! Sharing and saving the current moment.
 
+use super::{DIALOG, Dialog, State};
+use crate::effect::{File, Picture, PictureForm};
+use crate::features::embed;
 use crate::features::prelude::*;
-use crate::model::{Picture, PictureForm};
 
 const TOO_LONG: &str = "The link is too long. Save a file instead";
 
@@ -24,34 +26,50 @@ commands! {
         SaveSvg = button("save-svg", "Save SVG", "Save the picture of the cluster as SVG");
         /// Save the stage as PNG.
         SavePng = button("save-png", "Save PNG", "Save the picture of the cluster as PNG");
+        /// The link for a session is ready.
+        Packed(String) = IDLE;
     }
 }
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
-        let dialog = page.share.dialog();
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        let dialog = room.own.dialog();
         let has_link = dialog.is_some_and(|dialog| dialog.short_link().is_some());
         match self {
-            Command::PutAddress if !page.model.has_address => Offer::Absent,
+            Command::PutAddress if !room.screen.has_address => Offer::Absent,
             Command::CopyLink | Command::PutAddress => Offer::unless(!has_link, TOO_LONG),
             Command::SaveFile => Offer::present(dialog.is_none_or(|dialog| dialog.session.is_ok())),
             _ => Offer::Yes,
         }
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         let stage = |form| Picture { selector: ".picture > svg", name: "raft-playground".to_owned(), form };
+        let link = own.dialog().and_then(Dialog::short_link).map(str::to_owned);
         match self {
-            Command::Open => page.open_dialog(out),
-            Command::Close => page.close_dialog(out),
-            Command::CopyLink => out.extend(page.short_link().map(Effect::Copy)),
-            Command::PutAddress => out.extend(page.short_link().map(Effect::PutAddress)),
-            Command::SaveFile => page.save_session(out),
-            Command::PickFile => out.push(Effect::PickFile),
-            Command::SaveSvg => out.push(Effect::SavePicture(stage(PictureForm::Svg))),
-            Command::SavePng => out.push(Effect::SavePicture(stage(PictureForm::Png))),
+            Command::Open => {
+                let session = screen.session(player);
+                screen.effects.extend(session.clone().ok().map(Effect::Pack));
+                screen.open_dialog(DIALOG, player);
+                own.dialog = Some(Dialog { session, link: None });
+            }
+            Command::Close if screen.has_dialog(DIALOG) => screen.close_dialog(player),
+            Command::Close => {}
+            Command::Packed(link) => match &mut own.dialog {
+                Some(dialog) => dialog.link = Some(link),
+                None => screen.then(embed::Command::Packed(link)),
+            },
+            Command::CopyLink => screen.effects.extend(link.map(Effect::Copy)),
+            Command::PutAddress => screen.effects.extend(link.map(Effect::PutAddress)),
+            Command::SaveFile => {
+                if let Some(Dialog { session: Ok(text), .. }) = &own.dialog {
+                    let name = "raft-playground.raft-session".to_owned();
+                    screen.effects.push(Effect::Save(File { name, kind: "text/plain", text: text.clone() }));
+                }
+            }
+            Command::PickFile => screen.effects.push(Effect::PickFile),
+            Command::SaveSvg => screen.effects.push(Effect::SavePicture(stage(PictureForm::Svg))),
+            Command::SavePng => screen.effects.push(Effect::SavePicture(stage(PictureForm::Png))),
         }
     }
 }

@@ -2,38 +2,39 @@
 
 use web_sys::HtmlInputElement;
 
-use super::{Dialog, LONGEST_LINK};
+use super::{Dialog, LONGEST_LINK, State};
 use crate::features::prelude::*;
+use crate::features::shared::local::only_here;
 use crate::features::{embed, share};
 
 const NO_PAGE: &str = "This page has no link, because its author has not set page, the address of a playground. Save a file \
      instead.";
 
 /// The dialog, while it is open.
-pub(crate) fn share(page: &Page, on: &Callback<Command>) -> Html {
+pub(crate) fn share(room: &Room<State>, on: &Callback<Command>) -> Html {
     use share::Command::{Close, CopyLink, PickFile, PutAddress, SaveFile, SavePng, SaveSvg};
-    let Some(shown) = page.share.dialog() else {
+    let Some(shown) = room.own.dialog() else {
         return Html::default();
     };
     // The browser closes the dialog on Escape, so the model is told.
     let onclose = on.reform(|_: Event| Close.into());
-    let told = page.notices.since(shown.told).map(|notice| notice.text.clone());
+    let told = room.screen.told_in_dialog(room).map(|notice| notice.text.clone());
     html! {
         <dialog class="share" aria-labelledby="share-title" {onclose}>
             <div class="card-top"><h2 id="share-title">{ "Share this moment" }</h2>{ button(Close, None, on) }</div>
             { link(shown) }
-            <p class="row">{ page.present([CopyLink, PutAddress], on) }</p>
+            <p class="row">{ room.present([CopyLink, PutAddress], on) }</p>
             <h3>{ "File" }</h3>
             <p>{ "Use a file if the link gets too long. To open one, choose it here or drop it onto the page." }</p>
             <p>{ "You can also open the log of your own Raft, and see its first mistake. It never leaves this computer." }</p>
-            <p class="row">{ page.present([SaveFile, PickFile], on) }</p>
-            if page.offered_if_present(embed::Command::Open).is_some() {
+            <p class="row">{ room.present([SaveFile, PickFile], on) }</p>
+            if room.offered_if_present(embed::Command::Open).is_some() {
                 <h3>{ "Your own page" }</h3>
                 <p>{ "Embed this moment with the panels and controls that your readers need." }</p>
-                <p class="row">{ page.button(embed::Command::Open, on) }</p>
+                <p class="row">{ room.button(embed::Command::Open, on) }</p>
             }
             <h3>{ "Picture of the cluster" }</h3>
-            <p class="row">{ page.present([SaveSvg, SavePng], on) }</p>
+            <p class="row">{ room.present([SaveSvg, SavePng], on) }</p>
             <p class="told" role="status">{ told }</p>
         </dialog>
     }
@@ -67,37 +68,5 @@ fn link(shown: &Dialog) -> Html {
             <p role="status">{ told }</p>
             { only_here("This link works", link) }
         </>
-    }
-}
-
-/// Says so if the address only works on this computer.
-pub(crate) fn only_here(what_works: &str, address: &str) -> Html {
-    if !is_local(address) {
-        return html! {};
-    }
-    html! { <p>{ format!("{what_works} only on this computer, because the playground runs on it.") }</p> }
-}
-
-fn is_local(link: &str) -> bool {
-    let host = link.split('/').nth(2).unwrap_or_default();
-    link.starts_with("file:")
-        || ["localhost", "127.0.0.1"].contains(&host.split(':').next().unwrap_or_default())
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::features::share::dialog::is_local;
-
-    #[test]
-    fn a_local_link_is_recognized() {
-        for link in
-            ["http://localhost:8080/#r1", "http://127.0.0.1/play/#r1", "file:///tmp/raft-playground.html#r1"]
-        {
-            assert!(is_local(link), "{link}");
-        }
-        for link in ["https://raft.example/#r1", "https://localhost.example/#r1", "http://10.0.0.1:8080/#r1"]
-        {
-            assert!(!is_local(link), "{link}");
-        }
     }
 }

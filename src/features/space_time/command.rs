@@ -1,8 +1,10 @@
 //! The space–time diagram.
 
+use super::State;
 use super::state::Spot;
+use crate::effect::{Picture, PictureForm};
 use crate::features::prelude::*;
-use crate::model::{Picture, PictureForm};
+use crate::features::shared::screen::Redraw;
 
 commands! {
     "space-time", "Space–time" {
@@ -40,56 +42,50 @@ commands! {
     }
 }
 
-impl Command {
-    /// Whether it only changes the visible part.
-    pub fn moves_nothing_else(&self) -> bool {
-        !matches!(self, Command::Press(_) | Command::Tell)
-    }
-
-    /// Whether this ends a series of similar commands.
-    pub fn rests(&self) -> bool {
-        !matches!(self, Command::BeginAt(_) | Command::Hover(_))
-    }
-
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
-        let (less, more) = page.space_time.can_zoom();
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        let (less, more) = room.own.can_zoom();
         match self {
             Command::Measure(..) => Offer::Yes,
-            _ if !page.is_open(Tab::SpaceTime) => Offer::Absent,
+            _ if !room.screen.is_open(Tab::SpaceTime) => Offer::Absent,
             Command::ZoomIn => Offer::unless(!less, "This is the highest zoom"),
             Command::ZoomOut => Offer::unless(!more, "The diagram shows 30 s at most"),
-            Command::ToCursor => Offer::present(page.space_time.is_pinned),
+            Command::ToCursor => Offer::present(room.own.is_pinned),
             _ => Offer::Yes,
         }
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, out: &mut Vec<Effect>) {
-        let (from, quarter) = (page.space_time.from, page.space_time.part(4));
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+        let (from, quarter) = (own.from, own.part(4));
+        screen.redraw = match self {
+            Command::Press(_) | Command::Tell => Redraw::All,
+            // Until the visitor stops, only the drawing follows.
+            Command::BeginAt(_) | Command::Hover(_) => Redraw::Played(0),
+            _ => Redraw::Panel,
+        };
         match self {
-            Command::Earlier => page.pan_to(from - quarter),
-            Command::Later => page.pan_to(from + quarter),
-            Command::ZoomOut => page.zoom_diagram(1),
-            Command::ZoomIn => page.zoom_diagram(-1),
-            Command::ToCursor => page.space_time.is_pinned = false,
+            Command::Earlier => own.pan_to(from - quarter, player),
+            Command::Later => own.pan_to(from + quarter, player),
+            Command::ZoomOut => own.zoom_diagram(1, player),
+            Command::ZoomIn => own.zoom_diagram(-1, player),
+            Command::ToCursor => own.is_pinned = false,
             Command::Heartbeats => {
-                page.space_time.hides_routine = !page.space_time.hides_routine;
+                own.hides_routine = !own.hides_routine;
             }
             Command::Save => {
                 let (selector, name) = (".drawing", "raft-space-time".to_owned());
-                out.push(Effect::SavePicture(Picture { selector, name, form: PictureForm::Svg }));
+                screen.effects.push(Effect::SavePicture(Picture { selector, name, form: PictureForm::Svg }));
             }
-            Command::Measure(width, height) => page.space_time.size = (width.max(1), height),
-            Command::BeginAt(time) => page.pan_to(time),
+            Command::Measure(width, height) => own.size = (width.max(1), height),
+            Command::BeginAt(time) => own.pan_to(time, player),
             Command::Rest => {}
-            Command::Hover(spot) => page.space_time.pointed = spot.and_then(|spot| page.message_at(spot)),
-            Command::Press(spot) => page.press_diagram(spot),
-            Command::Walk(forward) => page.walk_sendings(forward),
-            Command::WalkLanes(down) => page.walk_lanes(down),
+            Command::Hover(spot) => own.pointed = spot.and_then(|spot| own.message_at(spot, player)),
+            Command::Press(spot) => own.press_diagram(spot, player, screen),
+            Command::Walk(forward) => own.walk_sendings(forward, player),
+            Command::WalkLanes(down) => own.walk_lanes(down, player),
             Command::Tell => {
-                if let Some(id) = page.space_time.pointed {
-                    page.tell_message(id);
+                if let Some(id) = own.pointed {
+                    own.tell_message(id, player, screen);
                 }
             }
         }

@@ -3,7 +3,8 @@
 use wasm_bindgen::JsValue;
 use web_sys::Element;
 
-use super::drawing::{Drawing, alone, flying};
+use super::State;
+use super::drawing::{Plot, alone, flying};
 use super::state::{Sheet, Spot};
 use crate::features::prelude::*;
 use crate::features::space_time;
@@ -24,7 +25,7 @@ pub(crate) struct SpaceTimeGaze {
 
 #[derive(PartialEq, Properties)]
 pub(super) struct DiagramProps {
-    pub(super) drawing: Option<Rc<Drawing>>,
+    pub(super) drawing: Option<Rc<Plot>>,
     pub(super) gaze: SpaceTimeGaze,
     pub(super) on: Callback<Command>,
 }
@@ -134,19 +135,19 @@ fn moved(x: f64) -> JsValue {
 }
 
 /// What lies ahead of the cursor and of the end, the cursor, messages in flight, and the selected message.
-pub(super) fn overlay(page: &Page) -> Html {
-    let (state, now) = (&page.space_time, page.world().now());
-    let sheet = state.sheet(page.world());
-    let [x, end] = [now, page.model.run.end().at.max(now)].map(|at| sheet.x(at, state.from));
+pub(super) fn overlay(room: &Room<State>) -> Html {
+    let (state, now) = (&room.own, room.world().now());
+    let sheet = state.sheet(room.world());
+    let [x, end] = [now, room.run.end().at.max(now)].map(|at| sheet.x(at, state.from));
     let (width, height) = (f64::from(sheet.width), px(sheet.height()));
     // The time stays visible at the edges. Without `clamp`, whose panic message would need all code for
     // printing floats.
     let label = x.min(width - 30.0).max(30.0);
     let half_lane = sheet.pitch() / 2.0 - 1.0;
-    let [come, to_go] = flying(page);
-    let pointed = state.pointed.and_then(|id| alone(page, id));
-    let selected = match page.model.selection {
-        Some(Selected::Message(id)) => alone(page, id),
+    let [come, to_go] = flying(room);
+    let pointed = state.pointed.and_then(|id| alone(room, id));
+    let selected = match room.selection {
+        Some(Selected::Message(id)) => alone(room, id),
         _ => None,
     };
     html! {
@@ -154,7 +155,7 @@ pub(super) fn overlay(page: &Page) -> Html {
             <i class="ahead" ~style={moved(x.max(0.0))} />
             <i class="blank" ~style={moved(end.max(0.0))} />
             <svg class="over" aria-hidden="true" width={sheet.width.to_string()} height={height.clone()}>
-                if let Some(server) = page.selected_server() {
+                if let Some(server) = room.selected_server() {
                     <rect class="chosen-lane" x="0" width={sheet.width.to_string()} height={px(2.0 * half_lane)}
                         y={px(sheet.y(usize::from(server.number()) - 1) - half_lane)} />
                 }

@@ -5,17 +5,18 @@ use experiment::{Passage, SpaceTime, SpaceTimeMarkKind, Stretch, What};
 use raft::Term;
 use sim::Status;
 
+use super::State;
 use super::state::Sheet;
 use super::words::{change, note};
-use crate::features::classes::term_class;
 use crate::features::prelude::*;
-use crate::features::stage::{Point, draw_arrow};
+use crate::features::shared::classes::term_class;
 use crate::text::thousandths as px;
 use crate::ui::Drawn;
+use crate::ui::point::{Point, draw_arrow};
 
 /// The static part of the diagram.
 #[derive(PartialEq)]
-pub(crate) struct Drawing {
+pub(crate) struct Plot {
     pub(super) from: Time,
     pub(super) until: Time,
     pub(super) sheet: Sheet,
@@ -82,17 +83,17 @@ const SIGN_WIDTH: f64 = 25.0;
 const WORDS_WIDTH: f64 = 96.0;
 
 /// The current drawing.
-pub(super) fn drawing(page: &Page, diagram: &SpaceTime) -> Drawing {
-    let (from, until) = page.space_time.drawing();
-    let sheet = page.space_time.sheet(page.world());
+pub(super) fn drawing(room: &Room<State>, diagram: &SpaceTime) -> Plot {
+    let (from, until) = room.own.drawing();
+    let sheet = room.own.sheet(room.world());
     let (width, height) = (px(sheet.x(until, from)), px(sheet.height()));
     let times = times(sheet, from, until);
     let grid: String = times.iter().map(|(x, _)| format!("M{} 22V{height}", px(*x))).collect();
-    let arrows = arrows(page, diagram);
+    let arrows = arrows(room, diagram);
     let bars = bars(sheet, diagram, from, until);
     let (deeds, signs) = marks(sheet, diagram, &bars, from, until);
     // On the page, names and cursor are separate elements. A saved picture includes them here.
-    let cursor = (!page.time.is_playing()).then(|| px(sheet.x(page.world().now(), from)));
+    let cursor = (!room.is_playing()).then(|| px(sheet.x(room.world().now(), from)));
     let picture = html! {
         <svg class="drawing" aria-hidden="true" width={width.clone()} height={height.clone()}>
             <defs>
@@ -118,7 +119,7 @@ pub(super) fn drawing(page: &Page, diagram: &SpaceTime) -> Drawing {
                 </g>
             }
             { for signs.iter().map(|sign| draw_sign(sheet, sign)) }
-            { chain(page, sheet, diagram, from) }
+            { chain(room, sheet, diagram, from) }
             if let Some(x) = cursor {
                 <path class="cursor-line" d={format!("M{x} 16V{height}")} />
             }
@@ -130,13 +131,13 @@ pub(super) fn drawing(page: &Page, diagram: &SpaceTime) -> Drawing {
         </svg>
     };
     let note = note(diagram, sheet, arrows.counts, arrows.gap);
-    Drawing { from, until, sheet, version: diagram.version(), note, picture: Drawn::new(picture) }
+    Plot { from, until, sheet, version: diagram.version(), note, picture: Drawn::new(picture) }
 }
 
-fn arrows(page: &Page, diagram: &SpaceTime) -> Arrows {
-    let (from, until) = page.space_time.drawing();
-    let sheet = page.space_time.sheet(page.world());
-    let messages: Vec<&Passage> = page.messages_between(from, until).collect();
+fn arrows(room: &Room<State>, diagram: &SpaceTime) -> Arrows {
+    let (from, until) = room.own.drawing();
+    let sheet = room.own.sheet(room.world());
+    let messages: Vec<&Passage> = room.own.messages_between(from, until).collect();
     let (mut drawn, mut gap) = (messages.clone(), 0.0);
     while MOST_ARROWS < drawn.len() && gap < 1_000.0 {
         gap = f64::max(2.0 * gap, 1.0);
@@ -319,12 +320,12 @@ fn times(sheet: Sheet, from: Time, until: Time) -> Vec<(f64, String)> {
 }
 
 /// The arrows of the causes and effects, with the numbers of the list below the diagram.
-fn chain(page: &Page, sheet: Sheet, diagram: &SpaceTime, from: Time) -> Html {
-    let Some(story) = page.why.story() else {
+fn chain(player: &Player, sheet: Sheet, diagram: &SpaceTime, from: Time) -> Html {
+    let Some(story) = player.spotlight.story() else {
         return Html::default();
     };
     let here = story.causes.len();
-    let consequences = story.consequences(&page.model.run);
+    let consequences = story.consequences(&player.run);
     let numbered = story.causes.iter().zip(1..).chain(consequences.iter().zip(here + 2..));
     let arrows = numbered.filter_map(|(step, number)| {
         let [a, b] = sheet.arrow(diagram.message(step.message?)?, from, diagram);
@@ -344,21 +345,22 @@ fn chain(page: &Page, sheet: Sheet, diagram: &SpaceTime, from: Time) -> Html {
 }
 
 /// The path of a single arrow.
-pub(super) fn alone(page: &Page, id: sim::MessageId) -> Option<String> {
-    let (diagram, state) = (page.diagram()?, &page.space_time);
-    let arrow = state.sheet(page.world()).arrow(diagram.message(id)?, state.from, diagram);
+pub(super) fn alone(room: &Room<State>, id: sim::MessageId) -> Option<String> {
+    let (diagram, state) = (room.own.diagram()?, &room.own);
+    let arrow = state.sheet(room.world()).arrow(diagram.message(id)?, state.from, diagram);
     let mut path = String::new();
     draw_arrow(&mut path, arrow, HEAD);
     Some(path)
 }
 
 /// Messages in flight at the cursor: the part of the way behind them, and the part ahead.
-pub(super) fn flying(page: &Page) -> [String; 2] {
+pub(super) fn flying(room: &Room<State>) -> [String; 2] {
     let (mut come, mut to_go) = (String::new(), String::new());
-    let (sheet, from, now) = (page.space_time.sheet(page.world()), page.space_time.from, page.world().now());
-    let is_hidden =
-        |id| page.diagram().and_then(|diagram| diagram.message(id)).is_some_and(|known| !page.shows(known));
-    for (id, flight) in page.world().flights() {
+    let (sheet, from, now) = (room.own.sheet(room.world()), room.own.from, room.world().now());
+    let is_hidden = |id| {
+        room.own.diagram().and_then(|diagram| diagram.message(id)).is_some_and(|known| !room.own.shows(known))
+    };
+    for (id, flight) in room.world().flights() {
         let x = |at| sheet.x(at, from);
         let (x0, x1, x_now) = (x(flight.sent), x(flight.arrives), x(now));
         if is_hidden(id) || x1.max(x_now) < 0.0 || f64::from(sheet.width) < x0 {
@@ -385,9 +387,11 @@ fn cross(path: &mut String, Point { x, y }: Point) {
 
 #[cfg(test)]
 mod tests {
+    use player::Speed;
+
     use super::*;
-    use crate::features::{look, space_time, time};
-    use crate::settings::Speed;
+    use crate::features::shared::options::Options;
+    use crate::features::{Page, look, space_time, time};
 
     fn update(page: &mut Page, action: Command) {
         page.update(action, &mut Vec::new());
@@ -407,7 +411,7 @@ mod tests {
 
     /// Waits for all events of the visible part.
     fn known(page: &mut Page) {
-        while page.space_time.is_behind() {
+        while page.features.space_time.is_behind() {
             update(page, Command::Time(time::Command::Pass(0)));
         }
     }
@@ -423,13 +427,14 @@ mod tests {
         update(&mut page, Command::Time(time::Command::Pass(10_000)));
         update(&mut page, Command::Time(time::Command::Pause));
         known(&mut page);
-        let diagram = page.diagram().expect("it is open");
-        let arrows = arrows(&page, diagram);
+        let diagram = page.features.space_time.diagram().expect("it is open");
+        let arrows = arrows(&page.hall().enter(), diagram);
         assert_eq!(arrows.counts[0], arrows.counts[1]);
         let lines = |path: &str| path.matches('M').count();
         assert_eq!(lines(&arrows.paths[LOST]) % 3, 0, "a line and a cross each");
         assert!(0 < lines(&arrows.paths[LOST]) && 0 < lines(&arrows.paths[0]));
-        let (sheet, (from, until)) = (page.space_time.sheet(page.world()), page.space_time.drawing());
+        let (sheet, (from, until)) =
+            (page.features.space_time.sheet(page.world()), page.features.space_time.drawing());
         let bars = bars(sheet, diagram, from, until);
         let (deeds, signs) = marks(sheet, diagram, &bars, from, until);
         assert!(deeds.iter().any(|deed| deed.words == format!("crash {other}") && deed.class == "deed"));
@@ -445,11 +450,11 @@ mod tests {
             update(&mut page, Command::SpaceTime(space_time::Command::ZoomOut));
         }
         known(&mut page);
-        let diagram = page.diagram().expect("it is open");
-        let arrows = arrows(&page, diagram);
+        let diagram = page.features.space_time.diagram().expect("it is open");
+        let arrows = arrows(&page.hall().enter(), diagram);
         let [all, drawn] = arrows.counts;
         assert!(MOST_ARROWS < all && drawn <= MOST_ARROWS && 100 < drawn, "{all} {drawn}");
-        let note = drawing(&page, diagram).note;
+        let note = drawing(&page.hall().enter(), diagram).note;
         assert!(note.contains("messages shown as") && note.contains("arrows."), "{note}");
         let length: usize = arrows.paths.iter().map(String::len).sum();
         assert!(length < 60 * MOST_ARROWS, "{length}");

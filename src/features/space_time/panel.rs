@@ -1,57 +1,35 @@
 //! The space–time diagram: a lane for each server, with time from left to right.
 
 use super::diagram::{Diagram, SpaceTimeGaze, overlay};
-use super::drawing::{Drawing, drawing};
-use super::words;
-use crate::features::classes::term_class;
+use super::drawing::{Plot, drawing};
+use super::{State, words};
 use crate::features::prelude::*;
-use crate::features::why::causes;
+use crate::features::shared::causes::causes;
+use crate::features::shared::classes::term_class;
+use crate::features::shared::pane::Backdrop;
 use crate::features::{look, space_time};
 use crate::ui::{Drawn, style};
 
 /// The panel, except what moves with the cursor.
 pub(crate) struct SpaceTimeView {
-    drawing: Option<Rc<Drawing>>,
+    drawing: Option<Rc<Plot>>,
     heading: Drawn,
     names: Drawn,
     beneath: Drawn,
 }
 
 /// The current drawing.
-pub(crate) fn view(page: &Page, on: &Callback<Command>) -> SpaceTimeView {
+pub(crate) fn view(room: &Room<State>, on: &Callback<Command>) -> SpaceTimeView {
     SpaceTimeView {
-        drawing: page.diagram().map(|diagram| Rc::new(drawing(page, diagram))),
-        heading: Drawn::new(heading(page, on)),
-        names: Drawn::new(names(page, on)),
-        beneath: Drawn::new(beneath(page, on)),
-    }
-}
-
-/// Whether the drawing no longer covers the visible part, or is outdated.
-pub(crate) fn is_stale(view: &SpaceTimeView, page: &Page) -> bool {
-    let Some(drawing) = &view.drawing else {
-        return true;
-    };
-    let state = &page.space_time;
-    let is_known = |diagram: &experiment::SpaceTime| diagram.version() == drawing.version;
-    let is_new = !page.time.is_playing() && !page.diagram().is_some_and(is_known);
-    let is_gone = state.from < drawing.from || drawing.until < state.until();
-    is_gone || is_new || drawing.sheet != state.sheet(page.world())
-}
-
-/// The current position of what moves with the cursor.
-pub(crate) fn gaze(page: &Page) -> SpaceTimeGaze {
-    let state = &page.space_time;
-    SpaceTimeGaze {
-        from: state.from,
-        sheet: state.sheet(page.world()),
-        words: words::pointed(page),
-        overlay: overlay(page),
+        drawing: room.own.diagram().map(|diagram| Rc::new(drawing(room, diagram))),
+        heading: Drawn::new(heading(room, on)),
+        names: Drawn::new(names(room, on)),
+        beneath: Drawn::new(beneath(room, on)),
     }
 }
 
 /// The panel.
-pub(crate) fn space_time(view: &SpaceTimeView, gaze: &SpaceTimeGaze, on: &Callback<Command>) -> Html {
+fn space_time(view: &SpaceTimeView, gaze: &SpaceTimeGaze, on: &Callback<Command>) -> Html {
     let note = view.drawing.as_ref().map_or("", |drawing| &drawing.note);
     html! {
         <div key="space-time" role="group" class="space-time" aria-label="Space–time diagram">
@@ -71,7 +49,7 @@ pub(crate) fn space_time(view: &SpaceTimeView, gaze: &SpaceTimeGaze, on: &Callba
     }
 }
 
-fn heading(page: &Page, on: &Callback<Command>) -> Html {
+fn heading(room: &Room<State>, on: &Callback<Command>) -> Html {
     use space_time::Command::{Earlier, Heartbeats, Later, ToCursor, ZoomIn, ZoomOut};
     let description = Heartbeats.control();
     let onchange = on.reform(|_: Event| Heartbeats.into());
@@ -79,28 +57,28 @@ fn heading(page: &Page, on: &Callback<Command>) -> Html {
         <div class="heading filters">
             <label>
                 <input type="checkbox" data-control={description.id} title={description.help}
-                    checked={!page.space_time.hides_routine} {onchange} />
+                    checked={!room.own.hides_routine} {onchange} />
                 { description.label }
             </label>
             <div class="strip-acts">
-                { page.present([ToCursor, Earlier, Later, ZoomOut], on) }
-                <b>{ text::millis(page.space_time.span()) }</b>
-                { page.present([ZoomIn], on) }
+                { room.present([ToCursor, Earlier, Later, ZoomOut], on) }
+                <b>{ text::millis(room.own.span()) }</b>
+                { room.present([ZoomIn], on) }
             </div>
         </div>
     }
 }
 
 /// The names of the lanes, which are buttons that select the servers.
-fn names(page: &Page, on: &Callback<Command>) -> Html {
-    let sheet = page.space_time.sheet(page.world());
+fn names(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let sheet = room.own.sheet(room.world());
     let at = |lane: usize| style(format!("top:{}px", (sheet.y(lane) - 14.0).round() as i64));
-    let hosts = page.world().hosts();
+    let hosts = room.world().hosts();
     html! {
         <div class="lane-names">
             for (place, host) in hosts.iter().enumerate() {
                 <button type="button" class={classes!("plain", term_class(host.term()))} ~style={at(place)}
-                    aria-pressed={(page.selected_server() == Some(host.id())).to_string()}
+                    aria-pressed={(room.selected_server() == Some(host.id())).to_string()}
                     aria-label={format!("Select {}, {}, term {}", host.id(), state_of(host), host.term())}
                     onclick={click(look::Command::Select(host.id()), on)}>
                     { host.id().to_string() }<i>{ if host.is_paused() { "‖" } else { text::sign(host.status()) } }</i>
@@ -116,11 +94,11 @@ fn state_of(host: &Host) -> &'static str {
 }
 
 /// The causes and effects, and a description of the visible part for screen readers.
-fn beneath(page: &Page, on: &Callback<Command>) -> Html {
-    let list = if page.time.is_playing() { Vec::new() } else { words::list(page) };
+fn beneath(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let list = if room.is_playing() { Vec::new() } else { words::list(room) };
     html! {
         <>
-            { causes(page, on) }
+            { causes(room, on) }
             <ol class="unseen" aria-label="Events in the visible part" data-show="strip-list">
                 for line in &list {
                     <li>{ line }</li>
@@ -130,5 +108,27 @@ fn beneath(page: &Page, on: &Callback<Command>) -> Html {
                 }
             </ol>
         </>
+    }
+}
+
+impl Backdrop for SpaceTimeView {
+    fn fits(&self, hall: &Hall) -> bool {
+        let state = hall.enter::<State>().own;
+        self.drawing.as_ref().is_some_and(|drawing| {
+            let is_known = hall.is_playing()
+                || state.diagram().is_some_and(|diagram| diagram.version() == drawing.version);
+            let covers = drawing.from <= state.from && state.until() <= drawing.until;
+            is_known && covers && drawing.sheet == state.sheet(hall.world())
+        })
+    }
+
+    fn show(&self, hall: &Hall, on: &Callback<Command>) -> Html {
+        let hall = hall.enter::<State>();
+        let (from, sheet) = (hall.own.from, hall.own.sheet(hall.world()));
+        space_time(
+            self,
+            &SpaceTimeGaze { from, sheet, words: words::pointed(&hall), overlay: overlay(&hall) },
+            on,
+        )
     }
 }

@@ -1,10 +1,11 @@
 //! The state of the space–time diagram: its visible part, and the positions of lanes and arrows.
 
-use crate::features::prelude::*;
 use experiment::{Passage, SpaceTime};
 use sim::{Endpoint, MessageId};
 
-use crate::features::stage::Point;
+use crate::features::look;
+use crate::features::prelude::*;
+use crate::ui::point::Point;
 
 /// The state of the space–time diagram.
 pub struct State {
@@ -14,7 +15,7 @@ pub struct State {
     zoom: usize,
     /// Whether the visitor has scrolled away from the cursor. The diagram follows it otherwise, and again after a jump to
     /// another moment.
-    pub(in crate::features) is_pinned: bool,
+    pub(super) is_pinned: bool,
     /// Whether heartbeats and their replies are hidden.
     pub hides_routine: bool,
     /// The width and height of the diagram, in pixels.
@@ -60,9 +61,39 @@ impl Default for State {
     }
 }
 
-impl Remembers for State {
+impl Feature for State {
     fn begin_run(&mut self) {
         *self = State { size: self.size, ..State::default() };
+    }
+
+    fn hear(&mut self, cue: &Cue, _: &mut Player, _: &mut Screen) {
+        self.is_pinned &= !matches!(cue, Cue::Arrived);
+    }
+
+    fn see(&mut self, run: &Experiment) {
+        if let Some(diagram) = &mut self.diagram {
+            diagram.note(run);
+        }
+    }
+
+    /// Follows the cursor, and collects the events of the visible part.
+    fn follow(&mut self, player: &Player, screen: &mut Screen) {
+        if !screen.is_open(Tab::SpaceTime) {
+            (self.diagram, self.is_behind) = (None, false);
+            return;
+        }
+        let run = &player.run;
+        self.see(run);
+        if !self.is_pinned {
+            self.keep_in_sight(run.world().now());
+        }
+        let (from, until) = self.drawing();
+        let diagram = self.diagram.get_or_insert_with(|| Box::new(SpaceTime::new(run, from, until)));
+        self.is_behind = !diagram.cover(run, from, until, MOST_STEPS);
+    }
+
+    fn is_busy(&self) -> bool {
+        self.is_behind
     }
 }
 
@@ -88,6 +119,7 @@ impl State {
     }
 
     /// Whether events in the visible part are still missing.
+    #[cfg(test)]
     pub fn is_behind(&self) -> bool {
         self.is_behind
     }
@@ -106,16 +138,9 @@ impl State {
         Sheet { width, height, span: self.span(), servers: world.hosts().len() }
     }
 
-    /// Adds new events.
-    pub(crate) fn hear(&mut self, run: &Experiment) {
-        if let Some(diagram) = &mut self.diagram {
-            diagram.note(run);
-        }
-    }
-
     /// Scrolls so that the cursor is visible. During playback the cursor stays in place and everything else
     /// moves.
-    fn follow(&mut self, now: Time) {
+    fn keep_in_sight(&mut self, now: Time) {
         let (now, from, span) = (now.as_micros(), self.from.as_micros(), self.span().as_micros());
         let from = if now < from + span / 20 {
             now.saturating_sub(span / 2)
@@ -227,50 +252,32 @@ impl Sheet {
     }
 }
 
-impl Page {
+impl State {
     /// Zooms in with -1, and out with 1. The cursor keeps its position, or else the middle.
-    pub(crate) fn zoom_diagram(&mut self, by: isize) {
-        let now = self.world().now();
-        let state = &mut self.space_time;
-        let is_in_sight = state.from <= now && now <= state.until();
-        let middle = state.from + state.part(2);
-        state.zoom(state.zoom.wrapping_add_signed(by), if is_in_sight { now } else { middle });
+    pub(super) fn zoom_diagram(&mut self, by: isize, player: &Player) {
+        let now = player.world().now();
+        let is_in_sight = self.from <= now && now <= self.until();
+        let middle = self.from + self.part(2);
+        self.zoom(self.zoom.wrapping_add_signed(by), if is_in_sight { now } else { middle });
     }
 
     /// Explains the message at a position, or goes to the time there.
-    pub(crate) fn press_diagram(&mut self, spot: Spot) {
-        if let Some(id) = self.message_at(spot) {
-            return self.tell_message(id);
+    pub(super) fn press_diagram(&mut self, spot: Spot, player: &mut Player, screen: &mut Screen) {
+        if let Some(id) = self.message_at(spot, player) {
+            return self.tell_message(id, player, screen);
         }
-        let state = &self.space_time;
-        let time = state.sheet(self.world()).time(state.from, spot.x.into());
-        self.drag_to(time.min(self.model.run.end().at));
-    }
-
-    /// Follows the cursor after any change, and collects the events of the visible part. Skipped while the
-    /// panel is closed.
-    pub(crate) fn follow_space_time(&mut self) {
-        if !self.is_open(Tab::SpaceTime) {
-            (self.space_time.diagram, self.space_time.is_behind) = (None, false);
-            return;
-        }
-        let (state, run) = (&mut self.space_time, &self.model.run);
-        if !state.is_pinned {
-            state.follow(run.world().now());
-        }
-        let (from, until) = state.drawing();
-        let diagram = state.diagram.get_or_insert_with(|| Box::new(SpaceTime::new(run, from, until)));
-        state.is_behind = !diagram.cover(run, from, until, MOST_STEPS);
+        let time = self.sheet(player.world()).time(self.from, spot.x.into());
+        player.drag_to(time.min(player.run.end().at));
     }
 
     /// The events in the diagram, while it is open.
-    pub fn diagram(&self) -> Option<&SpaceTime> {
-        self.space_time.diagram.as_deref()
+    pub(super) fn diagram(&self) -> Option<&SpaceTime> {
+        self.diagram.as_deref()
     }
 
     /// Whether a message has a visible arrow.
-    pub fn shows(&self, message: &Passage) -> bool {
-        !(self.space_time.hides_routine && message.is_routine)
+    pub(super) fn shows(&self, message: &Passage) -> bool {
+        !(self.hides_routine && message.is_routine)
     }
 
     /// The messages with a visible arrow between two times.
@@ -283,15 +290,15 @@ impl Page {
         self.diagram().into_iter().flat_map(SpaceTime::messages).filter(is_there)
     }
 
-    pub(crate) fn pan_to(&mut self, time: Time) {
-        self.space_time.is_pinned = true;
-        self.space_time.from = time.clamp(Time::ZERO, self.model.run.end().at);
+    pub(super) fn pan_to(&mut self, time: Time, player: &Player) {
+        self.is_pinned = true;
+        self.from = time.clamp(Time::ZERO, player.run.end().at);
     }
 
     /// The message with the arrow closest to a position, if one is close enough.
-    pub(crate) fn message_at(&self, spot: Spot) -> Option<MessageId> {
+    pub(super) fn message_at(&self, spot: Spot, player: &Player) -> Option<MessageId> {
         let diagram = self.diagram()?;
-        let (sheet, from) = (self.space_time.sheet(self.world()), self.space_time.from);
+        let (sheet, from) = (self.sheet(player.world()), self.from);
         let at = Point { x: spot.x.into(), y: spot.y.into() };
         let [first, last] = [-NEAR, NEAR].map(|near| sheet.time(from, at.x + near));
         let far = |message: &Passage| {
@@ -304,26 +311,26 @@ impl Page {
     }
 
     /// Selects a message in flight. For any other message, goes to its end and explains it.
-    pub(super) fn tell_message(&mut self, id: MessageId) {
+    pub(super) fn tell_message(&mut self, id: MessageId, player: &mut Player, screen: &mut Screen) {
         let Some(message) = self.diagram().and_then(|diagram| diagram.message(id)) else {
             return;
         };
         let (sent, end) = (message.sent, message.end);
-        if self.world().flight(id).is_some() {
-            return self.select(Selected::Message(id));
+        if player.world().flight(id).is_some() {
+            return screen.then(look::Command::SelectMessage(id));
         }
         match end {
-            Some(end) => self.tell(end.moment, None),
-            None => self.drag_to(sent),
+            Some(end) => player.tell(end.moment, None),
+            None => player.drag_to(sent),
         }
     }
 
-    pub(crate) fn walk_sendings(&mut self, forward: bool) {
+    pub(super) fn walk_sendings(&mut self, forward: bool, player: &Player) {
         let Some(diagram) = self.diagram() else {
             return;
         };
-        let (from, until) = (self.space_time.from, self.space_time.until());
-        let pointed = self.space_time.pointed.filter(|id| diagram.message(*id).is_some());
+        let (from, until) = (self.from, self.until());
+        let pointed = self.pointed.filter(|id| diagram.message(*id).is_some());
         let messages = || diagram.messages().filter(|message| self.shows(message));
         let next = match pointed {
             Some(id) if forward => messages().find(|message| id < message.id),
@@ -331,17 +338,17 @@ impl Page {
             None if forward => messages().find(|message| from <= message.sent),
             None => messages().rfind(|message| message.sent <= until),
         };
-        self.point_at(next.map(|message| (message.id, message.sent)));
+        self.point_at(next.map(|message| (message.id, message.sent)), player);
     }
 
-    pub(crate) fn walk_lanes(&mut self, down: bool) {
+    pub(super) fn walk_lanes(&mut self, down: bool, player: &Player) {
         let Some(diagram) = self.diagram() else {
             return;
         };
-        let Some(here) = self.space_time.pointed.and_then(|id| diagram.message(id)) else {
-            return self.walk_sendings(down);
+        let Some(here) = self.pointed.and_then(|id| diagram.message(id)) else {
+            return self.walk_sendings(down, player);
         };
-        let sheet = self.space_time.sheet(self.world());
+        let sheet = self.sheet(player.world());
         let lane = sheet.lane(here.from);
         let is_further = |other: usize| if down { lane < other } else { other < lane };
         let others = diagram.messages().filter(|message| self.shows(message));
@@ -351,30 +358,31 @@ impl Page {
             (sheet.lane(message.from).abs_diff(lane), time)
         };
         // The next lane with a message around that time.
-        let is_near = |message: &&Passage| far(message).1 <= self.space_time.span().as_micros();
+        let is_near = |message: &&Passage| far(message).1 <= self.span().as_micros();
         let next = others.filter(is_near).min_by_key(|message| far(message));
-        self.point_at(next.map(|message| (message.id, message.sent)));
+        self.point_at(next.map(|message| (message.id, message.sent)), player);
     }
 
     /// Scrolls to the selected message.
-    fn point_at(&mut self, found: Option<(MessageId, Time)>) {
+    fn point_at(&mut self, found: Option<(MessageId, Time)>, player: &Player) {
         let Some((id, sent)) = found else {
             return;
         };
-        let state = &mut self.space_time;
-        state.pointed = Some(id);
-        if sent < state.from || state.until() < sent {
-            let third = state.part(3);
-            self.pan_to(sent - third);
+        self.pointed = Some(id);
+        if sent < self.from || self.until() < sent {
+            let third = self.part(3);
+            self.pan_to(sent - third, player);
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use player::Speed;
+
     use super::*;
-    use crate::features::{look, space_time, time};
-    use crate::settings::Speed;
+    use crate::features::shared::options::Options;
+    use crate::features::{Page, look, space_time, time};
 
     fn update(page: &mut Page, action: impl Into<Command>) {
         page.update(action, &mut Vec::new());
@@ -397,7 +405,7 @@ mod tests {
     }
 
     fn known(page: &mut Page) {
-        while page.space_time.is_behind() {
+        while page.features.space_time.is_behind() {
             update(page, Command::Time(time::Command::Pass(0)));
         }
     }
@@ -406,18 +414,18 @@ mod tests {
     fn the_diagram_follows_the_cursor_until_the_visitor_scrolls() {
         let mut page = page();
         let is_in_sight = |page: &Page| {
-            let (now, state) = (page.world().now(), &page.space_time);
+            let (now, state) = (page.world().now(), &page.features.space_time);
             state.from <= now && now <= state.until()
         };
         assert!(is_in_sight(&page));
         for _ in 0..6 {
             look(&mut page, space_time::Command::Earlier);
         }
-        let from = page.space_time.from;
-        assert!(!is_in_sight(&page) && page.space_time.is_pinned);
+        let from = page.features.space_time.from;
+        assert!(!is_in_sight(&page) && page.features.space_time.is_pinned);
         update(&mut page, Command::Time(time::Command::Play));
         update(&mut page, Command::Time(time::Command::Pass(20_000)));
-        assert_eq!(page.space_time.from, from, "the visible part does not move");
+        assert_eq!(page.features.space_time.from, from, "the visible part does not move");
         look(&mut page, space_time::Command::ToCursor);
         assert!(is_in_sight(&page));
         for action in
@@ -432,21 +440,22 @@ mod tests {
                 assert!(is_in_sight(&page));
             }
         }
-        assert_eq!(page.space_time.can_zoom(), (true, false));
+        assert_eq!(page.features.space_time.can_zoom(), (true, false));
     }
 
     #[test]
     fn live_and_replayed_events_are_the_same_and_a_closed_panel_costs_nothing() {
         let mut page = page();
         known(&mut page);
-        let diagram = page.diagram().expect("it is open");
+        let diagram = page.features.space_time.diagram().expect("it is open");
         let listened: Vec<Passage> = diagram.messages().cloned().collect();
         assert!(20 < listened.len(), "{}", listened.len());
         update(&mut page, Command::Look(look::Command::Open(Tab::Why)));
-        assert!(page.diagram().is_none() && !page.space_time.is_behind());
+        assert!(page.features.space_time.diagram().is_none() && !page.features.space_time.is_behind());
         update(&mut page, Command::Look(look::Command::Open(Tab::SpaceTime)));
         known(&mut page);
-        let replayed: Vec<Passage> = page.diagram().expect("it is open").messages().cloned().collect();
+        let replayed: Vec<Passage> =
+            page.features.space_time.diagram().expect("it is open").messages().cloned().collect();
         assert_eq!(replayed, listened);
     }
 
@@ -455,24 +464,29 @@ mod tests {
         let mut page = page();
         look(&mut page, space_time::Command::Measure(600, 240));
         known(&mut page);
-        let (sheet, from) = (page.space_time.sheet(page.world()), page.space_time.from);
-        let diagram = page.diagram().expect("it is open");
+        let (sheet, from) = (page.features.space_time.sheet(page.world()), page.features.space_time.from);
+        let diagram = page.features.space_time.diagram().expect("it is open");
         let seen = diagram.messages().rfind(|message| message.end.is_some() && from <= message.sent);
         let arrived = seen.expect("a heartbeat comes every 50 ms").clone();
         let [a, b] = sheet.arrow(&arrived, from, diagram);
         let spot = Spot { x: ((a.x + b.x) / 2.0) as i32, y: ((a.y + b.y) / 2.0) as i32 };
         look(&mut page, space_time::Command::Hover(Some(spot)));
-        let pointed = page.space_time.pointed.expect("an arrow is there");
+        let pointed = page.features.space_time.pointed.expect("an arrow is there");
         look(&mut page, space_time::Command::Press(spot));
-        let end = page.diagram().and_then(|diagram| diagram.message(pointed)).and_then(|message| message.end);
-        assert_eq!(page.why.story().map(|story| story.moment), end.map(|end| end.moment));
-        assert_eq!(Some(page.model.run.moment()), end.map(|end| end.moment));
+        let end = page
+            .features
+            .space_time
+            .diagram()
+            .and_then(|diagram| diagram.message(pointed))
+            .and_then(|message| message.end);
+        assert_eq!(page.spotlight.story().map(|story| story.moment), end.map(|end| end.moment));
+        assert_eq!(Some(page.run.moment()), end.map(|end| end.moment));
         // Go back to when it was in flight.
         update(&mut page, Command::Time(time::Command::PreviousEvent));
         assert!(page.world().flight(pointed).is_some());
-        page.space_time.pointed = Some(pointed);
+        page.features.space_time.pointed = Some(pointed);
         look(&mut page, space_time::Command::Tell);
-        assert_eq!(page.model.selection, Some(Selected::Message(pointed)));
+        assert_eq!(page.selection, Some(Selected::Message(pointed)));
     }
 
     #[test]
@@ -482,18 +496,22 @@ mod tests {
         let mut seen: Vec<MessageId> = Vec::new();
         for _ in 0..8 {
             look(&mut page, space_time::Command::Walk(false));
-            seen.extend(page.space_time.pointed);
+            seen.extend(page.features.space_time.pointed);
             known(&mut page);
         }
         assert!(seen.len() == 8 && seen.is_sorted_by(|one, next| next < one), "{seen:?}");
         look(&mut page, space_time::Command::Walk(true));
-        assert_eq!(page.space_time.pointed, Some(seen[6]));
+        assert_eq!(page.features.space_time.pointed, Some(seen[6]));
         look(&mut page, space_time::Command::Heartbeats);
-        page.space_time.pointed = None;
+        page.features.space_time.pointed = None;
         look(&mut page, space_time::Command::Walk(false));
-        let diagram = page.diagram().expect("it is open");
+        let diagram = page.features.space_time.diagram().expect("it is open");
         assert!(
-            page.space_time.pointed.and_then(|id| diagram.message(id)).is_none_or(|told| !told.is_routine)
+            page.features
+                .space_time
+                .pointed
+                .and_then(|id| diagram.message(id))
+                .is_none_or(|told| !told.is_routine)
         );
     }
 }

@@ -3,6 +3,7 @@
 use experiment::{Ending, Passage, SpaceTime, SpaceTimeMark, SpaceTimeMarkKind, Stretch, What};
 use sim::{LossCause, Status, sorted_places};
 
+use super::State;
 use super::state::Sheet;
 use crate::features::prelude::*;
 
@@ -10,8 +11,8 @@ use crate::features::prelude::*;
 const MOST_LINES: usize = 60;
 
 /// The message under the pointer.
-pub(super) fn pointed(page: &Page) -> String {
-    let message = page.space_time.pointed.and_then(|id| page.diagram()?.message(id));
+pub(super) fn pointed(room: &Room<State>) -> String {
+    let message = room.own.pointed.and_then(|id| room.own.diagram()?.message(id));
     message.map_or_else(String::new, tell)
 }
 
@@ -36,11 +37,11 @@ pub(super) fn note(diagram: &SpaceTime, sheet: Sheet, [all, drawn]: [usize; 2], 
 
 /// The events in the visible part, in the order of time. Marks take precedence over messages if there is
 /// not enough room.
-pub(super) fn list(page: &Page) -> Vec<String> {
-    let Some(diagram) = page.diagram() else {
+pub(super) fn list(room: &Room<State>) -> Vec<String> {
+    let Some(diagram) = room.own.diagram() else {
         return Vec::new();
     };
-    let (from, until) = (page.space_time.from, page.space_time.until());
+    let (from, until) = (room.own.from, room.own.until());
     let is_in = |at: Time| from <= at && at <= until;
     let marks =
         diagram.marks().filter(|mark| is_in(mark.moment.at)).map(|mark| (mark.moment.at, mark_told(mark)));
@@ -50,11 +51,11 @@ pub(super) fn list(page: &Page) -> Vec<String> {
             || message.end.is_some_and(|end| end.lost.is_some() && is_in(end.moment.at))
     };
     let mut messages = diagram.messages().filter(tells);
-    let room = MOST_LINES - lines.len();
-    lines.extend(messages.by_ref().take(room).map(|message| (message.sent, tell(message))));
+    let free = MOST_LINES - lines.len();
+    lines.extend(messages.by_ref().take(free).map(|message| (message.sent, tell(message))));
     let left = messages.count();
     let order = sorted_places(lines.iter().map(|(at, _)| at.as_micros()));
-    let now = page.world().now();
+    let now = room.world().now();
     let line = |place: usize| {
         let (at, words) = &lines[place];
         let ahead = if now < *at { ", after the cursor" } else { "" };

@@ -2,9 +2,10 @@
 
 use raft::Timer;
 
-use super::ring::{Point, px, translate};
+use super::ring::translate;
 use crate::features::prelude::*;
-use crate::features::time::Pace;
+use crate::features::shared::pace::Pace;
+use crate::ui::point::{Point, px};
 use crate::ui::{Movement, moving};
 
 /// The remaining part of a time.

@@ -1,8 +1,9 @@
 //! The toolbar of the stage, with the controls for the network and the chosen link.
 
-use super::Tool;
+use super::{State, Tool};
 use crate::features::prelude::*;
-use crate::features::{Offered, look, stage};
+use crate::features::shared::offer::Offered;
+use crate::features::{look, stage};
 
 /// The toolbar.
 #[derive(Clone, PartialEq)]
@@ -18,15 +19,16 @@ pub(crate) struct Bar {
 }
 
 /// The current toolbar.
-pub(crate) fn bar(page: &Page) -> Bar {
+pub(crate) fn bar(room: &Room<State>) -> Bar {
     use stage::Command::{Choose, Cut, HealAll, Part, PutAway, Send};
     let all = [Send, Cut, Choose, Part, PutAway, HealAll];
-    let world = page.world();
-    let link = page.stage.link.filter(|(_, high)| world.host(*high).is_some());
+    let world = room.world();
+    let client = world.clients().iter().find(|client| client.id() == room.request.client);
+    let link = room.own.link.filter(|(_, high)| world.host(*high).is_some());
     Bar {
-        buttons: all.into_iter().filter_map(|command| page.offered_if_present(command)).collect(),
-        hint: page.stage.tool.map(hint),
-        waiting: page.queued(),
+        buttons: all.into_iter().filter_map(|command| room.offered_if_present(command)).collect(),
+        hint: room.own.tool.map(hint),
+        waiting: client.map_or(0, sim::Client::waiting),
         link: link.map(|(low, high)| {
             [(low, high), (high, low)].map(|(from, to)| (from, to, world.link(from, to).cut))
         }),

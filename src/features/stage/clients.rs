@@ -3,8 +3,9 @@
 use experiment::{Asked, End, Operations};
 use sim::{Answer, Operation};
 
-use super::ring::{Point, Ring, px, translate};
+use super::ring::{Ring, translate};
 use crate::features::prelude::*;
+use crate::ui::point::{Point, px};
 
 /// The latest request of each client, but only one for each server: there is no room for more.
 pub(super) fn draw_clients(operations: &Operations, ring: Ring) -> Html {

@@ -1,10 +1,11 @@
 //! Partitions, links and requests in the picture of the cluster.
 
+use player::servers::{all_of, is_any_cut};
 use sim::{LinkAction, Links};
 
-use super::Tool;
+use super::tools::{change_links, cut_across, part, turn_between};
+use super::{State, Tool};
 use crate::features::prelude::*;
-use crate::model::servers::{all_of, is_any_cut};
 
 commands! {
     "stage", "Network" {
@@ -35,55 +36,64 @@ commands! {
         Split(ServerSet) = button("part", "Partition", "Separate the selected servers");
         /// Heal all links between a group and the others.
         Rejoin(ServerSet) = one_of(&["heal-all"]);
+        /// Use the tool on a server.
+        Pick(ServerId);
+        /// Put the tool and the chosen link away.
+        Clear;
     }
 }
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
-        let alone = || Offer::unless(page.world().hosts().len() < 2, "There is only one server");
-        match (self, page.stage.tool) {
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        let alone = || Offer::unless(room.world().hosts().len() < 2, "There is only one server");
+        match (self, room.own.tool) {
             (Command::Choose, Some(Tool::Part(_))) | (Command::Cut, Some(Tool::Cut(_))) => Offer::Absent,
             (Command::Choose | Command::Cut, _) => alone(),
             (Command::Part, Some(Tool::Part(chosen))) => {
-                let is_some = !chosen.is_empty() && chosen != all_of(page.world());
+                let is_some = !chosen.is_empty() && chosen != all_of(room.world());
                 let how = "Select one or more servers, but not all. Click them or press their numbers";
                 Offer::unless(!is_some, how)
             }
             (Command::Part, _) => Offer::Absent,
-            (Command::PutAway, tool) => Offer::present(tool.is_some()),
-            (Command::HealAll, _) => Offer::unless(!is_any_cut(page.world()), "No link is cut"),
-            (Command::TurnForth | Command::TurnBack, _) => Offer::present(page.stage.link.is_some()),
+            (Command::Clear, tool) => Offer::present(tool.is_some() || room.own.link.is_some()),
+            (Command::PutAway | Command::Pick(_), tool) => Offer::present(tool.is_some()),
+            (Command::HealAll, _) => Offer::unless(!is_any_cut(room.world()), "No link is cut"),
+            (Command::TurnForth | Command::TurnBack, _) => Offer::present(room.own.link.is_some()),
             _ => Offer::Yes,
         }
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, _: &mut Vec<Effect>) {
+    fn missing(&self, room: &Room<State>) -> Option<&'static str> {
+        (*self == Command::Send).then(|| room.screen.allowed.missing_for_request(room))?
+    }
+
+    fn run(self, own: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
-            Command::Send => page.send(page.selected_server()),
-            Command::Choose => page.stage.tool = Some(Tool::Part(ServerSet::EMPTY)),
-            Command::Cut => page.stage.tool = Some(Tool::Cut(None)),
-            Command::PutAway => page.stage.tool = None,
+            Command::Send => player.send(player.selected_server()),
+            Command::Choose => own.tool = Some(Tool::Part(ServerSet::EMPTY)),
+            Command::Cut => own.tool = Some(Tool::Cut(None)),
+            Command::PutAway => own.tool = None,
+            Command::Clear => (own.tool, own.link) = (None, None),
+            Command::Pick(server) => own.use_tool(server, player),
             Command::Part => {
-                if let Some(Tool::Part(chosen)) = page.stage.tool.take() {
-                    page.part(chosen);
+                if let Some(Tool::Part(chosen)) = own.tool.take() {
+                    part(chosen, player);
                 }
             }
-            Command::Split(group) => page.part(group),
-            Command::Stroke(crossed) => page.cut_across(&crossed),
-            Command::TurnLink(one, other) => page.turn_link(one, other),
+            Command::Split(group) => part(group, player),
+            Command::Stroke(crossed) => cut_across(&crossed, player),
+            Command::TurnLink(one, other) => own.turn_link(one, other, player),
             Command::TurnForth | Command::TurnBack => {
-                if let Some((low, high)) = page.stage.link {
+                if let Some((low, high)) = own.link {
                     let (from, to) = if self == Command::TurnForth { (low, high) } else { (high, low) };
-                    page.turn_between(from, to, false);
+                    turn_between(from, to, false, player);
                 }
             }
             Command::Rejoin(group) => {
-                let others = all_of(page.world()).difference(group);
-                page.change_links(Links { from: group, to: others, both_ways: true }, LinkAction::Heal);
+                let others = all_of(player.world()).difference(group);
+                change_links(Links { from: group, to: others, both_ways: true }, LinkAction::Heal, player);
             }
-            Command::HealAll => page.change_links(Links::ALL, LinkAction::Heal),
+            Command::HealAll => change_links(Links::ALL, LinkAction::Heal, player),
         }
     }
 }

@@ -1,15 +1,13 @@
 //! Everything that the stage depends on besides the world, and what its parts share.
 
 use experiment::Feed;
+use player::{Changed, Commits, Dropped, Lit};
 use sim::{Flight, MessageId};
 
-use super::Tool;
 use super::traffic::Traffic;
-use crate::features::message::Dropped;
+use super::{State, Tool};
 use crate::features::prelude::*;
-use crate::model::Changed;
-use crate::model::commits::Commits;
-use crate::model::lit::Lit;
+use crate::features::shared::pace::Pace;
 use crate::platform::keyboard;
 
 /// How far a message travels that will be lost, in thousandths of its path.
@@ -18,8 +16,10 @@ pub(super) const LOST_AFTER: u64 = 600;
 /// Everything that the stage depends on besides the world.
 #[derive(Clone, Copy)]
 pub(crate) struct Gaze<'a> {
-    /// What applies to all pictures: the open lesson, and the visitor's preferences.
-    pub(crate) page: &'a Page,
+    /// What applies to all pictures: the time, and the open lesson.
+    pub(crate) player: &'a Player,
+    pub(crate) pace: Option<Pace>,
+    pub(crate) reduced_motion: bool,
     pub(crate) selection: Option<Selected>,
     pub(crate) lit: &'a Lit,
     pub(crate) tool: Option<Tool>,
@@ -39,21 +39,38 @@ pub(crate) struct Gaze<'a> {
 }
 
 impl<'a> Gaze<'a> {
-    /// The view that the model has of its world.
-    pub(crate) fn of(page: &'a Page) -> Gaze<'a> {
-        let is_fast = page.time.is_playing() && (!page.time.speed.is_readable() || page.is_hurrying());
+    /// A player's world, without any tools.
+    pub(crate) fn at(player: &'a Player) -> Gaze<'a> {
         Gaze {
-            page,
-            selection: page.model.selection,
-            lit: page.lit(),
-            tool: page.stage.tool,
-            link: page.stage.link,
-            feed: page.model.run.feed(),
-            commits: Commits::of(&page.model.run),
-            dropped: page.message.dropped(&page.model.run),
-            traffic: is_fast.then_some(&page.stage.traffic),
-            changed: Some(&page.model.changed),
-            is_plain: page.is_plain(),
+            player,
+            pace: None,
+            reduced_motion: false,
+            selection: player.selection,
+            lit: player.spotlight.lit(),
+            tool: None,
+            link: None,
+            feed: player.run.feed(),
+            commits: Commits::of(&player.run),
+            dropped: None,
+            traffic: None,
+            changed: None,
+            is_plain: player.is_plain(),
+        }
+    }
+
+    /// The same as the visitor sees it.
+    pub(crate) fn of(room: &Room<'a, State>) -> Gaze<'a> {
+        let (own, player, screen) = (room.own, room.player, room.screen);
+        let is_fast = player.is_playing() && (!player.speed().is_readable() || player.is_hurrying());
+        Gaze {
+            pace: screen.pace,
+            reduced_motion: screen.reduced_motion,
+            tool: own.tool,
+            link: own.link,
+            dropped: own.dropped(&player.run),
+            traffic: is_fast.then_some(&own.traffic),
+            changed: Some(&player.changed),
+            ..Gaze::at(player)
         }
     }
 
@@ -75,7 +92,7 @@ pub(super) fn progress(now: Time, gaze: Gaze<'_>, id: MessageId, flight: &Flight
     if flight.waits {
         return 1_000;
     }
-    if gaze.page.look.reduced_motion {
+    if gaze.reduced_motion {
         // Messages that do not move are offset, so that they do not overlap.
         return [500, 360, 640][(id.0 % 3) as usize];
     }

@@ -1,14 +1,15 @@
 //! Partitions: an island around each group of connected servers, labelled with what the group can do, and a
 //! gap between the groups.
 
+use player::servers::{able, decides, sides};
 use raft::{Flaw, ServerId, ServerSet};
 use sim::{Host, Status, World};
 use yew::prelude::*;
 
 use super::gaze::pressed;
-use super::ring::{Point, Ring, Way, px, translate};
+use super::ring::{Ring, Way, translate};
 use crate::features::{Command, stage};
-use crate::model::servers::all_of;
+use crate::ui::point::{Point, px};
 
 /// A group of servers that can only reach each other.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -45,48 +46,17 @@ pub(super) enum Seen {
 
 /// The groups, if there are several.
 pub(crate) fn groups(world: &World) -> Vec<Group> {
-    let mut rest = all_of(world);
-    let mut groups = Vec::new();
-    while let Some(first) = rest.iter().next() {
-        let servers = reached_from(world, first);
-        groups.push(group(world, servers));
-        rest = rest.difference(servers);
-    }
-    if groups.len() < 2 { Vec::new() } else { groups }
-}
-
-/// All servers, as if every link worked.
-pub(crate) fn whole(world: &World) -> Group {
-    group(world, all_of(world))
-}
-
-/// All servers that are connected with this one, directly or through others.
-fn reached_from(world: &World, first: ServerId) -> ServerSet {
-    let mut reached: ServerSet = [first].into_iter().collect();
-    loop {
-        let linked = |server: &ServerId| {
-            reached.iter().any(|other| {
-                other == *server || !world.link(other, *server).cut || !world.link(*server, other).cut
-            })
-        };
-        let more: ServerSet = all_of(world).iter().filter(linked).collect();
-        if more == reached {
-            return reached;
-        }
-        reached = more;
-    }
+    sides(world).into_iter().map(|servers| group(world, servers)).collect()
 }
 
 fn group(world: &World, servers: ServerSet) -> Group {
     let hosts = || world.hosts().iter().filter(move |host| servers.contains(host.id()));
-    let able: ServerSet =
-        hosts().filter(|host| host.server().is_some() && !host.is_paused()).map(Host::id).collect();
-    let decides = hosts().any(|host| able.contains(host.id()) && host.membership().is_quorum(able));
+    let able = able(world, servers);
     let leads = hosts().find(|host| host.status() == Status::Leader);
     let membership = hosts().max_by_key(|host| host.term()).map(Host::membership).unwrap_or_default();
     let voters = membership.voters.union(membership.outgoing);
     let standing = match leads {
-        _ if decides => Standing::Decides,
+        _ if decides(world, servers) => Standing::Decides,
         Some(_) if world.setup().flaws().has(Flaw::CommitWithoutQuorum) => Standing::Flawed,
         Some(leader) => Standing::LeadsInVain(leader.id()),
         None => Standing::NoLeader,
@@ -95,11 +65,6 @@ fn group(world: &World, servers: ServerSet) -> Group {
 }
 
 impl Group {
-    /// Whether it can elect a leader and commit entries.
-    pub(crate) fn decides(&self) -> bool {
-        self.standing == Standing::Decides
-    }
-
     /// The number of voters in the group: *2 of 5*.
     fn share(&self) -> String {
         let cut_off = if self.servers.len() == 1 { "cut off: " } else { "" };

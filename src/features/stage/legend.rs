@@ -2,52 +2,60 @@
 //! cluster, so they always look the same.
 
 use raft::Role;
-use sim::{ServerAction, Status};
+use sim::{ServerAction, Setup, Status};
 
 use super::arc::{Left, arc, timeout};
 use super::gaze::Gaze;
 use super::message::{MessageView, draw_message};
-use super::ring::{Point, Ring, px};
+use super::ring::Ring;
 use super::server::draw_server;
 use super::{server, shape};
 use crate::features::prelude::*;
-use crate::features::time;
+use crate::ui::point::{Point, px};
 
 /// The meaning of a symbol, and how to find it in a cluster.
-type Symbol = (&'static str, fn(&Page) -> Option<Html>);
+type Symbol = (&'static str, fn(&Player) -> Option<Html>);
 
 const SYMBOLS: [Symbol; 8] = [
-    ("Leader. The number and the colour are its term.", |page| draw_host(page, Status::Leader)),
-    ("Follower. The arc shows how long it will still wait for a leader.", |page| {
-        page.world().leader().and_then(|_| draw_host(page, Status::Follower))
+    ("Leader. The number and the colour are its term.", |player| draw_host(player, Status::Leader)),
+    ("Follower. The arc shows how long it will still wait for a leader.", |player| {
+        player.world().leader().and_then(|_| draw_host(player, Status::Follower))
     }),
-    ("Candidate. Each dot is a server, and is filled once that server has voted for it.", |page| {
-        draw_host(page, Status::Candidate)
+    ("Candidate. Each dot is a server, and is filled once that server has voted for it.", |player| {
+        draw_host(player, Status::Candidate)
     }),
-    ("Crashed server.", |page| draw_host(page, Status::Crashed)),
-    ("A candidate asks for a vote. The answer is ✓ or ✕.", |page| draw_flight(page, "vote ask")),
-    ("The leader sends entries.", |page| draw_flight(page, "append")),
-    ("Heartbeat: a message without entries.", |page| draw_flight(page, "append heartbeat")),
-    ("A follower answers the leader: ✓ or ✕.", |page| draw_flight(page, "ack yes")),
+    ("Crashed server.", |player| draw_host(player, Status::Crashed)),
+    ("A candidate asks for a vote. The answer is ✓ or ✕.", |player| draw_flight(player, "vote ask")),
+    ("The leader sends entries.", |player| draw_flight(player, "append")),
+    ("Heartbeat: a message without entries.", |player| draw_flight(player, "append heartbeat")),
+    ("A follower answers the leader: ✓ or ✕.", |player| draw_flight(player, "ack yes")),
 ];
 
 /// The symbols with their meanings.
-pub(crate) fn symbols() -> Vec<(Html, &'static str)> {
+pub(crate) fn symbols() -> Html {
+    html! {
+        for (drawing, meaning) in drawn() {
+            <li>{ drawing }<span>{ meaning }</span></li>
+        }
+    }
+}
+
+fn drawn() -> Vec<(Html, &'static str)> {
     /// More events than it takes until all symbols have appeared.
     const MOST_EVENTS: usize = 400;
-    let options = Options { load: Some(Duration::from_millis(50)), ..Options::default() };
-    let mut page = Page::new(&options, 1, Vec::new());
+    let mut player =
+        Player::new(Setup { seed: 1, load_interval: Some(Duration::from_millis(50)), ..Setup::default() });
     let mut found = SYMBOLS.map(|_| None);
     for _ in 0..MOST_EVENTS {
         for (drawing, (_, draw)) in found.iter_mut().zip(&SYMBOLS) {
-            *drawing = drawing.take().or_else(|| draw(&page));
+            *drawing = drawing.take().or_else(|| draw(&player));
         }
         if found.iter().all(Option::is_some) {
             break;
         }
-        match follower_to_crash(&page) {
-            Some(follower) => page.act(sim::Action::Server(follower, ServerAction::Crash)),
-            None => page.update(Command::Time(time::Command::NextEvent), &mut Vec::new()),
+        match follower_to_crash(&player) {
+            Some(follower) => player.act(sim::Action::Server(follower, ServerAction::Crash)),
+            None => player.next_event(),
         }
     }
     let found = found.into_iter().zip(SYMBOLS);
@@ -55,21 +63,21 @@ pub(crate) fn symbols() -> Vec<(Html, &'static str)> {
 }
 
 /// A follower, if the cluster has a leader and no server has crashed yet.
-fn follower_to_crash(page: &Page) -> Option<ServerId> {
-    let find = |status| page.world().hosts().iter().find(|host| host.status() == status).map(Host::id);
+fn follower_to_crash(player: &Player) -> Option<ServerId> {
+    let find = |status| player.world().hosts().iter().find(|host| host.status() == status).map(Host::id);
     find(Status::Follower).filter(|_| find(Status::Leader).is_some() && find(Status::Crashed).is_none())
 }
 
 /// The first server with this status, without its name. A candidate needs a vote besides its own.
-fn draw_host(page: &Page, status: Status) -> Option<Html> {
+fn draw_host(player: &Player, status: Status) -> Option<Html> {
     let has_votes = |host: &Host| match host.server().map(raft::Server::role) {
         Some(Role::Candidate(candidate)) => 1 < candidate.granted().len(),
         _ => true,
     };
-    let world = page.world();
+    let world = player.world();
     let host = world.hosts().iter().find(|host| host.status() == status && has_votes(host))?;
     let ring = Ring::new([host.id()].into_iter().collect());
-    let view = server::view(world, host, ring, Gaze { changed: None, ..Gaze::of(page) });
+    let view = server::view(world, host, ring, Gaze::at(player));
     let left = timeout(world, host).map(|left| Left::Part(left.part()));
     Some(drawing(
         ring.body + 10.0,
@@ -83,9 +91,10 @@ fn draw_host(page: &Page, status: Status) -> Option<Html> {
 }
 
 /// The first message in flight with a shape of this class.
-fn draw_flight(page: &Page, class: &str) -> Option<Html> {
-    let (id, flight) = page.world().flights().find(|(_, flight)| shape::of(&flight.packet).class == class)?;
-    let ring = Ring::new(page.world().hosts().iter().map(Host::id).collect());
+fn draw_flight(player: &Player, class: &str) -> Option<Html> {
+    let (id, flight) =
+        player.world().flights().find(|(_, flight)| shape::of(&flight.packet).class == class)?;
+    let ring = Ring::new(player.world().hosts().iter().map(Host::id).collect());
     let view = MessageView {
         id,
         flight: flight.clone(),
@@ -110,7 +119,7 @@ mod tests {
 
     #[test]
     fn the_help_shows_every_symbol() {
-        let meanings: Vec<&str> = symbols().into_iter().map(|(_, meaning)| meaning).collect();
+        let meanings: Vec<&str> = drawn().into_iter().map(|(_, meaning)| meaning).collect();
         assert_eq!(meanings, SYMBOLS.map(|(meaning, _)| meaning));
     }
 }

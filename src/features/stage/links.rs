@@ -6,8 +6,10 @@ use yew::prelude::*;
 
 use super::gaze::{Gaze, pressed};
 use super::islands::Group;
-use super::ring::{Point, Ring, Way, px, translate, turn};
-use crate::features::{Command, stage, world as dials};
+use super::ring::{Ring, Way, translate, turn};
+use crate::features::shared::dial;
+use crate::features::{Command, stage};
+use crate::ui::point::{Point, px};
 
 /// All links.
 #[derive(Clone, PartialEq, Default, Debug)]
@@ -78,11 +80,7 @@ fn link(world: &World, groups: &[Group], gaze: Gaze<'_>, a: &Host, b: &Host) -> 
 
 fn way(world: &World, from: &Host, to: &Host) -> WayView {
     let link = world.link(from.id(), to.id());
-    WayView {
-        cut: link.cut,
-        faults: dials::faults(link, world.setup().latency),
-        snapshot: snapshot(from, to),
-    }
+    WayView { cut: link.cut, faults: dial::faults(link, world.setup().latency), snapshot: snapshot(from, to) }
 }
 
 /// The progress of a snapshot from a leader to a follower.

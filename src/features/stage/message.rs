@@ -3,10 +3,11 @@
 use sim::{Flight, MessageId};
 
 use super::gaze::pressed;
-use super::ring::{Point, px, translate, turn};
+use super::ring::{translate, turn};
 use super::shape;
 use crate::features::look;
 use crate::features::prelude::*;
+use crate::ui::point::{Point, px};
 
 /// A message in flight, except where it is.
 #[derive(Clone, PartialEq)]

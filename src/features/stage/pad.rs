@@ -2,9 +2,10 @@
 
 use web_sys::Element;
 
-use super::ring::{Point, Ring, px};
+use super::ring::Ring;
 use crate::features::prelude::*;
 use crate::features::stage;
+use crate::ui::point::{Point, px};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct PadProps {

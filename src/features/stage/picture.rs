@@ -4,20 +4,23 @@ use sim::{Flight, MessageId};
 
 use super::arc::{Left, Remaining, arc, timeout};
 use super::bar::tools;
-pub(crate) use super::bar::{Bar, bar};
 use super::clients::draw_clients;
 use super::gaze::{Gaze, LOST_AFTER, progress};
 use super::islands::{Group, Seen};
 use super::links::LinksView;
 use super::message::{MessageView, draw_message};
 use super::pad::Pad;
-use super::ring::{Point, Ring, Way, px, translate};
+use super::ring::{Ring, Way, translate};
 use super::server::ServerView;
 use super::traces::LossView;
 use super::{islands, links, plain, server, shape, traces};
 use crate::features::prelude::*;
-use crate::features::time::Pace;
+use crate::features::shared::pace::Pace;
+use crate::features::shared::pane::{Backdrop, Drawing};
+use crate::ui::point::{Point, px};
 use crate::ui::{Movement, keyed, memo, moving};
+
+pub(crate) use super::bar::{Bar, bar};
 
 /// The parts of the stage that only change when something happens.
 #[derive(Clone, PartialEq)]
@@ -69,7 +72,7 @@ pub(crate) fn ground(world: &World, gaze: Gaze<'_>) -> Ground {
         links: links::view(world, &groups, gaze),
         servers: hosts.iter().map(|host| server::view(world, host, ring, gaze)).collect(),
         seen: match gaze.is_plain {
-            _ if gaze.page.waits_for_answer() => Seen::Servers,
+            _ if gaze.player.waits_for_answer() => Seen::Servers,
             true => Seen::Share,
             false => Seen::Everything,
         },
@@ -81,9 +84,9 @@ pub(crate) fn ground(world: &World, gaze: Gaze<'_>) -> Ground {
 
 /// The moving parts, on a known background.
 pub(crate) fn view_on(ground: Rc<Ground>, world: &World, gaze: Gaze<'_>) -> PictureView {
-    let (hosts, ring, page) = (world.hosts(), ground.ring, gaze.page);
+    let (hosts, ring, player) = (world.hosts(), ground.ring, gaze.player);
     // The other branch may have ended earlier.
-    let pace = page.time.pace.filter(|_| world.now() == page.world().now());
+    let pace = gaze.pace.filter(|_| world.now() == player.world().now());
     let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), pace));
     let losses = match gaze.traffic {
         None => traces::losses(world, gaze, ring, &ground.groups),
@@ -92,7 +95,7 @@ pub(crate) fn view_on(ground: Rc<Ground>, world: &World, gaze: Gaze<'_>) -> Pict
     PictureView {
         ground,
         timers: match gaze.is_plain {
-            true if page.world().leader().is_some() && !page.lesson.reading.explains_timers() => Vec::new(),
+            true if player.world().leader().is_some() && !player.reading.explains_timers() => Vec::new(),
             true => plain::timers(world).map(left).collect(),
             false => hosts.iter().filter_map(|host| Some(left((host, timeout(world, host)?)))).collect(),
         },
@@ -104,8 +107,8 @@ pub(crate) fn view_on(ground: Rc<Ground>, world: &World, gaze: Gaze<'_>) -> Pict
             _ => String::new(),
         },
         chain: traces::draw_chain(&gaze.lit.arrows, ring),
-        clients: match gaze.is_plain && page.has_scenario() {
-            true => draw_clients(page.model.run.operations(), ring),
+        clients: match gaze.is_plain && player.has_scenario() {
+            true => draw_clients(player.run.operations(), ring),
             false => Html::default(),
         },
     }
@@ -120,7 +123,7 @@ pub(super) struct Course {
 
 impl Course {
     fn of(way: Way, id: MessageId, flight: &Flight, now: Time, gaze: Gaze<'_>, pace: Option<Pace>) -> Course {
-        let stands = flight.waits || flight.held.is_some() || gaze.page.look.reduced_motion;
+        let stands = flight.waits || flight.held.is_some() || gaze.reduced_motion;
         let Some(pace) = pace.filter(|_| !stands) else {
             return Course { place: way.at(progress(now, gaze, id, flight)), movement: None };
         };
@@ -279,6 +282,34 @@ fn above((ground, on): &(Rc<Ground>, Callback<Command>)) -> Html {
                 { memo(islands::draw_tears, (ground.groups.clone(), ring, ground.is_plain, on.clone())) }
             }
         </g>
+    }
+}
+
+/// The picture of the cluster, on a background that only changes with an event or a lease.
+pub(crate) const PANE: Pane = Pane::new(Follows::Actions, |hall, _| {
+    let ground = Rc::new(ground(hall.world(), Gaze::of(&hall.enter())));
+    Drawing::Moving(Box::new(Scenery { ground, of: depends_on(hall.world()) }))
+});
+
+struct Scenery {
+    ground: Rc<Ground>,
+    of: (u64, ServerSet),
+}
+
+fn depends_on(world: &World) -> (u64, ServerSet) {
+    (world.events(), lease_holders(world))
+}
+
+impl Backdrop for Scenery {
+    fn fits(&self, hall: &Hall) -> bool {
+        self.of == depends_on(hall.world())
+    }
+
+    fn show(&self, hall: &Hall, on: &Callback<Command>) -> Html {
+        let hall = hall.enter();
+        let view = view_on(self.ground.clone(), hall.world(), Gaze::of(&hall));
+        let bar = (hall.scene == Scene::Full && !hall.presents).then(|| bar(&hall));
+        memo(picture, PictureProps { view, bar, on: on.clone() })
     }
 }
 

@@ -1,14 +1,15 @@
 //! A server as beginners see it: who leads, and which values it has stored. Terms, votes and roles appear in the lessons
 //! that explain them.
 
+use player::Touch;
 use raft::{Command, Entry, Term};
 use sim::{Key, Operation, ServerAction, Status};
 
 use super::arc::{Remaining, timeout};
-use super::ring::{Ring, px};
-use crate::features::classes::{committed_class, term_class};
-use crate::features::look::Touch;
+use super::ring::Ring;
 use crate::features::prelude::*;
+use crate::features::shared::classes::{committed_class, term_class};
+use crate::ui::point::px;
 
 /// A value in the log of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -89,14 +90,14 @@ pub(super) fn label(server: ServerId, status: Status, values: &[Value], touch: O
 }
 
 /// What a question can depend on and only the picture shows, in words: the arcs, and the values that aren't safe yet.
-pub(crate) fn drawn(page: &Page) -> String {
+pub(crate) fn drawn(player: &Player) -> String {
     let mut told = Vec::new();
-    if page.lesson.reading.explains_timers() {
-        let left = timers(page.world()).map(|(host, left)| format!("{} {} %", host.id(), left.part() / 10));
+    if player.reading.explains_timers() {
+        let left = timers(player.world()).map(|(host, left)| format!("{} {} %", host.id(), left.part() / 10));
         told.push(format!("Time left to wait: {}.", left.collect::<Vec<_>>().join(", ")));
     }
-    for host in page.world().hosts() {
-        let values = values(page.world(), host, page.hides_commits()).into_iter();
+    for host in player.world().hosts() {
+        let values = values(player.world(), host, player.hides_commits()).into_iter();
         let unsafe_values = values.filter(|value| value.safe == Some(false));
         told.extend(unsafe_values.map(|value| format!("{} on {} isn't safe yet.", value.text, host.id())));
     }

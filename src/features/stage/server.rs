@@ -1,17 +1,18 @@
 //! A server on the stage: its role by shape, its term by number and colour, its votes, and the end of its
 //! log.
 
+use player::servers::is_cut_off;
 use raft::{Entry, Membership, Progress, Role, Term};
 use sim::{ClockRate, Status};
 
 use super::arc::Remaining;
 use super::gaze::{Gaze, pressed};
 use super::plain;
-use super::ring::{Point, Ring, px, translate};
-use crate::features::classes::{committed_class, term_class};
+use super::ring::{Ring, translate};
 use crate::features::look;
 use crate::features::prelude::*;
-use crate::features::server::is_cut_off;
+use crate::features::shared::classes::{committed_class, term_class};
+use crate::ui::point::{Point, px};
 
 /// A server, except what moves.
 #[derive(Clone, PartialEq)]
@@ -59,7 +60,7 @@ pub(super) fn view(world: &World, host: &Host, ring: Ring, gaze: Gaze<'_>) -> Se
     } else {
         (ring.body + 32.0, -ring.body - 14.0)
     };
-    let values = gaze.is_plain.then(|| plain::values(world, host, gaze.page.hides_commits()));
+    let values = gaze.is_plain.then(|| plain::values(world, host, gaze.player.hides_commits()));
     let votes = if gaze.is_plain { Vec::new() } else { votes(host) };
     let drawing = html! {
         <>
@@ -95,7 +96,7 @@ pub(super) fn view(world: &World, host: &Host, ring: Ring, gaze: Gaze<'_>) -> Se
             }
         </>
     };
-    let touch = if gaze.is_plain { gaze.page.touch_on(id) } else { None };
+    let touch = if gaze.is_plain { gaze.player.touch_on(id) } else { None };
     let label = match values {
         Some(values) => plain::label(id, status, &values, touch.as_ref()),
         None => label(world, host, gaze, what, notes),
@@ -185,7 +186,7 @@ fn label(world: &World, host: &Host, gaze: Gaze<'_>, what: &str, notes: String) 
     parts.push(format!("log {}", text::count(host.log().last_index().0, "entry", "entries")));
     let unsynced = end(host).iter().filter(|(_, is_durable)| !is_durable).count();
     parts.extend((unsynced != 0).then(|| format!("{unsynced} not on disk yet")));
-    let server = host.server().filter(|_| !gaze.page.hides_commits());
+    let server = host.server().filter(|_| !gaze.player.hides_commits());
     parts.extend(server.map(|server| format!("committed {}", server.state().commit_index())));
     parts.join(", ")
 }
@@ -292,7 +293,7 @@ fn pip(class: &'static str, pre_vote: bool, (place, all): (usize, usize), row: u
 /// The last entries of the server's log, below its name. Entries that are not on disk yet are half as high.
 fn log_end(host: &Host, gaze: Gaze<'_>, y: f64) -> Html {
     const STEP: f64 = 15.0;
-    let (end, hides_commits) = (end(host), gaze.page.hides_commits());
+    let (end, hides_commits) = (end(host), gaze.player.hides_commits());
     let left = -(end.len() as f64) * STEP / 2.0 + 1.0;
     // As far as the server knows.
     let committed = |entry| committed_class((!hides_commits).then(|| gaze.commits.has(host, entry)));

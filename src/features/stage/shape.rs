@@ -5,9 +5,10 @@ use raft::{AppendEntries, AppendOutcome, Body, InstallOutcome};
 use sim::{Answer, Endpoint, Packet};
 use yew::prelude::*;
 
-use super::ring::{Point, Ring, Way, px};
-use crate::features::classes::term_class;
+use super::ring::{Ring, Way};
+use crate::features::shared::classes::term_class;
 use crate::text;
+use crate::ui::point::{Point, px};
 
 /// The shape of a message.
 pub(super) struct Shape {

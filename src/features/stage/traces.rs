@@ -4,17 +4,18 @@
 use std::cell::LazyCell;
 
 use experiment::News;
+use player::Dropped;
 use sim::{Endpoint, EventKind, LossCause, MessageId, Packet};
 
 use super::gaze::{Gaze, LOST_AFTER, progress};
 use super::islands::Group;
 use super::links::CROSS;
 use super::message::badge;
-use super::ring::{Point, Ring, Way, draw_arrow, px, translate};
+use super::ring::{Ring, Way, translate};
 use super::traffic::Traffic;
 use super::{islands, shape};
-use crate::features::message::Dropped;
 use crate::features::prelude::*;
+use crate::ui::point::{Point, draw_arrow, px};
 
 /// An ✕ where a message was lost.
 #[derive(Clone, Copy, PartialEq, Debug)]

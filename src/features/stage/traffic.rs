@@ -70,25 +70,26 @@ fn place(end: Endpoint) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::features::shared::options::Options;
     use crate::features::{Command, Page, time};
-    use crate::settings::Options;
 
     #[test]
     fn traffic_from_the_leader_is_counted_and_fades() {
         let mut page = Page::new(&Options::default(), 1, Vec::new());
-        let speed = crate::settings::Speed::parse("1").unwrap();
+        let speed = player::Speed::parse("1").unwrap();
         page.update(Command::Time(time::Command::SetSpeed(speed)), &mut Vec::new());
         for _ in 0..60 {
             page.update(Command::Time(time::Command::Pass(20_000)), &mut Vec::new());
         }
         let leader = page.world().leader().expect("a second is enough");
-        let breadth =
-            |page: &Page, from, to| page.stage.traffic.breadth(Endpoint::Server(from), Endpoint::Server(to));
+        let breadth = |page: &Page, from, to| {
+            page.features.stage.traffic.breadth(Endpoint::Server(from), Endpoint::Server(to))
+        };
         let mut followers = page.world().hosts().iter().map(sim::Host::id).filter(|id| *id != leader);
         let (one, other) = (followers.next().unwrap(), followers.next().unwrap());
         assert!(0 < breadth(&page, leader, one) && 0 < breadth(&page, one, leader));
         assert_eq!(breadth(&page, one, other), 0, "followers say nothing to each other");
-        let mut traffic = page.stage.traffic.clone();
+        let mut traffic = page.features.stage.traffic.clone();
         traffic.now = page.world().now() + raft::Duration::from_micros(WINDOW_US);
         assert!(traffic.rates.as_flattened().iter().all(|rate| rate.parts(traffic.now) == 0));
     }

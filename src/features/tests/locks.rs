@@ -1,15 +1,16 @@
 //! Locked controls cannot be used in any way.
 
+use player::{FilePart, LOCKED, Order, Outcome, Source, Speed};
 use raft::{ClientId, Flaw, ServerId, Time};
 use sim::{BranchId, MessagePattern, Moment, Setting};
 
-use crate::features::console::Order;
-use crate::features::time::Outcome;
-use crate::features::world::{Dial, Ways};
+use super::*;
+use crate::features::shared::controls::groups;
+use crate::features::shared::dial::Dial;
+use crate::features::shared::dial::Ways;
+use crate::features::shared::keys::shortcuts;
+use crate::features::shared::options::Options;
 use crate::features::*;
-use crate::model::refusal::LOCKED;
-use crate::model::{Effect, FilePart, Source};
-use crate::settings::{Options, Speed};
 
 const S2: ServerId = ServerId::new(2);
 
@@ -122,7 +123,7 @@ fn carry_out(page: &mut Page, statement: &str, is_author: bool) -> Result<Vec<St
 }
 
 fn frames(page: &mut Page, out: &mut Vec<Effect>) {
-    while page.is_under_way() || page.opening.percent().is_some() {
+    while page.is_under_way() || page.percent_opened().is_some() {
         page.update(Command::Time(time::Command::Pass(16_667)), out);
     }
 }
@@ -154,7 +155,7 @@ fn type_into_console(page: &mut Page, line: &str) -> Outcome {
     page.update(Command::Console(console::Command::CloseWords), &mut Vec::new());
     page.update(Command::Console(console::Command::Enter), &mut Vec::new());
     frames(page, &mut Vec::new());
-    page.console.line.answers().next_back().expect("there is an answer").outcome.clone()
+    page.features.console.line.answers().next_back().expect("there is an answer").outcome.clone()
 }
 
 #[test]
@@ -298,13 +299,13 @@ fn with_everything_locked_the_visitor_can_still_look_and_close() {
         assert!(is_refused(&mut page, command), "{id}");
     }
     let time = raft::Time::from_micros(1);
-    let speed = crate::settings::Speed::default();
+    let speed = player::Speed::default();
     for action in [
         Command::Time(time::Command::Scrub(time)),
         Command::Time(time::Command::SetSpeed(speed)),
-        Command::Time(time::Command::GoTo(page.model.run.moment())),
-        Command::Time(time::Command::Seek(crate::settings::Place::End)),
-        Command::World(world::Command::Set(crate::features::world::Dial::Heartbeat, None)),
+        Command::Time(time::Command::GoTo(page.run.moment())),
+        Command::Time(time::Command::Seek(player::Place::End)),
+        Command::World(world::Command::Set(Dial::Heartbeat, None)),
         Command::Cluster(cluster::Command::Start(7)),
         Command::Opening(opening::Command::OpenFile(Ok("servers 3\n".to_owned()))),
     ] {
@@ -320,7 +321,7 @@ fn with_everything_locked_the_visitor_can_still_look_and_close() {
 fn the_help_does_not_list_locked_controls() {
     let tells = |controls, words: &str| {
         let page = led(controls);
-        shortcuts(&page.model.allowed)
+        shortcuts(&page.screen.allowed)
             .into_iter()
             .flat_map(|(_, lines)| lines)
             .any(|line| line.text.contains(words))
@@ -328,7 +329,7 @@ fn the_help_does_not_list_locked_controls() {
     assert!(tells("all", "Crash or restart"));
     assert!(!tells("-crash", "Crash") && tells("-crash", "Restart") && tells("-crash", "Pause"));
     let page = led("none");
-    let left = shortcuts(&page.model.allowed).into_iter().flat_map(|(_, lines)| lines);
+    let left = shortcuts(&page.screen.allowed).into_iter().flat_map(|(_, lines)| lines);
     assert_eq!(left.map(|line| line.text).collect::<Vec<_>>(), ["Close, cancel, or leave a text field"]);
 }
 
@@ -347,7 +348,7 @@ fn lessons_and_the_host_page_may_use_locked_controls() {
         frames(&mut page, &mut Vec::new());
         page.update(Command::Time(time::Command::Pass(100_000)), &mut Vec::new());
     }
-    assert!(page.is_over() && page.model.run.failures().is_empty());
+    assert!(page.is_over() && page.run.failures().is_empty());
     // A session of a lesson can be opened even if its actions are locked.
     let session = seen(&page);
     let open = Command::Opening(opening::Command::OpenText(Source::Link, Ok(session)));

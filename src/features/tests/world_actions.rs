@@ -1,13 +1,18 @@
 //! Actions on servers, messages and the cluster: when they are available, and what they do.
 
 use raft::{ClientId, Role};
-use sim::{ClusterAction, Interception, LinkAction, MessageId, MessagePattern, Operation};
+use sim::{
+    ClusterAction, Interception, LinkAction, MessageAction, MessageId, MessagePattern, Operation,
+    ServerAction,
+};
 
 use super::Deed;
 use crate::features::message::NO_MESSAGE;
 use crate::features::prelude::*;
 use crate::features::server::{NO_SERVER, Own};
-use crate::features::{clients, cluster, look, message, server, stage, time, *};
+use crate::features::shared::options::Options;
+use crate::features::*;
+use crate::features::{clients, cluster, look, message, server, stage, time};
 
 fn cluster(action: ClusterAction) -> Deed {
     Deed::World(sim::Action::Cluster(action))
@@ -61,7 +66,7 @@ impl Situation {
     }
 
     fn why_not(&self, command: impl Into<Command>) -> Option<String> {
-        self.0.offered(command).1.map(Refusal::sentence)
+        self.0.hall().offered(command).1.map(Refusal::sentence)
     }
 
     fn world(&self) -> &World {
@@ -111,15 +116,15 @@ fn each_unavailable_control_gives_its_reason() {
         "nothing is selected",
         &at,
         &[
-            (TimeOut, NO_SERVER),
-            (Crash, NO_SERVER),
-            (Restart, NO_SERVER),
-            (Pause, NO_SERVER),
+            (server::Command::Do(ServerAction::TimeOut), NO_SERVER),
+            (server::Command::Do(ServerAction::Crash), NO_SERVER),
+            (server::Command::Do(ServerAction::Restart), NO_SERVER),
+            (server::Command::Do(ServerAction::Pause), NO_SERVER),
             (CutOff, NO_SERVER),
             (Read, NO_SERVER),
             (HandOver, NO_SERVER),
-            (Compact, NO_SERVER),
-            (Wipe, NO_SERVER),
+            (server::Command::Do(ServerAction::Compact), NO_SERVER),
+            (server::Command::Do(ServerAction::WipeDisk), NO_SERVER),
             (Set(Own::Clock), NO_SERVER),
             (Request, ""),
         ],
@@ -130,55 +135,64 @@ fn each_unavailable_control_gives_its_reason() {
         "the leader",
         &at,
         &[
-            (TimeOut, "leaders have no election timer"),
-            (Crash, ""),
-            (Restart, "is running"),
-            (Pause, ""),
-            (Resume, "is not paused"),
+            (server::Command::Do(ServerAction::TimeOut), "leaders have no election timer"),
+            (server::Command::Do(ServerAction::Crash), ""),
+            (server::Command::Do(ServerAction::Restart), "is running"),
+            (server::Command::Do(ServerAction::Pause), ""),
+            (server::Command::Do(ServerAction::Resume), "is not paused"),
             (CutOff, ""),
             (Reconnect, "Nothing would change"),
             (Request, ""),
             (Read, ""),
             (HandOver, "It is already the leader"),
-            (Compact, ""),
-            (CrashSynced, ""),
-            (CrashTorn, "is not writing"),
-            (CrashLossy, ""),
-            (Wipe, "is running"),
+            (server::Command::Do(ServerAction::Compact), ""),
+            (server::Command::Do(ServerAction::CrashSynced), ""),
+            (server::Command::Do(ServerAction::CrashTorn), "is not writing"),
+            (server::Command::Do(ServerAction::CrashLossy), ""),
+            (server::Command::Do(ServerAction::WipeDisk), "is running"),
             (Set(Own::Clock), "Type a value first"),
         ],
     );
     at.select(follower);
-    check("a follower", &at, &[(TimeOut, ""), (HandOver, ""), (Pause, ""), (Compact, "")]);
+    check(
+        "a follower",
+        &at,
+        &[
+            (server::Command::Do(ServerAction::TimeOut), ""),
+            (HandOver, ""),
+            (server::Command::Do(ServerAction::Pause), ""),
+            (server::Command::Do(ServerAction::Compact), ""),
+        ],
+    );
     at.press(HandOver);
     check("while the leader hands over", &at, &[(HandOver, "It is already transferring leadership to")]);
-    at.press(Pause);
+    at.press(server::Command::Do(ServerAction::Pause));
     check(
         "a paused follower",
         &at,
         &[
-            (TimeOut, "is paused: resume it first"),
-            (Crash, ""),
-            (Pause, "is paused"),
-            (Resume, ""),
-            (Compact, "is paused"),
+            (server::Command::Do(ServerAction::TimeOut), "is paused: resume it first"),
+            (server::Command::Do(ServerAction::Crash), ""),
+            (server::Command::Do(ServerAction::Pause), "is paused"),
+            (server::Command::Do(ServerAction::Resume), ""),
+            (server::Command::Do(ServerAction::Compact), "is paused"),
         ],
     );
-    at.press(Crash);
+    at.press(server::Command::Do(ServerAction::Crash));
     check(
         "a crashed follower",
         &at,
         &[
-            (TimeOut, "has crashed: restart it first"),
-            (Crash, "has crashed"),
-            (Restart, ""),
-            (Pause, "has crashed"),
-            (Resume, "has crashed"),
+            (server::Command::Do(ServerAction::TimeOut), "has crashed: restart it first"),
+            (server::Command::Do(ServerAction::Crash), "has crashed"),
+            (server::Command::Do(ServerAction::Restart), ""),
+            (server::Command::Do(ServerAction::Pause), "has crashed"),
+            (server::Command::Do(ServerAction::Resume), "has crashed"),
             (CutOff, ""),
-            (Compact, "has crashed"),
-            (CrashSynced, "has crashed"),
-            (CrashTorn, "has crashed"),
-            (Wipe, ""),
+            (server::Command::Do(ServerAction::Compact), "has crashed"),
+            (server::Command::Do(ServerAction::CrashSynced), "has crashed"),
+            (server::Command::Do(ServerAction::CrashTorn), "has crashed"),
+            (server::Command::Do(ServerAction::WipeDisk), ""),
             (Request, ""),
         ],
     );
@@ -193,11 +207,11 @@ fn each_server_control_works() {
     let (leader, follower) = (at.leader(), at.follower());
     let host = |at: &Situation| at.world().host(follower).expect("it is there").clone();
 
-    at.select(follower).press(Compact);
+    at.select(follower).press(server::Command::Do(ServerAction::Compact));
     assert_eq!(host(&at).snapshot().map(raft::Snapshot::index), Some(host(&at).log().base_index()));
-    at.press(Pause);
+    at.press(server::Command::Do(ServerAction::Pause));
     assert!(host(&at).is_paused());
-    at.press(Resume);
+    at.press(server::Command::Do(ServerAction::Resume));
     assert!(!host(&at).is_paused());
     at.press(CutOff);
     assert!(at.world().link(leader, follower).cut && at.world().link(follower, leader).cut);
@@ -216,23 +230,25 @@ fn each_server_control_works() {
     at.press(Set(Own::Disk));
     assert_eq!(host(&at).disk_latency(), Some(sim::Span::millis(40, 40)));
 
-    at.press(TimeOut);
+    at.press(server::Command::Do(ServerAction::TimeOut));
     assert!(matches!(host(&at).server().map(raft::Server::role), Some(Role::Candidate(_))));
     let term = host(&at).term();
     assert!(host(&at).disk().held().current_term < term, "its disk is slow");
-    at.press(CrashSynced);
+    at.press(server::Command::Do(ServerAction::CrashSynced));
     assert_eq!(
         (host(&at).server().is_none(), host(&at).term()),
         (true, term),
         "what was being written is kept"
     );
-    at.press(Restart);
+    at.press(server::Command::Do(ServerAction::Restart));
     assert_eq!(host(&at).term(), term);
-    at.press(TimeOut).press(Crash);
+    at.press(server::Command::Do(ServerAction::TimeOut)).press(server::Command::Do(ServerAction::Crash));
     assert_eq!(host(&at).term(), term, "what was being written is lost");
-    at.press(Wipe);
+    at.press(server::Command::Do(ServerAction::WipeDisk));
     assert_eq!((host(&at).term(), host(&at).log().is_empty()), (raft::Term::ZERO, true));
-    at.press(Restart).press(TimeOut).press(CrashTorn);
+    at.press(server::Command::Do(ServerAction::Restart))
+        .press(server::Command::Do(ServerAction::TimeOut))
+        .press(server::Command::Do(ServerAction::CrashTorn));
     assert!(host(&at).disk().torn().is_some());
 }
 
@@ -242,7 +258,7 @@ fn a_lossy_disk_loses_confirmed_writes() {
     let leader = at.leader();
     let last = |at: &Situation| at.world().host(leader).expect("it is there").log().last_index().0;
     assert_eq!(last(&at), 1);
-    at.select(leader).press(server::Command::CrashLossy);
+    at.select(leader).press(server::Command::Do(ServerAction::CrashLossy));
     assert_eq!(last(&at), 0);
 }
 
@@ -268,7 +284,7 @@ fn a_read_uses_the_key_of_the_request() {
     };
     let asked: Vec<_> = at.world().flights().filter_map(|(_, flight)| asks(flight)).collect();
     assert_eq!(asked, [(leader, "get x".to_owned())]);
-    assert_eq!(at.0.clients.request(), "set x 9", "and the request stays as it is");
+    assert_eq!(at.0.request.text, "set x 9", "and the request stays as it is");
 }
 
 #[test]
@@ -286,37 +302,42 @@ fn a_request_uses_the_selected_client() {
 
 #[test]
 fn each_message_control_works() {
-    use message::Command::*;
     let mut at = Situation::led(3);
-    assert_eq!(at.why_not(Deliver).as_deref(), Some(NO_MESSAGE));
+    assert_eq!(at.why_not(message::Command::Do(MessageAction::Deliver)).as_deref(), Some(NO_MESSAGE));
     let id = at.choose_entries();
     let flight = |at: &Situation| at.world().flight(id).cloned();
     let before = flight(&at).expect("in flight");
-    at.press(Delay);
+    at.press(message::Command::DELAY);
     assert_eq!(
         flight(&at).map(|flight| flight.arrives),
         Some(before.arrives + crate::features::message::LATER)
     );
-    assert!(at.why_not(Release).is_some_and(|why| why.contains("is not held")));
-    at.press(Hold);
+    assert!(
+        at.why_not(message::Command::Do(MessageAction::Release))
+            .is_some_and(|why| why.contains("is not held"))
+    );
+    at.press(message::Command::Do(MessageAction::Hold));
     assert_eq!(flight(&at).and_then(|flight| flight.held), Some(at.world().now()));
-    assert!(at.why_not(Hold).is_some_and(|why| why.contains("is already held")));
-    at.press(Release);
+    assert!(
+        at.why_not(message::Command::Do(MessageAction::Hold))
+            .is_some_and(|why| why.contains("is already held"))
+    );
+    at.press(message::Command::Do(MessageAction::Release));
     assert_eq!(flight(&at).and_then(|flight| flight.held), None);
     let copies =
         |at: &Situation| at.world().flights().filter(|(_, flight)| flight.packet == before.packet).count();
-    at.press(Duplicate);
+    at.press(message::Command::Do(MessageAction::Duplicate));
     assert_eq!(copies(&at), 2);
-    at.press(Drop);
-    assert_eq!((copies(&at), at.0.model.selection), (1, None));
+    at.press(message::Command::Do(MessageAction::Drop));
+    assert_eq!((copies(&at), at.0.selection), (1, None));
     let id = at.choose_entries();
     let sim::Endpoint::Server(to) = at.world().flight(id).expect("in flight").packet.to() else {
         panic!("a leader sends entries to servers");
     };
     let log = |at: &Situation| at.world().host(to).expect("it is there").log().last_index();
     let held = log(&at);
-    at.press(Deliver);
-    assert_eq!((log(&at), at.0.model.selection), (held.next(), None));
+    at.press(message::Command::Do(MessageAction::Deliver));
+    assert_eq!((log(&at), at.0.selection), (held.next(), None));
 }
 
 #[test]
@@ -326,7 +347,7 @@ fn a_message_for_a_paused_server_cannot_be_delivered() {
     at.choose_entries();
     at.act(Deed::World(sim::Action::Server(follower, sim::ServerAction::Pause)));
     let why = format!("{follower} is paused: resume it first");
-    assert_eq!(at.why_not(message::Command::Deliver), Some(why));
+    assert_eq!(at.why_not(message::Command::Do(MessageAction::Deliver)), Some(why));
 }
 
 #[test]
@@ -336,7 +357,7 @@ fn messages_can_be_selected_in_both_directions() {
     let ids: Vec<MessageId> = at.world().flights().map(|(id, _)| id).collect();
     let mut walk = |key: &str| {
         at.act(at.0.key(key).expect("the key does something"));
-        match at.0.model.selection {
+        match at.0.selection {
             Some(Selected::Message(id)) => id,
             _ => panic!("a message is chosen"),
         }
@@ -361,7 +382,7 @@ fn members_are_added_promoted_demoted_replaced_and_removed() {
                 state.log().membership_index() <= state.commit_index() && !state.membership().is_joint()
             })
         });
-        crate::model::servers::membership(at.world())
+        player::servers::membership(at.world())
     };
     let is = |voters: &[u8], learners: &[u8]| {
         let set = |numbers: &[u8]| numbers.iter().map(|number| ServerId::new(*number)).collect::<ServerSet>();
@@ -384,17 +405,17 @@ fn members_are_added_promoted_demoted_replaced_and_removed() {
 
     assert!(at.why_not(ReplaceVoters).is_some_and(|why| why.contains("nothing to change")));
     let stays = at.leader();
-    for server in at.0.chosen_voters().iter().filter(|server| *server != stays) {
+    for server in at.0.features.cluster.chosen_voters(&at.0).iter().filter(|server| *server != stays) {
         at.act(ChooseVoter(server));
     }
     for server in [victim, s5] {
         at.act(ChooseVoter(server));
     }
     at.press(ReplaceVoters);
-    assert!(crate::model::servers::membership(at.world()).is_joint());
+    assert!(player::servers::membership(at.world()).is_joint());
     let expected: ServerSet = [stays, victim, s5].into_iter().collect();
     assert_eq!(committed(&mut at).voters, expected);
-    assert_eq!(at.0.chosen_voters(), expected, "the choice begins anew");
+    assert_eq!(at.0.features.cluster.chosen_voters(&at.0), expected, "the choice begins anew");
     let alone = Situation::led(1);
     assert!(alone.why_not(Remove(ServerId::new(1))).is_some_and(|why| why.contains("Keep at least one")));
 }

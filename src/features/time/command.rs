@@ -1,10 +1,12 @@
 //! Playing, and moving through time.
 
 use experiment::{Destination, Landmark};
+use player::{ANSWER_FIRST, Place, Speed};
 
+use super::State;
 use crate::control::{Control, button, icon};
 use crate::features::prelude::*;
-use crate::settings::{Place, Speed};
+use crate::features::shared::screen::Redraw;
 
 /// The next or the previous event of a kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -119,56 +121,65 @@ impl Command {
     }
 
     /// Whether time goes on, which has to wait while a question is open.
-    pub(in crate::features) fn goes_on(&self, page: &Page) -> bool {
+    fn goes_on(&self, player: &Player) -> bool {
         match self {
             Command::Play | Command::NextEvent | Command::To(Step::Next(_)) | Command::End => true,
-            Command::Scrub(time) => page.world().now() < *time,
-            Command::GoTo(moment) => page.model.run.moment() < *moment,
+            Command::Scrub(time) => player.world().now() < *time,
+            Command::GoTo(moment) => player.run.moment() < *moment,
             _ => false,
         }
     }
+}
 
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, page: &Page) -> Offer {
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
         match self {
-            Command::Play => Offer::present(!page.is_moving()),
-            Command::Pause => Offer::present(page.is_moving()),
-            Command::To(Step::Next(Landmark::Line)) | Command::StepBy(Some(Landmark::Line)) => {
-                Offer::present(page.has_scenario())
+            Command::Play if room.is_moving() => Offer::Absent,
+            Command::Pause => Offer::present(room.is_moving()),
+            Command::To(Step::Next(Landmark::Line) | Step::Previous(Landmark::Line))
+            | Command::StepBy(Some(Landmark::Line))
+                if !room.has_scenario() =>
+            {
+                Offer::Absent
             }
-            Command::To(Step::Previous(Landmark::Line)) if !page.has_scenario() => Offer::Absent,
             Command::PreviousEvent | Command::To(Step::Previous(_)) | Command::Beginning => {
-                Offer::unless(!page.model.has_past(), "This is the beginning")
+                Offer::unless(!room.has_past(), "This is the beginning")
             }
-            Command::Undo => Offer::unless(!page.can_undo(), "There is nothing to undo"),
-            Command::Redo => Offer::unless(!page.can_redo(), "There is nothing to redo"),
-            Command::Faster => Offer::unless(page.time.speed.faster().is_none(), "This is the highest speed"),
-            Command::Slower => Offer::unless(page.time.speed.slower().is_none(), "This is the lowest speed"),
-            _ => Offer::Yes,
+            Command::Undo => Offer::unless(!room.can_undo(), "There is nothing to undo"),
+            Command::Redo => Offer::unless(!room.can_redo(), "There is nothing to redo"),
+            Command::Faster => Offer::unless(room.speed().faster().is_none(), "This is the highest speed"),
+            Command::Slower => Offer::unless(room.speed().slower().is_none(), "This is the lowest speed"),
+            _ => Offer::unless(self.goes_on(room) && room.waits_for_answer(), ANSWER_FIRST),
         }
     }
 
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, _: &mut Vec<Effect>) {
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::Pass(elapsed_us) => page.frame(elapsed_us),
-            Command::Play => page.set_playing(true),
-            Command::Pause => page.set_playing(false),
-            Command::NextEvent => page.next_event(),
-            Command::PreviousEvent => page.step_to(page.model.before(page.model.run.moment()), None),
-            Command::To(Step::Next(landmark)) => page.go_to_next(landmark),
-            Command::To(Step::Previous(landmark)) => page.go_to_previous(landmark),
-            Command::StepBy(measure) => page.time.step_by = measure,
-            Command::Seek(place) => page.seek(place),
-            Command::Beginning => page.go(Destination::Beginning),
-            Command::GoTo(moment) => page.go_to_moment(moment),
-            Command::End => page.go_to_end(),
-            Command::Scrub(time) => page.drag_to(time),
-            Command::Undo => page.undo(),
-            Command::Redo => page.redo(),
-            Command::SetSpeed(speed) => page.set_speed(Some(speed)),
-            Command::Faster => page.set_speed(page.time.speed.faster()),
-            Command::Slower => page.set_speed(page.time.speed.slower()),
+            // The page lets it pass for all features.
+            Command::Pass(_) => {}
+            Command::Play => player.set_playing(true),
+            Command::Pause => player.set_playing(false),
+            Command::NextEvent => player.next_event(),
+            Command::PreviousEvent => player.previous_event(),
+            Command::To(Step::Next(landmark)) => player.go_to_next(landmark),
+            Command::To(Step::Previous(landmark)) => player.go_to_previous(landmark),
+            Command::StepBy(measure) => own.step_by = measure,
+            Command::Seek(place) => player.seek(place),
+            Command::Beginning => player.go(Destination::Beginning),
+            Command::GoTo(moment) => player.go_to_moment(moment),
+            Command::End => player.go_to_end(),
+            Command::Scrub(time) => player.drag_to(time),
+            Command::Undo => player.undo(),
+            Command::Redo => player.redo(),
+            Command::SetSpeed(speed) => player.set_speed(speed),
+            Command::Faster => player.set_speed(player.speed().faster().unwrap_or(player.speed())),
+            Command::Slower => player.set_speed(player.speed().slower().unwrap_or(player.speed())),
         }
+        screen.redraw = match self {
+            // Only the last position before a frame counts.
+            Command::Scrub(_) => Redraw::Nothing,
+            _ if player.is_under_way() => Redraw::Played(0),
+            _ => Redraw::All,
+        };
     }
 }

@@ -5,18 +5,19 @@ mod label;
 mod rows;
 mod scale;
 
-use sim::BranchId;
 use wasm_bindgen::JsValue;
 use web_sys::{Element, PointerEvent};
 
-use crate::features::classes::term_class;
 use crate::features::prelude::*;
+use crate::features::shared::classes::term_class;
 use crate::features::{branches, time};
 use crate::text::thousandths;
 use crate::ui::{memo, style, use_width};
+
 use label::Label;
 use rows::{Band, Row};
-pub(crate) use rows::{Tape, letter};
+
+pub(crate) use rows::Tape;
 
 /// The cursor and the end of the run, in percent of the timeline. They are rounded to about a pixel, so that smaller
 /// changes are not rendered.
@@ -29,12 +30,12 @@ pub(crate) struct CursorView {
 }
 
 /// The current cursor.
-pub(crate) fn cursor(page: &Page, tape: &Tape) -> CursorView {
+pub(crate) fn cursor(player: &Player, tape: &Tape, window: Option<[Time; 2]>) -> CursorView {
     let rounded = |percent: f64| (percent * 10.0).floor() / 10.0;
-    let [now, end] = times(page).map(|at| rounded(tape.scale.place(at)));
-    let diagram = &page.space_time;
-    let window = page.is_open(Tab::SpaceTime).then(|| {
-        let [from, until] = [diagram.from, diagram.until()].map(|at| tape.scale.place(at).min(100.0));
+    let [now, end] = times(player).map(|at| rounded(tape.scale.place(at)));
+
+    let window = window.map(|window| {
+        let [from, until] = window.map(|at| tape.scale.place(at).min(100.0));
         // The width by itself, because it would change in every frame as the difference of two rounded places.
         [from, until - from].map(rounded)
     });
@@ -42,9 +43,9 @@ pub(crate) fn cursor(page: &Page, tape: &Tape) -> CursorView {
 }
 
 /// The current time, or the time that the timeline was dragged to, and the end of the run.
-fn times(page: &Page) -> [Time; 2] {
-    let now = page.world().now();
-    [page.dragged_to().unwrap_or(now), page.model.run.end().at.max(now)]
+fn times(player: &Player) -> [Time; 2] {
+    let now = player.world().now();
+    [player.dragged_to().unwrap_or(now), player.run.end().at.max(now)]
 }
 
 /// The current time for screen readers.
@@ -56,15 +57,15 @@ pub(crate) struct Here {
 }
 
 /// The current time for screen readers.
-pub(crate) fn here(page: &Page) -> Here {
-    let [now_millis, end_millis] = times(page).map(|at| millis(at).into());
-    Here { now_millis, end_millis, told: told(page).into() }
+pub(crate) fn here(player: &Player) -> Here {
+    let [now_millis, end_millis] = times(player).map(|at| millis(at).into());
+    Here { now_millis, end_millis, told: told(player).into() }
 }
 
 /// *12.480 of 16.000 s, term 3, S2 leads*.
-fn told(page: &Page) -> String {
-    let world = page.world();
-    let times = format!("{} of {} s", text::seconds(world.now()), text::seconds(page.model.run.end().at));
+fn told(player: &Player) -> String {
+    let world = player.world();
+    let times = format!("{} of {} s", text::seconds(world.now()), text::seconds(player.run.end().at));
     let term = world.hosts().iter().map(sim::Host::term).max().unwrap_or_default();
     match world.leader() {
         Some(leader) => format!("{times}, term {term}, {leader} leads"),
@@ -323,11 +324,6 @@ fn moved(place: f64) -> JsValue {
 
 fn millis(at: Time) -> String {
     (at.as_micros() / 1_000).to_string()
-}
-
-/// The name of a branch with its letter: *B: crash S1 instead*.
-pub(crate) fn full_name(branch: BranchId, name: &str) -> String {
-    format!("{}: {name}", letter(branch))
 }
 
 #[cfg(test)]

@@ -6,10 +6,11 @@ use sim::BranchId;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-use super::Filter;
-use super::causes::causes;
-use crate::features::classes::{Extent, term_class};
+use super::State;
 use crate::features::prelude::*;
+use crate::features::shared::causes::causes;
+use crate::features::shared::classes::{Extent, term_class};
+use crate::features::shared::filter::Filter;
 use crate::features::why;
 use crate::platform::listener::Listener;
 use crate::ui;
@@ -35,7 +36,7 @@ struct Listed {
 #[derive(Clone)]
 struct Line {
     /// The run and the branch, within which numbers are unique.
-    run: (u32, BranchId),
+    run: (u64, BranchId),
     item: Item,
 }
 
@@ -51,19 +52,19 @@ const MOST: usize = 60;
 const IN_SIGHT: usize = 12;
 
 /// The current content of the list.
-fn view(page: &Page, extent: Extent) -> Rc<Listed> {
-    let (run, filter) = ((page.why.run, page.model.run.branch().id()), page.why.filter);
+fn view(room: &Room<State>, extent: Extent) -> Rc<Listed> {
+    let (run, filter) = ((room.runs, room.run.branch().id()), room.screen.filter);
     let told = |item: &Item| Line { run, item: item.clone() };
-    let items = page.model.run.feed().latest(filter.has_routine());
-    let items = items.filter(|item| filter.admits(item) && has_words(item) && !page.is_unread(item));
+    let items = room.run.feed().latest(filter.has_routine());
+    let items = items.filter(|item| filter.admits(item) && has_words(item) && !room.is_unread(item));
     let most = if extent == Extent::Whole { MOST } else { IN_SIGHT };
     let items: Vec<Line> = items.take(most).map(told).collect();
-    let is_headline = |line: &&Line| text::sentence(&line.item).as_ref() == page.headline();
+    let is_headline = |line: &&Line| text::sentence(&line.item).as_ref() == room.headline();
     Rc::new(Listed {
         filter,
-        drags: page.time.drags,
-        servers: page.world().hosts().iter().map(Host::id).collect(),
-        told: page.why.story.as_ref().and_then(|story| story.number),
+        drags: room.own.drags,
+        servers: room.world().hosts().iter().map(Host::id).collect(),
+        told: room.spotlight.story().and_then(|story| story.number),
         headline: items.iter().take(IN_SIGHT).find(is_headline).map(|line| line.item.number),
         items,
     })
@@ -96,12 +97,12 @@ impl Listed {
 }
 
 /// The panel.
-pub(crate) fn why(page: &Page, extent: Extent, on: &Callback<Command>) -> Html {
-    let listed = view(page, extent);
+pub(crate) fn why(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let listed = view(room, room.extent);
     html! {
         <div role="group" class="why" aria-label="What happened, and why">
             { filters(&listed, on) }
-            { causes(page, on) }
+            { causes(room, on) }
             <Sentences {listed} {on} />
         </div>
     }
@@ -346,7 +347,8 @@ mod tests {
     use sim::ServerAction;
 
     use super::*;
-    use crate::features::{cluster, look, server, time};
+    use crate::features::shared::options::Options;
+    use crate::features::{Page, cluster, look, server, time};
 
     const S1: ServerId = ServerId::new(1);
 
@@ -365,7 +367,7 @@ mod tests {
 
     fn look(page: &mut Page, filter: Filter) -> Rc<Listed> {
         page.update(Command::Why(why::Command::Filter(filter)), &mut Vec::new());
-        view(page, Extent::Whole)
+        view(&page.hall().enter(), Extent::Whole)
     }
 
     #[test]
@@ -373,13 +375,13 @@ mod tests {
         let mut page = page(300);
         let crash = sim::Action::Server(S1, ServerAction::Crash);
         page.act(crash);
-        let all = page.model.run.feed().latest(false).count();
+        let all = page.run.feed().latest(false).count();
         let mut of_topics = 0;
         for topic in Topic::ALL {
             let filter = Filter { topic: Some(topic), ..Filter::default() };
             let listed = look(&mut page, filter);
             assert!(listed.items.iter().all(|told| told.item.topic() == Some(topic)), "{topic:?}");
-            of_topics += page.model.run.feed().latest(false).filter(|item| filter.admits(item)).count();
+            of_topics += page.run.feed().latest(false).filter(|item| filter.admits(item)).count();
             assert_eq!(
                 listed.items.is_empty(),
                 matches!(topic, Topic::Membership | Topic::Disks),
@@ -397,7 +399,8 @@ mod tests {
     #[test]
     fn a_short_list_has_the_newest_events() {
         let page = page(300);
-        let (cut, whole) = (view(&page, Extent::InSight), view(&page, Extent::Whole));
+        let (cut, whole) =
+            (view(&page.hall().enter(), Extent::InSight), view(&page.hall().enter(), Extent::Whole));
         assert_eq!(cut.items.len(), IN_SIGHT);
         assert!(whole.items.starts_with(&cut.items) && cut.items.len() < whole.items.len());
     }
@@ -405,9 +408,9 @@ mod tests {
     #[test]
     fn the_list_does_not_move_while_it_is_being_read() {
         let mut page = page(200);
-        let before = view(&page, Extent::Whole);
+        let before = view(&page.hall().enter(), Extent::Whole);
         step(&mut page, 60);
-        let after = view(&page, Extent::Whole);
+        let after = view(&page.hall().enter(), Extent::Whole);
         let kept = after.kept(&before).expect("it is of the same run");
         assert!(Rc::ptr_eq(&kept, &before));
         let new = after.newer_than(kept.newest());
@@ -417,13 +420,13 @@ mod tests {
             Command::Time(time::Command::GoTo(kept.items.last().unwrap().item.moment())),
             &mut Vec::new(),
         );
-        let back = view(&page, Extent::Whole);
+        let back = view(&page.hall().enter(), Extent::Whole);
         assert!(back.kept(&after).is_some_and(|kept| Rc::ptr_eq(&kept, &after)), "what is later stays");
         assert_eq!(back.newer_than(after.newest()), 0);
-        assert!(page.model.run.moment() < first);
+        assert!(page.run.moment() < first);
         page.update(Command::Time(time::Command::Beginning), &mut Vec::new());
         assert!(
-            view(&page, Extent::Whole).kept(&after).is_some(),
+            view(&page.hall().enter(), Extent::Whole).kept(&after).is_some(),
             "also at the beginning, where nothing is told yet"
         );
     }
@@ -431,15 +434,15 @@ mod tests {
     #[test]
     fn a_click_on_the_timeline_shows_the_events_there_even_while_the_list_is_read() {
         let mut page = page(200);
-        let before = view(&page, Extent::Whole);
+        let before = view(&page.hall().enter(), Extent::Whole);
         let there = before.items[20].item.moment().at;
         page.update(Command::Time(time::Command::Scrub(there)), &mut Vec::new());
         page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
-        let after = view(&page, Extent::Whole);
+        let after = view(&page.hall().enter(), Extent::Whole);
         assert!(after.kept(&before).is_none());
         assert_eq!(after.items[0].item.moment().at, there);
         step(&mut page, 60);
-        assert!(view(&page, Extent::Whole).kept(&after).is_some(), "then it rests again");
+        assert!(view(&page.hall().enter(), Extent::Whole).kept(&after).is_some(), "then it rests again");
     }
 
     #[test]
@@ -447,12 +450,12 @@ mod tests {
         let log =
             "servers 3\ntrace {\"server\":1,\"state\":\"candidate\",\"currentTerm\":1,\"votedFor\":1}\n";
         let mut page = page(0);
-        page.begin_text(log).expect("it is valid");
+        page.change(|player| player.begin_text(log)).expect("it is valid");
         step(&mut page, 5);
-        let before = view(&page, Extent::Whole);
-        page.begin_text(log).expect("it is valid");
+        let before = view(&page.hall().enter(), Extent::Whole);
+        page.change(|player| player.begin_text(log)).expect("it is valid");
         step(&mut page, 5);
-        let after = view(&page, Extent::Whole);
+        let after = view(&page.hall().enter(), Extent::Whole);
         assert!(
             !before.items.is_empty() && after.kept(&before).is_none() && after.items[0] != before.items[0]
         );
@@ -462,7 +465,7 @@ mod tests {
     fn the_highlighted_event_is_the_one_in_the_caption() {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
         let highlighted = |page: &Page| {
-            let listed = view(page, Extent::Whole);
+            let listed = view(&page.hall().enter(), Extent::Whole);
             let line = listed.items.iter().find(|line| Some(line.item.number) == listed.headline)?;
             text::sentence(&line.item)
         };
@@ -470,12 +473,12 @@ mod tests {
         for _ in 0..600 {
             page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
             assert_eq!(highlighted(&page).as_ref(), page.headline());
-            let listed = view(&page, Extent::Whole);
+            let listed = view(&page.hall().enter(), Extent::Whole);
             older += u32::from(listed.headline.is_some_and(|number| number < listed.newest()));
         }
         assert!(0 < older, "an important event stays in the caption for a while");
         // Two events of the same moment.
-        let items = view(&page, Extent::Whole).items.clone();
+        let items = view(&page.hall().enter(), Extent::Whole).items.clone();
         let pair = items.windows(2).find(|pair| pair[0].item.moment() == pair[1].item.moment());
         for line in pair.expect("a vote and its term") {
             let tell = why::Command::Tell(line.item.moment(), Some(line.item.number));
@@ -488,16 +491,19 @@ mod tests {
     #[test]
     fn outdated_and_filtered_events_disappear_at_once() {
         let mut page = page(300);
-        let before = view(&page, Extent::Whole);
+        let before = view(&page.hall().enter(), Extent::Whole);
         let filtered = look(&mut page, Filter { topic: Some(Topic::Elections), ..Filter::default() });
         assert!(filtered.kept(&before).is_none());
         let before = look(&mut page, Filter::default());
         page.update(Command::Time(time::Command::PreviousEvent), &mut Vec::new());
         page.update(Command::Look(look::Command::Select(S1)), &mut Vec::new());
-        page.update(Command::Server(server::Command::Crash), &mut Vec::new());
-        assert!(view(&page, Extent::Whole).kept(&before).is_none(), "another branch has another story");
+        page.update(Command::Server(server::Command::Do(ServerAction::Crash)), &mut Vec::new());
+        assert!(
+            view(&page.hall().enter(), Extent::Whole).kept(&before).is_none(),
+            "another branch has another story"
+        );
         page.update(Command::Cluster(cluster::Command::Start(2)), &mut Vec::new());
         step(&mut page, 100);
-        assert!(view(&page, Extent::Whole).kept(&before).is_none(), "so has another seed");
+        assert!(view(&page.hall().enter(), Extent::Whole).kept(&before).is_none(), "so has another seed");
     }
 }

@@ -2,6 +2,7 @@
 
 use scenario::Question;
 
+use super::State;
 use crate::features::prelude::*;
 
 commands! {
@@ -13,15 +14,9 @@ commands! {
     }
 }
 
-impl Command {
-    /// Whether it is available at the moment.
-    pub(in crate::features) fn offer(&self, _: &Page) -> Offer {
-        Offer::Yes
-    }
-
-    /// Does it.
-    pub(in crate::features) fn run(self, page: &mut Page, _: &mut Vec<Effect>) {
-        page.why_not.asked = match self {
+impl Does<State> for Command {
+    fn run(self, own: &mut State, _: &mut Player, _: &mut Screen) {
+        own.asked = match self {
             Command::AskOfChoice => None,
             Command::Ask(question) => Some(question),
         };

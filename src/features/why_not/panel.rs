@@ -2,20 +2,22 @@
 
 use scenario::{Question, Sentence};
 
+use super::State;
 use super::question::{alike, subjects};
 use crate::features::prelude::*;
 use crate::features::why_not;
-use crate::ui::{self, Select};
+use crate::ui;
+use crate::ui::Select;
 
 /// The answer to the question.
-fn answer(page: &Page) -> Vec<Sentence> {
-    scenario::why_not_after(page.world(), page.model.run.judges(), page.question())
+fn answer(room: &Room<State>) -> Vec<Sentence> {
+    scenario::why_not_after(room.world(), room.run.judges(), room.own.question(room))
 }
 
 /// The panel.
-pub(crate) fn why_not(page: &Page, on: &Callback<Command>) -> Html {
-    let (question, is_asked) = (page.question(), page.why_not.asked.is_some());
-    let (subjects, alike) = (subjects(page.world()), alike(page.world(), question));
+pub(crate) fn why_not(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let (question, is_asked) = (room.own.question(room), room.own.asked.is_some());
+    let (subjects, alike) = (subjects(room.world()), alike(room.world(), question));
     let who = subjects.iter().position(|known| subject(*known) == subject(question));
     let what = alike.iter().position(|known| *known == question);
     let ask = |questions: Vec<Question>| {
@@ -38,7 +40,7 @@ pub(crate) fn why_not(page: &Page, on: &Callback<Command>) -> Html {
                 }
             </div>
             <ol class="answer">
-                for sentence in answer(page) {
+                for sentence in answer(room) {
                     <li>
                         <strong>{ &sentence.headline }{ "." }</strong>
                         if !sentence.detail.is_empty() {
@@ -78,22 +80,26 @@ fn predicate(question: Question) -> String {
 
 #[cfg(test)]
 mod tests {
-
     use super::*;
-    use crate::features::time;
+    use crate::features::shared::options::Options;
+    use crate::features::{Page, time};
 
     #[test]
     fn the_answer_follows_the_current_state() {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
         let s1 = ServerId::new(1);
         page.update(Command::WhyNot(why_not::Command::Ask(Question::Leads(s1))), &mut Vec::new());
-        let first = answer(&page);
+        let first = answer(&page.hall().enter());
         assert!(!first.is_empty());
         let crash = sim::Action::Server(s1, sim::ServerAction::Crash);
         page.act(crash);
-        assert!(answer(&page)[0].headline.contains("crashed"), "{:?}", answer(&page));
+        assert!(
+            answer(&page.hall().enter())[0].headline.contains("crashed"),
+            "{:?}",
+            answer(&page.hall().enter())
+        );
         page.update(Command::Time(time::Command::PreviousEvent), &mut Vec::new());
-        assert_eq!(answer(&page), first, "back at the same moment the answer is the same");
+        assert_eq!(answer(&page.hall().enter()), first, "back at the same moment the answer is the same");
     }
 
     #[test]
@@ -103,11 +109,15 @@ mod tests {
         let (s1, index) = (ServerId::new(1), raft::LogIndex(1));
         page.update(Command::WhyNot(why_not::Command::Ask(Question::Commits(s1, index))), &mut Vec::new());
         for server in raft::ServerSet::first(5).iter() {
-            assert!(answer(&page)[0].headline.starts_with("Entry 1 is committed, "), "{:?}", answer(&page));
+            assert!(
+                answer(&page.hall().enter())[0].headline.starts_with("Entry 1 is committed, "),
+                "{:?}",
+                answer(&page.hall().enter())
+            );
             let crash = sim::Action::Server(server, sim::ServerAction::Crash);
             page.act(crash);
         }
-        let answer = answer(&page);
+        let answer = answer(&page.hall().enter());
         assert_eq!(answer.len(), 1);
         assert_eq!(answer[0].headline, "Entry 1 is committed, but every server that knew it has crashed");
     }

@@ -1,24 +1,25 @@
 //! The question under *Why not?*.
 
+use player::LogCell;
 use raft::LogIndex;
 use scenario::Question;
 use sim::{Endpoint, Packet};
 
-use crate::features::logs::LogCell;
+use super::State;
 use crate::features::prelude::*;
 
-impl Page {
+impl State {
     /// The question under *Why not?*: the one that the visitor asked, or one about the selected server,
     /// entry or message.
-    pub fn question(&self) -> Question {
-        if let Some(asked) = self.why_not.asked {
+    pub(super) fn question(&self, player: &Player) -> Question {
+        if let Some(asked) = self.asked {
             return asked;
         }
-        if let Some(LogCell { server, index: Some(index) }) = self.logs.cell {
+        if let Some(LogCell { server, index: Some(index) }) = player.cell {
             return Question::Commits(server, index);
         }
-        let world = self.world();
-        let of_choice = match self.model.selection {
+        let world = player.world();
+        let of_choice = match player.selection {
             Some(Selected::Server(server)) => Some(of_server(world, server)),
             Some(Selected::Message(id)) => world.flight(id).map(|flight| of_message(world, &flight.packet)),
             None => None,
@@ -90,7 +91,8 @@ fn of_server(world: &World, server: ServerId) -> Question {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::features::{logs, look, stage, time, why_not};
+    use crate::features::shared::options::Options;
+    use crate::features::{Page, logs, look, stage, time, why_not};
 
     fn until(page: &mut Page, done: impl Fn(&World) -> bool) {
         while !done(page.world()) {
@@ -109,7 +111,7 @@ mod tests {
 
     fn look(page: &mut Page, action: impl Into<crate::features::Command>) -> Question {
         page.update(action, &mut Vec::new());
-        page.question()
+        page.features.why_not.question(page)
     }
 
     #[test]

@@ -2,26 +2,26 @@
 
 use web_sys::Element;
 
-use super::dial::decades;
-use super::quantity::{Unit, Value};
+use super::State;
 use super::slider::field;
 use super::timing::{Handle, Timing, Verdict};
-use super::{Dial, Ways};
 use crate::features::prelude::*;
+use crate::features::shared::dial::{Dial, Ways, decades};
+use crate::features::shared::quantity::{Unit, Value};
 use crate::features::world;
 use crate::text::thousandths;
 
 /// The Timing section: durations on one axis with the verdict of §5.6, and an input for each value.
-pub(super) fn timing(page: &Page, on: &Callback<Command>) -> Html {
-    let timing = Timing::of(page.world());
+pub(super) fn timing(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let timing = Timing::of(room.world());
     let moved = on.reform(move |(handle, to)| set(timing.moved(handle, to), handle));
     html! {
         <section class="timing">
             <Axis {timing} on={moved} />
             <div class="exactly">
-                { field(page, Dial::Latency(Ways::All), ["each-way", "message latency", "all links"], on) }
-                { field(page, Dial::Heartbeat, ["heartbeat", "heartbeat", ""], on) }
-                { field(page, Dial::ElectionTimeout, ["election-timeout", "election timeout", ""], on) }
+                { field(room, Dial::Latency(Ways::All), ["each-way", "message latency", "all links"], on) }
+                { field(room, Dial::Heartbeat, ["heartbeat", "heartbeat", ""], on) }
+                { field(room, Dial::ElectionTimeout, ["election-timeout", "election timeout", ""], on) }
             </div>
         </section>
     }

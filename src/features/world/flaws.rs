@@ -4,9 +4,9 @@ use check::Property;
 use raft::Flaw;
 use scenario::{flaw_does, rule_broken_by};
 
-use crate::features::draw::switch;
 use crate::features::evidence;
 use crate::features::prelude::*;
+use crate::features::shared::draw::switch;
 
 /// The groups of flaws, in the order of the paper.
 const GROUPS: [(&str, &[Flaw]); 5] = [
@@ -46,9 +46,9 @@ const GROUPS: [(&str, &[Flaw]); 5] = [
 ];
 
 /// The section.
-pub(super) fn flaws(page: &Page, on: &Callback<Command>) -> Html {
+pub(super) fn flaws(hall: &Hall, on: &Callback<Command>) -> Html {
     // Either all of them are locked or none.
-    if page.offered(evidence::Command::Switch(Flaw::VoteTwice, true)).1 == Some(Refusal::Locked) {
+    if hall.offered(evidence::Command::Switch(Flaw::VoteTwice, true)).1 == Some(Refusal::Locked) {
         return Html::default();
     }
     html! {
@@ -58,7 +58,7 @@ pub(super) fn flaws(page: &Page, on: &Callback<Command>) -> Html {
                 <h4>{ title }</h4>
                 <ul class="switches">
                     for flaw in flaws {
-                        { row(page, *flaw, on) }
+                        { row(hall, *flaw, on) }
                     }
                 </ul>
             }
@@ -66,10 +66,10 @@ pub(super) fn flaws(page: &Page, on: &Callback<Command>) -> Html {
     }
 }
 
-fn row(page: &Page, flaw: Flaw, on: &Callback<Command>) -> Html {
-    let setup = page.world().setup();
+fn row(hall: &Hall, flaw: Flaw, on: &Callback<Command>) -> Html {
+    let setup = hall.world().setup();
     let is_on = setup.flaws().has(flaw);
-    let (control, refusal) = page.offered(evidence::Command::Switch(flaw, !is_on));
+    let (control, refusal) = hall.offered(evidence::Command::Switch(flaw, !is_on));
     let endangered = Property::endangered_by(flaw).map_or("availability only", Property::name);
     let words = html! {
         <>

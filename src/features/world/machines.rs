@@ -1,9 +1,10 @@
 //! Disks, clocks and automatic requests.
 
-use super::Dial;
+use super::State;
 use super::slider::slider;
-use crate::features::draw::menu;
 use crate::features::prelude::*;
+use crate::features::shared::dial::Dial;
+use crate::features::shared::draw::menu;
 use crate::features::world;
 
 /// Settings that are rarely changed.
@@ -16,11 +17,11 @@ const MORE: [(Dial, [&str; 3]); 5] = [
 ];
 
 /// The sections.
-pub(super) fn machines(page: &Page, on: &Callback<Command>) -> Html {
-    let servers: Vec<ServerId> = page.world().hosts().iter().map(Host::id).collect();
-    let whose = page.world.disk.filter(|server| servers.contains(server));
+pub(super) fn machines(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let servers: Vec<ServerId> = room.world().hosts().iter().map(Host::id).collect();
+    let whose = room.own.disk.filter(|server| servers.contains(server));
     let of_disk = whose.map_or("all disks".to_owned(), |server| format!("disk of {server}"));
-    let is_loaded = page.world().setup().load_interval.is_some();
+    let is_loaded = room.world().setup().load_interval.is_some();
     let turn_load = if is_loaded { world::Command::LoadOff } else { world::Command::LoadOn };
     html! {
         <>
@@ -29,13 +30,13 @@ pub(super) fn machines(page: &Page, on: &Callback<Command>) -> Html {
                     <h3>{ "Disks" }</h3>
                     { disks(&servers, whose, on) }
                 </div>
-                { slider(page, Dial::Disk(whose), ["disk", "write latency", &of_disk], on) }
+                { slider(room, Dial::Disk(whose), ["disk", "write latency", &of_disk], on) }
             </section>
             <section class="clocks">
                 <h3>{ "Clocks" }<small>{ "100 % is normal speed" }</small></h3>
                 <div>
                     for server in &servers {
-                        { slider(page, Dial::Clock(*server), [&format!("clock-{}", server.number()), &server.to_string(), "clock speed"], on) }
+                        { slider(room, Dial::Clock(*server), [&format!("clock-{}", server.number()), &server.to_string(), "clock speed"], on) }
                     }
                 </div>
             </section>
@@ -44,11 +45,11 @@ pub(super) fn machines(page: &Page, on: &Callback<Command>) -> Html {
                     <h3>{ "Automatic requests" }</h3>
                     { button(turn_load, None, on) }
                 </div>
-                { slider(page, Dial::Load, ["load", "interval", "automatic requests"], on) }
+                { slider(room, Dial::Load, ["load", "interval", "automatic requests"], on) }
                 <details>
                     <summary>{ "More: clients, snapshots, messages" }</summary>
                     for (dial, words) in MORE {
-                        { slider(page, dial, words, on) }
+                        { slider(room, dial, words, on) }
                     }
                 </details>
             </section>

@@ -3,16 +3,17 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
+use super::State;
 use super::slider::slider;
-use super::{Dial, Ways, faults};
-use crate::features::draw::menu;
 use crate::features::prelude::*;
+use crate::features::shared::dial::{Dial, Ways, faults};
+use crate::features::shared::draw::menu;
 use crate::features::world;
 
 /// The cell of a link: a short label, a description and a class.
-fn cell(page: &Page, from: ServerId, to: ServerId) -> (String, String, &'static str) {
-    let link = page.world().link(from, to);
-    let usual = page.world().setup().latency;
+fn cell(player: &Player, from: ServerId, to: ServerId) -> (String, String, &'static str) {
+    let link = player.world().link(from, to);
+    let usual = player.world().setup().latency;
     let faults = faults(link, usual);
     let percent = |rate: sim::Permille| format!("{}%", (rate.get() + 5) / 10);
     let slow = link.latency.filter(|latency| *latency != usual);
@@ -34,28 +35,28 @@ fn cell(page: &Page, from: ServerId, to: ServerId) -> (String, String, &'static 
 }
 
 /// The section.
-pub(super) fn network(page: &Page, on: &Callback<Command>) -> Html {
-    let ways = page.world.ways;
+pub(super) fn network(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let ways = room.own.ways;
     let of = ways.name();
     html! {
         <section class="network">
             <div class="heading">
                 <h3>{ "Network" }</h3>
-                { links(page, on) }
+                { links(room, on) }
             </div>
-            { slider(page, Dial::Loss(ways), ["loss", "loss", &of], on) }
-            { slider(page, Dial::Duplication(ways), ["duplication", "duplication", &of], on) }
-            { slider(page, Dial::Reordering(ways), ["reordering", "reordering", &of], on) }
-            { slider(page, Dial::Latency(ways), ["latency", "latency", &of], on) }
+            { slider(room, Dial::Loss(ways), ["loss", "loss", &of], on) }
+            { slider(room, Dial::Duplication(ways), ["duplication", "duplication", &of], on) }
+            { slider(room, Dial::Reordering(ways), ["reordering", "reordering", &of], on) }
+            { slider(room, Dial::Latency(ways), ["latency", "latency", &of], on) }
             <div class="links">
-                { table(page, on) }
+                { table(room, on) }
                 <div>
                     <p>{ "Select a cell for one link, or a name for all links from or to a server. " }
                         <b>{ "✕" }</b>{ " cut, " }<b>{ "20%" }</b>{ " lost, " }<b>{ "30" }</b>{ " ms, " }
                         <b>{ "2×" }</b>{ " duplicated, " }<b>{ "⇄" }</b>{ " reordered, " }<b>{ "+" }</b>{ " more." }</p>
                     <div class="turns" role="group" aria-label={of.clone()}>
                         <span>{ of }</span>
-                        { page.buttons([world::Command::Cut, world::Command::Heal], on) }
+                        { room.buttons([world::Command::Cut, world::Command::Heal], on) }
                     </div>
                 </div>
             </div>
@@ -64,8 +65,8 @@ pub(super) fn network(page: &Page, on: &Callback<Command>) -> Html {
 }
 
 /// A menu of the links, as an alternative to the table.
-fn links(page: &Page, on: &Callback<Command>) -> Html {
-    let (servers, chosen) = (|| page.world().hosts().iter().map(Host::id), page.world.ways);
+fn links(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let (servers, chosen) = (|| room.world().hosts().iter().map(Host::id), room.own.ways);
     let mut ways: Vec<Ways> = vec![Ways::All];
     ways.extend(servers().map(Ways::From));
     ways.extend(servers().map(Ways::To));
@@ -77,9 +78,9 @@ fn links(page: &Page, on: &Callback<Command>) -> Html {
 }
 
 /// The table of all links.
-fn table(page: &Page, on: &Callback<Command>) -> Html {
+fn table(room: &Room<State>, on: &Callback<Command>) -> Html {
     let (servers, chosen): (Vec<ServerId>, _) =
-        (page.world().hosts().iter().map(Host::id).collect(), page.world.ways);
+        (room.world().hosts().iter().map(Host::id).collect(), room.own.ways);
     let count = servers.len();
     let onkeydown = move |event: KeyboardEvent| {
         if let Some(cell) = next_cell(&event, count) {
@@ -105,7 +106,7 @@ fn table(page: &Page, on: &Callback<Command>) -> Html {
         button(ways, text::capital(&format!("all {}", ways.name())), classes!("name"), server.to_string())
     };
     let link = |from: ServerId, to: ServerId| {
-        let (sign, told, class) = cell(page, from, to);
+        let (sign, told, class) = cell(room, from, to);
         let is_meant = chosen != Ways::All && chosen.has(from, to);
         button(Ways::One(from, to), told, classes!(class, is_meant.then_some("meant")), sign)
     };
@@ -180,8 +181,9 @@ fn neighbour(key: &str, place: (usize, usize), count: usize) -> Option<(usize, u
 
 #[cfg(test)]
 mod tests {
-
     use super::*;
+    use crate::features::Page;
+    use crate::features::shared::options::Options;
 
     const S1: ServerId = ServerId::new(1);
     const S3: ServerId = ServerId::new(3);

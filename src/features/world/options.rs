@@ -2,8 +2,8 @@
 
 use sim::{Refused, Setting};
 
-use crate::features::draw::switch;
 use crate::features::prelude::*;
+use crate::features::shared::draw::switch;
 use crate::features::world;
 
 /// An option: its name in scenarios, what it does, where that is described, and how it is set.
@@ -25,15 +25,15 @@ const OPTIONS: [Choice; 7] = [
 ];
 
 /// Whether switching an option on would change nothing.
-fn is_on(page: &Page, set: fn(bool) -> Setting) -> bool {
-    let mut setup = page.world().setup().clone();
+fn is_on(player: &Player, set: fn(bool) -> Setting) -> bool {
+    let mut setup = player.world().setup().clone();
     setup.set(set(true));
-    setup.config == page.world().setup().config
+    setup.config == player.world().setup().config
 }
 
 /// The section.
-pub(super) fn options(page: &Page, on: &Callback<Command>) -> Html {
-    let is_locked = |command| page.offered(command).1 == Some(Refusal::Locked);
+pub(super) fn options(hall: &Hall, on: &Callback<Command>) -> Html {
+    let is_locked = |command| hall.offered(command).1 == Some(Refusal::Locked);
     // Either all of them are locked or none.
     let are_locked = is_locked(world::Command::Switch(Setting::NoOp(true)));
     if are_locked && is_locked(world::Command::Complete) {
@@ -43,19 +43,19 @@ pub(super) fn options(page: &Page, on: &Callback<Command>) -> Html {
         <section class="options">
             <div class="heading">
                 <h3>{ "Raft options" }</h3>
-                { page.button(world::Command::Complete, on) }
+                { hall.button(world::Command::Complete, on) }
             </div>
             if !are_locked {
-                <ul class="switches">{ for OPTIONS.map(|option| row(page, option, on)) }</ul>
+                <ul class="switches">{ for OPTIONS.map(|option| row(hall, option, on)) }</ul>
             }
         </section>
     }
 }
 
-fn row(page: &Page, (name, does, source, set): Choice, on: &Callback<Command>) -> Html {
-    let is_on = is_on(page, set);
+fn row(hall: &Hall, (name, does, source, set): Choice, on: &Callback<Command>) -> Html {
+    let is_on = is_on(hall, set);
     let setting = set(!is_on);
-    let (control, refusal) = page.offered(world::Command::Switch(setting));
+    let (control, refusal) = hall.offered(world::Command::Switch(setting));
     let about = refusal.map_or_else(|| format!("{does} · {source}"), Refusal::sentence);
     let words = html! { <><b>{ name }</b><small>{ about }</small></> };
     html! {
@@ -73,11 +73,12 @@ mod tests {
     use raft::Config;
 
     use super::*;
-    use crate::features::{stage, time};
+    use crate::features::shared::options::Options;
+    use crate::features::{Page, stage, time};
 
     fn refusal(page: &Page, name: &str) -> Option<Refusal> {
         let (.., set) = OPTIONS.into_iter().find(|(known, ..)| *known == name).expect(name);
-        page.offered(world::Command::Switch(set(!is_on(page, set)))).1
+        page.hall().offered(world::Command::Switch(set(!is_on(page, set)))).1
     }
 
     fn press(page: &mut Page, control: world::Command) {
@@ -116,7 +117,7 @@ mod tests {
         let mut page = Page::new(&Options::default(), 1, Vec::new());
         press(&mut page, world::Command::Complete);
         assert_eq!(page.world().setup().config, Config::complete());
-        assert!(page.offered(world::Command::Complete).1.is_some(), "there is nothing left");
+        assert!(page.hall().offered(world::Command::Complete).1.is_some(), "there is nothing left");
         page.update(Command::Time(time::Command::Undo), &mut Vec::new());
         assert_eq!(page.world().setup().config, Config::default());
     }

@@ -1,37 +1,41 @@
 //! A setting with a slider and an input, or only an input.
 
+use player::Player;
 use yew::prelude::*;
 
-use super::Dial;
-use crate::features::{Command, Page, world};
-use crate::ui::{self, Dialed, Entry, Slider};
+use super::State;
+use crate::features::shared::dial::Dial;
+use crate::features::shared::room::Room;
+use crate::features::{Command, world};
+use crate::ui;
+use crate::ui::{Dialed, Entry, Slider};
 
 /// A slider and an input, with an id, a name, and what the setting applies to. The accessible name includes that: *loss, all
 /// links*.
-pub(super) fn slider(page: &Page, dial: Dial, words: [&str; 3], on: &Callback<Command>) -> Html {
-    let reading = dial.read(page.world());
+pub(super) fn slider(room: &Room<State>, dial: Dial, words: [&str; 3], on: &Callback<Command>) -> Html {
+    let reading = dial.read(room.world());
     let tell = Callback::from(move |place| dial.write(dial.at_stop(place, reading)));
     html! {
-        <Slider key={words[0]} entry={entry(page, dial, words)} at={dial.stop(reading)}
-            last={dial.stops().len() - 1} {tell} on={dialed(page, dial, on)} />
+        <Slider key={words[0]} entry={entry(room, dial, words)} at={dial.stop(reading)}
+            last={dial.stops().len() - 1} {tell} on={dialed(room, dial, on)} />
     }
 }
 
 /// Only an input.
-pub(super) fn field(page: &Page, dial: Dial, words: [&str; 3], on: &Callback<Command>) -> Html {
-    ui::entry(&entry(page, dial, words), &dialed(page, dial, on))
+pub(super) fn field(room: &Room<State>, dial: Dial, words: [&str; 3], on: &Callback<Command>) -> Html {
+    ui::entry(&entry(room, dial, words), &dialed(room, dial, on))
 }
 
-fn entry(page: &Page, dial: Dial, [id, name, of]: [&str; 3]) -> Entry {
-    let varies = if dial.read(page.world()).differs { " · varies" } else { "" };
+fn entry(room: &Room<State>, dial: Dial, [id, name, of]: [&str; 3]) -> Entry {
+    let varies = if dial.read(room.world()).differs { " · varies" } else { "" };
     let name = format!("{name}{varies}");
     let label = if of.is_empty() { name.clone() } else { format!("{name}, {of}") };
-    let error = page.world.wrong(dial).map(str::to_owned);
-    Entry { id: id.to_owned(), name, label, text: page.value_of(dial), error }
+    let error = room.own.typed.wrong(dial).map(str::to_owned);
+    Entry { id: id.to_owned(), name, label, text: room.own.typed.value_of(dial, room), error }
 }
 
-fn dialed(page: &Page, dial: Dial, on: &Callback<Command>) -> Callback<Dialed> {
-    let reading = dial.read(page.world());
+fn dialed(player: &Player, dial: Dial, on: &Callback<Command>) -> Callback<Dialed> {
+    let reading = dial.read(player.world());
     on.reform(move |dialed| {
         Command::World(match dialed {
             Dialed::Stop(place) => world::Command::Set(dial, dial.at_stop(place, reading)),

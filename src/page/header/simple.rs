@@ -6,20 +6,20 @@ use crate::features::look;
 use crate::features::prelude::*;
 
 /// The header.
-pub(crate) fn simple(page: &Page, on: &Callback<Command>) -> Html {
+pub(crate) fn simple(hall: &Hall, on: &Callback<Command>) -> Html {
     let show = |scene| button(Command::Look(look::Command::Show(scene)), None, on);
-    let title = page.scenario_title().filter(|_| page.model.scene == Scene::Simple);
+    let title = hall.scenario_title().filter(|_| hall.scene == Scene::Simple);
     html! {
         <div class={classes!("top", "simple", title.map(|_| "named"))}>
-            if page.model.has_address {
+            if hall.screen.has_address {
                 { show(Scene::Welcome) }
             }
             if let Some(title) = title {
                 <b class="played">{ title }</b>
-                { place(page) }
+                { place(hall) }
             }
             <span class="grow" />
-            if page.model.scene != Scene::Lessons && page.model.has_address {
+            if hall.scene != Scene::Lessons && hall.screen.has_address {
                 { show(Scene::Lessons) }
             }
             { show(Scene::Full) }
@@ -28,14 +28,14 @@ pub(crate) fn simple(page: &Page, on: &Callback<Command>) -> Html {
 }
 
 /// The lessons for beginners as squares, if one of them is open.
-fn place(page: &Page) -> Html {
-    let open = page.current_lesson();
+fn place(player: &Player) -> Html {
+    let open = player.current_lesson();
     let Some(place) = lessons::basics().position(|lesson| Some(lesson) == open) else {
         return Html::default();
     };
     let class = |at: usize, lesson: &'static Lesson| match () {
         () if at == place => "here",
-        () if page.lesson.progress.has_done(lesson) => "past",
+        () if player.progress.has_done(lesson) => "past",
         () => "",
     };
     html! {

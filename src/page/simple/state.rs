@@ -1,10 +1,10 @@
 //! The state of the cluster in one sentence, without technical words.
 
+use player::servers::{all_of, decides, sides};
 use raft::{Command, Entry, ServerSet};
 use sim::{Client, Host, Operation, Status, World};
 
 use crate::features::stage::plain::values;
-use crate::features::stage::{self, Group};
 use crate::text;
 
 /// What is going on, and what follows from it, in one or two sentences.
@@ -14,7 +14,7 @@ pub(super) fn sentence(world: &World) -> String {
     let up: ServerSet = hosts().filter(|host| host.server().is_some()).map(Host::id).collect();
     let running = up.len() as usize;
     let asked = asked(world);
-    if !stage::whole(world).decides() {
+    if !decides(world, all_of(world)) {
         let only = match running {
             _ if all / 2 < running => "Too few servers take part.".to_owned(),
             0 => "All servers have crashed.".to_owned(),
@@ -31,7 +31,7 @@ pub(super) fn sentence(world: &World) -> String {
             (_, None) => format!("{only} That isn't more than half, so nothing new can be stored."),
         };
     }
-    let groups = stage::groups(world);
+    let groups = sides(world);
     let is_split = !groups.is_empty();
     let Some(leader) = leader(world) else {
         let lacks = match asked {
@@ -41,7 +41,7 @@ pub(super) fn sentence(world: &World) -> String {
         return without_leader(world, &groups, &lacks);
     };
     let lead = if is_split { "The network is split. " } else { "" };
-    if groups.iter().any(|group| group.servers.contains(leader.id()) && !group.decides()) {
+    if groups.iter().any(|group| group.contains(leader.id()) && !decides(world, *group)) {
         let so =
             asked.map_or("it can't store anything new".to_owned(), |(_, what)| format!("{what} has to wait"));
         return format!("{lead}{} leads only the smaller side, so {so}.", leader.id());
@@ -82,7 +82,7 @@ pub(super) fn sentence(world: &World) -> String {
 
 /// Only what happens, for lessons: what follows from it answers their questions.
 pub(super) fn event(world: &World) -> String {
-    let split = if stage::groups(world).is_empty() { "" } else { "The network is split. " };
+    let split = if sides(world).is_empty() { "" } else { "The network is split. " };
     let with = |status| world.hosts().iter().filter(move |host| host.status() == status).map(Host::id);
     let leaders: ServerSet = with(Status::Leader).collect();
     let sent = leader(world).and_then(|leader| Some((leader, latest(world, leader)?)));
@@ -106,11 +106,11 @@ fn lost(world: &World) -> String {
     }
 }
 
-fn without_leader(world: &World, groups: &[Group], lacks: &str) -> String {
+fn without_leader(world: &World, groups: &[ServerSet], lacks: &str) -> String {
     let candidate = world.hosts().iter().find(|host| host.status() == Status::Candidate);
     match candidate {
         Some(host) => format!("{lacks} {} asks the others to vote for it.", host.id()),
-        None if groups.iter().any(Group::decides) => {
+        None if groups.iter().any(|group| decides(world, *group)) => {
             format!("{lacks} The network is split, and only the larger side can choose one.")
         }
         None if !groups.is_empty() => {
@@ -199,8 +199,8 @@ mod tests {
     use sim::{ClusterAction, ServerAction};
 
     use super::*;
+    use crate::features::shared::options::Options;
     use crate::features::{Page, stage, time};
-    use crate::settings::Options;
 
     fn act(page: &mut Page, action: sim::Action) -> String {
         page.act(action);

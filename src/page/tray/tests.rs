@@ -1,7 +1,6 @@
 use super::*;
-
 use crate::features::tests::{page, texts, update};
-use crate::features::time;
+use crate::features::{Page, time};
 
 fn press(page: &mut Page, key: &str) {
     let command = page.key(key).expect("the key does something");
@@ -18,7 +17,7 @@ fn led() -> Page {
 
 /// The texts of the card, and how it is called.
 fn card(page: &Page) -> (String, Vec<String>) {
-    let texts = texts(tray(page, &Callback::noop()));
+    let texts = texts(tray(&page.hall(), &Callback::noop()));
     (texts[0].clone(), texts)
 }
 
@@ -38,8 +37,12 @@ fn a_crashed_server_shows_its_disk_and_can_only_be_restarted() {
     assert_eq!(card(&page).0, format!("{leader}, crashed · term 1"));
     assert_eq!(fact(&page, "disk", "term · vote"), Some(format!("1 · {leader}")));
     assert_eq!(fact(&page, "memory", "everything").as_deref(), Some("lost"));
-    use server::Command::{Crash, Restart, TimeOut};
-    let makes_sense = [TimeOut, Crash, Restart].map(|command| page.offered(command).1.is_none());
+    let makes_sense = [
+        server::Command::Do(ServerAction::TimeOut),
+        server::Command::Do(ServerAction::Crash),
+        server::Command::Do(ServerAction::Restart),
+    ]
+    .map(|command| page.hall().offered(command).1.is_none());
     assert_eq!(makes_sense, [false, false, true]);
 }
 

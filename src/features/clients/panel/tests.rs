@@ -2,9 +2,9 @@ use experiment::Landmark;
 use sim::{Action as Deed, ServerAction};
 
 use super::*;
+use crate::features::shared::options::Options;
 use crate::features::tests::texts;
-use crate::features::{Command, branches, clients, cluster, lesson, look, time};
-use crate::settings::{Options, Tab};
+use crate::features::{Command, Page, branches, clients, cluster, lesson, look, time};
 
 fn update(page: &mut Page, action: impl Into<Command>) {
     page.update(action, &mut Vec::new());
@@ -18,7 +18,7 @@ fn press(page: &mut Page, control: Command) {
 fn opened(text: &str) -> Page {
     let scenario = scenario::Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors}"));
     let mut page = Page::new(&Options::default(), 1, Vec::new());
-    page.begin(experiment::Experiment::new(scenario).expect("it was parsed"));
+    page.change(|player| player.begin(experiment::Experiment::new(scenario).expect("it was parsed")));
     page
 }
 
@@ -40,12 +40,12 @@ const STALE: &str = include_str!("../../../../scenarios/read-stale.raft");
 
 /// What is said about the answers, without buttons.
 fn told(page: &Page) -> Vec<String> {
-    texts(verdict::verdict(page, &Callback::noop()))
+    texts(verdict::verdict(&page.hall().enter(), &Callback::noop()))
 }
 
 /// The bars of each lane. Contradicting operations start with their number.
 fn bars(page: &Page) -> Vec<String> {
-    chart::view(page).told()
+    chart::view(&page.hall().enter()).told()
 }
 
 #[test]
@@ -61,29 +61,29 @@ fn contradicting_operations_are_explained_and_marked() {
     }
     assert!(said[0].starts_with("Not linearizable, "), "{said:?}");
     assert_eq!(bars(&page), ["C1: x←1", "C2: (1) x←2", "C3: (2) x=1"]);
-    let violation = page.model.run.moment();
+    let violation = page.run.moment();
 
     // At the earlier moment of an operation, the contradiction is still shown.
-    let found = page.contradictions()[0].clone();
+    let found = page.features.clients.contradictions(&page)[0].clone();
     let first = found.operations[0].moment();
     go_on(&mut page, clients::Command::Follow(found.clone(), first));
-    assert_eq!((page.model.run.moment(), page.model.run.judges().violations().len()), (first, 0));
+    assert_eq!((page.run.moment(), page.run.judges().violations().len()), (first, 0));
     let said = told(&page);
     assert_eq!(said[0], "Linearizable so far: 2 operations on 1 key.");
     assert!(said[1].starts_with("Not linearizable later, "), "{said:?}");
     assert_eq!(bars(&page), ["C1: x←1", "C2: (1) x←2"]);
     go_on(&mut page, clients::Command::Follow(found, violation));
-    assert_eq!(page.model.run.moment(), violation);
-    assert_eq!(page.contradictions().len(), 1, "it is told once");
+    assert_eq!(page.run.moment(), violation);
+    assert_eq!(page.features.clients.contradictions(&page).len(), 1, "it is told once");
 
     // A branch without the violation does not mention it.
     go(&mut page, time::Command::GoTo(first));
-    assert_eq!(page.contradictions().len(), 1);
-    let branch = page.model.run.branch().id();
+    assert_eq!(page.features.clients.contradictions(&page).len(), 1);
+    let branch = page.run.branch().id();
     page.act(Deed::Server(ServerId::new(1), ServerAction::Crash));
-    assert_eq!(page.contradictions().len(), 0);
+    assert_eq!(page.features.clients.contradictions(&page).len(), 0);
     update(&mut page, Command::Branches(branches::Command::GoTo(branch, None)));
-    assert_eq!(page.contradictions().len(), 1);
+    assert_eq!(page.features.clients.contradictions(&page).len(), 1);
 }
 
 fn go_on(page: &mut Page, action: impl Into<crate::features::Command>) {
@@ -113,7 +113,7 @@ fn keys_that_are_no_longer_checked_have_a_reason() {
 
 fn broken_or_end(text: &str) -> Page {
     let mut page = opened(text);
-    while !page.model.run.director().has_ended() {
+    while !page.run.director().has_ended() {
         let show_me = Command::Lesson(lesson::Command::ShowMe);
         let next = if page.waits_for_answer() { show_me } else { Command::Time(time::Command::NextEvent) };
         update(&mut page, next);
@@ -124,10 +124,10 @@ fn broken_or_end(text: &str) -> Page {
 #[test]
 fn each_client_shows_its_request_its_server_and_its_queue() {
     let mut page = opened("servers 3\nseed 1\nelect S1\npartition S1 | S2 S3");
-    while !page.model.run.director().has_ended() {
+    while !page.run.director().has_ended() {
         update(&mut page, Command::Time(time::Command::NextEvent));
     }
-    assert!(page.world().clients().is_empty() && page.shown_operations().is_empty());
+    assert!(page.world().clients().is_empty() && page.features.clients.shown_operations(&page).is_empty());
     assert_eq!(told(&page), ["No client has sent a request yet."]);
     update(&mut page, Command::Clients(clients::Command::As(ClientId(9))));
     update(&mut page, Command::Clients(clients::Command::Via(Some(ServerId::new(1)))));
@@ -159,28 +159,29 @@ fn earlier_operations_can_be_shown_and_stay_in_place() {
         }
     };
     play(&mut page);
-    let count = |page: &Page| page.model.run.operations().count();
+    let count = |page: &Page| page.run.operations().count();
     assert!(80 < count(&page), "{}", count(&page));
-    let newest = |page: &Page| page.shown_operations().iter().map(|asked| asked.number).max();
+    let newest =
+        |page: &Page| page.features.clients.shown_operations(page).iter().map(|asked| asked.number).max();
     assert_eq!(newest(&page), Some(count(&page)));
     press(&mut page, Command::Clients(clients::Command::Earlier));
     let before = newest(&page);
     assert!(before < Some(count(&page) - 30));
     play(&mut page);
     assert_eq!(newest(&page), before);
-    while page.offered(clients::Command::Earlier).1.is_none() {
+    while page.hall().offered(clients::Command::Earlier).1.is_none() {
         press(&mut page, Command::Clients(clients::Command::Earlier));
     }
-    assert_eq!(page.shown_operations().last().map(|asked| asked.number), Some(1));
+    assert_eq!(page.features.clients.shown_operations(&page).last().map(|asked| asked.number), Some(1));
     press(&mut page, Command::Clients(clients::Command::Newest));
     assert_eq!(newest(&page), Some(count(&page)));
-    assert!(page.offered_if_present(clients::Command::Newest).is_none());
+    assert!(page.hall().offered_if_present(clients::Command::Newest).is_none());
 }
 
 #[test]
 fn bars_extend_from_the_request_to_the_answer() {
     let page = broken(STALE);
-    for (from, effect, until) in chart::view(&page).spans() {
+    for (from, effect, until) in chart::view(&page.hall().enter()).spans() {
         assert!(from < effect && effect < until, "{from} {effect} {until}");
     }
 }

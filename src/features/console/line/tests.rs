@@ -3,9 +3,8 @@ use proptest::strategy::ValueTree;
 use scenario::Scenario;
 
 use super::*;
-use crate::features::console::order::{IN_A_SCENARIO, IN_THE_SETUP};
-use crate::features::{Command, cluster, console, look, time};
-use crate::settings::Options;
+use crate::features::shared::options::Options;
+use crate::features::{Command, Page, cluster, console, look, time};
 
 fn page() -> Page {
     let options = Options { servers: 3, autoplay: Some(false), ..Options::default() };
@@ -30,7 +29,7 @@ fn say(page: &mut Page, line: &str) -> Outcome {
     while page.is_under_way() {
         page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
     }
-    page.console.line.answers().next_back().expect("there is always an answer").outcome.clone()
+    page.features.console.line.answers().next_back().expect("there is always an answer").outcome.clone()
 }
 
 #[track_caller]
@@ -78,10 +77,10 @@ fn statements_run_and_answer_like_the_list_of_events() {
 fn scenario_only_statements_are_explained() {
     let mut page = page();
     for line in ["never S1 leads", "goal S2 leads", "repeat 3"] {
-        assert_eq!(refused(&mut page, line), IN_A_SCENARIO, "{line}");
+        assert!(refused(&mut page, line).starts_with("This statement only works in a scenario."), "{line}");
     }
     for line in ["servers 5", "seed 3", "title A vote", "start", "option complete"] {
-        assert_eq!(refused(&mut page, line), IN_THE_SETUP, "{line}");
+        assert!(refused(&mut page, line).starts_with("This line sets up a new cluster"), "{line}");
     }
     assert_eq!(done(&mut page, "# nothing"), A_COMMENT);
     assert_ne!(done(&mut page, "latency 5ms"), "", "what can be set in the running world is set");
@@ -94,7 +93,7 @@ fn an_error_is_marked_and_the_line_can_be_corrected() {
     let Outcome::Wrong(from, to, why) = say(&mut page, "crahs S1") else { panic!("it is wrong") };
     assert_eq!((from, to), (0, 5));
     assert!(why.contains("did you mean “crash”?"), "{why}");
-    assert_eq!(page.console.line.text(), "crahs S1");
+    assert_eq!(page.features.console.line.text(), "crahs S1");
     let Outcome::Wrong(from, to, why) = say(&mut page, "request sét x") else { panic!("it is wrong") };
     assert_eq!(&"request sét x"[from..to], "sét");
     assert!(why.contains("set, add, cas, get"), "{why}");
@@ -107,24 +106,30 @@ fn an_error_is_marked_and_the_line_can_be_corrected() {
 fn a_suggestion_is_offered_selected_and_inserted() {
     let mut page = page();
     write(&mut page, "cra");
-    assert_eq!((page.console.line.words(), page.console.line.chosen()), (&["crash".to_owned()][..], Some(0)));
+    assert_eq!(
+        (page.features.console.line.words(), page.features.console.line.chosen()),
+        (&["crash".to_owned()][..], Some(0))
+    );
     let effects = update(&mut page, console::Command::Accept);
-    assert_eq!(page.console.line.text(), "crash ");
+    assert_eq!(page.features.console.line.text(), "crash ");
     assert_eq!(effects, [Effect::Focus(Focus::Console(6))]);
-    assert_eq!(page.console.line.chosen(), None, "nothing is chosen before anything is written");
+    assert_eq!(page.features.console.line.chosen(), None, "nothing is chosen before anything is written");
     update(&mut page, console::Command::Down);
     update(&mut page, console::Command::Down);
-    assert_eq!(page.console.line.chosen(), Some(1));
+    assert_eq!(page.features.console.line.chosen(), Some(1));
     update(&mut page, console::Command::Enter);
-    assert_eq!(page.console.line.text(), "crash S2 ", "who has gone to a word writes it by Enter");
+    assert_eq!(page.features.console.line.text(), "crash S2 ", "who has gone to a word writes it by Enter");
     update(&mut page, console::Command::Enter);
-    assert!(matches!(&page.console.line.answers().next_back().unwrap().outcome, Outcome::Done(_)));
+    assert!(matches!(&page.features.console.line.answers().next_back().unwrap().outcome, Outcome::Done(_)));
     write(&mut page, "cra");
     update(&mut page, console::Command::CloseWords);
-    assert_eq!((page.console.line.words().len(), page.console.line.chosen()), (0, None));
+    assert_eq!((page.features.console.line.words().len(), page.features.console.line.chosen()), (0, None));
     update(&mut page, console::Command::Type("cra S1".to_owned(), 2));
     let effects = update(&mut page, console::Command::Accept);
-    assert_eq!((page.console.line.text(), effects), ("crash S1", vec![Effect::Focus(Focus::Console(6))]));
+    assert_eq!(
+        (page.features.console.line.text(), effects),
+        ("crash S1", vec![Effect::Focus(Focus::Console(6))])
+    );
 }
 
 #[test]
@@ -136,7 +141,7 @@ fn the_history_also_keeps_the_unfinished_line() {
     write(&mut page, "say thr");
     let seen = |page: &mut Page, action| {
         update(page, action);
-        page.console.line.text().to_owned()
+        page.features.console.line.text().to_owned()
     };
     assert_eq!(seen(&mut page, console::Command::Up), "say two");
     assert_eq!(seen(&mut page, console::Command::Up), "say one");
@@ -145,7 +150,7 @@ fn the_history_also_keeps_the_unfinished_line() {
     assert_eq!(seen(&mut page, console::Command::Down), "say thr");
     page.update(Command::Cluster(cluster::Command::StartAgain), &mut Vec::new());
     assert_eq!(seen(&mut page, console::Command::Up), "say two", "also in another run");
-    assert_eq!(page.console.line.answers().count(), 3);
+    assert_eq!(page.features.console.line.answers().count(), 3);
 }
 
 #[test]
@@ -154,10 +159,12 @@ fn a_long_wait_takes_several_frames_and_can_be_canceled() {
     write(&mut page, "wait 600s");
     update(&mut page, console::Command::Enter);
     assert!(page.is_under_way() && page.is_moving());
-    assert_eq!(page.console.line.answers().next_back().unwrap().outcome, Outcome::UnderWay);
+    assert_eq!(page.features.console.line.answers().next_back().unwrap().outcome, Outcome::UnderWay);
     page.update(Command::Look(look::Command::Close), &mut Vec::new());
     assert!(!page.is_under_way());
-    let Outcome::Refused(why) = &page.console.line.answers().next_back().unwrap().outcome else { panic!() };
+    let Outcome::Refused(why) = &page.features.console.line.answers().next_back().unwrap().outcome else {
+        panic!()
+    };
     assert!(why.starts_with("Canceled at "), "{why}");
     assert!(!page.is_moving());
 }
@@ -284,7 +291,7 @@ fn a_thousand_random_lines_all_get_an_answer() {
     let mut seen = [0; 3];
     for number in 0..1_000_usize {
         let line = odd_line().new_tree(&mut runner).expect("there is always one").current();
-        let told = page.console.line.answered;
+        let told = page.features.console.line.answered;
         for cursor in [line.len() / 2, line.len() + 1] {
             update(&mut page, console::Command::Type(line.clone(), cursor));
             update(&mut page, console::Command::Down);
@@ -297,12 +304,12 @@ fn a_thousand_random_lines_all_get_an_answer() {
         for _ in 0..40 {
             page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
         }
-        page.stop();
+        page.change(|player| player.stop());
         if line.trim().is_empty() {
             continue;
         }
-        assert_eq!(page.console.line.answered, told + 1, "{line}");
-        match &page.console.line.answers().next_back().unwrap().outcome {
+        assert_eq!(page.features.console.line.answered, told + 1, "{line}");
+        match &page.features.console.line.answers().next_back().unwrap().outcome {
             Outcome::UnderWay => panic!("{line}: nothing came of it"),
             Outcome::Done(said) => {
                 assert!(said.iter().all(|said| !said.is_empty()), "{line}");
@@ -319,5 +326,5 @@ fn a_thousand_random_lines_all_get_an_answer() {
         }
     }
     assert!(seen.iter().all(|count| 20 < *count), "{seen:?}");
-    assert_eq!(page.console.line.answers().count(), MOST_ANSWERS);
+    assert_eq!(page.features.console.line.answers().count(), MOST_ANSWERS);
 }

@@ -1,8 +1,8 @@
 use super::*;
+use crate::features::embed::wish::{PANELS, Wish};
+use crate::features::shared::options::Theme;
 use crate::features::tests::{page, update};
-use crate::features::{Command, embed, notices, opening, share, time};
-use crate::settings::wish::PANELS;
-use crate::settings::{Theme, Wish};
+use crate::features::{Command, Page, embed, notices, share, time};
 
 const S1: raft::ServerId = raft::ServerId::new(1);
 const FRAME: Command = Command::Time(time::Command::Pass(16_667));
@@ -12,7 +12,7 @@ fn embed(page: &mut Page, action: impl Into<crate::features::Command>) -> Vec<Ef
 }
 
 fn wish(page: &mut Page, change: impl Fn(&mut Wish)) -> Vec<Effect> {
-    let mut wish = page.embed.wish.clone();
+    let mut wish = page.features.embed.wish.clone();
     change(&mut wish);
     embed(page, embed::Command::Wish(Box::new(wish)))
 }
@@ -26,7 +26,7 @@ fn step(page: &mut Page, events: usize) {
 /// Steps to a moment that a time alone identifies.
 fn step_to_a_time(page: &mut Page, events: usize) {
     step(page, events);
-    while page.model.run.next_at() == Some(page.world().now()) {
+    while page.run.next_at() == Some(page.world().now()) {
         step(page, 1);
     }
 }
@@ -35,7 +35,7 @@ fn step_to_a_time(page: &mut Page, events: usize) {
 fn arrive(page: &mut Page) -> Vec<Effect> {
     let mut out = Vec::new();
     for _ in 0..10_000 {
-        if !page.embed.is_underway() {
+        if !page.is_busy() {
             return out;
         }
         out.extend(update(page, FRAME));
@@ -49,7 +49,7 @@ fn pack(page: &mut Page, out: &[Effect]) -> String {
         Effect::Pack(session) => Some(session.clone()),
         _ => None,
     });
-    update(page, Command::Opening(opening::Command::Packed("https://raft.example/#r1z.AAAA".to_owned())));
+    update(page, Command::Share(share::Command::Packed("https://raft.example/#r1z.AAAA".to_owned())));
     session.expect("a link is to be made")
 }
 
@@ -83,7 +83,7 @@ fn a_lesson_is_embedded_by_its_name_and_moment() {
     step_to_a_time(&mut page, 40);
     let out = embed(&mut page, embed::Command::Open);
     assert_eq!(out, [Effect::Focus(Focus::Dialog)], "no link is needed");
-    let snippet = page.snippet().expect("all is known at once");
+    let snippet = page.features.embed.snippet(&page.screen).expect("all is known at once");
     assert_eq!(names(&snippet), ["scenario", "start", "autoplay", "speed", "pin"]);
     assert_eq!(opened(&snippet), page.world().digest());
     assert!(snippet.title.ends_with(&format!(", at {} s", text::seconds(page.world().now()))));
@@ -94,7 +94,7 @@ fn free_play_is_embedded_with_its_seed_and_settings() {
     let mut page = page("seed=7&servers=3&load=250");
     step_to_a_time(&mut page, 60);
     embed(&mut page, embed::Command::Open);
-    let snippet = page.snippet().expect("all is known at once");
+    let snippet = page.features.embed.snippet(&page.screen).expect("all is known at once");
     assert_eq!(names(&snippet), ["seed", "servers", "load", "start", "autoplay", "speed", "pin"]);
     assert_eq!(opened(&snippet), page.world().digest());
     assert!(snippet.title.starts_with("Raft cluster with 3 servers, at "), "{}", snippet.title);
@@ -106,9 +106,9 @@ fn manual_actions_are_embedded_as_a_link() {
     step(&mut page, 60);
     page.act(sim::Action::Server(S1, sim::ServerAction::Crash));
     let out = embed(&mut page, embed::Command::Open);
-    assert_eq!(page.snippet(), None, "the link is still being made");
-    assert_eq!(Ok(pack(&mut page, &out)), page.session_to_embed());
-    let snippet = page.snippet().expect("now it is there");
+    assert_eq!(page.features.embed.snippet(&page.screen), None, "the link is still being made");
+    assert_eq!(Ok(pack(&mut page, &out)), page.screen.session_with(Vec::new(), &page));
+    let snippet = page.features.embed.snippet(&page.screen).expect("now it is there");
     assert_eq!(snippet.way, Way::Link("r1z.AAAA".to_owned()));
     assert!(names(&snippet).contains(&"pin"));
 }
@@ -122,7 +122,7 @@ fn a_scenario_text_is_part_of_the_tag_unless_it_would_end_it() {
         step_to_a_time(&mut page, 30);
         let out = embed(&mut page, embed::Command::Open);
         pack(&mut page, &out);
-        let snippet = page.snippet().expect("all is known");
+        let snippet = page.features.embed.snippet(&page.screen).expect("all is known");
         assert_eq!(matches!(snippet.way, Way::Text { .. }), fits, "{say}");
         if fits {
             assert_eq!(opened(&snippet), page.world().digest());
@@ -133,12 +133,12 @@ fn a_scenario_text_is_part_of_the_tag_unless_it_would_end_it() {
 #[test]
 fn a_moment_without_an_exact_time_is_embedded_as_a_link() {
     let mut page = page("scenario=log-figure-8");
-    while !page.model.has_past() || page.model.run.next_at() != Some(page.world().now()) {
+    while !page.has_past() || page.run.next_at() != Some(page.world().now()) {
         step(&mut page, 1);
     }
     let out = embed(&mut page, embed::Command::Open);
     pack(&mut page, &out);
-    assert!(matches!(page.snippet().expect("all is known").way, Way::Link(_)));
+    assert!(matches!(page.features.embed.snippet(&page.screen).expect("all is known").way, Way::Link(_)));
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn it_can_start_at_the_beginning_at_a_time_or_at_a_line() {
     for start in [Start::Beginning, Start::At("1.5s".to_owned()), Start::At("line 6".to_owned())] {
         wish(&mut page, |wish| wish.start = start.clone());
         arrive(&mut page);
-        let snippet = page.snippet().expect("it is there");
+        let snippet = page.features.embed.snippet(&page.screen).expect("it is there");
         let words = match &start {
             Start::At(words) => Some(&**words),
             Start::Here | Start::Beginning => None,
@@ -184,9 +184,9 @@ fn an_invalid_start_or_size_is_reported_and_nothing_can_be_copied() {
     let mut check = |change: &dyn Fn(&mut Wish), expected: &str| {
         wish(&mut page, change);
         arrive(&mut page);
-        let error = page.embed_error().expect(expected);
+        let error = page.features.embed.embed_error().expect(expected);
         assert!(error.contains(expected), "{error}");
-        assert_eq!(page.snippet(), None);
+        assert_eq!(page.features.embed.snippet(&page.screen), None);
         assert_eq!(embed(&mut page, embed::Command::Copy(Form::Tag)), []);
         wish(&mut page, |wish| *wish = Wish::default());
     };
@@ -205,7 +205,7 @@ fn if_the_address_is_too_long_only_the_tag_can_be_copied() {
     page.act(sim::Action::Server(S1, sim::ServerAction::Crash));
     embed(&mut page, embed::Command::Open);
     let long = format!("https://raft.example/#r1z.{}", "A".repeat(LONGEST_ADDRESS));
-    update(&mut page, Command::Opening(opening::Command::Packed(long)));
+    update(&mut page, Command::Share(share::Command::Packed(long)));
     for form in Form::ALL {
         let out = embed(&mut page, embed::Command::Copy(form));
         assert_eq!(out.len(), usize::from(form == Form::Tag), "{form:?}");
@@ -217,7 +217,7 @@ fn the_chosen_settings_are_used() {
     let mut page = page("scenario=election-first");
     embed(&mut page, embed::Command::Open);
     let set = |page: &Page| -> Vec<String> {
-        let snippet = page.snippet().expect("it is ready");
+        let snippet = page.features.embed.snippet(&page.screen).expect("it is ready");
         let own = snippet.settings.iter().filter(|(name, _)| *name != "pin");
         own.map(|(name, value)| format!("{name}={value}")).collect()
     };
@@ -236,7 +236,7 @@ fn the_chosen_settings_are_used() {
     assert_eq!(set(&page)[0], "panels=none");
     wish(&mut page, |wish| ["tape", "why"].into_iter().for_each(|name| wish.show(name, true)));
     assert_eq!(set(&page)[0], "panels=why tape");
-    page.model.tab = Tab::SpaceTime;
+    page.screen.tab = Tab::SpaceTime;
     wish(&mut page, |wish| wish.panels = PANELS.into());
     assert_eq!(set(&page)[0], "panels=all space-time");
 }
@@ -248,7 +248,7 @@ fn playback_pauses_for_the_dialog_and_its_notices_close_with_it() {
     embed(&mut page, embed::Command::Open);
     assert!(!page.is_moving());
     update(&mut page, Command::Notices(notices::Command::Notify("copied")));
-    assert_eq!(page.told_while_embedding().map(|notice| &*notice.text), Some("copied"));
+    assert_eq!(page.screen.told_in_dialog(&page).map(|notice| &*notice.text), Some("copied"));
     let out = embed(&mut page, embed::Command::Close);
     assert_eq!(out, [Effect::Focus(Focus::Back)]);
     assert!(page.is_moving() && page.notices.list().is_empty());
@@ -259,5 +259,5 @@ fn it_replaces_the_dialog_that_it_was_opened_from() {
     let mut page = page("seed=7");
     update(&mut page, Command::Share(share::Command::Open));
     embed(&mut page, embed::Command::Open);
-    assert!(page.share.dialog().is_none() && page.embed.is_open());
+    assert!(page.features.share.dialog().is_none() && page.features.embed.found.is_some());
 }

@@ -4,7 +4,8 @@ use trials::{Question, Survey};
 use super::*;
 use crate::features::experiments::curves::Diagram;
 use crate::features::experiments::job::work;
-use crate::features::{experiments, scenarios, time};
+use crate::features::shared::options::Options;
+use crate::features::{Page, experiments, scenarios, time};
 
 /// Does what the visitor asks for, with a helper that does one run at a time.
 fn act(page: &mut Page, action: impl Into<crate::features::Command>) {
@@ -25,13 +26,13 @@ fn act_within(page: &mut Page, action: impl Into<crate::features::Command>, ms: 
 fn the_panel_measures_the_same_as_the_terminal() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     act(&mut page, experiments::Command::Ask(Question::Commit));
-    assert!(page.experiments.survey.is_none());
+    assert!(page.features.experiments.survey.is_none());
     act(&mut page, experiments::Command::Measure);
     let mut survey = Survey::new(Question::Commit, page.world().setup(), 200);
     while let Some(trial) = survey.next() {
         survey.note(trial.run());
     }
-    let measured = page.experiments.survey.as_ref().expect("it is measured");
+    let measured = page.features.experiments.survey.as_ref().expect("it is measured");
     assert_eq!(measured.table(), survey.table());
     assert_eq!(Diagram::new(measured), Diagram::new(&survey));
     assert_eq!(survey.base().seed, Setup::default().seed);
@@ -44,7 +45,7 @@ fn the_panel_measures_the_cluster_on_the_screen() {
     page.act(sim::Action::Links(sim::Links::ALL, far));
     act(&mut page, experiments::Command::Ask(Question::Commit));
     act(&mut page, experiments::Command::Measure);
-    let table = page.experiments.survey.as_ref().expect("it is measured").table();
+    let table = page.features.experiments.survey.as_ref().expect("it is measured").table();
     let wait = &table[1][2];
     let ms: Option<u64> = wait.strip_suffix(" ms").and_then(|wait| wait.parse().ok());
     assert!(ms.is_some_and(|ms| 350 < ms), "there and back takes 350 ms: {table:?}");
@@ -55,15 +56,15 @@ fn a_search_finds_a_violation_and_opens_its_evidence() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     act(&mut page, experiments::Command::Suspect(Some(Flaw::VoteTwice)));
     act(&mut page, experiments::Command::Search);
-    assert!(searched(&page).contains("Found after"), "{}", searched(&page));
-    let told = told(page.experiments.search.found.as_ref().expect("it was found"));
+    assert!(searched(&page.hall().enter()).contains("Found after"), "{}", searched(&page.hall().enter()));
+    let told = told(page.features.experiments.search.found.as_ref().expect("it was found"));
     assert!((1..10).contains(&told.len()), "{told:?}");
     act(&mut page, experiments::Command::WatchFound);
     while page.is_under_way() {
         page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
     }
-    assert!(!page.model.run.judges().violations().is_empty(), "{}", page.model.run.scenario());
-    assert!(page.evidence.is_open());
+    assert!(!page.run.judges().violations().is_empty(), "{}", page.run.scenario());
+    assert!(page.spotlight.evidence().is_some());
 }
 
 #[test]
@@ -73,7 +74,7 @@ fn the_chance_that_the_leader_leads_rises_at_one_event() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     act(&mut page, experiments::Command::Decide);
-    let words = decided(&page);
+    let words = decided(&page.hall().enter());
     assert!(words.starts_with("It was decided at the beginning"), "{words}");
     let leader = page.world().leader().unwrap();
     page.act(sim::Action::Server(leader, sim::ServerAction::Crash));
@@ -81,12 +82,12 @@ fn the_chance_that_the_leader_leads_rises_at_one_event() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     act(&mut page, experiments::Command::Decide);
-    let words = decided(&page);
+    let words = decided(&page.hall().enter());
     assert!(words.starts_with("At 0.") && words.contains(" leads from "), "{words}");
-    assert!(20 < page.chances().len());
+    assert!(20 < page.features.experiments.chances(&page).len());
     act(&mut page, experiments::Command::ToDecision);
-    let step = page.experiments.decision.as_ref().unwrap().chances.step().unwrap();
-    assert_eq!(page.model.run.moment(), step[1].moment);
+    let step = page.features.experiments.decision.as_ref().unwrap().chances.step().unwrap();
+    assert_eq!(page.run.moment(), step[1].moment);
 }
 
 #[test]
@@ -97,10 +98,10 @@ fn random_faults_keep_coming_while_time_passes() {
     for _ in 0..10_000 {
         page.update(frame.clone(), &mut Vec::new());
     }
-    let actions = page.model.run.history().actions(page.model.run.branch().id()).unwrap();
+    let actions = page.run.history().actions(page.run.branch().id()).unwrap();
     assert!(10 < actions.len(), "{}", actions.len());
     act(&mut page, experiments::Command::EndTrouble);
-    assert!(page.experiments.trouble.is_none() && page.model.run.judges().violations().is_empty());
+    assert!(page.features.experiments.trouble.is_none() && page.run.judges().violations().is_empty());
 }
 
 #[test]
@@ -109,21 +110,23 @@ fn everything_that_can_happen_from_here_is_visited() {
     let text = "servers 3\nflaw vote-twice\nelect S1 with S2\npause S1";
     let open = scenarios::Command::OpenText(text.into());
     page.update(open, &mut Vec::new());
-    while !page.model.run.director().has_ended() {
+    while !page.run.director().has_ended() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     for (limit, most) in [1, 0, 0].into_iter().enumerate() {
         act(&mut page, experiments::Command::Bound(limit, most));
     }
     act(&mut page, experiments::Command::Explore);
-    let safe = explored(&page);
+    let safe = explored(&page.hall().enter());
     let found = "Within these limits, no property can be broken. S2 and S3 can be elected.";
     assert!(safe.ends_with(found), "{safe}");
     act(&mut page, experiments::Command::Bound(2, 1));
     act(&mut page, experiments::Command::Explore);
-    let broken = explored(&page);
+    let broken = explored(&page.hall().enter());
     assert!(broken.starts_with("Election Safety can be broken in "), "{broken}");
-    let Some((Explored { end: Some(Ending::Broken(_, story)), .. }, _)) = page.explored() else {
+    let Some((Explored { end: Some(Ending::Broken(_, story)), .. }, _)) =
+        page.features.experiments.explored(&page)
+    else {
         panic!("{broken}")
     };
     assert!(story.iter().any(|line| line.contains("crashes and restarts")), "{story:?}");
@@ -146,7 +149,7 @@ fn the_first_click_finds_out_who_can_be_elected_from_here() {
         let mut page = after(servers, events);
         act_within(&mut page, experiments::Command::Explore, 50);
         let found = format!("Within these limits, no property can be broken. {who} can be elected.");
-        let (words, limits) = (explored(&page), page.limits());
+        let (words, limits) = (explored(&page.hall().enter()), page.features.experiments.limits());
         assert!(words.ends_with(&found), "{servers} servers after {events} events: {words}");
         assert!([1, 1, 0] <= limits, "more than one timeout was tried: {limits:?}");
     }
@@ -158,7 +161,7 @@ fn the_first_click_breaks_a_property_if_a_flaw_is_on() {
     let flaw = sim::Setting::Flaw(Flaw::VoteTwice, true);
     page.act(sim::Action::Set(flaw));
     act(&mut page, experiments::Command::Explore);
-    let words = explored(&page);
+    let words = explored(&page.hall().enter());
     assert!(words.starts_with("Election Safety can be broken in "), "{words}");
 }
 
@@ -166,30 +169,30 @@ fn the_first_click_breaks_a_property_if_a_flaw_is_on() {
 fn a_search_of_a_large_cluster_ends_with_what_is_certain() {
     let mut page = after(9, 300);
     act_within(&mut page, experiments::Command::Explore, 1_000);
-    let words = explored(&page);
+    let words = explored(&page.hall().enter());
     assert!(words.contains(" steps away. None of them breaks a property."), "{words}");
-    assert_eq!(page.experiments.task(), None);
+    assert_eq!(page.features.experiments.task(), None);
 }
 
 #[test]
 fn a_result_says_from_when_on_it_holds_and_disappears_when_the_servers_change() {
     let mut page = after(3, 200);
     act_within(&mut page, experiments::Command::Explore, 1_000);
-    let words = explored(&page);
+    let words = explored(&page.hall().enter());
     let at = text::seconds(page.world().now());
     page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
-    assert_eq!(explored(&page), format!("From {at} s on: {words}"));
+    assert_eq!(explored(&page.hall().enter()), format!("From {at} s on: {words}"));
     let flaw = sim::Setting::Flaw(Flaw::VoteTwice, true);
     page.act(sim::Action::Set(flaw));
-    assert_eq!(explored(&page), "");
+    assert_eq!(explored(&page.hall().enter()), "");
 }
 
 #[test]
 fn a_screen_reader_hears_the_start_the_end_and_little_in_between() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
-    let mut heard = vec![spoken(&page)];
+    let mut heard = vec![spoken(&page.hall().enter())];
     let mut hear = |page: &Page| {
-        let spoken = spoken(page);
+        let spoken = spoken(&page.hall().enter());
         if heard.last().is_some_and(|last| last.1 != spoken.1) {
             heard.push(spoken);
         }

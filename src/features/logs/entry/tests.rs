@@ -1,7 +1,8 @@
+use player::LogCell;
+
 use super::*;
-use crate::features::logs::LogCell;
 use crate::features::tests::{page, texts, update};
-use crate::features::{stage, time};
+use crate::features::{Page, stage, time};
 
 #[test]
 fn an_entry_shows_where_it_is_stored_whether_it_is_committed_and_when_it_was_added() {

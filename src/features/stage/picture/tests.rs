@@ -2,12 +2,12 @@ use raft::{Change, LogIndex};
 use sim::ServerAction;
 
 use super::*;
+use crate::features::shared::options::Options;
 use crate::features::stage::server::votes;
 use crate::features::{Command, Page, lesson, look, server, stage, time};
-use crate::settings::Options;
 
 fn view(page: &Page) -> PictureView {
-    crate::features::stage::picture::view(page.world(), Gaze::of(page))
+    crate::features::stage::picture::view(page.world(), Gaze::of(&page.hall().enter()))
 }
 
 fn page(query: &str) -> Page {
@@ -63,7 +63,7 @@ fn a_candidate_shows_the_votes_of_its_configuration() {
         page.world().server(s4).is_some_and(|server| server.state().membership().voters.len() == 4)
     });
     update(&mut page, Command::Look(look::Command::Select(s4)));
-    update(&mut page, Command::Server(server::Command::TimeOut));
+    update(&mut page, Command::Server(server::Command::Do(ServerAction::TimeOut)));
     until(&mut page, |page| votes(&page.world().hosts()[3]).concat().contains(&"pip yes"));
     assert_eq!(votes(&page.world().hosts()[3])[0].len(), 4);
 }
@@ -169,11 +169,11 @@ fn a_link_shows_its_cuts_and_faults() {
 #[test]
 fn queued_requests_are_counted_next_to_the_button() {
     let mut page = page("paused");
-    assert!(bar(&page).waiting == 0);
+    assert!(bar(&page.hall().enter()).waiting == 0);
     for _ in 0..15 {
         update(&mut page, Command::Stage(stage::Command::Send));
     }
-    assert_eq!(bar(&page).waiting, 14);
+    assert_eq!(bar(&page.hall().enter()).waiting, 14);
 }
 
 /// The servers that react to a click.

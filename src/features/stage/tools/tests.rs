@@ -1,5 +1,6 @@
 use super::*;
-use crate::features::{cluster, look, stage, time};
+use crate::features::shared::options::Options;
+use crate::features::{Page, cluster, look, stage, time};
 
 fn page(servers: u8) -> Page {
     Page::new(&Options { servers, autoplay: Some(false), ..Options::default() }, 1, Vec::new())
@@ -26,7 +27,7 @@ fn stage(page: &mut Page, action: impl Into<crate::features::Command>) {
 
 /// The cut links, as pairs of sender and receiver.
 fn cut(page: &Page) -> Vec<(u8, u8)> {
-    crate::model::servers::cut(page.world()).map(|(from, to)| (from.number(), to.number())).collect()
+    player::servers::cut(page.world()).map(|(from, to)| (from.number(), to.number())).collect()
 }
 
 fn between(all: u8, some: ServerSet) -> Vec<(u8, u8)> {
@@ -42,7 +43,7 @@ fn shortcuts_alone_partition_and_heal_the_cluster() {
     press(&mut page, &["z", "1", "5", "4", "4", "z"]);
     assert_eq!(cut(&page), between(5, set([1, 5])));
     assert_eq!(
-        (page.stage.tool, page.model.selection),
+        (page.features.stage.tool, page.selection),
         (None, None),
         "numbers choose for the tool, and open no card"
     );
@@ -55,8 +56,8 @@ fn shortcuts_alone_partition_and_heal_the_cluster() {
 fn enter_separates_the_chosen_servers_even_if_a_server_is_selected() {
     let mut page = page(5);
     press(&mut page, &["3", "z", "1", "5", "Enter"]);
-    assert_eq!((cut(&page), page.stage.tool), (between(5, set([1, 5])), None));
-    assert_eq!(page.model.selection, Some(Selected::Server(id(3))), "its card stays open");
+    assert_eq!((cut(&page), page.features.stage.tool), (between(5, set([1, 5])), None));
+    assert_eq!(page.selection, Some(Selected::Server(id(3))), "its card stays open");
     press(&mut page, &["Z", "z", "Enter"]);
     assert_eq!((cut(&page), page.notices.list().len()), (vec![], 1), "it says that none is chosen");
 }
@@ -89,14 +90,14 @@ fn a_partition_needs_a_selection_and_others() {
         );
     }
     press(&mut page, &["Escape"]);
-    assert_eq!(page.stage.tool, None);
+    assert_eq!(page.features.stage.tool, None);
 }
 
 #[test]
 fn two_numbers_cut_a_link_and_a_shortcut_heals_one_direction() {
     let mut page = page(5);
     press(&mut page, &["q", "3", "1"]);
-    assert_eq!((cut(&page), page.stage.link), (vec![(1, 3), (3, 1)], Some((id(1), id(3)))));
+    assert_eq!((cut(&page), page.features.stage.link), (vec![(1, 3), (3, 1)], Some((id(1), id(3)))));
     press(&mut page, &["j"]);
     assert_eq!(cut(&page), [(3, 1)]);
     press(&mut page, &["J", "j"]);
@@ -104,7 +105,7 @@ fn two_numbers_cut_a_link_and_a_shortcut_heals_one_direction() {
     press(&mut page, &["3", "1"]);
     assert_eq!(cut(&page), [], "a link that is cut in any way is healed");
     press(&mut page, &["Escape"]);
-    assert_eq!((page.stage.tool, page.stage.link), (None, None));
+    assert_eq!((page.features.stage.tool, page.features.stage.link), (None, None));
 }
 
 #[test]
@@ -133,8 +134,8 @@ fn a_new_run_cancels_the_tool() {
     let mut page = page(3);
     press(&mut page, &["q", "1"]);
     page.update(Command::Cluster(cluster::Command::StartAgain), &mut Vec::new());
-    assert_eq!(page.stage.tool, None);
+    assert_eq!(page.features.stage.tool, None);
     page.update(Command::Look(look::Command::Select(id(1))), &mut Vec::new());
-    assert_eq!(page.model.selection, Some(Selected::Server(id(1))));
+    assert_eq!(page.selection, Some(Selected::Server(id(1))));
     page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
 }

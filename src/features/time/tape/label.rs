@@ -5,9 +5,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::control::icon;
-use crate::features::time::tape::full_name;
-use crate::features::time::tape::rows::letter;
-use crate::features::{Command, branches, draw};
+use crate::features::shared::draw;
+use crate::features::{Command, branches};
+use crate::text;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct LabelProps {
@@ -39,14 +39,14 @@ pub(super) fn Label(props: &LabelProps) -> Html {
     }
     let go_to = Command::Branches(branches::Command::GoTo(*branch, None));
     let dot = if *is_shown { "◉" } else { "○" };
-    let full_name = full_name(*branch, name);
+    let full_name = text::full_name(*branch, name);
     let is_edited = is_edited.setter();
     html! {
         <p class="label">
             <button type="button" class="plain" data-control={go_to.id()} title={full_name.clone()}
                 aria-label={format!("Switch to branch {full_name}")} aria-pressed={is_shown.to_string()}
                 onclick={draw::click(&go_to, on)}>
-                { dot }<b>{ letter(*branch) }</b><span>{ name }</span>
+                { dot }<b>{ text::letter(*branch) }</b><span>{ name }</span>
             </button>
             <button type="button" class="plain" data-control="rename-branch" title="Rename this branch"
                 aria-label="Rename this branch" onclick={move |_| is_edited.set(true)}>

@@ -3,6 +3,7 @@
 use experiment::{MarkKind, Timeline, TimelineMark};
 use raft::Term;
 use sim::{Branch, BranchId, TimedAction};
+use trials::Chance;
 
 use crate::features::prelude::*;
 use crate::features::time::tape::scale::Scale;
@@ -101,8 +102,8 @@ impl Sort {
 
 impl Tape {
     /// The current timeline.
-    pub(crate) fn new(page: &Page) -> Tape {
-        let (run, from) = (&page.model.run, page.model.beginning().at);
+    pub(crate) fn new(player: &Player, chances: &[Chance]) -> Tape {
+        let (run, from) = (&player.run, player.beginning().at);
         let (shown, branches) = (run.branch().id(), run.history().branches());
         let until = branches.iter().map(|branch| branch.end().at).max().unwrap_or(from);
         let others = branches.iter().filter(|branch| branch.id() != shown);
@@ -110,8 +111,8 @@ impl Tape {
             branches.iter().filter(|branch| branch.id() == shown).chain(others).collect();
         let path = path(branches, shown);
         let scale = Scale::new(from, until);
-        let rows: Vec<Row> = (0..order.len()).map(|place| row(page, &order, place, &path, scale)).collect();
-        let chances = page.chances().iter().map(|chance| (chance.moment.at, chance.permille)).collect();
+        let rows: Vec<Row> = (0..order.len()).map(|place| row(player, &order, place, &path, scale)).collect();
+        let chances = chances.iter().map(|chance| (chance.moment.at, chance.permille)).collect();
         let named = rows.first().map_or_else(Vec::new, Row::named);
         Tape { scale, chances, rows, summary: summary(run.timeline()), named }
     }
@@ -129,16 +130,6 @@ impl Tape {
         }
         parts.extend(there.iter().map(Mark::tell));
         parts.join(" · ")
-    }
-}
-
-/// The letter of a branch: *A* for the first, *AA* for the 27th.
-pub(crate) fn letter(branch: BranchId) -> String {
-    let number = branch.0.saturating_sub(1);
-    let last = char::from(b'A' + (number % 26) as u8).to_string();
-    match number / 26 {
-        0 => last,
-        number => letter(BranchId(number)) + &last,
     }
 }
 
@@ -210,12 +201,18 @@ fn path(branches: &[Branch], branch: BranchId) -> Vec<(&Branch, Option<Time>)> {
     path
 }
 
-fn row(page: &Page, order: &[&Branch], place: usize, way: &[(&Branch, Option<Time>)], scale: Scale) -> Row {
+fn row(
+    player: &Player,
+    order: &[&Branch],
+    place: usize,
+    way: &[(&Branch, Option<Time>)],
+    scale: Scale,
+) -> Row {
     let branch = order[place];
     let is_shown = place == 0;
     let leaves = way.iter().find(|(along, _)| along.id() == branch.id()).and_then(|(_, left)| *left);
     let from = match leaves {
-        _ if is_shown => page.model.beginning().at,
+        _ if is_shown => player.beginning().at,
         // The current branch splits off from this one.
         Some(left) => left,
         None => branch.fork().at,
@@ -227,13 +224,13 @@ fn row(page: &Page, order: &[&Branch], place: usize, way: &[(&Branch, Option<Tim
         way.iter().any(|(along, left)| along.id() == *id && left.is_none_or(|left| from <= left))
     };
     let parts_from = parent.filter(|id| !is_on_way(id)).and_then(above).unwrap_or(0);
-    let timeline = page.model.run.timeline_of(branch.id()).ok();
+    let timeline = player.run.timeline_of(branch.id()).ok();
     let marks = timeline
         .into_iter()
         .flat_map(Timeline::marks)
         .filter(|mark| from <= mark.until.unwrap_or(mark.from.at).max(mark.from.at) || mark.until.is_none());
     // All actions up to the end of the branch, latest part first.
-    let own_way = path(page.model.run.history().branches(), branch.id()).into_iter();
+    let own_way = path(player.run.history().branches(), branch.id()).into_iter();
     let actions: Vec<&[TimedAction]> = own_way.map(|(along, _)| along.actions()).collect();
     let mut row = Row {
         branch: branch.id(),

@@ -1,9 +1,11 @@
 use raft::{ServerId, Term};
+use sim::BranchId;
 
 use super::*;
-use crate::features::time::tape::rows::{Mark, Sort, letter};
-use crate::features::{Command, branches, time};
-use crate::settings::Options;
+use crate::features::shared::options::Options;
+use crate::features::time::tape::rows::{Mark, Sort};
+use crate::features::{Command, Page, branches, time};
+use crate::text::letter;
 
 /// A model that has run for this long, at a speed of 1.
 fn ran(query: &str, ms: u64) -> Page {
@@ -42,7 +44,7 @@ fn at(ms: u64) -> Time {
 }
 
 fn tape(page: &Page) -> Tape {
-    Tape::new(page)
+    Tape::new(page, &[])
 }
 
 const QUERY: &str = "seed=7&speed=1&load=250";
@@ -105,13 +107,13 @@ fn a_branch_starts_at_its_first_difference_and_is_connected() {
     // C splits off from B, and B from A.
     let lanes = |page: &Page| {
         let rows = tape(page).rows;
-        rows.iter().map(|row| (letter(row.branch), row.from, row.rise)).collect::<Vec<_>>()
+        rows.iter().map(|row| (text::letter(row.branch), row.from, row.rise)).collect::<Vec<_>>()
     };
     let lane = |name: &str, from, rise| (name.to_owned(), at(from), rise);
     let begin = tape(&page).rows[0].from;
     let shown = |name: &str| (name.to_owned(), begin, 0);
     assert_eq!(lanes(&page), [shown("C"), lane("A", 2_000, 1), lane("B", 3_000, 2)]);
-    let ids: Vec<BranchId> = page.model.run.history().branches().iter().map(sim::Branch::id).collect();
+    let ids: Vec<BranchId> = page.run.history().branches().iter().map(sim::Branch::id).collect();
     update(&mut page, Command::Branches(branches::Command::GoTo(ids[0], None)));
     assert_eq!(lanes(&page), [shown("A"), lane("B", 2_000, 1), lane("C", 3_000, 1)]);
     let names: Vec<String> = tape(&page).rows.into_iter().map(|row| row.name).collect();
@@ -163,7 +165,7 @@ fn the_timeline_is_described_for_screen_readers() {
     let mut page = ran(QUERY, 3_000);
     let leader = page.world().leader().unwrap();
     scrub(&mut page, 1_500);
-    let end = text::seconds(page.model.run.end().at);
+    let end = text::seconds(page.run.end().at);
     assert_eq!(told(&page), format!("1.500 of {end} s, term 1, {leader} leads"));
     assert!(tape(&page).summary.starts_with("1 term, "), "{}", tape(&page).summary);
 }

@@ -1,11 +1,11 @@
 use sim::Setup;
 
 use super::*;
+use crate::features::shared::dial::Ways;
+use crate::features::shared::dial::{Dial, Shown};
 use crate::features::tests::page;
-use crate::features::world::Ways;
-use crate::features::world::dial::Shown;
 use crate::features::world::preset::Preset;
-use crate::features::{time, world};
+use crate::features::{Page, time, world};
 
 const S1: ServerId = ServerId::new(1);
 const S3: ServerId = ServerId::new(3);
@@ -68,8 +68,12 @@ fn a_typed_value_is_set_and_undone_as_one_action() {
         let events = page.world().events();
         assert_eq!(shown(&page, dial), before, "{dial:?}");
         enter(&mut page, dial, typed);
-        assert_eq!((shown(&page, dial).as_str(), page.world.wrong(dial)), (after, None), "{dial:?}");
-        assert_eq!(page.world.typed(dial), None);
+        assert_eq!(
+            (shown(&page, dial).as_str(), page.features.world.typed.wrong(dial)),
+            (after, None),
+            "{dial:?}"
+        );
+        assert_eq!(page.features.world.typed.typed(dial), None);
         page.update(Command::Time(time::Command::Undo), &mut Vec::new());
         assert_eq!((shown(&page, dial).as_str(), page.world().events()), (before, events), "{dial:?}");
         assert!(!page.can_undo(), "{dial:?} is one deed");
@@ -109,13 +113,16 @@ fn an_invalid_value_is_reported_in_place_and_changes_nothing() {
         let mut page = page("seed=1");
         let (before, events) = (shown(&page, dial), page.world().events());
         enter(&mut page, dial, typed);
-        let wrong = page.world.wrong(dial).expect("it is refused").to_owned();
+        let wrong = page.features.world.typed.wrong(dial).expect("it is refused").to_owned();
         assert!(wrong.contains(says), "{dial:?} {typed:?}: {wrong}");
-        assert_eq!(page.world.typed(dial), Some(typed), "it stays, to be corrected");
+        assert_eq!(page.features.world.typed.typed(dial), Some(typed), "it stays, to be corrected");
         assert_eq!((shown(&page, dial), page.world().events()), (before, events));
         assert!(page.notices.list().is_empty() && !page.can_undo());
         act(&mut page, world::Command::Forget);
-        assert_eq!((page.world.wrong(dial), page.world.typed(dial)), (None, None));
+        assert_eq!(
+            (page.features.world.typed.wrong(dial), page.features.world.typed.typed(dial)),
+            (None, None)
+        );
     }
 }
 
@@ -124,7 +131,7 @@ fn an_error_stays_until_the_value_is_corrected() {
     let mut page = page("seed=1");
     let write = |page: &mut Page, text: &str| {
         act(page, world::Command::Type(Dial::Heartbeat, text.to_owned()));
-        page.world.wrong(Dial::Heartbeat).map(str::to_owned)
+        page.features.world.typed.wrong(Dial::Heartbeat).map(str::to_owned)
     };
     assert_eq!(write(&mut page, "200 x"), None, "nothing is reported before it is entered");
     enter(&mut page, Dial::Heartbeat, "200 x");
@@ -140,7 +147,11 @@ fn the_same_value_again_is_not_an_action() {
         let events = page.world().events();
         let text = shown(&page, dial);
         enter(&mut page, dial, &text);
-        assert_eq!((page.world().events(), page.world.wrong(dial)), (events, None), "{dial:?}");
+        assert_eq!(
+            (page.world().events(), page.features.world.typed.wrong(dial)),
+            (events, None),
+            "{dial:?}"
+        );
     }
 }
 
@@ -154,7 +165,7 @@ fn every_stop_of_every_slider_is_set_or_rejected_with_a_reason() {
             let value = dial.at_stop(place, dial.read(page.world()));
             act(&mut page, world::Command::Set(dial, value));
             let reading = dial.read(page.world());
-            match page.world.wrong(dial) {
+            match page.features.world.typed.wrong(dial) {
                 None => assert_eq!((reading.value, dial.stop(reading)), (value, place), "{dial:?}"),
                 Some(why) => assert!(why.contains("heartbeat interval"), "{dial:?} {value:?}: {why}"),
             }
@@ -188,11 +199,11 @@ fn links_are_set_one_by_one_or_for_a_whole_server() {
     assert_eq!(shown(&page, Dial::Loss(Ways::One(S1, S3))), "5 %");
     act(&mut page, world::Command::ChooseLinks(Ways::From(S1)));
     act(&mut page, world::Command::Cut);
-    let cut: Vec<_> = crate::model::servers::cut(page.world()).collect();
+    let cut: Vec<_> = player::servers::cut(page.world()).collect();
     assert!(cut.len() == 4 && cut.iter().all(|(from, _)| *from == S1), "{cut:?}");
-    assert!(page.check(Ok(page.turn(LinkAction::Cut))).is_err());
+    assert!(page.check(Ok(page.features.world.turn(LinkAction::Cut))).is_err());
     act(&mut page, world::Command::Heal);
-    assert!(!crate::model::servers::is_any_cut(page.world()));
+    assert!(!player::servers::is_any_cut(page.world()));
 }
 
 #[test]
@@ -262,10 +273,7 @@ fn a_preset_in_the_past_creates_a_branch() {
     }
     page.update(Command::Time(time::Command::Beginning), &mut Vec::new());
     act(&mut page, world::Command::Apply(Preset::Chaos));
-    assert_eq!(
-        (page.model.run.history().branches().len(), Preset::of(page.world())),
-        (2, Some(Preset::Chaos))
-    );
+    assert_eq!((page.run.history().branches().len(), Preset::of(page.world())), (2, Some(Preset::Chaos)));
 }
 
 /// Half a minute in each of them: a leader is elected, requests are answered, and no guarantee is broken.

@@ -1,0 +1,172 @@
+//! Actions of the visitor on the world.
+
+use raft::{Change, ChangeRefusal, Leader, ServerId, State, TransferRefusal};
+use sim::{ClusterAction, Host, Operation, Refused, World};
+
+use crate::Player;
+use crate::caption::last_step;
+use crate::changed::Changed;
+use crate::cue::{Cue, Dropped};
+use crate::refusal::Refusal;
+use crate::servers::{all_of, decides, membership, sides};
+
+impl Player {
+    /// Whether an action on the world is possible at the moment.
+    ///
+    /// # Errors
+    ///
+    /// The reason why it can't be carried out, or why the world or the leader would reject it.
+    pub fn check(&self, deed: Result<sim::Action, Refusal>) -> Result<(), Refusal> {
+        let deed = deed?;
+        let checked = self.world().check(&deed).map_err(Refusal::World);
+        checked
+            .and_then(|()| self.check_leader(&deed))
+            .map_err(|refusal| advised(refusal, &deed, self.world()))
+    }
+
+    /// The leader may reject what only a leader can do.
+    fn check_leader(&self, action: &sim::Action) -> Result<(), Refusal> {
+        let sim::Action::Cluster(asked) = action else {
+            return Ok(());
+        };
+        match *asked {
+            ClusterAction::ChangeMembership { via, change } => {
+                let Some((id, state, leader)) = leader(self.world(), via) else { return Ok(()) };
+                let check = leader.check_change(state, change);
+                check.map(|_| ()).map_err(|because| Refusal::Change { leader: id, because })
+            }
+            ClusterAction::TransferLeadership { via, to } => {
+                let Some((id, state, leader)) = leader(self.world(), via) else { return Ok(()) };
+                let check = leader.check_transfer(state, to);
+                check.map_err(|because| Refusal::Transfer { leader: id, to, because })
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Carries out an action on the world, or tells why that is not possible. True if it was tried.
+    pub fn act_if_possible(&mut self, deed: Result<sim::Action, Refusal>) -> bool {
+        match deed {
+            Ok(deed) => {
+                self.act(deed);
+                true
+            }
+            Err(refusal) => {
+                self.refuse(refusal);
+                false
+            }
+        }
+    }
+
+    /// Sends the visitor's request to a server, or to the one that the client believes to be the leader.
+    pub fn send(&mut self, via: Option<ServerId>) {
+        if self.act_if_possible(self.request.ask(via))
+            && let Ok(Operation::Set { key, value }) = self.request.operation()
+        {
+            // So that both can be told apart in the logs.
+            self.request.text = Operation::Set { key, value: value.saturating_add(1) }.to_string();
+        }
+    }
+
+    /// Carries out an action that can be undone, or tells why that is not possible.
+    pub fn act(&mut self, action: sim::Action) {
+        if let Err(refused) = self.act_all([action.clone()]) {
+            self.notify(advised(Refusal::World(refused), &action, self.world()).sentence());
+        }
+    }
+
+    /// Carries out several actions as one, or reports why that is not possible.
+    pub fn do_all(&mut self, actions: Vec<sim::Action>) {
+        if let Err(refused) = self.act_all(actions) {
+            self.refuse(Refusal::World(refused));
+        }
+    }
+
+    /// Carries out several actions that are undone together. Stops before the first one that is rejected.
+    pub fn act_all(&mut self, actions: impl IntoIterator<Item = sim::Action>) -> Result<(), sim::Refused> {
+        self.stop();
+        let (here, before) = (self.here(), self.world().clone());
+        let result = actions.into_iter().try_for_each(|action| self.act_unseen(action));
+        let is_done = before.events() < self.world().events();
+        if is_done {
+            self.undo.did(here);
+            self.changed = Changed::since(before);
+        }
+        if is_done {
+            self.caption.follow(self.run.feed());
+            self.caption.answer(last_step(&self.run));
+        }
+        result
+    }
+
+    /// Carries out an action that the visitor doesn't undo. In the past it creates a branch.
+    pub(crate) fn act_unseen(&mut self, action: sim::Action) -> Result<(), sim::Refused> {
+        let dropped = Dropped::by(&action, self.world());
+        self.run.act(action)?;
+        self.cues.extend(dropped.map(Cue::Dropped));
+        Ok(())
+    }
+}
+
+/// The same refusal, or another one if its advice can't be followed: without a majority, no leader can be elected, and
+/// nothing is committed.
+fn advised(refusal: Refusal, deed: &sim::Action, world: &World) -> Refusal {
+    let (sides, is_split) = (sides(world), decides(world, all_of(world)));
+    let decides =
+        if sides.is_empty() { is_split } else { sides.into_iter().any(|side| decides(world, side)) };
+    let has_timers = world.check(&sim::Action::Cluster(ClusterAction::SpreadTimers)).is_ok();
+    let is_alone = membership(world).voters.len() < 2;
+    let needs_entry = |because| {
+        matches!(
+            because,
+            ChangeRefusal::ChangeUnderWay | ChangeRefusal::NoCommitInTerm | ChangeRefusal::NotCaughtUp
+        )
+    };
+    match refusal {
+        Refusal::World(Refused::NoLeader) if !decides && is_split => {
+            "There is no leader, and no majority of the voters can reach each other. Heal the links first".into()
+        }
+        Refusal::World(Refused::NoLeader) if !decides => {
+            "There is no leader, and too few voters run to elect one. Restart or resume a server first".into()
+        }
+        Refusal::World(Refused::ClientIsBusy(_)) if !decides => {
+            "This client has too many waiting requests, and without a majority, none is answered. Choose another client"
+                .into()
+        }
+        Refusal::World(Refused::Leads(_)) if !has_timers => {
+            "It leads already, and leaders have no election timer".into()
+        }
+        Refusal::Transfer { because: TransferRefusal::LeadsAlready, .. } if is_alone => {
+            "It is the only voter, so no other server can lead".into()
+        }
+        Refusal::Change { because, .. } if needs_entry(because) && !decides && is_split => {
+            "The leader can't commit anything, because it can't reach a majority. Heal the links first".into()
+        }
+        Refusal::Change { because, .. } if needs_entry(because) && !decides => {
+            "The leader can't commit anything, because too few voters run. Restart or resume a server first".into()
+        }
+        Refusal::Change { because: ChangeRefusal::NotCaughtUp, .. } => match newcomer(deed, world) {
+            Some(host) if host.server().is_none() => Refusal::World(Refused::IsCrashed(host.id())),
+            Some(host) if host.is_paused() => Refusal::World(Refused::IsPaused(host.id())),
+            _ => refusal,
+        },
+        _ => refusal,
+    }
+}
+
+/// The server that would get a vote.
+fn newcomer<'a>(deed: &sim::Action, world: &'a World) -> Option<&'a Host> {
+    match deed {
+        sim::Action::Cluster(ClusterAction::ChangeMembership {
+            change: Change::AddVoter(server), ..
+        }) => world.host(*server),
+        _ => None,
+    }
+}
+
+/// The server that receives a request for the leader, if it leads.
+fn leader(world: &World, via: Option<ServerId>) -> Option<(ServerId, &State, &Leader)> {
+    let id = via.or_else(|| world.leader())?;
+    let (state, leader) = world.host(id)?.leading()?;
+    Some((id, state, leader))
+}

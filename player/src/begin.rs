@@ -1,0 +1,90 @@
+//! Beginning another run.
+
+use std::rc::Rc;
+
+use experiment::Experiment;
+use raft::Duration;
+use scenario::Scenario;
+use sim::Setup;
+
+use crate::Player;
+use crate::changed::Changed;
+use crate::cue::Cue;
+use crate::playback::Motion;
+use crate::reading::{Played, Reading};
+use crate::run::start_of;
+use crate::selection::Selected;
+
+/// What the visitor returns to after a lesson.
+#[derive(Default)]
+pub(crate) struct Before {
+    /// The setup of free play.
+    pub(crate) free: Option<Setup>,
+    /// How often clients will send requests automatically, once the visitor has all tools.
+    pub(crate) load: Option<Duration>,
+}
+
+impl Player {
+    /// Starts another run. The selected server stays selected if there is one with its number.
+    pub fn begin(&mut self, run: Experiment) {
+        let reading = Reading::of(&run);
+        self.begin_reading(run, reading);
+    }
+
+    /// The same, if the scenario has this text.
+    pub fn begin_with_text(&mut self, run: Experiment, text: Rc<str>) {
+        self.begin_reading(run, Reading::with_text(text));
+    }
+
+    fn begin_reading(&mut self, run: Experiment, reading: Reading) {
+        self.stop();
+        self.release();
+        let server = self.selected_server().filter(|server| run.world().host(*server).is_some());
+        (self.selection, self.changed) = (server.map(Selected::Server), Changed::default());
+        self.change_run(run, reading);
+    }
+
+    /// The same for a run that is reopened at the cursor.
+    pub(crate) fn reopen(&mut self, run: Experiment) {
+        let start = start_of(&run);
+        self.begin(run);
+        self.start = start;
+    }
+
+    /// Replaces the run, forgets what belonged to the one from before, and returns that one.
+    pub(crate) fn change_run(&mut self, run: Experiment, reading: Reading) -> Experiment {
+        (self.start, self.runs, self.reading) = (run.moment(), self.runs + 1, reading);
+        (self.undo, self.branches, self.spotlight, self.cell) = Default::default();
+        (self.playback.left_over, self.playback.quiet_us) = (0, 0);
+        self.playback.rest();
+        self.caption = self.caption.anew();
+        self.cues.push(Cue::RunBegan);
+        std::mem::replace(&mut self.run, run)
+    }
+
+    /// Starts a scenario, paused.
+    pub(crate) fn begin_whole(&mut self, scenario: Scenario, played: Option<Played>) {
+        let run = match Experiment::new(scenario) {
+            Ok(run) => run,
+            Err(error) => return self.notify(error.to_string()),
+        };
+        if !self.has_scenario() {
+            self.begin.free = Some(self.world().setup().clone());
+        }
+        let before = self.reading.text().cloned();
+        match played {
+            Some(played) => self.begin_reading(run, Reading { played: Some(played), ..Reading::default() }),
+            None => self.begin(run),
+        }
+        self.cues.push(Cue::Opened(before));
+        self.playback.motion = Motion::Paused;
+    }
+
+    /// Begins the open scenario again, with the visitor's answers, but without their changes.
+    pub(crate) fn begin_without_changes(&mut self) {
+        let scenario = self.run.scenario().clone();
+        let (played, answers) = (self.reading.played.clone(), std::mem::take(&mut self.reading.answers));
+        self.begin_whole(scenario, played);
+        self.reading.answers = answers;
+    }
+}

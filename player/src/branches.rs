@@ -1,0 +1,87 @@
+//! Going to another branch, undo and redo.
+
+mod compare;
+mod without;
+
+use experiment::Destination;
+use raft::Time;
+use sim::{Branch, BranchError, BranchId, Target};
+
+use crate::Player;
+use crate::run::Spot;
+use crate::undo::Undo;
+
+pub use compare::Compare;
+pub use without::NO_FLAW;
+
+impl Player {
+    /// Returns to the moment before the visitor's latest action.
+    pub fn undo(&mut self) {
+        self.retrace(Undo::back);
+    }
+
+    /// Returns to the moment before the latest undo.
+    pub fn redo(&mut self) {
+        self.retrace(Undo::forward);
+    }
+
+    fn retrace(&mut self, way: fn(&mut Undo, Spot) -> Option<Spot>) {
+        self.stop();
+        let here = self.here();
+        if let Some(Spot { branch, moment }) = way(&mut self.undo, here) {
+            self.go(Destination::On(branch, Target::Moment(moment)));
+        }
+    }
+
+    /// The name of a branch.
+    pub fn branch_name(&self, branch: BranchId) -> &str {
+        self.branch(branch).map_or("", Branch::name)
+    }
+
+    /// Goes to the same time on another branch if it has split off by then, and otherwise to its end.
+    pub fn go_to_branch(&mut self, branch: BranchId, time: Option<Time>) {
+        let now = self.world().now();
+        let has_parted = self.branch(branch).is_some_and(|branch| branch.fork().at < now);
+        let target = match time.or(has_parted.then_some(now)) {
+            Some(time) => Target::Time(time),
+            None => Target::End,
+        };
+        self.go(Destination::On(branch, target));
+    }
+
+    fn branch(&self, branch: BranchId) -> Option<&Branch> {
+        self.run.history().branches().iter().find(|known| known.id() == branch)
+    }
+
+    /// Renames a branch, or tells why that is not possible.
+    pub fn rename(&mut self, branch: BranchId, name: &str) {
+        let name = name.trim();
+        if !name.is_empty()
+            && let Err(error) = self.run.rename(branch, name)
+        {
+            self.notify(self.refusal_of(error));
+        }
+    }
+
+    /// Deletes a branch, or tells why that is not possible.
+    pub fn delete(&mut self, branch: BranchId) {
+        if let Err(error) = self.run.delete(branch) {
+            return self.notify(self.refusal_of(error));
+        }
+        self.undo.forget(branch);
+        self.branches.take_if(|compare| compare.branches[1] == branch);
+    }
+
+    fn refusal_of(&self, error: BranchError) -> String {
+        let name = |branch| format!("“{}”", self.branch_name(branch));
+        match error {
+            BranchError::CursorIsThere(branch) => {
+                format!("Can't delete {}, because it is open. Switch to another branch first", name(branch))
+            }
+            BranchError::HasBranch { branch, child } => {
+                format!("{} splits off from {}. Delete that branch first", name(child), name(branch))
+            }
+            error => error.to_string(),
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! Comparing the current branch with another one.
+
+use experiment::{Comparison, Destination, Experiment};
+use sim::{BranchError, BranchId};
+
+use crate::Player;
+use crate::run::MOST_EVENTS_PER_FRAME;
+
+/// Another branch at the same time as the current one.
+pub struct Compare {
+    /// The current branch and the other one.
+    pub branches: [BranchId; 2],
+    /// What has happened since the two branches split, on the current one and on the other one.
+    pub found: Comparison,
+    /// A second cursor: the other branch at the current time, or at its end.
+    pub second: Experiment,
+}
+
+/// The most events to replay when looking for the first difference.
+const MOST_EVENTS: u64 = 20_000;
+
+impl Compare {
+    fn new(run: &Experiment, other: BranchId) -> Result<Compare, BranchError> {
+        let shown = run.branch().id();
+        let found = run.compare(shown, other, MOST_EVENTS)?;
+        let mut compare = Compare { branches: [shown, other], found, second: run.beside(other)? };
+        compare.second.go_on(MOST_EVENTS_PER_FRAME);
+        Ok(compare)
+    }
+}
+
+impl Player {
+    /// The comparison with another branch, if there is one.
+    pub fn comparison(&self) -> Option<&Compare> {
+        self.branches.as_deref()
+    }
+
+    /// Compares a branch with the current one, or stops comparing.
+    pub fn compare_with(&mut self, other: Option<BranchId>) {
+        match other.map(|other| Compare::new(&self.run, other)).transpose() {
+            Ok(compare) => self.branches = compare.map(Box::new),
+            Err(error) => self.notify(error.to_string()),
+        }
+    }
+
+    /// Moves the second cursor to the time of the first. After a switch to another branch, two other
+    /// branches are compared.
+    pub(crate) fn follow_comparison(&mut self) {
+        let is_playing = self.is_playing();
+        let Some(compare) = &mut self.branches else {
+            return;
+        };
+        let shown = self.run.branch().id();
+        if compare.branches[0] != shown {
+            let [was_shown, other] = compare.branches;
+            self.branches = None;
+            // Switching to the other branch shows the same two the other way round.
+            let other = if other == shown { was_shown } else { other };
+            return self.compare_with(Some(other));
+        }
+        let now = self.run.moment().at;
+        if compare.second.moment().at != now && compare.second.set_out(Destination::Time(now)).is_ok() {
+            compare.second.go_on(MOST_EVENTS_PER_FRAME);
+        }
+        // The difference may come later. The search is repeated when the branch is a quarter longer, so
+        // that all searches together cost only a few times the last one.
+        let (known, all) = (compare.found.events[0], self.run.end().events - compare.found.parted.events);
+        let is_due = known + known / 4 < all || !is_playing && known < all;
+        if compare.found.difference.is_none()
+            && is_due
+            && let Ok(found) = self.run.compare(shown, compare.branches[1], MOST_EVENTS)
+        {
+            compare.found = found;
+        }
+    }
+}

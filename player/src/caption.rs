@@ -1,0 +1,273 @@
+//! What has just happened, above the cluster and for screen readers.
+
+mod events;
+
+use experiment::{Feed, Item, News};
+use scenario::{Sentence, Weight};
+use sim::{Action, EventKind};
+
+use crate::text;
+
+pub(crate) use events::{arrived, last_step, sentence_at, words_at};
+
+/// The caption above the stage, and what is announced.
+#[derive(Default)]
+pub struct Caption {
+    /// How much a screen reader announces.
+    pub say: Say,
+    shown: Option<Sentence>,
+    /// The latest event, if the caption is still about a more important one.
+    waiting: Option<Sentence>,
+    /// The wall-clock time since it appeared.
+    shown_us: u64,
+    spoken: String,
+    /// The number of announcements. The same words can be announced twice.
+    times_spoken: u64,
+    /// The most important pending announcement, with its weight.
+    unspoken: Option<(Weight, String)>,
+    /// The wall-clock time since the last announcement.
+    silent_us: u64,
+    /// The number of feed items that were processed.
+    heard: u64,
+}
+
+/// How much a screen reader announces.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Say {
+    /// Everything in the list.
+    Everything,
+    /// Decisions of Raft's rules, and everything more important.
+    #[default]
+    Decisions,
+    /// New leaders, faults, and actions of the visitor.
+    Changes,
+    /// Nothing.
+    Nothing,
+}
+
+impl Say {
+    /// All of them, from the most to the least.
+    pub const ALL: [Say; 4] = [Say::Everything, Say::Decisions, Say::Changes, Say::Nothing];
+
+    /// Its name, which is also stored as a preference.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Say::Everything => "everything",
+            Say::Decisions => "decisions",
+            Say::Changes => "only leaders and faults",
+            Say::Nothing => "nothing",
+        }
+    }
+
+    fn admits(self, weight: Weight) -> bool {
+        match self {
+            Say::Everything => true,
+            Say::Decisions => Weight::Decision <= weight,
+            Say::Changes => Weight::Change <= weight,
+            Say::Nothing => false,
+        }
+    }
+}
+
+/// The time before a less important caption may replace this one, so that it can be read.
+const READING_US: u64 = 1_600_000;
+/// With more frequent announcements a screen reader never finishes a sentence.
+const SPEAKING_US: u64 = 3_000_000;
+/// A busy cluster commits all the time, so commits are announced less often.
+const RESTING_US: u64 = 12_000_000;
+
+impl Caption {
+    /// The caption of another run.
+    pub(crate) fn anew(&self) -> Caption {
+        Caption { say: self.say, ..Caption::default() }
+    }
+
+    /// Chooses how much a screen reader announces.
+    pub fn choose(&mut self, say: Say) {
+        (self.say, self.unspoken) = (say, None);
+    }
+
+    /// The current caption.
+    pub fn shown(&self) -> Option<&Sentence> {
+        self.shown.as_ref()
+    }
+
+    /// The latest announcement.
+    pub fn spoken(&self) -> &str {
+        &self.spoken
+    }
+
+    /// The number of announcements.
+    pub fn times_spoken(&self) -> u64 {
+        self.times_spoken
+    }
+
+    /// Processes new feed items; after going back, shows the latest one at that time.
+    pub(crate) fn follow(&mut self, feed: &Feed) {
+        if feed.count() < self.heard {
+            self.arrive(feed);
+        } else if self.heard < feed.count() {
+            for item in feed.since(self.heard, false) {
+                let Some(told) = sentence(item) else {
+                    continue;
+                };
+                self.hear(weight_for_ears(item, &told), &told);
+                let stays = |now: &Sentence| told.weight < now.weight && self.shown_us < READING_US;
+                if self.shown.as_ref().is_some_and(stays) {
+                    self.waiting = Some(told);
+                } else {
+                    (self.shown, self.waiting, self.shown_us) = (Some(told), None, 0);
+                }
+            }
+        }
+        self.heard = feed.count();
+    }
+
+    /// After a jump, shows the latest item at that moment.
+    pub(crate) fn arrive(&mut self, feed: &Feed) {
+        (self.shown, self.waiting) = (feed.latest(false).find_map(sentence), None);
+        self.shown_us = READING_US;
+    }
+
+    /// Wall-clock time has passed: captions expire, and the next announcement may be due.
+    pub(crate) fn pass(&mut self, elapsed_us: u64) {
+        self.shown_us += elapsed_us;
+        self.silent_us += elapsed_us;
+        let is_due = |(weight, _): &(Weight, String)| {
+            let is_urgent = Weight::Turn <= *weight || self.say == Say::Everything;
+            (if is_urgent { SPEAKING_US } else { RESTING_US }) <= self.silent_us
+        };
+        if self.unspoken.as_ref().is_some_and(is_due) {
+            self.announce();
+        }
+    }
+
+    /// Time has stopped: nothing has to wait any more. The caption is about the latest event, as after a jump to this
+    /// moment.
+    pub(crate) fn speak(&mut self) {
+        if self.waiting.is_some() {
+            (self.shown, self.shown_us) = (self.waiting.take(), READING_US);
+        }
+        self.announce();
+    }
+
+    /// Announces the most important pending item.
+    fn announce(&mut self) {
+        if let Some((_, words)) = self.unspoken.take() {
+            self.utter(words);
+        }
+    }
+
+    /// Announces the result of a visitor's action, however unimportant.
+    pub(crate) fn answer(&mut self, words: String) {
+        self.unspoken = None;
+        if self.say != Say::Nothing {
+            self.utter(words);
+        }
+    }
+
+    fn utter(&mut self, words: String) {
+        self.spoken = words;
+        self.times_spoken += 1;
+        self.silent_us = 0;
+    }
+
+    /// Keeps the most important pending announcement, and the latest of equals.
+    fn hear(&mut self, weight: Weight, told: &Sentence) {
+        let is_less = |(kept, _): &(Weight, String)| weight < *kept;
+        if self.say.admits(weight) && !self.unspoken.as_ref().is_some_and(is_less) {
+            self.unspoken = Some((weight, told.headline.clone()));
+        }
+    }
+}
+
+/// The weight of a sentence for listeners. What a scenario does to messages and links only sets the scene,
+/// so it weighs less.
+fn weight_for_ears(item: &Item, told: &Sentence) -> Weight {
+    match &item.news {
+        News::Happened(event)
+            if matches!(event.kind, EventKind::Acted(Action::Message(..) | Action::Links(..))) =>
+        {
+            Weight::Step
+        }
+        _ => told.weight,
+    }
+}
+
+/// The sentence for an item. The text of a lesson has a place of its own.
+fn sentence(item: &Item) -> Option<Sentence> {
+    match item.news {
+        News::Line(..) => None,
+        _ => text::sentence(item),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use raft::ServerId;
+    use sim::{ServerAction, Setup};
+
+    use super::*;
+    use crate::Player;
+
+    fn on_s1(action: ServerAction) -> Action {
+        Action::Server(ServerId::new(1), action)
+    }
+
+    /// Its caption is of the highest weight: the visitor has just crashed S1.
+    fn crashed() -> Player {
+        let mut player = Player::new(Setup::default());
+        player.act(on_s1(ServerAction::Crash));
+        player
+    }
+
+    #[test]
+    fn a_caption_stays_until_it_is_read_or_outweighed() {
+        let mut player = crashed();
+        let crash = player.caption.shown.clone();
+        player.send(None);
+        assert_eq!(player.caption.shown, crash, "a request is less important");
+        player.act(on_s1(ServerAction::Restart));
+        let restart = player.caption.shown.clone();
+        assert_ne!(restart, crash);
+        player.caption.pass(READING_US);
+        player.send(None);
+        assert_ne!(player.caption.shown, restart);
+    }
+
+    #[test]
+    fn a_crash_is_announced_at_once_and_later_events_less_often() {
+        let Player { mut caption, mut run, .. } = crashed();
+        let first = caption.spoken().to_owned();
+        assert_ne!(first, "", "actions are announced at once");
+        caption.pass(READING_US);
+        run.act(on_s1(ServerAction::Restart)).unwrap();
+        caption.follow(run.feed());
+        caption.pass(SPEAKING_US - READING_US - 1);
+        assert_eq!(caption.spoken(), first);
+        caption.pass(1);
+        assert_ne!(caption.spoken(), first);
+    }
+
+    #[test]
+    fn actions_of_the_visitor_are_always_announced_unless_speech_is_off() {
+        for say in Say::ALL {
+            let mut player = Player::new(Setup::default());
+            player.caption.choose(say);
+            player.send(None);
+            player.act(on_s1(ServerAction::Crash));
+            assert_eq!(player.caption.times_spoken(), if say == Say::Nothing { 0 } else { 2 }, "{say:?}");
+        }
+    }
+
+    #[test]
+    fn when_time_stops_the_caption_is_about_the_latest_event() {
+        let mut player = Player::new(Setup::default());
+        player.set_playing(true);
+        while player.caption.waiting.is_none() {
+            player.frame(16_667, &mut |_| {});
+        }
+        player.set_playing(false);
+        assert_eq!(player.caption.shown, player.run.feed().latest(false).find_map(sentence));
+    }
+}

@@ -1,0 +1,49 @@
+//! Quiet stretches pass quickly, so that readers don't wait for the next event.
+
+use raft::{AppendOutcome, Body, Message};
+use sim::{Flight, Host, Packet, World};
+
+use crate::Player;
+use crate::scene::Scene;
+
+/// How long nothing may happen, in wall-clock time, before time passes faster.
+const PATIENCE_US: u64 = 1_500_000;
+/// How many times faster it passes then.
+const HASTE: u64 = 10;
+
+impl Player {
+    /// Whether a quiet stretch passes quickly.
+    pub fn is_hurrying(&self) -> bool {
+        PATIENCE_US < self.playback.quiet_us
+    }
+
+    /// The wall-clock time that a frame stands for.
+    pub(crate) fn hurry(&mut self, elapsed_us: u64) -> u64 {
+        let waits = || self.scene == Scene::Simple && self.world().leader().is_none();
+        let is_led = self.has_scenario() && !self.is_over() || waits();
+        self.playback.quiet_us =
+            if is_led && is_quiet(self.world()) { self.playback.quiet_us + elapsed_us } else { 0 };
+        if self.is_hurrying() { elapsed_us * HASTE } else { elapsed_us }
+    }
+}
+
+/// Whether there is nothing to see but heartbeats and timers.
+fn is_quiet(world: &World) -> bool {
+    let is_known = |message: &Message, match_index| {
+        let leader = world.host(message.to).and_then(Host::leading);
+        let mut followers = leader.into_iter().flat_map(|(_, leader)| leader.followers());
+        followers.any(|(follower, progress)| follower == message.from && match_index <= progress.match_index)
+    };
+    let is_routine = |flight: &Flight| match &flight.packet {
+        Packet::Raft(message) => match &message.body {
+            Body::AppendEntries(request) => request.entries.is_empty(),
+            Body::AppendEntriesReply(reply) => match reply.outcome {
+                AppendOutcome::Matches { match_index } => is_known(message, match_index),
+                AppendOutcome::Mismatch { .. } | AppendOutcome::StaleTerm => false,
+            },
+            _ => false,
+        },
+        _ => false,
+    };
+    world.flights().all(|(_, flight)| is_routine(flight))
+}

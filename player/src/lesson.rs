@@ -1,0 +1,39 @@
+//! What a reader does with a lesson: open it, go through its steps, answer, and try things.
+
+mod answers;
+mod open;
+mod practice;
+mod scenes;
+mod steps;
+mod trial;
+
+use homework::Number;
+use lessons::Practice;
+
+use crate::Player;
+
+pub use open::lesson_given;
+pub use scenes::Touch;
+
+/// The reader, from lesson to lesson.
+#[derive(Default)]
+pub(crate) struct Learner {
+    /// The level of each kind of practice question.
+    levels: [u64; Practice::ALL.len()],
+    /// The number of the student who does lessons as homework.
+    student: Option<Number>,
+    /// The student's first answers before the lesson was interrupted.
+    earlier: Option<String>,
+}
+
+impl Player {
+    /// From now on, lessons are this student's homework. The next one begins with the `earlier` answers.
+    pub fn enroll(&mut self, student: Option<Number>, earlier: Option<String>) {
+        (self.lesson.student, self.lesson.earlier) = (student, earlier);
+    }
+
+    /// The student, if lessons are homework.
+    pub fn student(&self) -> Option<&Number> {
+        self.lesson.student.as_ref()
+    }
+}

@@ -1,0 +1,92 @@
+//! Answering the questions of a lesson.
+
+use experiment::Destination;
+use raft::{ServerId, ServerSet};
+use scenario::{QuizAnswer, QuizQuestion};
+
+use crate::Player;
+use crate::cue::Cue;
+use crate::reading::Phase;
+
+impl Player {
+    /// Types a number as the answer.
+    pub fn type_answer(&mut self, text: String) {
+        self.reading.answers.typed = text;
+    }
+
+    /// Includes a server in the answer, or excludes it.
+    pub fn choose_answer(&mut self, server: ServerId) {
+        let chosen = &mut self.reading.answers.chosen;
+        if !chosen.insert(server) {
+            *chosen = chosen.without(server);
+        }
+    }
+
+    /// Gives the answer that was typed or chosen.
+    pub fn enter_answer(&mut self) {
+        if let Some(answer) = self.open_question().and_then(|question| self.entered(&question)) {
+            self.show_answer(Some(answer));
+        }
+    }
+
+    /// Keeps the answer to the open question, or that there was none, and plays to the line that decides.
+    pub fn show_answer(&mut self, answer: Option<QuizAnswer>) {
+        let is_one = |question: &QuizQuestion| answer.is_none_or(|answer| question.accepts(answer));
+        let Some(question) = self.open_question().filter(is_one) else {
+            return;
+        };
+        let answers = &mut self.reading.answers;
+        answers.given.push((question.line, answer));
+        (answers.chosen, answers.typed) = (ServerSet::EMPTY, String::new());
+        self.next_sentence();
+        if self.reading.is_on_its_own() {
+            if !self.is_playing() {
+                self.set_playing(true);
+            }
+        } else if self.is_playing() {
+            self.playback.is_to_answer = true;
+        }
+    }
+
+    /// Goes back to the question. What the reader changes there opens a branch. Beginners get a cluster of their own.
+    pub fn try_question(&mut self) {
+        let Some(quiz) = self.quiz() else {
+            return;
+        };
+        let line = quiz.question.line;
+        if self.is_plain() {
+            self.begin_trial(quiz);
+        } else if let Some(moment) = self.asked_at(line) {
+            let place = self.stops().position(|stop| stop.number == line);
+            self.reading.phase = Phase::ByHand;
+            self.reading.chosen = place.map(|place| (moment, place));
+            self.go(Destination::Moment(moment));
+        }
+    }
+
+    /// Before time goes on: whether it has to wait for an answer. Then playback stops at the question.
+    pub(crate) fn stops_at_question(&mut self) -> bool {
+        if !self.is_reading()
+            && let Some(place) = self.next_question_here()
+        {
+            self.read(place);
+        }
+        let stops = self.waits_for_answer();
+        if stops {
+            self.set_playing(false);
+        }
+        stops
+    }
+
+    /// Remembers a lesson and its first answers once its last step is visible.
+    pub(crate) fn follow_progress(&mut self) {
+        if self.reading.is_finished || !self.is_over() || self.has_next_sentence() {
+            return;
+        }
+        self.reading.is_finished = true;
+        if let Some(lesson) = self.current_lesson() {
+            self.progress.finish(lesson, self.has_missed());
+            self.cues.push(Cue::Learned);
+        }
+    }
+}

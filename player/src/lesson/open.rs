@@ -1,0 +1,207 @@
+//! Opening a lesson, and starting it again.
+
+use homework::{Variant, own_name};
+use lessons::Lesson;
+use scenario::{QuizQuestion, Scenario, ScenarioErrors};
+use sim::Setup;
+
+use crate::cue::Cue;
+use crate::reading::{BETWEEN_ANSWERS, Played, SHOWN};
+use crate::run::fresh;
+use crate::scene::Scene;
+use crate::seek::Place;
+use crate::{Player, text};
+
+/// Reads a scenario from outside: the name of a lesson, or else a text. A name has no spaces; a text always has some.
+///
+/// # Errors
+///
+/// If there is no lesson of that name, with the closest name; or if the text has errors, with the first one.
+pub fn lesson_given(given: &str) -> Result<Option<&'static Lesson>, String> {
+    let name = given.trim();
+    if !name.is_empty() && !name.contains(char::is_whitespace) {
+        return Lesson::named(name).map(Some).ok_or_else(|| lessons::no_such(&text::short(name)));
+    }
+    if text::says_nothing(given) {
+        return Err("the scenario is empty: write a statement, such as until a leader".to_owned());
+    }
+    Scenario::parse(given).map(|_| None).map_err(|errors| text::first_error(&errors))
+}
+
+impl Player {
+    /// Opens a lesson at its beginning.
+    pub fn open_named(&mut self, name: &str) {
+        if let Some(lesson) = Lesson::named(name) {
+            self.open_lesson(lesson);
+            self.leave_list();
+        }
+    }
+
+    /// Opens what a host page gives: the name of a lesson, or a text. False if there is something wrong with it.
+    pub fn open_given(&mut self, given: &str) -> bool {
+        let lesson = lesson_given(given);
+        match &lesson {
+            Ok(Some(lesson)) => self.open_named(lesson.name),
+            Ok(None) => self.open_text_of_page(given),
+            Err(why) => self.refuse_own(why),
+        }
+        lesson.is_ok()
+    }
+
+    /// Opens a scenario from the host page.
+    pub fn open_text_of_page(&mut self, text: &str) {
+        let student = self.lesson.student.clone();
+        if let Some(lesson) = Lesson::with_text(text).filter(|_| student.is_some()) {
+            self.open_lesson(lesson);
+        } else if let Some(student) = student.filter(|_| Scenario::parse(text).is_ok()) {
+            let variant = Variant::of_own(text, &student);
+            let played = Played { own: Some(own_name(text)), student: Some(student), ..Played::default() };
+            self.open_variant(variant, played);
+        } else if let Err(errors) = self.begin_text(text) {
+            self.refuse_own(&text::first_error(&errors));
+        }
+        self.leave_list();
+    }
+
+    /// Asks the questions of a finished lesson again, with other servers.
+    pub fn ask_again(&mut self) {
+        let Some(lesson) = self.progress.to_ask_again() else {
+            return;
+        };
+        let played = Played { name: Some(lesson.name), ..Played::default() };
+        self.open_variant(Variant::nth(lesson, self.runs + 1), played);
+        self.leave_list();
+    }
+
+    /// Opens a variant of a lesson or of a lecturer's own scenario, which `played` names: a student's, or another one.
+    fn open_variant(&mut self, variant: Variant, played: Played) {
+        if let Ok(scenario) = Scenario::parse(&variant.text) {
+            self.begin_scenario(scenario, Some(Played { text: variant.text.into(), ..played }));
+            self.answer_as_before(&variant.questions);
+        }
+    }
+
+    /// After an interruption, the first answers stay.
+    fn answer_as_before(&mut self, questions: &[QuizQuestion]) {
+        let earlier = self.lesson.earlier.take().unwrap_or_default();
+        let given = questions.iter().zip(earlier.split(BETWEEN_ANSWERS));
+        let given = given.filter_map(|(question, text)| match text {
+            "" => None,
+            SHOWN => Some((question.line, None)),
+            text => Some((question.line, Some(question.read(text)?))),
+        });
+        self.reading.answers.given = given.collect();
+    }
+
+    /// The list of lessons closes when one starts.
+    pub(crate) fn leave_list(&mut self) {
+        if self.scene != Scene::Full {
+            self.scene = Scene::Simple;
+            self.skip_about();
+        } else if self.presents {
+            self.skip_about();
+        } else {
+            self.cues.push(Cue::Chose);
+        }
+    }
+
+    /// Beginners and a class start with the first sentence, because the description gives answers away.
+    fn skip_about(&mut self) {
+        if self.has_scenario() && self.sentence().is_none() {
+            self.jump(false);
+        }
+    }
+
+    /// Runs a text from the beginning. If it has errors, nothing changes.
+    ///
+    /// # Errors
+    ///
+    /// If the text has errors.
+    pub fn begin_text(&mut self, text: &str) -> Result<(), ScenarioErrors> {
+        let scenario = Scenario::parse(text)?;
+        let name = Lesson::with_text(text).map(|lesson| lesson.name);
+        self.begin_scenario(scenario, Some(Played { name, text: text.into(), ..Played::default() }));
+        Ok(())
+    }
+
+    /// Opens a lesson; for a student, their own variant.
+    pub fn open_lesson(&mut self, lesson: &Lesson) {
+        if let Some(student) = self.lesson.student.clone() {
+            let variant = Variant::of(lesson, &student);
+            let played = Played { name: Some(lesson.name), student: Some(student), ..Played::default() };
+            return self.open_variant(variant, played);
+        }
+        if let Err(errors) = self.begin_text(lesson.text()) {
+            self.notify(errors.to_string());
+        }
+    }
+
+    fn refuse_own(&mut self, why: &str) {
+        self.notify(format!("Can't open the scenario of this page: {why}"));
+    }
+
+    /// The solution is left to the reader.
+    pub(crate) fn begin_scenario(&mut self, mut scenario: Scenario, played: Option<Played>) {
+        scenario.lines.truncate(scenario.solution());
+        self.begin_whole(scenario, played);
+    }
+
+    /// Shows one way to reach the goals, from where the reader's turn began.
+    pub fn solve(&mut self) {
+        let played = self.reading.played.clone();
+        let whole = played.as_ref().and_then(|played| Scenario::parse(&played.text).ok());
+        if let Some(scenario) = whole
+            && let Some(line) = scenario.lines.get(scenario.solution()).map(|line| line.number)
+        {
+            let answers = std::mem::take(&mut self.reading.answers);
+            self.begin_whole(scenario, played);
+            self.reading.answers = answers;
+            self.seek(Place::Line(line));
+        }
+    }
+
+    /// Returns to the cluster from before the lesson, if one is open.
+    pub fn leave_scenario(&mut self) {
+        if !self.has_scenario() {
+            return;
+        }
+        let setup = self.begin.free.take().unwrap_or_default();
+        self.begin(fresh(setup));
+        self.begin_load();
+    }
+
+    /// Returns to the current step, in a run without the visitor's changes.
+    pub(crate) fn return_to_course(&mut self) {
+        let place = self.stop_here();
+        let line = place.and_then(|place| self.stops().nth(place)).map(|line| self.line_in_text(line.number));
+        self.begin_without_changes();
+        if let Some((place, line)) = place.zip(line) {
+            self.seek(Place::Line(line));
+            // Several steps can be at this moment.
+            self.read(place);
+        }
+    }
+
+    /// Starts the open scenario again with this seed.
+    pub fn start(&mut self, seed: u64) {
+        self.end_trial();
+        let setup = Setup { seed, ..self.world().setup().clone() };
+        if self.has_scenario() {
+            let own = self.run.scenario().clone();
+            let mut played = self.reading.played.clone();
+            if let Some(played) = played.as_mut().filter(|_| seed != self.seed()) {
+                played.student = None;
+            }
+            if played.as_ref().is_some_and(|played| played.student.is_some()) {
+                // The code is replayed with the options that the lesson begins with, and has the first answers.
+                let first = std::mem::take(&mut self.reading.answers.given);
+                self.begin_scenario(own, played);
+                self.reading.answers.given = first;
+            } else {
+                self.begin_scenario(Scenario { setup, ..own }, played);
+            }
+        } else {
+            self.begin(fresh(setup));
+        }
+    }
+}

@@ -1,0 +1,31 @@
+//! Practice: questions about new clusters, which get harder as long as the answers are right.
+
+use lessons::Practice;
+use raft::Dice;
+use scenario::Scenario;
+
+use crate::Player;
+use crate::reading::Played;
+use crate::scene::Scene;
+
+impl Player {
+    /// Asks a new question.
+    pub fn practise(&mut self, practice: Practice) {
+        let mut level = self.lesson.levels[practice as usize];
+        if self.practice() == Some(practice) && self.is_over() {
+            level =
+                if self.has_missed() { level.saturating_sub(1) } else { (level + 1).min(Practice::HARDEST) };
+            self.lesson.levels[practice as usize] = level;
+        }
+        let seed = Dice::keyed(self.world().setup().seed, &[self.runs]).roll();
+        let text = practice.question(level, seed);
+        let scenario = Scenario::parse(&text).expect("a test parses such questions");
+        let played = Played { text: text.into(), practice: Some(practice), ..Played::default() };
+        self.begin_scenario(scenario, Some(played));
+        self.leave_list();
+        // Without the other tools, the list does this.
+        if self.scene == Scene::Full {
+            self.jump(false);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+//! Stepping through a scenario, by hand or with auto-play.
+
+use experiment::{Destination, Experiment, Landmark};
+
+use crate::Player;
+use crate::playback::Jump;
+use crate::reading::Phase;
+
+/// The reading time of auto-play for each word, and for the step itself.
+const WORD_US: u64 = 350_000;
+const SENTENCE_US: u64 = 1_200_000;
+/// Auto-play skips to the next step after this time.
+const LONGEST_STEP_US: u64 = 12_000_000;
+
+impl Player {
+    /// Plays to the next step. If it is already playing, it skips there.
+    pub fn next_sentence(&mut self) {
+        if self.end_trial() {
+            return;
+        }
+        if self.is_off_course() {
+            return self.return_to_course();
+        }
+        if self.has_more_to_read() {
+            self.read(self.stop_here().map_or(0, |place| place + 1));
+            if self.withholds_answer() {
+                self.next_sentence();
+            }
+        } else if self.is_moving() && !self.is_reading() {
+            self.jump(self.reading.is_on_its_own() && self.is_playing());
+        } else {
+            self.reading.read = Some(self.run.moment());
+            self.set_playing(true);
+        }
+    }
+
+    /// Goes to the previous step, or back to the current one if anything has happened since.
+    pub fn previous_sentence(&mut self) {
+        if self.end_trial() {
+            return;
+        }
+        self.step_back();
+        if self.withholds_answer() && self.is_at_sentence() {
+            self.step_back();
+        }
+    }
+
+    fn step_back(&mut self) {
+        let first = self.first_stop_here();
+        let place = self.stop_here();
+        if first < place && first.is_some() {
+            self.set_playing(false);
+            self.read(place.map_or(0, |place| place - 1));
+            return;
+        }
+        match self.run.last_before_here(Landmark::Sentence) {
+            Some(moment) => {
+                let place = first.map_or(place, |first| first.checked_sub(1));
+                self.reading.chosen = place.map(|place| (moment, place));
+                self.step_to(Destination::Moment(moment), None);
+            }
+            None => self.step_to(Destination::Beginning, None),
+        }
+    }
+
+    /// Starts or stops auto-play.
+    pub fn play_on_its_own(&mut self, on_its_own: bool) {
+        self.end_trial();
+        self.reading.phase = if on_its_own { Phase::OnItsOwn } else { Phase::ByHand };
+        self.playback.rest();
+        if on_its_own && !self.is_moving() && self.has_next_sentence() {
+            self.set_playing(true);
+        }
+    }
+
+    /// The visitor plays on with the cluster of a lesson that is over, or stops that.
+    pub(crate) fn play_on_after_lesson(&mut self, plays_on: bool) {
+        let phase = &mut self.reading.phase;
+        if let Phase::PlaysOn = phase {
+            *phase = Phase::ByHand;
+        }
+        if plays_on && self.has_scenario() && !self.has_next_sentence() {
+            self.reading.phase = Phase::PlaysOn;
+        }
+    }
+
+    /// The run has reached a step or the end.
+    pub(crate) fn come_to_sentence(&mut self) {
+        self.playback.rest();
+        self.playback.left_over = 0;
+        if !self.reading.is_on_its_own() || self.passed_here() == 0 {
+            self.stop_at_end_or_sentence();
+        }
+    }
+
+    /// Whether auto-play is paused to give the reader time.
+    pub(crate) fn waits_for_reader(&mut self, elapsed_us: u64) -> bool {
+        // After the visitor's changes, what the next step waits for may never come.
+        let may_never_come = self.can_undo() && !self.is_over();
+        let is_driven = self.reading.is_on_its_own() || self.playback.is_to_answer || may_never_come;
+        self.playback.waited_us += elapsed_us;
+        if !is_driven || !self.has_scenario() {
+            return false;
+        }
+        if !self.is_reading() {
+            if self.is_over() {
+                self.stop_at_end_or_sentence();
+                return true;
+            }
+            let is_long = LONGEST_STEP_US <= self.playback.waited_us;
+            if is_long {
+                self.jump(self.reading.is_on_its_own());
+            }
+            return is_long;
+        }
+        if self.playback.waited_us < self.reading_us() {
+            return true;
+        }
+        self.playback.waited_us = 0;
+        if self.has_more_to_read() {
+            self.read(self.stop_here().map_or(0, |place| place + 1));
+        } else {
+            self.reading.read = Some(self.run.moment());
+        }
+        true
+    }
+
+    /// Auto-play stops at the end, and the visitor can experiment with the cluster.
+    fn stop_at_end_or_sentence(&mut self) {
+        self.set_playing(self.is_readers_turn());
+        if self.reading.is_on_its_own() {
+            self.reading.phase = Phase::ByHand;
+        }
+    }
+
+    fn reading_us(&self) -> u64 {
+        let text = self.sentence().and_then(|place| self.sentences().nth(place));
+        let words = text.map_or(0, |(_, text)| text.as_str().split(' ').count());
+        SENTENCE_US + WORD_US * (words + self.words_of_answer()) as u64
+    }
+
+    pub(crate) fn read(&mut self, place: usize) {
+        self.playback.waited_us = 0;
+        self.reading.chosen = Some((self.run.moment(), place));
+        self.follow_answer();
+    }
+
+    pub(crate) fn jump(&mut self, plays_on: bool) {
+        let seconds = Experiment::LOOK_AHEAD.as_millis() / 1_000;
+        let otherwise = format!("The scenario has no step within the next {seconds} s");
+        let jump = Jump { otherwise: Some(otherwise), plays_on, ..Jump::default() };
+        self.set_out(Destination::Next(Landmark::Sentence), jump);
+    }
+}

@@ -1,0 +1,43 @@
+//! *Try it* for beginners: they play with the cluster as it was at the question. The lesson waits meanwhile, so nothing that
+//! they do can spoil it.
+
+use experiment::Experiment;
+
+use crate::Player;
+use crate::reading::{Detour, Phase, Quiz, Reading};
+use crate::run::EVENTS_PER_FRAME_OF_OPENING;
+
+impl Player {
+    /// Plays the lesson again up to the question, without the lines after it. Time passes only when the visitor wants.
+    pub(crate) fn begin_trial(&mut self, quiz: Quiz) {
+        let mut scenario = self.run.scenario().clone();
+        scenario.lines.retain(|line| line.number < quiz.question.line);
+        let Ok(mut run) = Experiment::new(scenario) else {
+            return;
+        };
+        run.run(self.world().now(), EVENTS_PER_FRAME_OF_OPENING, |run| run.director().has_ended());
+        self.set_playing(false);
+        let own = Reading { played: self.reading.played.clone(), ..Reading::default() };
+        let (start, reading, undo) =
+            (self.start, std::mem::take(&mut self.reading), std::mem::take(&mut self.undo));
+        let anew = self.caption.anew();
+        let (compare, caption) = (self.branches.take(), std::mem::replace(&mut self.caption, anew));
+        let run = self.change_run(run, own);
+        self.reading.phase =
+            Phase::Trying(Box::new(Detour { run, start, reading, undo, compare, caption, quiz }));
+    }
+
+    /// Returns to the lesson, if the visitor tries a question. True if so.
+    pub(crate) fn end_trial(&mut self) -> bool {
+        if !self.is_trying() {
+            return false;
+        }
+        self.set_playing(false);
+        if let Phase::Trying(trial) = std::mem::take(&mut self.reading.phase) {
+            self.change_run(trial.run, trial.reading);
+            (self.start, self.undo, self.branches, self.caption) =
+                (trial.start, trial.undo, trial.compare, trial.caption);
+        }
+        true
+    }
+}

@@ -1,0 +1,148 @@
+//! A run that can be watched, moved through and acted on, with a lesson in it.
+//!
+//! A [`Player`] knows no browser and no panels, so a page, a dialog and a test can each have one. Change it, call
+//! [`Player::settle`], and read its [`Cue`]s. Wall-clock time arrives through [`Player::frame`], so what happens never depends
+//! on the frame rate.
+//!
+//! ```
+//! use player::Player;
+//!
+//! let mut player = Player::new(sim::Setup::default());
+//! player.set_playing(true);
+//! while player.world().leader().is_none() {
+//!     player.frame(16_667, &mut |_| {});
+//! }
+//! ```
+//!
+//! Each part has its own methods of the player, and uses only the parts to the right of it:
+//!
+//! ```text
+//! frame → session, opening → lesson → seek → begin → reading, spotlight, branches, selection, request → act → playback
+//!       → orders, undo, caption, notices, progress → run
+//! ```
+
+mod act;
+mod begin;
+mod branches;
+mod caption;
+mod changed;
+mod commits;
+mod cue;
+mod frame;
+mod lesson;
+mod notices;
+mod opening;
+mod orders;
+mod playback;
+mod progress;
+mod reading;
+mod refusal;
+mod request;
+mod run;
+mod scene;
+mod seek;
+mod selection;
+pub mod servers;
+mod session;
+mod spotlight;
+pub mod text;
+mod undo;
+
+use experiment::Experiment;
+use sim::{Moment, Setup};
+
+pub use branches::{Compare, NO_FLAW};
+pub use caption::{Caption, Say};
+pub use changed::Changed;
+pub use commits::Commits;
+pub use cue::{Cue, Dropped, Outcome, Source};
+pub use lesson::{Touch, lesson_given};
+pub use notices::{Notice, Notices};
+pub use opening::{Arriving, FilePart, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
+pub use orders::{NoStatement, Order, read_statement};
+pub use playback::Speed;
+pub use progress::{Progress, TestRecord};
+pub use reading::{ANSWER_FIRST, Above, BETWEEN_ANSWERS, Quiz, QuizStage, Reading};
+pub use refusal::{LOCKED, Refusal};
+pub use request::NextRequest;
+pub use run::fresh;
+pub use scene::Scene;
+pub use seek::{Outset, Pin, Place};
+pub use selection::{LogCell, Selected};
+pub use spotlight::{Cause, Lit, Spotlight, Story, broken, broken_later, moment_of};
+
+/// A run, its time, and what the visitor does with it.
+pub struct Player {
+    /// The cluster and its history.
+    pub run: Experiment,
+    /// The number of earlier runs.
+    pub runs: u64,
+    /// Where the visitor started.
+    start: Moment,
+    /// The changes of the latest step.
+    pub changed: Changed,
+    /// How much the visitor sees.
+    pub scene: Scene,
+    /// Whether a class watches.
+    pub presents: bool,
+    /// Whether the steps of a lesson are visible. Otherwise it asks no questions.
+    pub shows_steps: bool,
+    /// The server or message that the visitor looks at.
+    pub selection: Option<Selected>,
+    /// The entry that the visitor looks at.
+    pub cell: Option<LogCell>,
+    /// The visitor's next request.
+    pub request: NextRequest,
+    /// What the visitor is told.
+    pub notices: Notices,
+    /// What has just happened, in words.
+    pub caption: Caption,
+    /// The event or the broken guarantee that is explained.
+    pub spotlight: Spotlight,
+    /// The open scenario, and the position in it.
+    pub reading: Reading,
+    /// What the visitor has learned.
+    pub progress: Progress,
+    begin: begin::Before,
+    branches: Option<Box<Compare>>,
+    lesson: lesson::Learner,
+    opening: opening::Intake,
+    orders: orders::Orders,
+    seek: Option<seek::Seek>,
+    playback: playback::Playback,
+    undo: undo::Undo,
+    cues: Vec<Cue>,
+}
+
+impl Player {
+    /// A new cluster, paused shortly before its first event.
+    pub fn new(setup: Setup) -> Player {
+        let run = fresh(setup);
+        Player {
+            start: run.moment(),
+            run,
+            runs: 0,
+            shows_steps: true,
+            presents: false,
+            selection: None,
+            cell: None,
+            branches: None,
+            seek: None,
+            cues: Vec::new(),
+            changed: Default::default(),
+            scene: Default::default(),
+            request: Default::default(),
+            notices: Default::default(),
+            caption: Default::default(),
+            spotlight: Default::default(),
+            reading: Default::default(),
+            progress: Default::default(),
+            begin: Default::default(),
+            lesson: Default::default(),
+            opening: Default::default(),
+            orders: Default::default(),
+            playback: Default::default(),
+            undo: Default::default(),
+        }
+    }
+}

@@ -1,0 +1,147 @@
+//! Opening sessions and logs, which takes several frames.
+
+mod log;
+
+use std::rc::Rc;
+
+use experiment::{Opening, Session};
+use raft::Time;
+use scenario::Instruction;
+
+use crate::Player;
+use crate::cue::Source;
+use crate::notices::MAY_DIFFER;
+use crate::run::EVENTS_PER_FRAME_OF_OPENING;
+use crate::seek::Outset;
+use crate::text::seconds;
+
+pub use log::{Arriving, FilePart, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
+
+/// What is being opened, and the log that is open.
+#[derive(Default)]
+pub(crate) struct Intake {
+    /// The run that all this belongs to.
+    of_run: u64,
+    /// The session that is being opened, with the lines of its view.
+    session: Option<(Source, Opening, Vec<String>)>,
+    arriving: Option<Arriving>,
+    /// The log of another implementation that is open, and which of its runs is shown.
+    log: Option<(Rc<OpenLog>, usize)>,
+    /// Where the next session starts.
+    start: Option<Outset>,
+}
+
+impl Intake {
+    /// Another run ends all of it.
+    pub(crate) fn follow(&mut self, run: u64) {
+        if self.of_run != run {
+            *self = Intake { of_run: run, start: self.start.take(), ..Intake::default() };
+        }
+    }
+}
+
+impl Player {
+    /// The next session that opens goes on to this place.
+    pub fn start_session_at(&mut self, start: Outset) {
+        self.opening.start = Some(start);
+    }
+
+    /// Whether a session or a log is being opened.
+    pub fn is_opening(&self) -> bool {
+        self.opening.session.is_some() || self.is_opening_log()
+    }
+
+    /// Whether a log is being opened.
+    pub fn is_opening_log(&self) -> bool {
+        self.opening.arriving.is_some()
+    }
+
+    /// The progress of opening, in percent.
+    pub fn percent_opened(&self) -> Option<u64> {
+        let log = || self.opening.arriving.as_ref().map(Arriving::percent);
+        self.opening.session.as_ref().map(|(_, session, _)| session.percent()).or_else(log)
+    }
+
+    /// Cancels a jump, and what is being opened.
+    pub fn cancel_all(&mut self) {
+        self.stop();
+        (self.opening.session, self.opening.arriving) = (None, None);
+    }
+
+    /// Opens a session, or tells why that is not possible. A short one opens at once.
+    pub fn open_session(&mut self, source: Source, session: Session) {
+        let view = session.view.clone();
+        self.stop();
+        self.opening.follow(self.runs);
+        match Opening::new(session) {
+            Ok(opening) => self.opening.session = Some((source, opening, view)),
+            Err(error) => return self.refuse_to_open(source, &error.to_string()),
+        }
+        self.go_on_opening();
+    }
+
+    /// Continues opening. The current run stays visible until it succeeds.
+    pub(crate) fn go_on_opening(&mut self) {
+        let Some((source, mut opening, view)) = self.opening.session.take() else {
+            return self.go_on_with_log();
+        };
+        match opening.go_on(EVENTS_PER_FRAME_OF_OPENING) {
+            Ok(false) => self.opening.session = Some((source, opening, view)),
+            Ok(true) => {
+                let told = opening.has_changed().then(|| updated(source, opening.skipped()));
+                // Orders that wait for the session run there.
+                let orders = std::mem::take(&mut self.orders);
+                self.reopen(opening.finish());
+                self.orders = orders;
+                self.view_as(view, source);
+                self.arrive(None);
+                match told {
+                    Some(told) => self.inform(&told),
+                    None if !source.is_again() => self.inform(OPENED),
+                    None => {}
+                }
+                // A playground that returns has already started there.
+                if let Some(start) = self.opening.start.take().filter(|_| source != Source::Return) {
+                    self.start_at(start);
+                }
+            }
+            Err(error) => self.refuse_to_open(source, &error.to_string()),
+        }
+    }
+
+    /// Tells why a session can't be opened.
+    pub fn refuse_to_open(&mut self, source: Source, error: &str) {
+        let what = match source {
+            Source::Link | Source::Page => "this link",
+            Source::File => "this file",
+            Source::Reload => "your session from before the reload",
+            Source::Return => "your earlier session",
+        };
+        self.notify(format!("Can't open {what}: {error}"));
+    }
+}
+
+/// Tells that the run may differ from the original, and which actions were skipped.
+fn updated(source: Source, skipped: &[(Time, Instruction)]) -> String {
+    let since = match source {
+        Source::Link | Source::Page => "this link was made",
+        Source::File => "this file was saved",
+        Source::Reload | Source::Return => "this page was last loaded",
+    };
+    let mut text = format!("Raft Playground has changed since {since}, {MAY_DIFFER}");
+    if let Some(more) = skipped.len().checked_sub(1) {
+        let listed =
+            skipped.iter().take(MOST_LISTED).map(|(at, what)| format!("{what} at {} s", seconds(*at)));
+        text +=
+            &format!(". Skipped, because it no longer applies: {}", listed.collect::<Vec<_>>().join("; "));
+        if MOST_LISTED <= more {
+            text += &format!("; and {} more", more + 1 - MOST_LISTED);
+        }
+    }
+    text
+}
+
+/// A longer list would fill the screen.
+const MOST_LISTED: usize = 3;
+
+const OPENED: &str = "You opened a shared moment. Press play, or go back to the start";

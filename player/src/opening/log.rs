@@ -1,0 +1,285 @@
+//! Opening the log of another implementation of Raft.
+
+use std::rc::Rc;
+
+use check::Property;
+use experiment::{Destination, Experiment, MarkKind};
+use raft::ServerId;
+use scenario::{Scenario, Text, replayed};
+use sim::{HarmlessMistake, Mistake, Moment};
+use trace::{Reader, Run as Recorded};
+
+use super::Intake;
+use crate::Player;
+use crate::run::EVENTS_PER_FRAME_OF_OPENING;
+use crate::scene::Scene;
+
+/// A part of a file. Sessions and scenarios come in one part.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FilePart {
+    /// The file's name.
+    pub name: String,
+    /// The size of the file.
+    pub size: u64,
+    /// Where the part begins.
+    pub from: u64,
+    /// Its content.
+    pub bytes: Vec<u8>,
+}
+
+/// A log that is open, with all its runs.
+#[derive(Default)]
+pub struct OpenLog {
+    /// The file's name.
+    pub name: String,
+    /// The runs, and whether each goes wrong.
+    pub runs: Vec<(Recorded, bool)>,
+    /// The first mistake without consequences in each run.
+    pub harmless: Vec<Option<HarmlessMistake>>,
+    /// What the files have besides the runs, each with the number of runs before it.
+    files: Vec<(usize, trace::File)>,
+}
+
+impl OpenLog {
+    /// The file of a run, without its runs.
+    pub fn file_of(&self, run: usize) -> Option<&trace::File> {
+        self.files.iter().rfind(|(before, _)| *before <= run).map(|(_, file)| file)
+    }
+}
+
+/// A log that is being opened.
+pub struct Arriving {
+    name: String,
+    size: u64,
+    stage: Arrival,
+}
+
+enum Arrival {
+    Reading { reader: Box<Reader>, read: u64 },
+    Replaying(Box<Replaying>),
+}
+
+/// All runs are replayed, one after the other, to find the wrong decisions.
+struct Replaying {
+    log: OpenLog,
+    /// The runs that are still to be replayed, last one first.
+    waiting: Vec<Recorded>,
+    current: Option<(Recorded, Experiment)>,
+    /// The first run with a wrong decision, or else the first one.
+    shown: Option<(usize, Experiment)>,
+    /// The number of events replayed, and of all.
+    done: usize,
+    all: usize,
+}
+
+impl Arriving {
+    /// The most bytes that a log can have. The events of a larger one would not fit into the memory of a tab.
+    pub const MAX_BYTES: u64 = 500_000_000;
+
+    /// A file that begins with this part.
+    pub fn new(FilePart { name, size, bytes, .. }: &FilePart) -> Arriving {
+        let mut reader = Box::new(Reader::new());
+        reader.push(bytes);
+        let stage = Arrival::Reading { reader, read: bytes.len() as u64 };
+        Arriving { name: name.clone(), size: *size, stage }
+    }
+
+    /// Files that are read already, with their names.
+    pub fn read(files: Vec<(String, trace::File)>) -> Arriving {
+        let name = files.iter().map(|(name, _)| &**name).collect::<Vec<_>>().join(", ");
+        let stage = Arrival::Replaying(Box::new(Replaying::new(name.clone(), files)));
+        Arriving { name, size: 0, stage }
+    }
+
+    /// Whether the part read so far has events.
+    pub fn has_events(&self) -> bool {
+        matches!(&self.stage, Arrival::Reading { reader, .. } if reader.has_events())
+    }
+
+    /// The progress in percent. Reading takes about as long as replaying.
+    pub(crate) fn percent(&self) -> u64 {
+        match &self.stage {
+            Arrival::Reading { read, .. } => 50 * read / self.size.max(1),
+            Arrival::Replaying(replaying) => 50 + 50 * replaying.done as u64 / replaying.all.max(1) as u64,
+        }
+    }
+
+    /// Reads the next part. Parts of another file are ignored.
+    pub fn read_on(&mut self, part: &FilePart) {
+        if let Arrival::Reading { reader, read } = &mut self.stage
+            && (&self.name, self.size, *read) == (&part.name, part.size, part.from)
+        {
+            reader.push(&part.bytes);
+            *read += part.bytes.len() as u64;
+        }
+    }
+
+    /// Continues for a frame. Returns the log and the run to show once everything is replayed.
+    fn go_on(&mut self) -> Result<Option<(OpenLog, usize, Experiment)>, String> {
+        match &mut self.stage {
+            Arrival::Reading { read, .. } if *read < self.size => Ok(None),
+            Arrival::Reading { reader, .. } => {
+                let file = std::mem::take(reader).finish().map_err(|problem| problem.to_string())?;
+                let name = self.name.clone();
+                self.stage = Arrival::Replaying(Box::new(Replaying::new(name.clone(), vec![(name, file)])));
+                Ok(None)
+            }
+            Arrival::Replaying(replaying) => Ok(replaying.go_on()),
+        }
+    }
+}
+
+impl Replaying {
+    fn new(name: String, mut files: Vec<(String, trace::File)>) -> Replaying {
+        let (mut waiting, mut places, has_several) = (Vec::new(), Vec::new(), 1 < files.len());
+        for (file, content) in &mut files {
+            places.push(waiting.len());
+            for mut run in std::mem::take(&mut content.runs) {
+                if has_several {
+                    run.name = Some(run.name.map_or_else(|| file.clone(), |run| format!("{file}: {run}")));
+                }
+                waiting.push(run);
+            }
+        }
+        waiting.reverse();
+        let all = waiting.iter().map(|run| run.trace.reports().len()).sum();
+        let files = places.into_iter().zip(files.into_iter().map(|(_, file)| file)).collect();
+        let log = OpenLog { name, files, ..OpenLog::default() };
+        Replaying { log, waiting, current: None, shown: None, done: 0, all }
+    }
+
+    fn go_on(&mut self) -> Option<(OpenLog, usize, Experiment)> {
+        for _ in 0..EVENTS_PER_FRAME_OF_OPENING {
+            let Some((_, experiment)) = &mut self.current else {
+                let Some(run) = self.waiting.pop() else {
+                    let (place, experiment) = self.shown.take()?;
+                    return Some((std::mem::take(&mut self.log), place, experiment));
+                };
+                let experiment = replay(&self.log.name, &run);
+                self.current = Some((run, experiment));
+                continue;
+            };
+            self.done += 1;
+            if !experiment.step() {
+                self.note();
+            }
+        }
+        None
+    }
+
+    /// A run has ended.
+    fn note(&mut self) {
+        let Some((run, experiment)) = self.current.take() else {
+            return;
+        };
+        self.log.harmless.push(experiment.world().harmless_mistakes().first().copied());
+        let is_wrong = goes_wrong(&experiment).is_some();
+        let is_first = self.log.runs.iter().all(|(_, is_wrong)| !is_wrong);
+        if self.shown.is_none() || is_wrong && is_first {
+            self.shown = Some((self.log.runs.len(), experiment));
+        }
+        self.log.runs.push((run, is_wrong));
+    }
+}
+
+/// A run of this file at its beginning.
+fn replay(file: &str, run: &Recorded) -> Experiment {
+    let scenario = Scenario { title: Text::new(file), setup: replayed(run), lines: Vec::new() };
+    Experiment::new(scenario).expect("the reader checks the number of servers")
+}
+
+/// A decision of another implementation that Raft doesn't allow.
+pub struct WrongDecision {
+    /// The moment after it.
+    pub moment: Moment,
+    /// Who decided.
+    pub server: ServerId,
+    /// The line of the log.
+    pub line: u32,
+    /// What is wrong with it.
+    pub mistake: Mistake,
+}
+
+/// The wrong decisions on this branch, oldest first. Most of the later ones follow from the first.
+pub fn mistakes(run: &Experiment) -> impl Iterator<Item = WrongDecision> {
+    run.timeline().marks().filter_map(|mark| match mark.kind {
+        MarkKind::Mistake(server, line, mistake) => {
+            Some(WrongDecision { moment: mark.from, server, line, mistake })
+        }
+        _ => None,
+    })
+}
+
+/// When our own servers have taken over on this branch, if they have. Any action lets them.
+pub fn taken_over(run: &Experiment) -> Option<Moment> {
+    let actions = run.history().actions(run.branch().id()).ok()?;
+    actions.first().map(|first| first.moment)
+}
+
+/// The first broken guarantee on this branch.
+pub fn broken_guarantee(run: &Experiment) -> Option<(Property, Moment)> {
+    run.timeline().marks().find_map(|mark| match mark.kind {
+        MarkKind::Violation(property) => Some((property, mark.from)),
+        _ => None,
+    })
+}
+
+/// Where a log goes wrong: at its first wrong decision, or where a guarantee breaks although no decision is known to be
+/// wrong.
+fn goes_wrong(run: &Experiment) -> Option<Moment> {
+    let decided = mistakes(run).next().map(|wrong| wrong.moment);
+    decided.or_else(|| broken_guarantee(run).map(|(_, moment)| moment))
+}
+
+impl Player {
+    /// Opens a log. The current run stays until it is replayed.
+    pub fn open_log(&mut self, log: Arriving) {
+        self.stop();
+        self.opening.follow(self.runs);
+        self.opening.arriving = Some(log);
+    }
+
+    /// Reads the next part of that log.
+    pub fn read_on(&mut self, part: &FilePart) {
+        self.opening.arriving.iter_mut().for_each(|log| log.read_on(part));
+    }
+
+    /// The log that is open, and which of its runs is shown.
+    pub fn log(&self) -> Option<(&OpenLog, usize)> {
+        self.opening.log.as_ref().map(|(log, shown)| (&**log, *shown))
+    }
+
+    /// Continues opening a log. The current run stays visible until it succeeds.
+    pub(crate) fn go_on_with_log(&mut self) {
+        let Some(mut arriving) = self.opening.arriving.take() else {
+            return;
+        };
+        match arriving.go_on() {
+            Ok(None) => self.opening.arriving = Some(arriving),
+            Ok(Some((log, place, experiment))) => self.show_run(Rc::new(log), place, experiment),
+            Err(problem) => self.notify(format!("Can't open {}: {problem}", arriving.name)),
+        }
+    }
+
+    /// Shows another run of the open log.
+    pub fn choose_run(&mut self, place: usize) {
+        let Some((log, _)) = self.opening.log.clone() else {
+            return;
+        };
+        if let Some((run, _)) = log.runs.get(place) {
+            let mut experiment = replay(&log.name, run);
+            while experiment.step() {}
+            self.show_run(log, place, experiment);
+        }
+    }
+
+    /// Shows a replayed run, at its first wrong decision if it has one.
+    fn show_run(&mut self, log: Rc<OpenLog>, place: usize, experiment: Experiment) {
+        let wrong = goes_wrong(&experiment);
+        self.reopen(experiment);
+        self.scene = Scene::Full;
+        self.opening =
+            Intake { log: Some((log, place)), of_run: self.runs, ..std::mem::take(&mut self.opening) };
+        self.go(wrong.map_or(Destination::Beginning, Destination::Moment));
+    }
+}

@@ -1,0 +1,125 @@
+//! Statements that run at once, from the console or the host page.
+
+use std::collections::VecDeque;
+
+use scenario::{Scenario, ScenarioError, Statement};
+
+/// Statements from the host page, one per line.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Order {
+    /// The number that its reply carries.
+    pub id: u64,
+    /// The statements that are left, each with its line number; or why one may not run.
+    pub(crate) statements: VecDeque<(u32, Result<Statement, String>)>,
+    /// The results of the statements that have run.
+    pub(crate) said: Vec<String>,
+    /// Whether there is more than one line, so that errors need a line number.
+    pub(crate) has_lines: bool,
+    /// Whether the order comes from the author of the host page, who may use locked controls.
+    pub(crate) is_author: bool,
+}
+
+/// The most statements in an order.
+const MOST_STATEMENTS: usize = 200;
+const NOTHING: &str = "there is nothing to run: write a statement, such as crash leader";
+const IN_A_SCENARIO: &str = "This statement only works in a scenario. Add it to the text and run that";
+const IN_THE_SETUP: &str = "This line sets up a new cluster, and this one is already running. Add it to the text of a scenario and \
+     run that";
+
+impl Order {
+    /// The order ends at the first statement for which `lock` has a reason, unless it comes from the author.
+    pub fn lock(&mut self, lock: impl Fn(&Statement) -> Option<String>) {
+        for (_, statement) in self.statements.iter_mut().filter(|_| !self.is_author) {
+            if let Some(why) = statement.as_ref().ok().and_then(&lock) {
+                *statement = Err(why);
+            }
+        }
+    }
+
+    /// Parses statements, one per line.
+    ///
+    /// # Errors
+    ///
+    /// The first error and its line.
+    pub fn read(text: &str, is_author: bool) -> Result<Order, String> {
+        let mut statements = VecDeque::new();
+        for (number, line) in (1..).zip(text.trim_end().split('\n')) {
+            match read_statement(line) {
+                Ok(None) => {}
+                Ok(Some(statement)) => statements.push_back((number, Ok(statement))),
+                Err(NoStatement::Elsewhere(why)) => return Err(format!("line {number}: {why}")),
+                Err(NoStatement::Wrong(mut error)) => {
+                    error.line = number;
+                    return Err(error.to_string());
+                }
+            }
+        }
+        match statements.len() {
+            0 => Err(NOTHING.to_owned()),
+            length if MOST_STATEMENTS < length => {
+                Err(format!("{length} statements are too many: send at most {MOST_STATEMENTS} at once"))
+            }
+            length => Ok(Order { id: 0, statements, said: Vec::new(), has_lines: 1 < length, is_author }),
+        }
+    }
+}
+
+/// Why a line cannot run.
+pub enum NoStatement {
+    /// It belongs somewhere else, as this sentence says.
+    Elsewhere(&'static str),
+    /// It is not a statement.
+    Wrong(ScenarioError),
+}
+
+/// Parses a statement that can run at any time; `None` if the line is empty or a comment.
+///
+/// # Errors
+///
+/// If it is no such statement.
+pub fn read_statement(line: &str) -> Result<Option<Statement>, NoStatement> {
+    match Statement::parse(line) {
+        Ok(Some(
+            Statement::Never(_)
+            | Statement::Goal(_)
+            | Statement::Solution
+            | Statement::Quiz(_)
+            | Statement::Repeat(_)
+            | Statement::End,
+        )) => Err(NoStatement::Elsewhere(IN_A_SCENARIO)),
+        Ok(statement) => Ok(statement),
+        // A line that is a valid scenario but not a statement belongs to the setup.
+        Err(_) if Scenario::parse(line).is_ok() => Err(NoStatement::Elsewhere(IN_THE_SETUP)),
+        Err(error) => Err(NoStatement::Wrong(error)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_invalid_statement_is_reported_with_its_position_and_a_suggestion() {
+        let check = |text: &str, expected: &str| {
+            assert_eq!(Order::read(text, true).map(|_| ()), Err(expected.to_owned()), "{text}");
+        };
+        check("crahs leader", "line 1, column 1: “crahs”: unknown statement; did you mean “crash”?");
+        check(
+            "crash S1\n  crash leadr",
+            "line 2, column 9: “leadr”: expected servers, such as S1 S2, leader, followers, majority, minority, members or all; did you mean “leader”?",
+        );
+        check("", NOTHING);
+        check("# nothing\n\n", NOTHING);
+        check(
+            "servers 3",
+            "line 1: This line sets up a new cluster, and this one is already running. Add it to the text of a \
+         scenario and run that",
+        );
+        check(
+            "say A\ngoal S1 leads",
+            "line 2: This statement only works in a scenario. Add it to the text and run that",
+        );
+        let many = "say A\n".repeat(MOST_STATEMENTS + 1);
+        check(&many, "201 statements are too many: send at most 200 at once");
+    }
+}

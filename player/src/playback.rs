@@ -1,0 +1,65 @@
+//! How time moves: playback, jumps, and statements that take time.
+
+mod motion;
+mod moves;
+mod speed;
+mod statement;
+
+use crate::Player;
+
+pub(crate) use motion::{Jump, Motion, Whose};
+pub use speed::Speed;
+
+/// How fast time passes, and how it moves at the moment.
+#[derive(Default)]
+pub(crate) struct Playback {
+    pub(crate) motion: Motion,
+    speed: Speed,
+    /// Fractions of a virtual microsecond that are left over.
+    pub(crate) left_over: u64,
+    /// For how long nothing has happened, in wall-clock time.
+    pub(crate) quiet_us: u64,
+    /// Whether time still passed at the end of the latest frame, or stood still for the reader. The next frame tells it if
+    /// something else has happened since.
+    pub(crate) passes: Option<bool>,
+    /// Whether playback waits for something else, such as a dialog.
+    is_waiting: bool,
+    /// The wall-clock time that the reader has had for this step, or that has passed since the previous one.
+    pub(crate) waited_us: u64,
+    /// Whether it plays to the answer of a question. That ends when it is started or stopped in another way.
+    pub(crate) is_to_answer: bool,
+}
+
+impl Playback {
+    /// The reader is at another place, and needs time again.
+    pub(crate) fn rest(&mut self) {
+        (self.waited_us, self.is_to_answer) = (0, false);
+    }
+}
+
+impl Player {
+    /// Whether time passes, if only after the statement that runs.
+    pub fn is_playing(&self) -> bool {
+        self.playback.motion.plays()
+    }
+
+    /// Whether time passes or the cursor moves.
+    pub fn is_moving(&self) -> bool {
+        self.is_under_way() || self.is_playing() && !self.playback.is_waiting
+    }
+
+    /// Makes playback wait without pausing it, or ends that.
+    pub fn set_waiting(&mut self, is_waiting: bool) {
+        self.playback.is_waiting = is_waiting;
+    }
+
+    /// The playback speed.
+    pub fn speed(&self) -> Speed {
+        self.playback.speed
+    }
+
+    /// Sets the playback speed.
+    pub fn set_speed(&mut self, speed: Speed) {
+        (self.playback.speed, self.playback.left_over) = (speed, 0);
+    }
+}

@@ -1,0 +1,84 @@
+//! How time moves: the one value that decides it.
+
+use experiment::{Errand, Redo};
+use raft::Time;
+use scenario::Statement;
+use sim::World;
+
+use crate::run::Spot;
+
+/// How time moves.
+#[derive(Default)]
+pub(crate) enum Motion {
+    /// It stands still.
+    #[default]
+    Paused,
+    /// It passes.
+    Playing,
+    /// It stands still while the card of a message is open. Otherwise the message would arrive before anyone could read
+    /// the card.
+    Held,
+    /// The timeline was dragged to this time. The cursor goes there with the next frame.
+    Dragged(Time),
+    /// The cursor is on its way to another moment.
+    Jumping(Box<Jump>),
+    /// It is on its way to a place that the host page has named.
+    Seeking,
+    /// A statement runs.
+    Running(Box<Running>),
+    /// The visitor's actions are repeated without the flaws.
+    Repeating(Redo),
+}
+
+/// A jump to another moment, which may take several frames.
+#[derive(Default)]
+pub(crate) struct Jump {
+    /// The notice if there is no such moment.
+    pub(crate) otherwise: Option<String>,
+    /// The time that the timeline was dragged to, if it was.
+    pub(crate) dragged_to: Option<Time>,
+    /// Whether playback continues afterwards.
+    pub(crate) plays_on: bool,
+    /// The world before the jump, if its changes are to be highlighted.
+    pub(crate) before: Option<World>,
+    /// Whether it ends with the next event, whose changes are highlighted.
+    pub(crate) steps_on: bool,
+}
+
+impl Motion {
+    /// Whether time passes, if only after the statement that runs.
+    pub(super) fn plays(&self) -> bool {
+        match self {
+            Motion::Playing => true,
+            Motion::Running(running) => running.then.plays(),
+            _ => false,
+        }
+    }
+
+    /// Whether the cursor is on its way to another moment.
+    pub(super) fn is_under_way(&self) -> bool {
+        !matches!(self, Motion::Paused | Motion::Playing | Motion::Held)
+    }
+}
+
+/// A statement that is running.
+pub(crate) struct Running {
+    pub(super) errand: Errand,
+    pub(super) statement: Statement,
+    pub(super) whose: Whose,
+    /// Where it started, and the number of events in the feed at that time.
+    pub(super) from: Spot,
+    pub(super) told: u64,
+    pub(super) before: World,
+    /// How time moves afterwards, if the statement takes no time.
+    pub(super) then: Motion,
+}
+
+/// Who receives the result.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Whose {
+    /// The console.
+    Console,
+    /// The current order of the host page.
+    Order,
+}

@@ -1,0 +1,169 @@
+//! Playback, and jumps to another moment.
+
+use experiment::{Arrival, Destination, Experiment, Landmark};
+use raft::Time;
+use sim::{Moment, World};
+
+use super::motion::{Jump, Motion};
+use crate::caption::last_step;
+use crate::changed::Changed;
+use crate::cue::Cue;
+use crate::run::MOST_EVENTS_PER_FRAME;
+use crate::{Player, text};
+
+impl Player {
+    /// Goes to the next event of a kind, however far away.
+    pub fn go_to_next(&mut self, landmark: Landmark) {
+        let seconds = Experiment::LOOK_AHEAD.as_millis() / 1_000;
+        let otherwise = format!("There is no {} within the next {seconds} s", text::landmark(landmark));
+        self.step_to(Destination::Next(landmark), Some(otherwise));
+    }
+
+    /// Goes back to the previous event of a kind.
+    pub fn go_to_previous(&mut self, landmark: Landmark) {
+        let otherwise = format!("There is no earlier {}", text::landmark(landmark));
+        self.step_to(Destination::Previous(landmark), Some(otherwise));
+    }
+
+    /// Goes to a moment in the past and pauses.
+    pub fn go_to_moment(&mut self, moment: Moment) {
+        self.go(Destination::Moment(moment.max(self.beginning())));
+    }
+
+    /// Goes to the end, and plays on there if time was passing.
+    pub fn go_to_end(&mut self) {
+        let plays_on = matches!(self.playback.motion, Motion::Playing | Motion::Held);
+        self.set_out(Destination::End, Jump { plays_on, ..Jump::default() });
+    }
+
+    /// Whether the cursor is on its way to another moment.
+    pub fn is_under_way(&self) -> bool {
+        self.playback.motion.is_under_way()
+    }
+
+    /// The time that the timeline was dragged to, until the cursor arrives.
+    pub fn dragged_to(&self) -> Option<Time> {
+        match &self.playback.motion {
+            Motion::Dragged(time) => Some(*time),
+            Motion::Jumping(jump) => jump.dragged_to,
+            _ => None,
+        }
+    }
+
+    /// Plays or pauses. That cancels a jump and all orders.
+    pub fn set_playing(&mut self, play: bool) {
+        self.stop();
+        self.playback.motion = if play { Motion::Playing } else { Motion::Paused };
+        self.playback.passes = None;
+        self.playback.rest();
+        if !play {
+            self.caption.speak();
+        }
+    }
+
+    /// Pauses while the card of a message is open.
+    pub(crate) fn hold(&mut self) {
+        if self.is_playing() {
+            self.playback.motion = Motion::Held;
+        }
+    }
+
+    /// The card is closed.
+    pub(crate) fn release(&mut self) {
+        if let Motion::Held = self.playback.motion {
+            self.playback.motion = Motion::Playing;
+        }
+    }
+
+    /// Cancels a jump; the cursor stays where it is.
+    pub fn stop(&mut self) {
+        if self.is_under_way()
+            && let Motion::Running(running) = std::mem::take(&mut self.playback.motion)
+        {
+            self.cancel(*running);
+        }
+        self.orders.cancel(self.world().now());
+    }
+
+    /// Goes one event back and pauses.
+    pub fn previous_event(&mut self) {
+        self.step_to(self.before(self.run.moment()), None);
+    }
+
+    /// Goes one event forward and pauses.
+    pub fn next_event(&mut self) {
+        self.set_playing(false);
+        let before = self.world().clone();
+        self.run.step();
+
+        self.arrive(Some(before));
+    }
+
+    /// Goes to a moment and pauses.
+    pub fn go(&mut self, destination: Destination) {
+        self.set_out(destination, Jump::default());
+    }
+
+    /// The same, and highlights what has changed.
+    pub(crate) fn step_to(&mut self, destination: Destination, otherwise: Option<String>) {
+        let before = Some(self.world().clone());
+        self.set_out(destination, Jump { otherwise, before, ..Jump::default() });
+    }
+
+    /// Goes to the moment after an event, and highlights what it has changed.
+    pub fn go_to_event(&mut self, after: Moment) {
+        if after <= self.beginning() {
+            return self.go(Destination::Beginning);
+        }
+        self.set_out(self.before(after), Jump { steps_on: true, ..Jump::default() });
+    }
+
+    pub(crate) fn set_out(&mut self, destination: Destination, jump: Jump) {
+        self.set_playing(false);
+        match self.aim(destination) {
+            Ok(()) => self.jump_on(jump),
+            Err(error) => self.notify(error.to_string()),
+        }
+    }
+
+    pub(crate) fn jump_on(&mut self, jump: Jump) {
+        let arrival = self.run.go_on(MOST_EVENTS_PER_FRAME);
+        if arrival == Arrival::Underway {
+            self.playback.motion = Motion::Jumping(Box::new(jump));
+            return;
+        }
+        if let Some(otherwise) = jump.otherwise.filter(|_| arrival == Arrival::Nowhere) {
+            self.notify(otherwise);
+        }
+        self.arrive(jump.before);
+        if jump.plays_on {
+            self.playback.motion = Motion::Playing;
+        }
+        if jump.steps_on {
+            self.next_event();
+        }
+    }
+
+    pub(crate) fn arrive(&mut self, before: Option<World>) {
+        (self.playback.left_over, self.playback.waited_us) = (0, 0);
+        self.cues.push(Cue::Arrived);
+        self.changed = before.map_or_else(Changed::default, Changed::since);
+        self.caption.follow(self.run.feed());
+        self.caption.arrive(self.run.feed());
+        self.caption.answer(last_step(&self.run));
+    }
+
+    /// If the timeline is dragged several times before a frame, only the last position counts.
+    pub fn drag_to(&mut self, time: Time) {
+        self.set_playing(false);
+        self.playback.motion = Motion::Dragged(time);
+        self.cues.push(Cue::Dragged);
+    }
+
+    /// Goes where the timeline was dragged to, if a frame hasn't yet; true if it did. What the visitor does next happens there.
+    pub fn follow_drag(&mut self) -> bool {
+        let Motion::Dragged(time) = self.playback.motion else { return false };
+        self.set_out(Destination::Time(time), Jump { dragged_to: Some(time), ..Jump::default() });
+        true
+    }
+}

@@ -1,0 +1,108 @@
+//! The lessons that the visitor has finished, and their first answers. They stay in the visitor's browser.
+
+mod record;
+
+pub use record::TestRecord;
+
+use lessons::{LESSONS, Lesson};
+
+/// The first line of the stored text, and of a file.
+const FIRST_LINE: &str = "raft-progress 1";
+const DONE: &str = "done ";
+const MISSED: &str = " missed";
+
+/// What the visitor has learned.
+#[derive(Default)]
+pub struct Progress {
+    done: Vec<Done>,
+    /// The visitor's tests for broken servers.
+    pub tests: TestRecord,
+}
+
+/// A finished lesson.
+#[derive(Clone, Copy)]
+struct Done {
+    lesson: &'static Lesson,
+    /// Whether the first answer to one of its questions was wrong, or there was none.
+    missed: bool,
+}
+
+impl Progress {
+    /// Whether any lesson was read to its end.
+    pub fn has_any(&self) -> bool {
+        !self.done.is_empty()
+    }
+
+    /// Whether a lesson was read to its end.
+    pub fn has_done(&self, lesson: &Lesson) -> bool {
+        self.done.iter().any(|done| done.lesson == lesson)
+    }
+
+    /// Whether all first answers of a finished lesson were right.
+    pub fn was_right(&self, lesson: &Lesson) -> bool {
+        self.done.iter().any(|done| done.lesson == lesson && !done.missed)
+    }
+
+    /// The first lesson that isn't finished, if there is one.
+    pub fn next(&self) -> Option<&'static Lesson> {
+        LESSONS.iter().find(|lesson| !self.has_done(lesson))
+    }
+
+    /// The lesson for beginners to ask about again: one with a wrong answer, or else the one that was read the longest
+    /// time ago.
+    pub fn to_ask_again(&self) -> Option<&'static Lesson> {
+        let done = || self.done.iter().filter(|done| done.lesson.is_basic());
+        done().find(|done| done.missed).or_else(|| done().next()).map(|done| done.lesson)
+    }
+
+    /// As stored in the browser, or in a file.
+    pub fn text(&self) -> String {
+        let missed = |done: &Done| if done.missed { MISSED } else { "" };
+        let done = self.done.iter().map(|done| format!("{DONE}{}{}\n", done.lesson.name, missed(done)));
+        format!("{FIRST_LINE}\n{}{}", done.collect::<String>(), self.tests.lines())
+    }
+
+    /// Whether a file contains progress.
+    pub fn is_meant(text: &str) -> bool {
+        text.lines().next().is_some_and(|line| line.trim() == FIRST_LINE)
+    }
+
+    /// Adds what was stored. Lessons that no longer exist are ignored.
+    pub fn add(&mut self, text: &str) {
+        text.lines().for_each(|line| self.tests.add(line));
+        for line in text.lines().filter_map(|line| line.trim().strip_prefix(DONE)) {
+            let name = line.strip_suffix(MISSED).unwrap_or(line);
+            if let Some(lesson) = Lesson::named(name) {
+                self.finish(lesson, name != line);
+            }
+        }
+    }
+
+    /// The latest lesson comes last.
+    pub(crate) fn finish(&mut self, lesson: &'static Lesson, missed: bool) {
+        self.done.retain(|known| known.lesson != lesson);
+        self.done.push(Done { lesson, missed });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn progress_is_restored_from_its_text_and_unknown_lines_do_no_harm() {
+        let mut first = Progress::default();
+        assert_eq!(first.next(), lessons::basics().next());
+        first.add(
+            "raft-progress 1\ndone basics-2-majority\r\ndone gone\nnonsense\ndone basics-1-crash missed\n",
+        );
+        assert_eq!(first.text(), "raft-progress 1\ndone basics-2-majority\ndone basics-1-crash missed\n");
+        let name = |lesson: Option<&Lesson>| lesson.map(|lesson| lesson.name);
+        assert_eq!(name(first.next()), Some("basics-3-leader"));
+        assert_eq!(name(first.to_ask_again()), Some("basics-1-crash"), "its answer was wrong");
+        let rest: String = lessons::basics().map(|lesson| format!("done {}\n", lesson.name)).collect();
+        first.add(&rest);
+        assert_eq!(name(first.next()), Some("election-first"), "after the first topic comes the next one");
+        assert!(Progress::is_meant(&first.text()) && !Progress::is_meant("servers 3"));
+    }
+}

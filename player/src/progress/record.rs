@@ -1,0 +1,92 @@
+//! The tests that the visitor has written. They stay in the visitor's browser, with the finished lessons.
+
+use std::rc::Rc;
+
+/// What a stored line begins with.
+const START: &str = "catch ";
+
+/// The tests, by the name of their level.
+#[derive(Default)]
+pub struct TestRecord(Vec<WrittenTest>);
+
+struct WrittenTest {
+    name: String,
+    /// The most stars that a test for it has got; none before it has caught the flaw.
+    stars: u8,
+    text: Rc<str>,
+}
+
+impl TestRecord {
+    /// The name of the text with tests for all flaws.
+    pub const ALL: &str = "all";
+
+    /// The stars of a level; none if it isn't solved.
+    pub fn stars(&self, name: &str) -> u8 {
+        self.find(name).map_or(0, |kept| kept.stars)
+    }
+
+    /// The visitor's text.
+    pub fn text(&self, name: &str) -> Option<Rc<str>> {
+        self.find(name).map(|kept| Rc::clone(&kept.text))
+    }
+
+    fn find(&self, name: &str) -> Option<&WrittenTest> {
+        self.0.iter().find(|kept| kept.name == name)
+    }
+
+    /// Keeps a text, and the most stars.
+    pub fn keep(&mut self, name: &str, stars: u8, text: &str) {
+        let stars = stars.max(self.stars(name));
+        self.0.retain(|kept| kept.name != name);
+        self.0.push(WrittenTest { name: name.to_owned(), stars, text: text.into() });
+    }
+
+    /// As stored, with a line for each text.
+    pub(super) fn lines(&self) -> String {
+        let line = |WrittenTest { name, stars, text }: &WrittenTest| {
+            let text = text.replace('\\', "\\\\").replace('\n', "\\n");
+            format!("{START}{name} {stars} {text}\n")
+        };
+        self.0.iter().map(line).collect()
+    }
+
+    /// Adds a stored line. Others are ignored.
+    pub(super) fn add(&mut self, line: &str) {
+        let mut words = line.strip_prefix(START).into_iter().flat_map(|rest| rest.splitn(3, ' '));
+        let (Some(name), Some(stars), Some(text)) = (words.next(), words.next(), words.next()) else {
+            return;
+        };
+        let (mut read, mut is_escaped) = (String::new(), false);
+        for letter in text.chars() {
+            match letter {
+                'n' if is_escaped => read.push('\n'),
+                '\\' if !is_escaped => {
+                    is_escaped = true;
+                    continue;
+                }
+                letter => read.push(letter),
+            }
+            is_escaped = false;
+        }
+        self.keep(name, stars.parse().unwrap_or_default(), &read);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn texts_are_restored_whole_and_the_most_stars_stay() {
+        let mut first = TestRecord::default();
+        first.keep("vote-twice", 3, "servers 3\nsay a \\n b\\\n");
+        first.keep("vote-twice", 1, "servers 3\nsay a \\n b\\\n\n");
+        first.keep(TestRecord::ALL, 0, "");
+        let mut second = TestRecord::default();
+        first.lines().lines().for_each(|line| second.add(line));
+        second.add("done basics-1-crash");
+        assert_eq!(second.lines(), first.lines());
+        assert_eq!((second.stars("vote-twice"), second.stars("all")), (3, 0));
+        assert_eq!(second.text("vote-twice").as_deref(), Some("servers 3\nsay a \\n b\\\n\n"));
+    }
+}

@@ -1,0 +1,189 @@
+//! The open scenario, the position in it, and the answers to its questions.
+
+mod completion;
+mod position;
+mod questions;
+mod text;
+
+use std::rc::Rc;
+
+use experiment::Experiment;
+use homework::{Number, Task};
+use lessons::Practice;
+use raft::ServerSet;
+use scenario::{QuizAnswer, QuizQuestion, Scenario, Sentence};
+use sim::{BranchId, Moment};
+
+use crate::branches::Compare;
+use crate::caption::Caption;
+use crate::undo::Undo;
+
+pub use completion::BETWEEN_ANSWERS;
+pub(crate) use completion::SHOWN;
+pub use position::Above;
+pub use questions::ANSWER_FIRST;
+
+/// The open scenario, and the position in it.
+#[derive(Default)]
+pub struct Reading {
+    pub(crate) phase: Phase,
+    pub(crate) played: Option<Played>,
+    /// The selected step, if there are several at this moment.
+    pub(crate) chosen: Option<(Moment, usize)>,
+    /// The moment whose steps the reader has finished during auto-play.
+    pub(crate) read: Option<Moment>,
+    /// The answers to the questions.
+    pub(crate) answers: Answers,
+    /// The completion code, once the lesson is over, and what it says about the task.
+    pub(crate) code: Option<(String, Option<Task>)>,
+    /// Whether its last step was reached.
+    pub(crate) is_finished: bool,
+}
+
+/// Where a lesson is.
+#[derive(Default)]
+pub(crate) enum Phase {
+    /// It stops at each step.
+    #[default]
+    ByHand,
+    /// It plays from step to step, with time to read each one.
+    OnItsOwn,
+
+    /// It waits while the visitor tries a question with a cluster of their own.
+    Trying(Box<Detour>),
+    /// It is over, and the visitor plays on with its cluster.
+    PlaysOn,
+}
+
+/// A scenario as it was opened.
+#[derive(Clone, Default)]
+pub(crate) struct Played {
+    /// Its name, if it is a lesson.
+    pub(crate) name: Option<&'static str>,
+    pub(crate) text: Rc<str>,
+    /// The line number of each statement, if the scenario was read from another text.
+    pub(crate) numbers: Option<Vec<u32>>,
+    /// Whether it is a practice question.
+    pub(crate) practice: Option<Practice>,
+    /// The student whose variant it is.
+    pub(crate) student: Option<Number>,
+    /// Its name in completion codes, if it is a lecturer's own scenario.
+    pub(crate) own: Option<String>,
+}
+
+impl Played {
+    /// For a scenario without a text of its own, such as one from a link.
+    fn printed(scenario: &Scenario) -> Played {
+        let text = scenario.to_string();
+        let read = Scenario::parse(&text).ok();
+        let numbers = read.map(|read| read.lines.iter().map(|line| line.number).collect());
+        Played { text: text.into(), numbers, ..Played::default() }
+    }
+}
+
+impl Reading {
+    /// The beginning of a run whose scenario has this text.
+    pub(crate) fn with_text(text: Rc<str>) -> Reading {
+        Reading { played: Some(Played { text, ..Played::default() }), ..Reading::default() }
+    }
+
+    /// The beginning of a run. Its scenario is printed, because it may have been opened without a text.
+    pub(crate) fn of(run: &Experiment) -> Reading {
+        let scenario = run.scenario();
+        let played = (!scenario.lines.is_empty()).then(|| Played::printed(scenario));
+        Reading { played, ..Reading::default() }
+    }
+
+    /// Whether auto-play is on.
+    pub fn is_on_its_own(&self) -> bool {
+        matches!(self.phase, Phase::OnItsOwn)
+    }
+
+    /// The servers that the reader has chosen so far, if the answer can be several.
+    pub fn chosen_servers(&self) -> ServerSet {
+        self.answers.chosen
+    }
+
+    /// The number that the reader is typing as an answer.
+    pub fn typed_answer(&self) -> &str {
+        &self.answers.typed
+    }
+
+    /// Whether the visitor plays with its cluster, and it doesn't lead.
+    pub(crate) fn is_played_on(&self) -> bool {
+        matches!(self.phase, Phase::Trying(_) | Phase::PlaysOn)
+    }
+
+    /// The text of the open scenario.
+    pub fn text(&self) -> Option<&Rc<str>> {
+        self.played.as_ref().map(|played| &played.text)
+    }
+
+    /// The same, if it is not a lesson.
+    pub fn own_text(&self) -> Option<&str> {
+        self.played.as_ref().filter(|played| played.name.is_none()).map(|played| &*played.text)
+    }
+
+    /// Whether the open scenario explains the arcs around the servers.
+    pub fn explains_timers(&self) -> bool {
+        self.played.as_ref().is_some_and(|played| played.text.contains(" arc"))
+    }
+
+    /// A one-line description of the open scenario; empty if it has none.
+    pub fn about(&self) -> &str {
+        self.played.as_ref().map_or("", |played| lessons::about(&played.text))
+    }
+}
+
+/// The reader's answers in this run.
+#[derive(Default)]
+pub(crate) struct Answers {
+    /// The first answer to each question, by the line that asks it; `None` for *Show answer*.
+    pub(crate) given: Vec<(u32, Option<QuizAnswer>)>,
+    /// The servers chosen so far, if the answer can be several.
+    pub(crate) chosen: ServerSet,
+    /// The number that is being typed.
+    pub(crate) typed: String,
+
+    /// The answer that is shown, and the decision of Raft behind it.
+    pub(crate) shown: Option<((BranchId, u32), Option<Sentence>)>,
+}
+
+/// The question at which the reader is.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Quiz {
+    /// The question. It has the right answer only when the reader may see it.
+    pub question: QuizQuestion,
+    /// How far the reader is with it.
+    pub stage: QuizStage,
+    /// The reader's first answer, if there was one.
+    pub given: Option<QuizAnswer>,
+}
+
+/// How far the reader is with a question.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum QuizStage {
+    /// Time waits for an answer.
+    Open,
+    /// The cluster shows what happens.
+    Answered,
+    /// The run has decided.
+    Decided,
+}
+
+impl Answers {
+    pub(crate) fn to(&self, line: u32) -> Option<Option<QuizAnswer>> {
+        self.given.iter().find(|(asked, _)| *asked == line).map(|(_, answer)| *answer)
+    }
+}
+
+/// The lesson that waits, and the question that the visitor tries.
+pub(crate) struct Detour {
+    pub(crate) run: Experiment,
+    pub(crate) start: Moment,
+    pub(crate) reading: Reading,
+    pub(crate) undo: Undo,
+    pub(crate) compare: Option<Box<Compare>>,
+    pub(crate) caption: Caption,
+    pub(crate) quiz: Quiz,
+}

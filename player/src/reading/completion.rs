@@ -1,0 +1,63 @@
+//! Lessons as homework: the student's own variants, and completion codes.
+
+use homework::{Code, Number, Task};
+use scenario::{QuizLine, Statement};
+
+use super::Played;
+use crate::Player;
+
+/// Separates answers.
+pub const BETWEEN_ANSWERS: &str = ";";
+/// Stands for *Show answer*.
+pub(crate) const SHOWN: &str = "shown";
+
+impl Player {
+    /// The student's number and completion code, once the lesson is over.
+    pub fn completion_code(&self) -> Option<(&Number, &str)> {
+        let (code, _) = self.reading.code.as_ref().filter(|_| !self.has_next_sentence())?;
+        Some((self.reading.played.as_ref()?.student.as_ref()?, code))
+    }
+
+    /// What the completion code says about the lesson's task, if there is one.
+    pub fn completed_task(&self) -> Option<Task> {
+        self.reading.code.as_ref()?.1
+    }
+
+    /// How many questions a student has answered.
+    pub fn answers_given(&self) -> usize {
+        let is_students = self.reading.played.as_ref().is_some_and(|played| played.student.is_some());
+        if is_students { self.reading.answers.given.len() } else { 0 }
+    }
+
+    /// A student's first answers so far, for the setting `answers`; empty without any.
+    pub fn answers_so_far(&self) -> String {
+        if self.answers_given() == 0 {
+            return String::new();
+        }
+        let answers = &self.reading.answers;
+        let lines = self.run.scenario().lines.iter();
+        let questions = lines.filter(|line| matches!(line.statement, Statement::Quiz(QuizLine::Ask(_))));
+        let given = questions.map(|question| match answers.to(question.number) {
+            None => String::new(),
+            Some(None) => SHOWN.to_owned(),
+            Some(Some(answer)) => answer.to_string(),
+        });
+        given.collect::<Vec<_>>().join(BETWEEN_ANSWERS)
+    }
+
+    /// Makes the code as soon as the lesson is over. What the reader does afterwards doesn't belong to it.
+    pub(crate) fn follow_homework(&mut self) {
+        let reading = &self.reading;
+        let Some(Played { name, text, student: Some(student), own, .. }) = &reading.played else {
+            return;
+        };
+        if reading.code.is_none()
+            && !self.has_next_sentence()
+            && let Some(name) = name.or(own.as_deref())
+        {
+            let answer = |line| reading.answers.to(line).flatten();
+            let code = Code::of_named(name, student, text, &self.run, answer);
+            self.reading.code = code.map(|code| (code.to_string(), Task::of(&self.run)));
+        }
+    }
+}

@@ -1,0 +1,183 @@
+//! Where the reader is in the open scenario.
+
+use experiment::{Experiment, Item, News};
+use lessons::Lesson;
+use scenario::{Line, Text};
+use sim::Moment;
+
+use super::Phase;
+use crate::Player;
+use crate::scene::Scene;
+
+/// A sentence that is shorter to see can't be read.
+const GLANCE_US: u64 = 700_000;
+
+/// What beginners read above the cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Above {
+    /// The text of the step.
+    Step,
+    /// The text of the step before it, which is a question.
+    StepBefore,
+    /// What happens.
+    Event,
+}
+
+impl Player {
+    /// The steps of the scenario in the order of its text, each with its line number.
+    pub fn sentences(&self) -> impl Iterator<Item = (u32, &Text)> {
+        let lines = self.run.scenario().lines.iter();
+        lines.filter_map(|line| Some((line.number, line.statement.prose()?)))
+    }
+
+    /// The lines at which *Next* stops: the same steps, and the answer to each question.
+    pub fn stops(&self) -> impl Iterator<Item = &Line> {
+        self.run.scenario().lines.iter().filter(|line| line.statement.is_step())
+    }
+
+    /// The number of stops so far.
+    fn passed(&self) -> usize {
+        let under_way = self.run.director().line().map_or(0, |line| line.number);
+        self.stops().take_while(|line| line.number <= under_way).count()
+    }
+
+    /// The number of stops at this moment. Nothing happens between them.
+    pub(crate) fn passed_here(&self) -> usize {
+        let here = self.run.moment();
+        let items = self.run.feed().latest(false).take_while(|item| item.moment() == here);
+        items.filter(|item| matches!(&item.news, News::Line(_, line) if line.statement.is_step())).count()
+    }
+
+    /// The index of the current step; `None` before the first one.
+    pub fn sentence(&self) -> Option<usize> {
+        let stops = self.stops().take(self.stop_here()? + 1);
+        stops.filter(|line| line.statement.prose().is_some()).count().checked_sub(1)
+    }
+
+    /// The index of the line at which the reader is; `None` before the first one.
+    pub(crate) fn stop_here(&self) -> Option<usize> {
+        let last = self.last_stop()?;
+        let first = self.first_stop_here().unwrap_or(last);
+        match self.reading.chosen {
+            Some((moment, place)) if moment == self.run.moment() => Some(place.clamp(first, last)),
+            _ => Some(first),
+        }
+    }
+
+    pub(crate) fn last_stop(&self) -> Option<usize> {
+        self.passed().checked_sub(1)
+    }
+
+    pub(crate) fn first_stop_here(&self) -> Option<usize> {
+        let here = self.passed_here();
+        (0 < here).then(|| self.passed().saturating_sub(here))
+    }
+
+    /// The line at which the reader is.
+    pub(crate) fn line_here(&self) -> Option<&Line> {
+        self.stops().nth(self.stop_here()?)
+    }
+
+    /// Whether this is a step after the current one. Several can be at the same moment. A page without the caption has
+    /// no current step.
+    pub fn is_unread(&self, item: &Item) -> bool {
+        let is_later = |line: &Line| self.line_here().is_none_or(|here| here.number < line.number);
+        self.shows_steps
+            && matches!(&item.news, News::Line(moment, line) if *moment == self.run.moment() && is_later(line))
+    }
+
+    /// Whether nothing has happened since the current step.
+    pub fn is_at_sentence(&self) -> bool {
+        0 < self.passed_here()
+    }
+
+    /// What beginners read above the cluster: the lesson, or what happens between its steps.
+    pub fn above(&self) -> Above {
+        let has_just_begun =
+            self.is_playing() && self.playback.waited_us < GLANCE_US && !self.is_at_decision();
+        match self.asked_here() {
+            _ if self.is_readers_turn() && self.has_reached_goals() => Above::Event,
+            Some(asked) if asked == self.run.moment() || has_just_begun => Above::StepBefore,
+            None if self.is_at_sentence() || !self.has_next_sentence() || has_just_begun => Above::Step,
+            _ => Above::Event,
+        }
+    }
+
+    /// Whether there is another step at this moment.
+    pub(crate) fn has_more_to_read(&self) -> bool {
+        self.stop_here() < self.last_stop()
+    }
+
+    /// Whether there is anything left.
+    pub fn has_next_sentence(&self) -> bool {
+        self.has_more_to_read() || !self.is_over() || self.is_trying() || self.is_off_course()
+    }
+
+    /// Whether there is a moment or a step before this one.
+    pub fn has_previous_sentence(&self) -> bool {
+        self.has_past() || self.stop_here().is_some_and(|place| 0 < place)
+    }
+
+    /// Whether auto-play shows a step that has not been read yet.
+    pub(crate) fn is_reading(&self) -> bool {
+        self.reading.is_on_its_own()
+            && self.is_playing()
+            && self.reading.read != Some(self.run.moment())
+            && 0 < self.passed_here()
+    }
+
+    /// Whether the visitor tries a question with a cluster of their own.
+    pub fn is_trying(&self) -> bool {
+        matches!(self.reading.phase, Phase::Trying(_))
+    }
+
+    /// The run of the lesson, even while the visitor tries a question.
+    pub(crate) fn lesson_run(&self) -> &Experiment {
+        match &self.reading.phase {
+            Phase::Trying(trial) => &trial.run,
+            _ => &self.run,
+        }
+    }
+
+    /// Whether the visitor plays with the cluster, and no lesson leads.
+    pub fn is_free(&self) -> bool {
+        !self.has_scenario() || self.reading.is_played_on()
+    }
+
+    /// Whether the stage shows values instead of terms and roles, because no lesson has explained those yet.
+    pub fn is_plain(&self) -> bool {
+        let lesson = self.current_lesson();
+        self.scene != Scene::Full && (!self.has_scenario() || lesson.is_some_and(Lesson::is_basic))
+    }
+
+    /// Whether a lesson has ended with a goal that the reader reaches by hand.
+    pub fn is_readers_turn(&self) -> bool {
+        self.scene == Scene::Simple && self.is_over() && !self.run.director().goals().is_empty()
+    }
+
+    /// Whether all goals of the lesson are reached.
+    pub fn has_reached_goals(&self) -> bool {
+        self.run.director().goals().iter().all(|goal| goal.reached)
+    }
+
+    /// Whether the lesson waits for the reader to reach its goals, and has a solution to show.
+    pub fn has_open_task(&self) -> bool {
+        let has_solution = |text: &std::rc::Rc<str>| text.lines().any(|line| line.trim() == "solution");
+        self.is_over() && !self.has_reached_goals() && self.reading.text().is_some_and(has_solution)
+    }
+
+    /// Whether a line of the open scenario has failed after the visitor had changed the cluster.
+    pub fn is_off_course(&self) -> bool {
+        self.run.director().failure().is_some() && self.done_by_hand().next().is_some()
+    }
+
+    /// The moments just before what the visitor or the host page has done, up to the current one.
+    pub(crate) fn done_by_hand(&self) -> impl Iterator<Item = Moment> {
+        let (run, past) = (&self.run, self.beginning()..self.run.moment());
+        let actions = run.history().actions(run.branch().id()).unwrap_or_default().into_iter();
+        actions
+            .filter(|timed| !timed.was_wanted)
+            .map(|timed| timed.moment)
+            .filter(move |at| past.contains(at))
+    }
+}

@@ -1,0 +1,222 @@
+//! The questions of the open scenario, and what the reader has answered.
+
+use experiment::{MarkKind, News};
+use scenario::{
+    AnswerKind, Decision, Line, Quantity, Question, QuizAnswer, QuizLine, QuizQuestion, Sentence, Statement,
+    Weight,
+};
+use sim::Moment;
+
+use super::{Phase, Quiz, QuizStage};
+use crate::refusal::Refusal;
+use crate::{Player, text};
+
+/// Why time does not go on.
+pub const ANSWER_FIRST: &str = "Answer first, or choose Show answer";
+
+impl Player {
+    /// How many first answers of this lesson were right, and the number of its questions.
+    pub fn first_answers(&self) -> (usize, usize) {
+        let questions = || self.run.director().questions();
+        let given = |line| self.reading.answers.to(line).flatten();
+        (questions().filter(|question| given(question.line) == question.answer).count(), questions().count())
+    }
+
+    pub(crate) fn has_missed(&self) -> bool {
+        let (right, all) = self.first_answers();
+        right < all
+    }
+
+    /// The question at which the reader is, if any.
+    pub fn quiz(&self) -> Option<Quiz> {
+        if let Phase::Trying(trial) = &self.reading.phase {
+            return Some(trial.quiz.clone());
+        }
+        let line = self.line_here()?;
+        let is_shown = match line.statement {
+            Statement::Quiz(QuizLine::Decide(_)) => !self.withholds_answer(),
+            Statement::Quiz(_) => false,
+            // With a goal, the reader finds the answer.
+            _ => self.has_reached_goals(),
+        };
+        let mut question = match line.statement {
+            Statement::Quiz(_) => self.run.director().question_of(line.number)?,
+            _ => self.question_before(self.stop_here()?)?,
+        };
+        let given = self.reading.answers.to(question.line);
+        let stage = match is_shown {
+            true => QuizStage::Decided,
+            false if self.waits_for_answer() => QuizStage::Open,
+            false => QuizStage::Answered,
+        };
+        if stage != QuizStage::Decided {
+            question.answer = None;
+        }
+        Some(Quiz { question, stage, given: given.flatten() })
+    }
+
+    /// Whether beginners don't read the answer here, because it was decided before the cluster has shown anything. They
+    /// read it with the next step.
+    pub(crate) fn withholds_answer(&self) -> bool {
+        self.is_plain() && self.line_here().is_some_and(|line| self.is_decided_at_once(line))
+    }
+
+    /// The question whose answer beginners read with this step.
+    fn question_before(&self, step: usize) -> Option<QuizQuestion> {
+        let before = self.stops().nth(step.checked_sub(1)?).filter(|_| self.is_plain())?;
+        let question = self.run.director().question_of(before.number)?;
+        self.is_decided_at_once(before).then_some(question)
+    }
+
+    /// Whether the reader is at the answer to a question.
+    pub(crate) fn is_at_decision(&self) -> bool {
+        self.line_here().is_some_and(is_decision)
+    }
+
+    /// Whether a line decides a question as soon as it was asked.
+    fn is_decided_at_once(&self, line: &Line) -> bool {
+        let experiment = &self.run;
+        let asked = experiment.director().question_of(line.number).map(|question| question.line);
+        let mut lines = experiment.scenario().lines.iter();
+        is_decision(line)
+            && lines.all(|other| {
+                let is_between = asked < Some(other.number) && other.number < line.number;
+                !is_between || matches!(other.statement, Statement::Quiz(_))
+            })
+    }
+
+    /// Whether time waits for the answer to a question.
+    pub fn waits_for_answer(&self) -> bool {
+        self.line_here().is_some_and(|line| self.is_asked(line)) && self.has_next_sentence()
+    }
+
+    /// How many first answers were right, and how many questions the reader has left behind.
+    pub fn predicted(&self) -> (usize, usize) {
+        let questions = self.run.director().questions();
+        let given = questions.filter_map(|question| {
+            let given = self.reading.answers.to(question.line)?;
+            Some(given.is_some() && question.answer == given)
+        });
+        given.fold((0, 0), |(right, all), is_right| (right + usize::from(is_right), all + 1))
+    }
+
+    /// Whether the page must not show which entries are committed, because a question asks about them.
+    pub fn hides_commits(&self) -> bool {
+        self.waits_for_answer() && self.quiz().is_some_and(|quiz| quiz.question.reads_commits())
+    }
+
+    /// Why the answer can't be entered yet, if so.
+    pub fn missing_in_answer(&self) -> Option<Refusal> {
+        let Some(Quiz { question, .. }) = self.quiz() else {
+            return Some(Refusal::Said("There is no question"));
+        };
+        let missing = match question.kind {
+            AnswerKind::Number => "Enter a whole number",
+            _ => "Choose at least one server, or None",
+        };
+        self.entered(&question).is_none().then_some(Refusal::Said(missing))
+    }
+
+    /// The highest possible answer, if the question is about a number of servers.
+    pub fn most_servers(&self, question: &QuizQuestion) -> Option<i64> {
+        let Decision::Number(Quantity::HowMany(_) | Quantity::CouldCrash) = question.decision.1 else {
+            return None;
+        };
+        i64::try_from(self.world().hosts().len()).ok()
+    }
+
+    /// The decision of Raft behind the answer that is shown, if there is one.
+    pub fn reason_of_answer(&self) -> Option<&Sentence> {
+        self.reading.answers.shown.as_ref()?.1.as_ref()
+    }
+
+    /// The open question. An answer that was given counts.
+    pub(crate) fn open_question(&self) -> Option<QuizQuestion> {
+        self.quiz().filter(|quiz| quiz.stage == QuizStage::Open).map(|quiz| quiz.question)
+    }
+
+    /// Finds the reason for the answer once it is shown. Later, the feed may have forgotten it.
+    pub(crate) fn follow_answer(&mut self) {
+        let decided = self.line_here().filter(|line| is_decision(line)).map(|line| line.number);
+        let shown = decided.map(|line| (self.run.branch().id(), line));
+        if shown != self.reading.answers.shown.as_ref().map(|(known, _)| *known) {
+            let reason = decided.and_then(|line| self.find_reason(line));
+            self.reading.answers.shown = shown.map(|shown| (shown, reason));
+        }
+    }
+
+    /// The number of words below the question once it is decided.
+    pub(crate) fn words_of_answer(&self) -> usize {
+        let Some(Quiz { question, stage: QuizStage::Decided, given }) = self.quiz() else {
+            return 0;
+        };
+        let reply = given.and_then(|given| question.reply_to(given)).map_or("", scenario::Text::as_str);
+        let reason = self.reason_of_answer().map(|told| [&*told.headline, &*told.detail]);
+        let texts = reason.into_iter().flatten().chain([reply]);
+        texts.map(|text| text.split_whitespace().count()).sum()
+    }
+
+    /// Whether a line asks a question that is to be answered. On a page without the caption, nothing is asked.
+    fn is_asked(&self, line: &Line) -> bool {
+        self.shows_steps
+            && matches!(line.statement, Statement::Quiz(QuizLine::Ask(_)))
+            && self.reading.answers.to(line.number).is_none()
+    }
+
+    /// The next question at this moment that is to be answered.
+    pub(crate) fn next_question_here(&self) -> Option<usize> {
+        let (here, last) = (self.stop_here()?, self.last_stop()?);
+        let mut later = self.stops().enumerate().take(last + 1).skip(here + 1);
+        later.find(|(_, line)| self.is_asked(line)).map(|(place, _)| place)
+    }
+
+    /// The answer that was typed or put together.
+    pub(crate) fn entered(&self, question: &QuizQuestion) -> Option<QuizAnswer> {
+        let answers = &self.reading.answers;
+        match question.kind {
+            AnswerKind::Number => answers.typed.trim().parse().ok().map(QuizAnswer::Number),
+            _ => (!answers.chosen.is_empty()).then_some(QuizAnswer::Servers(answers.chosen)),
+        }
+    }
+
+    /// When the question was asked at which the reader is. With the next step, that no longer matters.
+    pub(crate) fn asked_here(&self) -> Option<Moment> {
+        let line = self.line_here().filter(|line| matches!(line.statement, Statement::Quiz(_)))?;
+        self.asked_at(self.run.director().question_of(line.number)?.line)
+    }
+
+    /// The moment of a question on this branch.
+    pub(crate) fn asked_at(&self, line: u32) -> Option<Moment> {
+        let mut marks = self.run.timeline().marks();
+        marks.find(|mark| mark.kind == MarkKind::Line(line)).map(|mark| mark.from)
+    }
+
+    /// Why the reader's answer is wrong, or why the answer is no. Otherwise the most important decision of a
+    /// server since the question, and the latest of equals.
+    fn find_reason(&self, decided: u32) -> Option<Sentence> {
+        let (experiment, world) = (&self.run, self.world());
+        let question = experiment.director().question_of(decided)?;
+        let wrong = match question.answer? {
+            QuizAnswer::No => Some(QuizAnswer::Yes),
+            _ => self.reading.answers.to(question.line).flatten(),
+        };
+        let why = |wrong| experiment.director().why_wrong(&question, wrong, world, experiment.judges());
+        let why = wrong.and_then(why).and_then(|(about, told)| match about {
+            // What comes first is about the client, and then why the servers don't answer.
+            Question::Answers(_) => told.into_iter().nth(1),
+            _ => told.into_iter().next(),
+        });
+        if why.is_some() {
+            return why;
+        }
+        let asked = question.line;
+        let items = self.run.told_since(self.asked_at(asked)?);
+        let decisions = items.filter(|item| matches!(item.news, News::Explained(..)));
+        let told = decisions.filter_map(text::sentence).filter(|told| Weight::Decision <= told.weight);
+        told.reduce(|best, told| if best.weight < told.weight { told } else { best })
+    }
+}
+
+fn is_decision(line: &Line) -> bool {
+    matches!(line.statement, Statement::Quiz(QuizLine::Decide(_)))
+}

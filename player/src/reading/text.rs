@@ -1,0 +1,62 @@
+//! The open scenario and its text.
+
+use lessons::{Lesson, Practice};
+use scenario::{Line, Scenario};
+
+use super::Played;
+use crate::Player;
+
+impl Player {
+    /// The title of the open scenario, if there is one.
+    pub fn scenario_title(&self) -> Option<&str> {
+        let title = self.run.scenario().title.as_ref().map(scenario::Text::as_str);
+        title.or(self.has_scenario().then_some("Untitled"))
+    }
+
+    /// The line number in the visible text for a line of the open scenario.
+    pub fn line_in_text(&self, number: u32) -> u32 {
+        let in_text = |played: &Played| {
+            let place = self.run.scenario().lines.iter().position(|line| line.number == number)?;
+            played.numbers.as_ref()?.get(place).copied()
+        };
+        self.reading.played.as_ref().and_then(in_text).unwrap_or(number)
+    }
+
+    /// The line number of the current statement, or of the last one; `None` without a scenario.
+    pub fn line_under_way(&self) -> Option<u32> {
+        let line = self.run.director().line()?;
+        Some(self.line_in_text(line.number))
+    }
+
+    /// The name of the open lesson, if it is one.
+    pub fn lesson(&self) -> Option<&'static str> {
+        self.reading.played.as_ref()?.name
+    }
+
+    /// The open lesson, if it is one.
+    pub fn current_lesson(&self) -> Option<&'static Lesson> {
+        self.lesson().and_then(Lesson::named)
+    }
+
+    /// After a reload, the run is still this lesson, unless another version has changed it.
+    pub(crate) fn recognize(&mut self, name: &str) {
+        let lines = &self.run.scenario().lines;
+        let Some((lesson, text)) =
+            Lesson::named(name).and_then(|lesson| Some((lesson, Scenario::parse(lesson.text()).ok()?)))
+        else {
+            return;
+        };
+        let is_same = |(played, line): (&Line, &Line)| played.statement == line.statement;
+        if lines.len() <= text.lines.len() && lines.iter().zip(&text.lines).all(is_same) {
+            let numbers = Some(text.lines.iter().map(|line| line.number).collect());
+            let played =
+                Played { name: Some(lesson.name), text: lesson.text().into(), numbers, ..Played::default() };
+            self.reading.played = Some(played);
+        }
+    }
+
+    /// The kind of the open question, if it is for practice.
+    pub fn practice(&self) -> Option<Practice> {
+        self.reading.played.as_ref()?.practice
+    }
+}

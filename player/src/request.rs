@@ -1,0 +1,50 @@
+//! The request that the visitor sends next.
+
+use raft::{ClientId, ServerId};
+use sim::{ClusterAction, Operation, OperationError, World};
+
+use crate::refusal::Refusal;
+
+/// The visitor's next request.
+pub struct NextRequest {
+    /// As typed.
+    pub text: String,
+    /// The client that sends it.
+    pub client: ClientId,
+}
+
+impl Default for NextRequest {
+    fn default() -> NextRequest {
+        NextRequest { text: "set x 1".to_owned(), client: World::VISITOR }
+    }
+}
+
+impl NextRequest {
+    /// What is wrong with it, if anything.
+    pub fn error(&self) -> Option<OperationError> {
+        Operation::parse(&self.text).err()
+    }
+
+    /// What it asks for.
+    ///
+    /// # Errors
+    ///
+    /// If it is invalid.
+    pub fn operation(&self) -> Result<Operation, Refusal> {
+        Operation::parse(&self.text).map_err(|_| Refusal::Request)
+    }
+
+    /// Sending it to a server, or to the one that the client believes to be the leader.
+    ///
+    /// # Errors
+    ///
+    /// If it is invalid.
+    pub fn ask(&self, via: Option<ServerId>) -> Result<sim::Action, Refusal> {
+        Ok(self.ask_for(via, self.operation()?))
+    }
+
+    /// The same for another request of its client.
+    pub fn ask_for(&self, via: Option<ServerId>, operation: Operation) -> sim::Action {
+        sim::Action::Cluster(ClusterAction::Request { client: self.client, via, operation })
+    }
+}

@@ -1,0 +1,239 @@
+//! Jumps to a place that the host page has named, at the start or later: a time, or a line of the scenario.
+
+mod pin;
+mod place;
+
+use experiment::{Arrival, Destination, Experiment, News, Ran};
+use raft::{Duration, Time};
+
+use crate::Player;
+use crate::playback::Motion;
+use crate::reading::Phase;
+use crate::run::EVENTS_PER_FRAME_OF_OPENING;
+
+pub use pin::Pin;
+pub use place::Place;
+
+/// Going further would take half a minute on a slow machine.
+const MOST_EVENTS: u64 = if cfg!(test) { 150_000 } else { 2_000_000 };
+/// No scenario takes longer, because a statement that waits for more than a day does not parse.
+const LONGEST: Duration = Duration::from_millis(100 * 24 * 60 * 60 * 1_000);
+
+/// Where a run starts, and how.
+#[derive(Default)]
+pub struct Outset {
+    /// The place; `None` for where the run is.
+    pub place: Option<Place>,
+    /// What the cluster was like there, when the place was chosen.
+    pub pin: Option<Pin>,
+    /// Whether it plays from there.
+    pub plays: bool,
+}
+
+/// A place that may exist.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Sought {
+    Beginning,
+    End,
+    /// A time, with or without an event.
+    Time(Time),
+    /// The beginning of a line of the scenario, by its own number and its number in the visible text.
+    Line {
+        own: u32,
+        shown: u32,
+    },
+}
+
+/// A jump to such a place.
+pub(crate) struct Seek {
+    sought: Sought,
+    from: Time,
+    start: Outset,
+    /// Whether it must get there whatever was done by hand since the start.
+    is_later: bool,
+}
+
+impl Seek {
+    /// The progress in percent.
+    fn percent(&self, run: &Experiment) -> u64 {
+        let (come, all) = match self.sought {
+            Sought::Beginning | Sought::End => (0, 1),
+            Sought::Time(time) => {
+                let since = |time: Time| time.as_micros().saturating_sub(self.from.as_micros());
+                (since(run.world().now()), since(time))
+            }
+            Sought::Line { own, .. } => {
+                let line = run.director().line();
+                (line.map_or(0, |line| line.number.into()), u64::from(own))
+            }
+        };
+        (come * 100 / all.max(1)).min(100)
+    }
+}
+
+impl Player {
+    /// The progress of the jump to a named place in percent; `None` if there is no such jump.
+    pub fn percent_sought(&self) -> Option<u64> {
+        let seek = self.seek.as_ref().filter(|_| matches!(self.playback.motion, Motion::Seeking))?;
+        Some(seek.percent(&self.run))
+    }
+
+    /// Why the open scenario has no such place, if so.
+    pub fn lacks(&self, place: Place) -> Option<String> {
+        self.find(place).err()
+    }
+
+    fn find(&self, place: Place) -> Result<Sought, String> {
+        Ok(match place {
+            Place::Start => Sought::Beginning,
+            Place::End => Sought::End,
+            Place::At(time) => Sought::Time(time),
+            Place::Line(_) if !self.has_scenario() => {
+                return Err("no scenario is open, so there are no lines".to_owned());
+            }
+            Place::Line(number) => {
+                let lines = self.run.scenario().lines.iter();
+                let mut lines = lines.map(|line| (line.number, self.line_in_text(line.number)));
+                // An empty line stands for the next statement.
+                let line = lines.find(|(_, shown)| number <= *shown);
+                let (own, shown) =
+                    line.ok_or_else(|| format!("the scenario has no statement at or after line {number}"))?;
+                Sought::Line { own, shown }
+            }
+        })
+    }
+
+    /// Goes to a place and pauses there.
+    pub fn seek(&mut self, place: Place) {
+        self.set_playing(false);
+        self.set_out_for_place(Outset { place: Some(place), ..Outset::default() }, true);
+    }
+
+    /// Goes to where the run starts.
+    pub fn start_at(&mut self, start: Outset) {
+        self.set_out_for_place(start, false);
+    }
+
+    fn set_out_for_place(&mut self, start: Outset, is_later: bool) {
+        let Some(place) = start.place else {
+            return self.be_at_start(&start);
+        };
+        self.playback.motion = Motion::Paused;
+        let set_out = self.find(place).and_then(|sought| {
+            let end = self.run.end().at;
+            let destination = match sought {
+                Sought::Beginning | Sought::Line { .. } => Destination::Beginning,
+                Sought::Time(time) if time < end => Destination::Time(time),
+                Sought::End | Sought::Time(_) => Destination::End,
+            };
+            self.aim(destination).map(|()| sought).map_err(|error| error.to_string())
+        });
+        match set_out {
+            Ok(sought) => {
+                self.seek = Some(Seek { sought, from: self.beginning().at, start, is_later });
+                self.seek_on();
+            }
+            Err(error) => self.notify(error),
+        }
+    }
+
+    /// Continues the jump for one frame.
+    pub(crate) fn seek_on(&mut self) {
+        let Some(seek) = self.seek.take() else { return };
+        match go_on_to(&mut self.run, seek.sought) {
+            Ok(false) => (self.playback.motion, self.seek) = (Motion::Seeking, Some(seek)),
+            Ok(true) => {
+                self.arrive(None);
+                let now = self.world().now();
+                let is_now = seek.is_later && seek.sought == Sought::Time(now);
+                match is_now.then(|| self.done_by_hand().find(|moment| moment.at == now)).flatten() {
+                    Some(before) => self.go(Destination::Moment(before)),
+                    None => self.be_at_start(&seek.start),
+                }
+            }
+            Err(_) if seek.is_later && self.is_off_course() => {
+                self.begin_without_changes();
+                self.set_out_for_place(seek.start, true);
+            }
+            Err(error) => {
+                self.notify(error);
+                self.go(Destination::Beginning);
+            }
+        }
+    }
+
+    fn be_at_start(&mut self, start: &Outset) {
+        let differences = start.pin.and_then(|pin| pin.differences(&Pin::of(self.world())));
+        if let Some(differences) = differences {
+            // This notice says more than the one about the link.
+            self.notices.drop_doubts();
+            self.notify(differences);
+        }
+        if start.plays {
+            self.set_playing(true);
+            if self.has_scenario() {
+                self.reading.phase = Phase::OnItsOwn;
+            }
+        }
+    }
+}
+
+/// Continues the jump; true once it has arrived. A jump that was already under way comes first.
+fn go_on_to(run: &mut Experiment, sought: Sought) -> Result<bool, String> {
+    if run.go_on(EVENTS_PER_FRAME_OF_OPENING) == Arrival::Underway {
+        return Ok(false);
+    }
+    let (until, line) = match sought {
+        Sought::Beginning | Sought::End => return Ok(true),
+        Sought::Time(time) => (time, None),
+        Sought::Line { own, .. } => (run.world().now() + LONGEST, Some(own)),
+    };
+    let begins = |run: &Experiment| line.is_some_and(|line| begins_here(run, line));
+    let is_over = |run: &Experiment| begins(run) || line.is_some() && run.director().has_ended();
+    let ran = match is_over(run) {
+        true => Ran::Stopped,
+        false => run.run(until, EVENTS_PER_FRAME_OF_OPENING, is_over),
+    };
+    match (ran, sought) {
+        (Ran::OutOfSteps, _) if run.world().events() < MOST_EVENTS => Ok(false),
+        (Ran::OutOfSteps, _) => Err(format!(
+            "this moment is more than {MOST_EVENTS} events after the beginning, which is too far"
+        )),
+        (_, Sought::Line { shown, .. }) if !begins(run) => Err(never_reached(run, shown)),
+        _ => Ok(true),
+    }
+}
+
+fn never_reached(run: &Experiment, line: u32) -> String {
+    let why = run.director().failure().map_or_else(String::new, |failure| {
+        format!(", because an earlier statement failed: {}", failure.message)
+    });
+    format!("the run never reaches line {line} of the scenario{why}")
+}
+
+/// Whether a line of the scenario begins at the current moment. Several lines can.
+fn begins_here(experiment: &Experiment, line: u32) -> bool {
+    let here = experiment.moment();
+    let mut items = experiment.feed().latest(false).take_while(|item| item.moment() == here);
+    items.any(|item| matches!(&item.news, News::Line(_, begun) if begun.number == line))
+}
+
+#[cfg(test)]
+mod tests {
+    use sim::Setup;
+
+    use super::*;
+
+    #[test]
+    fn a_moment_that_is_too_far_away_is_refused_and_the_run_stays_at_its_beginning() {
+        let mut player =
+            Player::new(Setup { load_interval: Some(Duration::from_millis(100)), ..Setup::default() });
+        player.seek(Place::parse("86400s").unwrap());
+        while player.is_under_way() {
+            player.frame(0, &mut |_| {});
+        }
+        let told = &player.notices.list()[0].text;
+        assert_eq!(told, "this moment is more than 150000 events after the beginning, which is too far");
+        assert!(!player.has_past());
+    }
+}

@@ -1,0 +1,74 @@
+//! Questions about all servers and links of a world.
+
+use raft::{Membership, ServerId, ServerSet};
+use sim::{Host, Links, World};
+
+/// All servers, including crashed ones.
+pub fn all_of(world: &World) -> ServerSet {
+    world.hosts().iter().map(Host::id).collect()
+}
+
+/// The links that are cut: from one server to another.
+pub fn cut(world: &World) -> impl Iterator<Item = (ServerId, ServerId)> {
+    let all = all_of(world);
+    let links = Links { from: all, to: all, both_ways: false };
+    links.iter().filter(|(from, to)| world.link(*from, *to).cut)
+}
+
+/// Whether any link is cut.
+pub fn is_any_cut(world: &World) -> bool {
+    cut(world).next().is_some()
+}
+
+/// The leader's configuration; without a leader, the latest one in any log.
+pub fn membership(world: &World) -> Membership {
+    let leader = world.leader().and_then(|leader| world.host(leader));
+    let latest = || world.hosts().iter().max_by_key(|host| (host.log().last_term(), host.log().last_index()));
+    leader.or_else(latest).map(Host::membership).unwrap_or_default()
+}
+
+/// The sets of servers that can reach each other; none if all can.
+pub fn sides(world: &World) -> Vec<ServerSet> {
+    let (mut rest, mut sides) = (all_of(world), Vec::new());
+    while let Some(first) = rest.iter().next() {
+        let side = reached_from(world, first);
+        sides.push(side);
+        rest = rest.difference(side);
+    }
+    if sides.len() < 2 { Vec::new() } else { sides }
+}
+
+/// All servers that are connected with this one, directly or through others.
+fn reached_from(world: &World, first: ServerId) -> ServerSet {
+    let mut reached: ServerSet = [first].into_iter().collect();
+    loop {
+        let linked = |server: &ServerId| {
+            reached.iter().any(|other| {
+                other == *server || !world.link(other, *server).cut || !world.link(*server, other).cut
+            })
+        };
+        let more: ServerSet = all_of(world).iter().filter(linked).collect();
+        if more == reached {
+            return reached;
+        }
+        reached = more;
+    }
+}
+
+/// Those of the servers that run and aren't paused.
+pub fn able(world: &World, servers: ServerSet) -> ServerSet {
+    let is_able = |host: &&Host| servers.contains(host.id()) && host.server().is_some() && !host.is_paused();
+    world.hosts().iter().filter(is_able).map(Host::id).collect()
+}
+
+/// Whether these servers can elect a leader and commit entries.
+pub fn decides(world: &World, servers: ServerSet) -> bool {
+    let able = able(world, servers);
+    world.hosts().iter().any(|host| able.contains(host.id()) && host.membership().is_quorum(able))
+}
+
+/// Whether all links between a server and the others are cut.
+pub fn is_cut_off(world: &World, id: ServerId) -> bool {
+    let mut others = world.hosts().iter().map(Host::id).filter(|other| *other != id).peekable();
+    others.peek().is_some() && others.all(|other| world.link(id, other).cut && world.link(other, id).cut)
+}

@@ -1,0 +1,95 @@
+//! What is explained: the causes and effects of an event, or the evidence of a broken guarantee.
+
+mod evidence;
+mod lit;
+mod story;
+
+use experiment::{Evidence, Experiment};
+use scenario::Sentence;
+use sim::{BranchId, Moment};
+
+use crate::Player;
+
+pub use evidence::{broken, broken_later, moment_of};
+pub use lit::Lit;
+pub use story::{Cause, Story};
+
+/// The most events to replay for the evidence. No snapshot of the run is further away.
+const MOST_EVENTS: u64 = 20_000;
+
+/// What is explained.
+#[derive(Default)]
+pub enum Spotlight {
+    /// Nothing.
+    #[default]
+    Off,
+    /// An event.
+    Story(Box<Story>),
+    /// The guarantee that breaks at this moment, once the cursor is there: the violation with this index, or the latest one.
+    Awaited(Moment, Option<usize>),
+    /// Why a guarantee is broken on this branch.
+    Evidence(Box<Evidence>, BranchId, Lit),
+}
+
+impl Spotlight {
+    /// The event whose causes and effects are shown.
+    pub fn story(&self) -> Option<&Story> {
+        if let Spotlight::Story(story) = self { Some(story) } else { None }
+    }
+
+    /// The open evidence.
+    pub fn evidence(&self) -> Option<&Evidence> {
+        if let Spotlight::Evidence(found, ..) = self { Some(found) } else { None }
+    }
+
+    /// The servers and messages that take part.
+    pub fn lit(&self) -> &Lit {
+        static NOTHING: Lit = Lit::NOTHING;
+        match self {
+            Spotlight::Story(story) => &story.lit,
+            Spotlight::Evidence(.., lit) => lit,
+            Spotlight::Off | Spotlight::Awaited(..) => &NOTHING,
+        }
+    }
+
+    /// Collects what is explained when the cursor has reached it, and goes off on another branch.
+    pub(crate) fn follow(&mut self, run: &Experiment) {
+        let here = run.branch().id();
+        match self {
+            Spotlight::Story(story) if story.branch == here => story.visit(run),
+            Spotlight::Evidence(_, branch, _) if *branch == here => {}
+            Spotlight::Awaited(moment, _) if moment.events != run.moment().events => {}
+            Spotlight::Awaited(_, place) => {
+                let violations = run.judges().violations();
+                let verdict = place.map_or(violations.last(), |place| violations.get(place));
+                *self = verdict.map_or(Spotlight::Off, |verdict| {
+                    let found = run.evidence(verdict, MOST_EVENTS);
+                    let lit = evidence::lit(&found);
+                    Spotlight::Evidence(Box::new(found), here, lit)
+                });
+            }
+            _ => *self = Spotlight::Off,
+        }
+    }
+}
+
+impl Player {
+    /// Shows the causes and effects of an event. The number is the one in the feed, if known. The effects are only known
+    /// later, so this comes before going there.
+    pub fn explain(&mut self, moment: Moment, number: Option<u64>) {
+        self.spotlight = Spotlight::Story(Box::new(Story::new(&self.run, moment, number)));
+    }
+
+    /// Goes to an event, and shows its causes and effects.
+    pub fn tell(&mut self, moment: Moment, number: Option<u64>) {
+        self.explain(moment, number);
+        self.go_to_moment(moment);
+    }
+
+    /// The event above the cluster. If the visitor has gone to one in the list, it is that one, because others may have
+    /// happened at the same moment.
+    pub fn headline(&self) -> Option<&Sentence> {
+        let chosen = self.spotlight.story().filter(|story| story.moment == self.run.moment());
+        chosen.and_then(|story| story.told.as_ref()).or_else(|| self.caption.shown())
+    }
+}

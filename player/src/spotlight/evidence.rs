@@ -1,0 +1,64 @@
+//! Which guarantees are broken, and when.
+
+use check::{Property, Verdict};
+use experiment::{Evidence, Experiment, MarkKind};
+use sim::Moment;
+
+use super::lit::Lit;
+use crate::Player;
+
+/// The guarantees that are broken up to a moment, each with the index of its first violation and the number
+/// of violations.
+pub fn broken(violations: &[Verdict]) -> Vec<(usize, usize)> {
+    let mut broken: Vec<(usize, usize)> = Vec::new();
+    for (place, verdict) in violations.iter().enumerate() {
+        match broken.iter_mut().find(|(first, _)| violations[*first].property == verdict.property) {
+            Some((_, count)) => *count += 1,
+            None => broken.push((place, 1)),
+        }
+    }
+    broken
+}
+
+/// The guarantees that hold up to now but are broken later on this branch, each with the first such moment.
+pub fn broken_later(run: &Experiment) -> Vec<(Property, Moment)> {
+    let mut later: Vec<(Property, Moment)> = Vec::new();
+    let is_broken = |property| run.judges().violations().iter().any(|known| known.property == property);
+    for mark in run.timeline().marks().filter(|mark| run.moment() < mark.from) {
+        if let MarkKind::Violation(property) = mark.kind
+            && !is_broken(property)
+            && later.iter().all(|(known, _)| *known != property)
+        {
+            later.push((property, mark.from));
+        }
+    }
+    later
+}
+
+/// The moment of a violation.
+pub fn moment_of(verdict: &Verdict) -> Moment {
+    Moment { events: verdict.events.last().copied().unwrap_or_default(), at: verdict.at }
+}
+
+impl Player {
+    /// When a guarantee broke, with the place of the violation: this one, or the latest, or one that is still to come.
+    pub fn broken_at(&self, place: Option<usize>) -> Option<(Moment, Option<usize>)> {
+        let violations = self.run.judges().violations();
+        let place = place.or_else(|| broken(violations).last().map(|(place, _)| *place));
+        let known = place.and_then(|place| Some((moment_of(violations.get(place)?), Some(place))));
+        let next = || broken_later(&self.run).into_iter().map(|(_, moment)| moment).min();
+        known.or_else(|| Some((next()?, None)))
+    }
+}
+
+/// The servers in the evidence, with their numbers.
+pub(super) fn lit(found: &Evidence) -> Lit {
+    let mut lit = Lit::default();
+    for (witness, number) in found.witnesses.iter().zip(1..) {
+        if let Some(server) = witness.server {
+            lit.servers.insert(server);
+            lit.numbers.push((server, number));
+        }
+    }
+    lit
+}

@@ -1,0 +1,151 @@
+//! The causes and effects of an event.
+
+use experiment::{Connection, Experiment};
+use scenario::Sentence;
+use sim::{BranchId, Endpoint, MessageId, Moment};
+
+use super::lit::Lit;
+use crate::caption::{arrived, sentence_at, words_at};
+use crate::text;
+
+/// The causes and effects of an event.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Story {
+    /// The moment after it.
+    pub moment: Moment,
+    /// The branch that it is on.
+    pub branch: BranchId,
+    /// Its number in the feed, if known.
+    pub number: Option<u64>,
+    /// Its text in the feed; `None` for technical events without one.
+    pub told: Option<Sentence>,
+    /// Its causes, oldest first.
+    pub causes: Vec<Cause>,
+    /// Its effects up to when the visitor asked, oldest first.
+    consequences: Vec<Cause>,
+    /// Whether the cursor has been there since.
+    visited: bool,
+    /// The highlights on the stage, from then on.
+    pub(super) lit: Lit,
+}
+
+/// A cause or an effect.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Cause {
+    /// The moment after it; `None` for a message in flight.
+    pub moment: Option<Moment>,
+    /// The message between the two events; `None` for a disk write.
+    pub message: Option<MessageId>,
+    /// The sender and the receiver; for a disk write, twice the same server.
+    pub ends: [Endpoint; 2],
+    /// A short description.
+    pub words: String,
+}
+
+impl Story {
+    /// The most effects that are shown. A leader's heartbeats go to up to eight servers.
+    const MOST: usize = 8;
+
+    /// The causes and effects that are known at the current moment.
+    pub(crate) fn new(run: &Experiment, moment: Moment, number: Option<u64>) -> Story {
+        let told = match number {
+            Some(number) => {
+                run.feed().latest(true).find(|item| item.number == number).and_then(text::sentence)
+            }
+            None => sentence_at(run.feed(), moment, None),
+        };
+        Story {
+            moment,
+            branch: run.branch().id(),
+            number,
+            told,
+            causes: led_to(run, moment),
+            consequences: followed(run, moment),
+            visited: false,
+            lit: Lit::default(),
+        }
+    }
+
+    /// Collects the causes when the cursor has reached the event.
+    pub(super) fn visit(&mut self, run: &Experiment) {
+        if self.visited || run.moment() != self.moment {
+            return;
+        }
+        self.visited = true;
+        self.causes = led_to(run, self.moment);
+        self.told = self.told.take().or_else(|| sentence_at(run.feed(), self.moment, None));
+        self.lit = self.on_stage(run);
+    }
+
+    /// The effects that are known by now.
+    pub fn consequences(&self, run: &Experiment) -> Vec<Cause> {
+        let mut steps = followed(run, self.moment);
+        for step in &mut steps {
+            // After going back, the effects of a message in flight are already known.
+            let is_same = |known: &&Cause| known.message == step.message && known.moment.is_some();
+            if step.moment.is_none()
+                && let Some(known) = self.consequences.iter().find(is_same)
+            {
+                step.clone_from(known);
+            }
+        }
+        if steps.is_empty() { self.consequences.clone() } else { steps }
+    }
+
+    /// The highlights on the stage, numbered as in the list.
+    fn on_stage(&self, run: &Experiment) -> Lit {
+        let mut lit = Lit::default();
+        let here = self.causes.len();
+        let numbered = self.causes.iter().zip(1..);
+        let after = self.consequences(run);
+        for (step, number) in numbered.chain(after.iter().zip(here as u32 + 2..)) {
+            for end in step.ends {
+                if let Endpoint::Server(server) = end {
+                    lit.servers.insert(server);
+                }
+            }
+            match step.message.filter(|id| run.world().flight(*id).is_some()) {
+                Some(id) => lit.messages.push((id, number)),
+                None => lit.arrows.push((step.ends[0], step.ends[1], number)),
+            }
+        }
+        lit
+    }
+}
+
+fn led_to(run: &Experiment, moment: Moment) -> Vec<Cause> {
+    let mut was_disk = false;
+    let step = |link: Connection| Cause {
+        moment: link.moment,
+        message: link.message,
+        ends: [link.from, link.to],
+        words: {
+            let from_disk = std::mem::replace(&mut was_disk, link.message.is_none());
+            words_at(run.feed(), link.moment, Some(link.to)).unwrap_or_else(|| sent(&link, from_disk))
+        },
+    };
+    run.chain(moment).into_iter().map(step).collect()
+}
+
+fn followed(run: &Experiment, moment: Moment) -> Vec<Cause> {
+    let step = |link: Connection| {
+        let flight = link.message.and_then(|id| run.world().flight(id));
+        let words = match (link.moment, flight) {
+            (None, Some(flight)) => text::message(flight),
+            _ => words_at(run.feed(), link.moment, None).unwrap_or_else(|| arrived(&link)),
+        };
+        Cause { moment: link.moment, message: link.message, ends: [link.from, link.to], words }
+    };
+    run.consequences(moment).into_iter().take(Story::MOST).map(step).collect()
+}
+
+/// A description of an event without a sentence, such as the end of a disk write that a message had to wait
+/// for.
+fn sent(link: &Connection, from_disk: bool) -> String {
+    let (from, to) = (text::endpoint(link.from), text::endpoint(link.to));
+    match link.message {
+        Some(_) if from_disk => format!("{from} has written this to disk and tells {to}"),
+        Some(_) => format!("{from} sends a message to {to}"),
+        None => format!("{from} starts writing to disk"),
+    }
+}

@@ -1,0 +1,123 @@
+//! Side effects that features ask for.
+
+use player::{Selected, Source};
+use raft::Flaw;
+
+use crate::link::SessionLink;
+
+/// A side effect; the app carries it out.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Effect {
+    /// Move the focus after the next rendering.
+    Focus(Focus),
+    /// Choose a random seed and start with it.
+    RollSeed,
+    /// Copy a text to the clipboard and report the result.
+    Copy(String),
+    /// Save a file.
+    Save(File),
+    /// Save a picture of the page.
+    SavePicture(Picture),
+    /// Make a link for a session.
+    Pack(String),
+    /// Unpack the session of a link.
+    Unpack(Source, SessionLink),
+    /// Let the visitor choose a file, and read it.
+    PickFile,
+    /// Remember the visitor's preferences for all playgrounds on this site.
+    Remember(String),
+    /// Fill the screen, or stop doing so.
+    FullScreen(bool),
+    /// Remember what the visitor has learned.
+    RememberProgress(String),
+    /// Let the helper do a piece of work ([`job`](crate::features::experiments::job)), and pass on its answer with this number.
+    Request(u64, String),
+    /// There is no more work for the helper.
+    DismissHelper,
+    /// Replace the address in the address bar.
+    PutAddress(String),
+    /// Reply to the order with this number, with its results or an error.
+    Answer(u64, Result<Vec<String>, String>),
+}
+
+/// Something that can have the focus.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Focus {
+    /// A server or a message.
+    On(Selected),
+    /// The first control in the open card.
+    Card,
+    /// The console, at this position in UTF-16 units.
+    Console(u32),
+    /// The first part of the evidence of a broken guarantee.
+    Evidence,
+    /// The switch of a flaw.
+    Flaw(Flaw),
+    /// A part of the scenario text, in UTF-16 units.
+    Text {
+        /// Its line number, from 1.
+        line: u32,
+        /// Where it begins.
+        from: u32,
+        /// Where it ends.
+        until: u32,
+    },
+    /// The playground itself.
+    Root,
+    /// What had it before the playground moved it.
+    Back,
+    /// The open dialog. Nothing else can be used while it is open.
+    Dialog,
+    /// The button of a control, by its id.
+    Control(&'static str),
+    /// The open panel, or its search field.
+    Panel,
+    /// The possible answers to the open question.
+    Answers,
+    /// The current step of the lesson.
+    Lesson,
+    /// What beginners can do next; with all tools, the lesson.
+    Turn,
+}
+
+/// A file for the visitor to save.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct File {
+    /// Its name: *raft-playground.raft*.
+    pub name: String,
+    /// Its media type: *text/plain*.
+    pub kind: &'static str,
+    /// Its contents.
+    pub text: String,
+}
+
+/// A picture of the page for the visitor to save.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Picture {
+    /// Selects its SVG element. The first match is used.
+    pub selector: &'static str,
+    /// Its file name without the extension: *raft-stage*.
+    pub name: String,
+    /// Its format.
+    pub form: PictureForm,
+}
+
+impl Picture {
+    /// Its file name.
+    pub fn file_name(&self) -> String {
+        let ending = match self.form {
+            PictureForm::Svg => ".svg",
+            PictureForm::Png => ".png",
+        };
+        format!("{}{ending}", self.name)
+    }
+}
+
+/// The format of a picture.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PictureForm {
+    /// A vector image.
+    Svg,
+    /// A bitmap with two pixels for each of the page.
+    Png,
+}

@@ -1,0 +1,140 @@
+//! The settings of an embedded playground, as the visitor chooses them.
+
+use player::Speed;
+
+use super::snippet::{AttributeValue, Size};
+use crate::features::Tab;
+use crate::features::shared::options::Theme;
+use crate::features::shared::panels::Panels;
+
+/// The settings of an embedded playground.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Wish {
+    /// The visible panels, in the order of the table.
+    pub panels: Vec<&'static str>,
+    /// The locked groups and controls.
+    pub locked: Vec<&'static str>,
+    /// The starting moment.
+    pub start: Start,
+    /// Whether it starts playing.
+    pub autoplay: bool,
+    /// The playback speed.
+    pub speed: Speed,
+    /// Light or dark.
+    pub theme: Theme,
+    /// The width in pixels, as typed; empty for the full width.
+    pub width: String,
+    /// The height in pixels, as typed.
+    pub height: String,
+}
+
+/// Where the embedded playground starts.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Start {
+    /// At the current moment.
+    Here,
+    /// At the beginning.
+    Beginning,
+    /// At this time or line, as typed.
+    At(String),
+}
+
+/// The names of all panels.
+pub const PANELS: [&str; Panels::ALL.len()] = {
+    let mut names = [""; Panels::ALL.len()];
+    let mut place = 0;
+    while place < names.len() {
+        names[place] = Panels::ALL[place].0;
+        place += 1;
+    }
+    names
+};
+
+/// Useful sets of panels, each with a name.
+pub const PRESETS: [(&str, &[&str]); 4] = [
+    ("All panels", &PANELS),
+    ("Cluster and explanations", &["caption", "card", "why", "transport"]),
+    ("Cluster and playback", &["transport"]),
+    ("Cluster only", &[]),
+];
+
+/// Useful sizes: name, width and height.
+pub const SIZES: [(&str, &str, &str); 4] = [
+    ("Small: 320 × 240", "320", "240"),
+    ("Medium: 640 × 420", "640", "420"),
+    ("Full width × 420", "", "420"),
+    ("Full width × 680", "", "680"),
+];
+
+const WIDTHS: std::ops::RangeInclusive<u16> = 240..=4000;
+const HEIGHTS: std::ops::RangeInclusive<u16> = 160..=4000;
+
+impl Default for Wish {
+    fn default() -> Wish {
+        Wish {
+            panels: PANELS.into(),
+            locked: Vec::new(),
+            start: Start::Here,
+            autoplay: false,
+            speed: Speed::default(),
+            theme: Theme::Auto,
+            width: "640".to_owned(),
+            height: "420".to_owned(),
+        }
+    }
+}
+
+impl Wish {
+    /// The size.
+    ///
+    /// # Errors
+    ///
+    /// If the typed width or height is invalid.
+    pub fn size(&self) -> Result<Size, String> {
+        let width = if self.width.is_empty() { None } else { Some(pixels("width", &self.width, WIDTHS)?) };
+        Ok(Size { width, height: pixels("height", &self.height, HEIGHTS)? })
+    }
+
+    /// Shows or hides a panel.
+    pub fn show(&mut self, name: &'static str, is_shown: bool) {
+        let is_wanted = |known: &&str| if *known == name { is_shown } else { self.panels.contains(known) };
+        self.panels = PANELS.into_iter().filter(is_wanted).collect();
+    }
+
+    /// Locks or unlocks a group or a control.
+    pub fn lock(&mut self, name: &'static str, is_locked: bool) {
+        self.locked.retain(|known| *known != name);
+        self.locked.extend(is_locked.then_some(name));
+    }
+
+    /// The settings, except the starting moment.
+    pub(crate) fn settings(&self, tab: Tab) -> Vec<AttributeValue> {
+        let panels = if self.panels.len() == PANELS.len() {
+            (tab != Tab::default()).then(|| format!("all {}", tab.name()))
+        } else if self.panels.is_empty() {
+            Some("none".to_owned())
+        } else {
+            // The panel that is open here is open there, too.
+            let open = self.panels.iter().filter(|name| **name == tab.name());
+            let others = self.panels.iter().filter(|name| **name != tab.name());
+            Some(open.chain(others).copied().collect::<Vec<_>>().join(" "))
+        };
+        let locked: Vec<String> = self.locked.iter().map(|name| format!("-{name}")).collect();
+        let all = [
+            ("panels", panels),
+            ("controls", (!locked.is_empty()).then(|| locked.join(" "))),
+            ("autoplay", Some(if self.autoplay { String::new() } else { "false".to_owned() })),
+            ("speed", Some(self.speed.to_string())),
+            ("theme", self.theme.name().map(str::to_owned)),
+        ];
+        all.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
+    }
+}
+
+fn pixels(what: &str, typed: &str, range: std::ops::RangeInclusive<u16>) -> Result<u16, String> {
+    let pixels = typed.trim().parse().ok().filter(|pixels| range.contains(pixels));
+    pixels.ok_or_else(|| {
+        let (least, most) = (range.start(), range.end());
+        format!("The {what} must be a whole number of pixels from {least} to {most}")
+    })
+}

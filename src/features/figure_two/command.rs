@@ -1,0 +1,26 @@
+//! The rules of Figure 2.
+
+use experiment::Firing;
+use raft::Rule;
+
+use super::State;
+use crate::features::prelude::*;
+use crate::features::shared::filter::Filter;
+
+commands! {
+    "look", "View" {
+        /// Go to the moment when a server last followed a rule, and list only such events.
+        ChooseRule(ServerId, Rule) = GOING;
+    }
+}
+
+impl Does<State> for Command {
+    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
+        let Command::ChooseRule(server, rule) = self;
+        if let Some(&Firing { moment, number, .. }) = player.run.firings().last(server, rule) {
+            screen.filter = Filter { server: Some(server), rule: Some(rule), topic: None, ..screen.filter };
+            player.explain(moment, Some(number));
+            player.go_to_event(moment);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+//! What the host page has locked.
+
+use super::lists;
+use crate::control::Control;
+use crate::features::shared::controls::ids;
+
+/// The controls that visitors may use.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Allowed {
+    /// The ids of the others. Usually empty.
+    locked: Vec<&'static str>,
+}
+
+/// The name of the group of all step controls.
+pub const STEP: &str = "step";
+
+impl Allowed {
+    /// Parses the controls that visitors may use, ignoring errors.
+    pub fn parse(text: &str) -> Allowed {
+        Allowed::read(text).0
+    }
+
+    /// Parses `all`, `none`, the ids and groups that are allowed, or those that are locked, each with a `-`.
+    ///
+    /// # Errors
+    ///
+    /// The first unknown name. The others are used.
+    pub(crate) fn read(text: &str) -> (Allowed, Result<(), Option<String>>) {
+        let mut groups = ids();
+        let all: Vec<&str> = groups.iter().flat_map(|(_, ids)| ids).copied().collect();
+        let is_step = |id: &&str| ["next-", "previous-", "step-"].iter().any(|start| id.starts_with(start));
+        let steps = groups.iter().take(1).flat_map(|(_, ids)| ids).copied().filter(is_step).collect();
+        groups.insert(1, (STEP, steps));
+        let names: Vec<&str> = groups.iter().map(|(group, _)| *group).chain(all.iter().copied()).collect();
+        let of = |meant: Option<usize>| match meant {
+            None => &all[..],
+            Some(place) if place < groups.len() => &groups[place].1[..],
+            Some(place) => std::slice::from_ref(&all[place - groups.len()]),
+        };
+        let mut locked: Vec<&str> = Vec::new();
+        let otherwise = format!(
+            ": choose ids or groups of controls: {}",
+            names.get(..groups.len()).unwrap_or_default().join(", ")
+        );
+        let result = lists::read(text, &names, &otherwise, |meant, is_allowed| {
+            locked.retain(|id| !of(meant).contains(id));
+            if !is_allowed {
+                locked.extend(of(meant));
+            }
+        });
+        (Allowed { locked }, result)
+    }
+
+    /// Whether visitors may use the control with this id.
+    pub fn allows(&self, id: &str) -> bool {
+        !self.locked.contains(&id)
+    }
+
+    /// The id that visitors would need for a control, if they may not use it.
+    pub fn missing(&self, control: &Control) -> Option<&'static str> {
+        let enough =
+            if control.instead.is_empty() { std::slice::from_ref(&control.id) } else { control.instead };
+        let is_locked = !control.is_always && enough.iter().all(|id| !self.allows(id));
+        enough.first().copied().filter(|_| is_locked)
+    }
+
+    /// The ids that they may not use.
+    pub fn locked(&self) -> &[&'static str] {
+        &self.locked
+    }
+
+    /// Whether nothing is locked.
+    pub fn is_all(&self) -> bool {
+        self.locked.is_empty()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_and_groups_select_the_allowed_controls() {
+        let all = ["crash", "restart", "play", "next-commit", "carry-out", "share"];
+        let check = |text, expected: &[&str]| {
+            let (allowed, result) = Allowed::read(text);
+            assert_eq!(result, Ok(()), "{text}");
+            let found: Vec<&str> = all.into_iter().filter(|right| allowed.allows(right)).collect();
+            assert_eq!(found, expected, "{text}");
+            assert!(allowed.allows("close"), "{text}: closing stays possible");
+        };
+        check("", &all);
+        check("all", &all);
+        check("none", &[]);
+        check("-all", &[]);
+        check("-crash", &["restart", "play", "next-commit", "carry-out", "share"]);
+        check("-crash -restart,-console", &["play", "next-commit", "share"]);
+        check("play step", &["play", "next-commit"]);
+        check("time -step", &["play"]);
+        check("-server restart", &["restart", "play", "next-commit", "carry-out", "share"]);
+        check("all -console -share", &["crash", "restart", "play", "next-commit"]);
+        check("carry-out", &["carry-out"]);
+    }
+
+    #[test]
+    fn an_unknown_name_is_reported_with_the_closest_one() {
+        let check = |text, expected: &str| {
+            let (allowed, result) = Allowed::read(text);
+            assert_eq!(result, Err(Some(expected.to_owned())), "{text}");
+            allowed
+        };
+        let allowed = check("-crassh -restart", "“crassh” is unknown. Did you mean “crash”?");
+        assert!(allowed.allows("crash") && !allowed.allows("restart"));
+        check(
+            "<b>",
+            "“<b>” is unknown: choose ids or groups of controls: time, step, server, message, stage, look, space-time, clients, world, cluster, promises, scenario, console, experiments, branches, share",
+        );
+    }
+
+    #[test]
+    fn settings_that_are_not_controls_can_be_locked_too() {
+        let (allowed, result) = Allowed::read("-dial -speed");
+        assert_eq!(result, Ok(()));
+        assert!(!allowed.allows("dial") && !allowed.allows("speed") && allowed.allows("scrub"));
+    }
+}

@@ -1,0 +1,43 @@
+//! The card of a server or a message.
+
+use raft::Term;
+
+use super::classes::term_class;
+use crate::features::look;
+use crate::features::prelude::*;
+use crate::ui::{Fact, facts};
+
+/// A card with a heading in the colour of a term, the most common actions beside it, others below, and the details.
+pub(crate) fn card(
+    name: &str,
+    what: &str,
+    term: Term,
+    acts: Html,
+    more: Html,
+    details: Html,
+    on: &Callback<Command>,
+) -> Html {
+    html! {
+        <div role="group" class={classes!("card", term_class(term))} aria-label={format!("{name}, {what}")}>
+            <div class="card-top">
+                <h2>{ name }<span>{ what }</span></h2>
+                <div class="acts">{ acts }</div>
+                { button(look::Command::Close, None, on) }
+            </div>
+            { more }
+            <div class="holds" tabindex="0" role="group" aria-label="Details">{ details }</div>
+        </div>
+    }
+}
+
+/// A group of facts in a card.
+pub(crate) fn section(title: &'static str, list: &[Fact]) -> Html {
+    html! {
+        <section>
+            if !title.is_empty() {
+                <h3>{ title }</h3>
+            }
+            { facts(list) }
+        </section>
+    }
+}

@@ -1,0 +1,71 @@
+//! The causes and effects of an event, as a numbered list with a link to each moment.
+
+use crate::features::prelude::*;
+use crate::features::{look, time, why};
+use player::Cause;
+
+/// The list, if it is open.
+pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
+    let Some(story) = player.spotlight.story() else {
+        return Html::default();
+    };
+    let (causes, effects) = (&story.causes, story.consequences(&player.run));
+    let here = causes.len() + 1;
+    let moments = causes.iter().map(|step| step.moment).chain([Some(story.moment)]);
+    let mut all = moments.chain(effects.iter().map(|step| step.moment));
+    // The number of the current moment.
+    let now = all.position(|moment| moment == Some(player.run.moment())).map(|place| place + 1);
+    let go_to = |step: &Cause| step.moment.map(|moment| Command::Time(time::Command::GoTo(moment)));
+    html! {
+        <div role="group" class="story" aria-label="Causes and effects">
+            <div class="card-top">
+                <h2>{ if causes.is_empty() { "Not caused by a message" } else { "Causes" } }</h2>
+                { button(why::Command::EndStory, None, on) }
+            </div>
+            <ol class="follows">
+                for (step, number) in causes.iter().zip(1..) {
+                    // The list stays open, so that the other events remain visible.
+                    { line(step, number, now, go_to(step), on) }
+                }
+                <li class="here" aria-current={(now == Some(here)).then_some("step")}>
+                    <i>{ here }</i>
+                    <b>{ story.told.as_ref().map_or("technical event".to_owned(), |told| told.headline.clone()) }</b>
+                </li>
+                for (step, number) in effects.iter().zip(here + 1..) {
+                    { line(step, number, now, follow(step), on) }
+                }
+                if effects.is_empty() {
+                    <li class="nothing">{ "No effects so far." }</li>
+                }
+            </ol>
+        </div>
+    }
+}
+
+/// Opens the causes and effects of an effect, or the card of a message in flight.
+fn follow(step: &Cause) -> Option<Command> {
+    let look = match (step.moment, step.message) {
+        (Some(moment), _) => Command::from(why::Command::Tell(moment, None)),
+        (None, Some(message)) => look::Command::SelectMessage(message).into(),
+        (None, None) => return None,
+    };
+    Some(look)
+}
+
+fn line(
+    step: &Cause,
+    number: usize,
+    now: Option<usize>,
+    action: Option<Command>,
+    on: &Callback<Command>,
+) -> Html {
+    let title =
+        step.moment.map_or("in flight".to_owned(), |moment| format!("{} s", text::seconds(moment.at)));
+    let onclick = action.map(|action| click(action, on));
+    let class = step.moment.is_none().then_some("flying");
+    html! {
+        <li {class} aria-current={(now == Some(number)).then_some("step")}>
+            <button type="button" data-step={number.to_string()} {title} {onclick}><i>{ number }</i>{ &step.words }</button>
+        </li>
+    }
+}

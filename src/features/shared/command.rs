@@ -1,0 +1,146 @@
+//! What a feature says about its commands.
+
+use player::Player;
+
+use crate::control::{Control, Lock};
+use crate::features::Command;
+use crate::features::shared::offer::Offer;
+use crate::features::shared::room::Room;
+use crate::features::shared::screen::Screen;
+
+/// What the commands of a feature do. `S` is what it remembers.
+#[allow(unused_variables, reason = "most commands need none of this")]
+pub(crate) trait Does<S> {
+    /// Whether it is available at the moment.
+    fn offer(&self, room: &Room<S>) -> Offer {
+        Offer::Yes
+    }
+
+    /// A locked control that it needs besides its own.
+    fn missing(&self, room: &Room<S>) -> Option<&'static str> {
+        None
+    }
+
+    /// The command that it stands for at the moment, if it is another feature's.
+    fn instead(&self, room: &Room<S>) -> Option<Command> {
+        None
+    }
+
+    /// Does it.
+    fn run(self, own: &mut S, player: &mut Player, screen: &mut Screen);
+}
+
+/// Declares the commands of a feature. The group has a name for host pages, and a title in the help.
+///
+/// After `=` stands how visitors reach the command; without it, nothing can lock it. After `=>` stands a table, if each
+/// value has a control of its own.
+macro_rules! commands {
+    ($group:literal, $title:literal { $(
+        $(#[$doc:meta])* $name:ident $(($($of:ty),+))? $(= $control:expr)? $(=> $table:expr)?;
+    )+ }) => {
+        /// What visitors can do here.
+        #[derive(Clone, PartialEq, Debug)]
+        pub enum Command {
+            $($(#[$doc])* $name $(($($of),+))?,)+
+        }
+
+        impl Command {
+            /// The name of its group, and the title of the group in the help.
+            pub(in crate::features) const GROUP: (&'static str, &'static str) = ($group, $title);
+
+            /// How visitors reach it.
+            pub fn control(&self) -> &'static $crate::control::Control {
+                use $crate::features::shared::command::control_of;
+                match self {
+                    $(Command::$name { .. } => control_of!(self $name [$($control)?] [$($table)?]),)+
+                }
+            }
+
+            /// What host pages can lock of them.
+            pub(in crate::features) const LOCKS: &'static [&'static [$crate::control::Lock]] =
+                &[$($crate::features::shared::command::locks_of!([$($control)?] [$($table)?])),+];
+
+            /// All that visitors can reach, one of each kind.
+            pub(in crate::features) fn all() -> Vec<(Option<Command>, &'static $crate::control::Control)> {
+                use $crate::features::shared::command::add;
+                #[allow(unused_mut, reason = "some features have only commands that nothing can lock")]
+                let mut all = Vec::new();
+                $(add!(all $name [$($($of)+)?] [$($control)?] [$($table)?]);)+
+                all
+            }
+        }
+    };
+}
+pub(in crate::features) use commands;
+
+macro_rules! control_of {
+    ($command:tt $name:ident [] []) => {
+        &$crate::control::FREE
+    };
+    ($command:tt $name:ident [$control:expr] []) => {{
+        #[allow(unused_imports, reason = "some controls are named constants")]
+        use $crate::control::*;
+        const CONTROL: Control = $control;
+        &CONTROL
+    }};
+    ($command:tt $name:ident [] [$table:expr]) => {
+        match $command {
+            Command::$name(value) => $crate::features::shared::command::find($table, value),
+            #[allow(unreachable_patterns, reason = "it may be the only command")]
+            _ => &$crate::control::FREE,
+        }
+    };
+}
+pub(in crate::features) use control_of;
+
+macro_rules! locks_of {
+    ([] []) => {
+        &[]
+    };
+    ([$control:expr] []) => {{
+        #[allow(unused_imports, reason = "some controls are named constants")]
+        use $crate::control::*;
+        &[$control.lock()]
+    }};
+    ([] [$table:expr]) => {
+        &$crate::features::shared::command::locks::<{ $table.len() }, _>($table)
+    };
+}
+pub(in crate::features) use locks_of;
+
+/// The same for a table.
+pub(in crate::features) const fn locks<const LENGTH: usize, T>(table: &[(T, Control)]) -> [Lock; LENGTH] {
+    let mut locks = [crate::control::FREE.lock(); LENGTH];
+    let mut place = 0;
+    while place < LENGTH {
+        locks[place] = table[place].1.lock();
+        place += 1;
+    }
+    locks
+}
+
+macro_rules! add {
+    ($all:ident $name:ident [$($of:ty)*] [] []) => {};
+    ($all:ident $name:ident [] [$control:expr] []) => {{
+        #[allow(unused_imports, reason = "some controls are named constants")]
+        use $crate::control::*;
+        const CONTROL: Control = $control;
+        $all.push((Some(Command::$name), &CONTROL));
+    }};
+    ($all:ident $name:ident [$($of:ty)+] [$control:expr] []) => {{
+        #[allow(unused_imports, reason = "some controls are named constants")]
+        use $crate::control::*;
+        const CONTROL: Control = $control;
+        $all.push((None, &CONTROL));
+    }};
+    ($all:ident $name:ident [$($of:ty)+] [] [$table:expr]) => {
+        $all.extend($table.iter().map(|(value, control)| (Some(Command::$name(value.clone())), control)));
+    };
+}
+pub(in crate::features) use add;
+
+/// The control for a value.
+pub(in crate::features) fn find<T: PartialEq>(table: &'static [(T, Control)], value: &T) -> &'static Control {
+    let control = table.iter().find(|(known, _)| known == value).map(|(_, control)| control);
+    control.unwrap_or(&crate::control::FREE)
+}

@@ -1,0 +1,374 @@
+//! The settings of the World panel, each with its unit, its slider and its actions.
+
+use player::servers::all_of;
+use raft::{Duration, ServerId, ServerSet};
+use sim::{
+    Action, ClockRate, Host, Link, LinkAction, Links, Permille, ServerAction, Setting, Setup, Span, World,
+};
+
+use super::quantity::{Unit, Value};
+
+/// A setting of the World panel.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Dial {
+    /// The latency of messages.
+    Latency(Ways),
+    /// The share of lost messages.
+    Loss(Ways),
+    /// The share of duplicated messages.
+    Duplication(Ways),
+    /// The share of reordered messages.
+    Reordering(Ways),
+    /// The write latency of one disk, or of all disks.
+    Disk(Option<ServerId>),
+    /// The speed of a server's clock.
+    Clock(ServerId),
+    /// The election timeout.
+    ElectionTimeout,
+    /// The heartbeat interval.
+    Heartbeat,
+    /// The interval between automatic requests.
+    Load,
+    /// How long a client waits for an answer before it asks another server.
+    Patience,
+    /// How often a client retries before it gives up.
+    Attempts,
+    /// How many entries a server applies before it takes a snapshot.
+    CompactAfter,
+    /// The most entries in one AppendEntries.
+    MaxBatch,
+    /// The most AppendEntries in flight to one follower.
+    MaxInFlight,
+}
+
+/// The links that a setting applies to.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Ways {
+    /// All of them.
+    #[default]
+    All,
+    /// All links from one server.
+    From(ServerId),
+    /// All links to one server.
+    To(ServerId),
+    /// The link from one server to another.
+    One(ServerId, ServerId),
+}
+
+/// The value that is shown of a setting.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Shown {
+    /// The value; `None` if it is switched off. If servers or links differ, it spans all their values.
+    pub value: Option<Value>,
+    /// Whether servers or links differ.
+    pub differs: bool,
+}
+
+/// The kind of values that a setting takes.
+struct Kind {
+    unit: Unit,
+    /// Whether a value can be a range.
+    spans: bool,
+    /// The word for no value, if that is possible.
+    off: Option<&'static str>,
+    /// The smallest and the largest valid value.
+    bounds: (u64, u64),
+    /// The stops of the slider.
+    stops: Vec<u64>,
+    /// What to enter.
+    expected: &'static str,
+}
+
+const LONGEST: u64 = Setup::LONGEST.as_micros();
+const RATES: &[u64] =
+    &[0, 1, 2, 5, 10, 20, 30, 50, 70, 100, 150, 200, 250, 300, 400, 500, 600, 700, 800, 900, 1_000];
+const MOST: u64 = u32::MAX as u64;
+
+const SPAN: &str = "enter a duration or a range, such as 20 ms, 10–20 ms or 1.5 s";
+const LENGTH: &str = "enter a duration, such as 50 ms or 1.5 s";
+const LOAD: &str = "enter the interval between two requests, such as 250 ms, or off";
+const RATE: &str = "enter a percentage from 0 to 100 %, such as 2.5 %";
+const CLOCK: &str = "enter a percentage from 10 to 1000 %, where 100 % is normal speed";
+const COUNT: &str = "enter a whole number, 1 or more";
+const COUNT_OR_NEVER: &str = "enter a whole number, 1 or more, or never";
+
+impl Dial {
+    fn kind(self) -> Kind {
+        let time = |spans, off, from, to, zero: bool, expected| Kind {
+            unit: Unit::Time,
+            spans,
+            off,
+            bounds: (0, LONGEST),
+            stops: zero.then_some(0).into_iter().chain(decades(from, to)).collect(),
+            expected,
+        };
+        let rate = |bounds, stops, expected| Kind {
+            unit: Unit::Percent,
+            spans: false,
+            off: None,
+            bounds,
+            stops,
+            expected,
+        };
+        let count = |off: Option<&'static str>, to| Kind {
+            unit: Unit::Number,
+            spans: false,
+            off,
+            bounds: (1, MOST),
+            stops: decades(1, to),
+            expected: if off.is_some() { COUNT_OR_NEVER } else { COUNT },
+        };
+        match self {
+            Dial::Latency(_) => time(true, None, 1_000, 2_000_000, true, SPAN),
+            Dial::Disk(_) => time(true, None, 100, 1_000_000, true, SPAN),
+            Dial::ElectionTimeout => time(true, None, 10_000, 100_000_000, false, SPAN),
+            Dial::Heartbeat => time(false, None, 1_000, 10_000_000, false, LENGTH),
+            Dial::Load => time(false, Some("off"), 10_000, 10_000_000, false, LOAD),
+            Dial::Patience => time(false, None, 10_000, 10_000_000, false, LENGTH),
+            Dial::Loss(_) | Dial::Duplication(_) | Dial::Reordering(_) => {
+                rate((0, 1_000), RATES.to_vec(), RATE)
+            }
+            Dial::Clock(_) => {
+                let bounds = (ClockRate::MIN.get().into(), ClockRate::MAX.get().into());
+                rate(bounds, (900..=1_100).step_by(10).collect(), CLOCK)
+            }
+            Dial::Attempts => count(Some("never"), 100),
+            Dial::CompactAfter => count(Some("never"), 1_000),
+            Dial::MaxBatch => count(None, 1_000),
+            Dial::MaxInFlight => count(None, 100),
+        }
+    }
+
+    /// Its value in a world.
+    pub fn read(self, world: &World) -> Shown {
+        let setup = world.setup();
+        let own =
+            |read: fn(&Setup) -> Value| self.each_host(world, |host| read(&setup.of(host.id())), read(setup));
+        match self {
+            Dial::Latency(ways) => {
+                ways.read(world, |from, to| world.link(from, to).latency.unwrap_or(setup.latency).into())
+            }
+            Dial::Loss(ways) => ways.read(world, |from, to| permille(world.link(from, to).loss)),
+            Dial::Duplication(ways) => {
+                ways.read(world, |from, to| permille(world.link(from, to).duplication))
+            }
+            Dial::Reordering(ways) => ways.read(world, |from, to| permille(world.link(from, to).reordering)),
+            Dial::Disk(whose) => {
+                let disk = |host: &Host| host.disk_latency().unwrap_or(setup.disk_latency).into();
+                match whose.and_then(|server| world.host(server)) {
+                    Some(host) => Shown::of(Some(disk(host))),
+                    None => self.each_host(world, disk, setup.disk_latency.into()),
+                }
+            }
+            Dial::Clock(server) => {
+                let rate = world.host(server).map_or(ClockRate::TRUE, Host::clock_rate);
+                Shown::of(Some(Value::one(rate.get().into())))
+            }
+            Dial::ElectionTimeout => own(|setup| {
+                let (min, max) = (setup.config.election_timeout_min, setup.config.election_timeout_max);
+                Span { min, max }.into()
+            }),
+            Dial::Heartbeat => own(|setup| setup.config.heartbeat_interval.into()),
+            Dial::MaxBatch => own(|setup| Value::one(setup.config.max_batch.into())),
+            Dial::MaxInFlight => own(|setup| Value::one(setup.config.max_in_flight.into())),
+            Dial::Load => Shown::of(setup.load_interval.map(Value::from)),
+            Dial::Patience => Shown::of(Some(setup.client_patience.into())),
+            Dial::Attempts => Shown::of(setup.client_attempts.map(|times| Value::one(times.into()))),
+            Dial::CompactAfter => Shown::of(setup.compact_after.map(|entries| Value::one(entries.into()))),
+        }
+    }
+
+    fn each_host(self, world: &World, read: impl Fn(&Host) -> Value, without: Value) -> Shown {
+        Shown::hull(world.hosts().iter().map(read)).unwrap_or(Shown::of(Some(without)))
+    }
+
+    /// The actions that set a value; `None` stands for *off* or *never*.
+    ///
+    /// # Errors
+    ///
+    /// If the value is invalid.
+    pub fn deeds(self, value: Option<Value>, world: &World) -> Result<Vec<Action>, &'static str> {
+        let Kind { spans, off, bounds, expected, .. } = self.kind();
+        let fits = match value {
+            Some(Value { min, max }) => {
+                bounds.0 <= min.min(max) && min.max(max) <= bounds.1 && (spans || min == max)
+            }
+            None => off.is_some(),
+        };
+        if !fits {
+            return Err(expected);
+        }
+        let Value { min, max } = value.unwrap_or(Value::one(0));
+        let rate = || u16::try_from(max).ok().and_then(Permille::new).unwrap_or(Permille::ZERO);
+        let number = u32::try_from(max).unwrap_or(u32::MAX);
+        let length = Duration::from_micros(max);
+        let span = Span { min: Duration::from_micros(min), max: length };
+        let set = |setting| Ok(vec![Action::Set(setting)]);
+        let link = |ways: Ways, action| Ok(vec![Action::Links(ways.links(), action)]);
+        match self {
+            Dial::Latency(ways) => link(ways, LinkAction::SetLatency(span)),
+            Dial::Loss(ways) => link(ways, LinkAction::SetLoss(rate())),
+            Dial::Duplication(ways) => link(ways, LinkAction::SetDuplication(rate())),
+            Dial::Reordering(ways) => link(ways, LinkAction::SetReordering(rate())),
+            Dial::Disk(whose) => {
+                let servers = whose.map_or_else(|| all_of(world), only);
+                let set = |server| Action::Server(server, ServerAction::SetDiskLatency(span));
+                Ok(servers.iter().map(set).collect())
+            }
+            Dial::Clock(server) => {
+                let rate = u16::try_from(max).ok().and_then(ClockRate::new).ok_or(expected)?;
+                Ok(vec![Action::Server(server, ServerAction::SetClock(rate))])
+            }
+            Dial::ElectionTimeout => set(Setting::ElectionTimeout(span)),
+            Dial::Heartbeat => set(Setting::HeartbeatInterval(length)),
+            Dial::Load => set(Setting::LoadInterval(value.map(|_| length))),
+            Dial::Patience => set(Setting::ClientPatience(length)),
+            Dial::Attempts => set(Setting::ClientAttempts(value.map(|_| number))),
+            Dial::CompactAfter => set(Setting::CompactAfter(value.map(|_| number))),
+            Dial::MaxBatch => set(Setting::MaxBatch(number)),
+            Dial::MaxInFlight => set(Setting::MaxInFlight(number)),
+        }
+    }
+
+    /// A value as people write it.
+    pub fn write(self, value: Option<Value>) -> String {
+        let Kind { unit, off, .. } = self.kind();
+        value.map_or_else(|| off.unwrap_or_default().to_owned(), |value| unit.write(value))
+    }
+
+    /// Parses what the visitor has typed.
+    ///
+    /// # Errors
+    ///
+    /// What to enter instead.
+    pub fn parse(self, text: &str) -> Result<Option<Value>, &'static str> {
+        let Kind { unit, off, expected, .. } = self.kind();
+        if off.is_some_and(|off| off.eq_ignore_ascii_case(text.trim())) {
+            return Ok(None);
+        }
+        unit.read(text).map(Some).ok_or(expected)
+    }
+
+    /// The stops of its slider. *Off* comes first, and *never* comes last because it is the maximum.
+    pub fn stops(self) -> Vec<Option<u64>> {
+        let Kind { off, stops, .. } = self.kind();
+        let mut stops: Vec<Option<u64>> = stops.into_iter().map(Some).collect();
+        match off {
+            Some(_) if self == Dial::Load => stops.insert(0, None),
+            Some(_) => stops.push(None),
+            None => {}
+        }
+        stops
+    }
+
+    /// The stop closest to the current value.
+    pub fn stop(self, reading: Shown) -> usize {
+        let stops = self.stops();
+        let far = |stop: &Option<u64>| match (*stop, reading.value) {
+            (Some(stop), Some(value)) => stop.abs_diff(value.max),
+            (None, None) => 0,
+            _ => u64::MAX,
+        };
+        (0..stops.len()).min_by_key(|&place| far(&stops[place])).unwrap_or(0)
+    }
+
+    /// The value at a stop. The stop is the maximum of the range, and the minimum keeps its proportion.
+    pub fn at_stop(self, place: usize, reading: Shown) -> Option<Value> {
+        let max = self.stops().get(place).copied().flatten()?;
+        if !self.kind().spans {
+            return Some(Value::one(max));
+        }
+        let part = |value: Value| max * value.min / value.max.max(1);
+        let min = reading.value.filter(|value| value.max != 0).map_or(max, part);
+        // Rounded to what can be displayed.
+        Some(Value { min: min - min % 100, max })
+    }
+}
+
+/// The faults of a link in words: *20 % lost, 30–40 ms*. Defaults are left out.
+pub fn faults(link: &Link, usual: Span) -> String {
+    let rate = |rate: Permille, what: &str| {
+        (rate != Permille::ZERO).then(|| format!("{} {what}", Unit::Percent.write(permille(rate))))
+    };
+    let slow = link.latency.filter(|latency| *latency != usual);
+    let faults = [
+        rate(link.loss, "lost"),
+        slow.map(|latency| Unit::Time.write(latency.into())),
+        rate(link.duplication, "duplicated"),
+        rate(link.reordering, "reordered"),
+    ];
+    faults.into_iter().flatten().collect::<Vec<_>>().join(", ")
+}
+
+impl Shown {
+    const fn of(value: Option<Value>) -> Shown {
+        Shown { value, differs: false }
+    }
+
+    /// The range of several values.
+    pub(crate) fn hull(values: impl Iterator<Item = Value>) -> Option<Shown> {
+        let join = |known: Shown, next: Shown| {
+            let (one, other) = (known.value?, next.value?);
+            let value = Value { min: one.min.min(other.min), max: one.max.max(other.max) };
+            Some(Shown { value: Some(value), differs: known.differs || one != other })
+        };
+        values.map(|value| Shown::of(Some(value))).reduce(|known, next| join(known, next).unwrap_or(known))
+    }
+}
+
+impl Ways {
+    /// The links.
+    pub fn links(self) -> Links {
+        let (from, to) = match self {
+            Ways::All => (Links::ALL.from, Links::ALL.to),
+            Ways::From(server) => (only(server), Links::ALL.to),
+            Ways::To(server) => (Links::ALL.from, only(server)),
+            Ways::One(from, to) => (only(from), only(to)),
+        };
+        Links { from, to, both_ways: false }
+    }
+
+    /// Whether the link from one server to another is included.
+    pub fn has(self, from: ServerId, to: ServerId) -> bool {
+        let Links { from: some, to: others, .. } = self.links();
+        some.contains(from) && others.contains(to)
+    }
+
+    /// The name: *all links*, *S1 → S3*.
+    pub fn name(self) -> String {
+        match self {
+            Ways::All => "all links".to_owned(),
+            Ways::From(server) => format!("from {server}"),
+            Ways::To(server) => format!("to {server}"),
+            Ways::One(from, to) => format!("{from} → {to}"),
+        }
+    }
+
+    fn read(self, world: &World, read: impl Fn(ServerId, ServerId) -> Value) -> Shown {
+        let all = all_of(world);
+        let there = Links { from: all, to: all, both_ways: false };
+        let meant = there.iter().filter(|&(from, to)| self.has(from, to));
+        let usual = || read(ServerId::new(1), ServerId::new(2));
+        Shown::hull(meant.map(|(from, to)| read(from, to))).unwrap_or_else(|| Shown::of(Some(usual())))
+    }
+}
+
+/// Round numbers at about equal distances on a logarithmic scale.
+pub fn decades(from: u64, to: u64) -> Vec<u64> {
+    const ROUND: [u64; 18] = [10, 11, 12, 13, 15, 16, 18, 20, 22, 25, 30, 35, 40, 50, 60, 70, 80, 90];
+    let scales = (0..).map(|power| 10_u64.pow(power)).take_while(|scale| *scale <= to);
+    let mut stops: Vec<u64> = scales
+        .flat_map(|scale| ROUND.map(|round| round * scale / 10))
+        .filter(|stop| (from..=to).contains(stop))
+        .collect();
+    stops.dedup();
+    stops
+}
+
+fn only(server: ServerId) -> ServerSet {
+    [server].into_iter().collect()
+}
+
+fn permille(rate: Permille) -> Value {
+    Value::one(rate.get().into())
+}

@@ -1,0 +1,158 @@
+//! Which key does what, and how the help lists them.
+
+use crate::control::{Control, written};
+use crate::features::prelude::*;
+use crate::features::shared::allowed::Allowed;
+use crate::features::{Page, all, look};
+
+impl Page {
+    /// What a key does at the moment, if anything. If several commands share the key, it is the one that is available; if
+    /// none is, the visitor is told why. Capital letters count as small ones unless they have a meaning of their own.
+    pub fn key(&self, key: &str) -> Option<Command> {
+        if !Heard::of(self).admits(key) {
+            return None;
+        }
+        let key = match key {
+            // Some presentation remotes press these.
+            "ArrowRight" | "ArrowDown" if self.presents && self.has_scenario() => "PageDown",
+            "ArrowLeft" | "ArrowUp" if self.presents && self.has_scenario() => "PageUp",
+            key => key,
+        };
+        let commands = with_keys();
+        let has_meaning = commands.iter().any(|(_, control)| control.keys.contains(&key));
+        let is_key = |known: &&str| if has_meaning { *known == key } else { known.eq_ignore_ascii_case(key) };
+        let (mut refused, mut is_locked) = (None, false);
+        for (command, control) in commands.into_iter().filter(|(_, control)| control.keys.iter().any(&is_key))
+        {
+            is_locked |= self.screen.allowed.missing(control).is_some();
+            match self.offer(&command) {
+                Offer::Yes => {
+                    return Some(match command {
+                        // Clicking a tab leaves the focus on the tab.
+                        Command::Look(look::Command::Open(tab)) => look::Command::OpenByKey(tab).into(),
+                        command => command,
+                    });
+                }
+                Offer::No(_) => refused = refused.or(Some(command)),
+                Offer::Absent => {}
+            }
+        }
+        // “Crash it first” doesn't help if the same key crashes the server, and is locked.
+        refused.filter(|_| !is_locked)
+    }
+}
+
+/// Which keys are active at the moment.
+#[derive(Clone, Copy, Debug)]
+pub struct Heard {
+    /// While a dialog is open, only the keys that close it are active.
+    behind_dialog: bool,
+    /// Single characters, which a visitor can switch off because they collide with screen readers and speech input.
+    characters: bool,
+    /// Page Up and Page Down, which scroll the page when no lesson is open.
+    pages: bool,
+}
+
+impl Heard {
+    /// The keys that are active in this state.
+    pub fn of(page: &Page) -> Heard {
+        Heard {
+            behind_dialog: page.screen.has_any_dialog(),
+            characters: page.features.help.shortcuts,
+            pages: page.has_scenario(),
+        }
+    }
+
+    /// Whether an active key belongs to a command, available or not.
+    pub fn knows(self, key: &str) -> bool {
+        let is_key = |control: &Control| control.keys.iter().any(|known| known.eq_ignore_ascii_case(key));
+        self.admits(key) && with_keys().iter().any(|(_, control)| is_key(control))
+    }
+
+    fn admits(self, key: &str) -> bool {
+        let is_character = key.chars().nth(1).is_none();
+        (!self.behind_dialog || ["Escape", "?"].contains(&key))
+            && (self.characters || !is_character)
+            && (self.pages || !key.starts_with("Page"))
+    }
+}
+
+/// All commands with a key, in the order of the help.
+pub(crate) fn with_keys() -> Vec<(Command, &'static Control)> {
+    let all = all();
+    let groups = SECTIONS.iter().flat_map(|title| all.iter().filter(move |group| group.title == *title));
+    let with_key = groups.flat_map(|group| &group.commands).filter(|(_, control)| !control.keys.is_empty());
+    with_key.filter_map(|(command, control)| Some((command.clone()?, *control))).collect()
+}
+
+/// A line of the help: a key or a range of keys, and what they do.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct HelpLine {
+    /// The first key.
+    pub first: &'static str,
+    /// The last key of a range, if several keys in a row do the same.
+    pub last: Option<&'static str>,
+    /// What they do.
+    pub text: String,
+}
+
+/// The shortcuts for the help, by section. Locked ones are left out. Each key has one line, even if it belongs to several
+/// sections.
+pub fn shortcuts(allowed: &Allowed) -> Vec<(&'static str, Vec<HelpLine>)> {
+    let all = all();
+    let mut sections: Vec<(&str, Vec<HelpLine>)> = Vec::new();
+    for title in SECTIONS {
+        sections.push((title, Vec::new()));
+        let groups = all.iter().filter(|group| group.title == title);
+        let controls = groups.flat_map(|group| &group.commands).map(|(_, control)| *control);
+        for control in controls.filter(|control| allowed.missing(control).is_none()) {
+            for (place, key) in control.keys.iter().enumerate() {
+                add_line(&mut sections, written(key), place == 0, told(control));
+            }
+        }
+    }
+    sections.retain(|(_, lines)| !lines.is_empty());
+    sections
+}
+
+/// Adds a key and what it does. Further keys for the same are left out, unless they also do something else.
+fn add_line(sections: &mut [(&str, Vec<HelpLine>)], key: &'static str, is_first: bool, text: &str) {
+    let mut known = sections.iter_mut().flat_map(|(_, lines)| lines);
+    if let Some(line) = known.find(|line| line.first == key) {
+        if !line.text.to_lowercase().contains(&text.to_lowercase()) {
+            line.text = format!("{} or {}", line.text, lower(text));
+        }
+    } else if let Some((_, lines)) = sections.last_mut().filter(|_| is_first) {
+        match lines.last_mut() {
+            Some(line) if line.text == text => line.last = Some(key),
+            _ => lines.push(HelpLine { first: key, last: None, text: text.to_owned() }),
+        }
+    }
+}
+
+/// What the key of a control does.
+fn told(control: &Control) -> &'static str {
+    if control.id == "close" { "Close, cancel, or leave a text field" } else { control.name }
+}
+
+/// The text with a small first letter, for the middle of a sentence.
+fn lower(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().map_or_else(String::new, |first| {
+        std::iter::once(first.to_ascii_lowercase()).chain(letters).collect()
+    })
+}
+
+/// The sections of the help. If several commands share a key, the first section comes first.
+const SECTIONS: [&str; 10] = [
+    "Time",
+    "View",
+    "Selected server",
+    "Selected message",
+    "Network",
+    "Cluster",
+    "Lessons",
+    "Space–time",
+    "Broken guarantees",
+    "Sharing",
+];

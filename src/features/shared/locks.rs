@@ -1,0 +1,252 @@
+//! What the host page has locked.
+//!
+//! Every action needs a control that is not locked. If several controls do the same, one of them is enough.
+//! This applies to clicks, shortcuts, typed statements, dropped files, links and messages. The host page
+//! itself, its own scenario and the lessons may do everything.
+
+use experiment::Session;
+use lessons::LESSONS;
+use player::{LOCKED, Player};
+use raft::{Config, Flaw, ServerId};
+use scenario::{Instruction, MemberChange, Route, Scenario, Servers, Statement};
+use sim::{
+    Interception, LinkAction, MessageAction, MessagePattern, Operation, ServerAction, Setting, Setup, World,
+};
+
+use crate::features::shared::allowed::Allowed;
+use crate::features::shared::dial::Dial;
+use crate::features::{Command, clients, cluster, evidence, message, scenarios, server, stage, time, world};
+
+/// The same, with the id of the missing right.
+pub(crate) fn locked(right: &'static str) -> String {
+    format!("{LOCKED}: “{}” is locked", right)
+}
+
+/// Why something is not opened or run.
+pub(crate) fn locked_content(right: &'static str) -> String {
+    format!("it uses “{}”, which this page has locked", right)
+}
+
+/// What an action needs: one right of each inner list.
+type Needs = Vec<Vec<&'static str>>;
+
+impl Allowed {
+    /// The first missing control for the request.
+    pub(crate) fn missing_for_request(&self, player: &Player) -> Option<&'static str> {
+        self.lacks(&player.request.operation().into_iter().map(of_operation).collect())
+    }
+
+    /// Why a statement that does not come from the host page may not run, if so.
+    pub(crate) fn lock_of_statement(&self, statement: &Statement) -> Option<String> {
+        self.lacks(&of_statement(statement)).map(locked)
+    }
+
+    /// What a run needs that an experiment opens: it is a text with options, flaws and faults.
+    pub(crate) fn missing_for_any_text(&self) -> Option<&'static str> {
+        self.lacks(&vec![any([scenarios::Command::Run])])
+    }
+
+    /// The first right that the visitor does not have.
+    fn lacks(&self, needs: &Needs) -> Option<&'static str> {
+        let missing = needs.iter().find(|rights| !rights.iter().any(|right| self.allows(right)))?;
+        missing.first().copied()
+    }
+
+    /// The same for a scenario. Texts with errors are rejected elsewhere.
+    pub(crate) fn missing_for_text(&self, text: &str, player: &Player) -> Option<&'static str> {
+        if self.is_all() { None } else { self.missing_for_scenario(&Scenario::parse(text).ok()?, player) }
+    }
+
+    /// The same for a session.
+    pub(crate) fn missing_for_session(&self, session: &Session, player: &Player) -> Option<&'static str> {
+        if self.is_all() {
+            return None;
+        }
+        let mut actions = session.instructions();
+        let in_actions = || actions.find_map(|instruction| self.lacks(&vec![of_instruction(instruction)]));
+        self.missing_for_scenario(&session.scenario, player).or_else(in_actions)
+    }
+
+    /// Lessons may do everything, and so may the scenario that is already open.
+    fn missing_for_scenario(&self, scenario: &Scenario, player: &Player) -> Option<&'static str> {
+        let same = |known: &Scenario| !known.lines.is_empty() && says_the_same(known, scenario);
+        let played = player.run.scenario();
+        let known = LESSONS.iter().filter_map(|lesson| Scenario::parse(lesson.text()).ok()).find(same);
+        let is_known = known.is_some() || same(played);
+        let setups =
+            [&Setup::default(), &played.setup, known.as_ref().map_or(&played.setup, |known| &known.setup)];
+        let mut lines = scenario.lines.iter().filter(|_| !is_known);
+        let in_lines = || lines.find_map(|line| self.lacks(&of_statement(&line.statement)));
+        self.lacks(&of_setup(&scenario.setup, setups)).or_else(in_lines)
+    }
+}
+
+/// Whether two scenarios are the same, apart from line numbers and the solution.
+fn says_the_same(one: &Scenario, other: &Scenario) -> bool {
+    let lines = |scenario: &Scenario| -> Vec<Statement> {
+        let statements = scenario.lines.iter().map(|line| line.statement.clone());
+        statements.take_while(|statement| *statement != Statement::Solution).collect()
+    };
+    lines(one) == lines(other)
+}
+
+/// What a setup changes compared with the known ones.
+fn of_setup(setup: &Setup, known: [&Setup; 3]) -> Needs {
+    let mut needs: Needs = Vec::new();
+    let mut differs = |is_same: &dyn Fn(&Setup) -> bool, ids: Vec<&'static str>| {
+        if !known.into_iter().any(is_same) {
+            needs.push(ids);
+        }
+    };
+    let Config { flaws, .. } = setup.config;
+    differs(&|known| known.config.flaws == flaws, of_setting(Setting::Flaw(Flaw::VoteTwice, true)));
+    differs(&|known| Config { flaws, ..known.config } == setup.config, of_setting(Setting::PreVote(true)));
+    let world = |setup: &Setup| (setup.latency, setup.disk_latency);
+    differs(&|known| world(known) == world(setup), any([dial()]));
+    let clients = |setup: &Setup| (setup.client_patience, setup.client_attempts);
+    differs(&|known| clients(known) == clients(setup), any([dial()]));
+    differs(&|known| known.compact_after == setup.compact_after, any([dial()]));
+    let load = Setting::LoadInterval(setup.load_interval);
+    differs(&|known| known.load_interval == setup.load_interval, of_setting(load));
+    let own = setup.own.iter().filter(|own| !known.into_iter().any(|known| known.own.contains(own)));
+    needs.extend(own.map(|(_, setting)| of_setting(*setting)));
+    needs
+}
+
+/// The ids of commands that do the same.
+fn any<C: Into<Command>, const N: usize>(commands: [C; N]) -> Vec<&'static str> {
+    commands.map(|command| command.into().id()).into()
+}
+
+/// Any setting of *World*.
+fn dial() -> Command {
+    world::Command::Set(Dial::Disk(None), None).into()
+}
+
+// ── The commands that do what a statement does ──
+
+/// What a command is about makes no difference to its control.
+const S1: ServerId = ServerId::new(1);
+
+fn of_operation(operation: Operation) -> Vec<&'static str> {
+    match operation {
+        Operation::Get { .. } => any([server::Command::Read]),
+        _ => any::<Command, 3>([
+            server::Command::Request.into(),
+            stage::Command::Send.into(),
+            clients::Command::Ask.into(),
+        ]),
+    }
+}
+
+fn of_server(action: &ServerAction) -> Vec<&'static str> {
+    use server::Command::{Do, Set};
+    match action {
+        // An election timeout makes a server a candidate.
+        ServerAction::Campaign => any([Do(ServerAction::TimeOut)]),
+        ServerAction::SetDiskLatency(_) => any([Set(server::Own::Disk).into(), dial()]),
+        ServerAction::SetClock(_) => any([Set(server::Own::Clock).into(), dial()]),
+        ServerAction::Set(setting) => of_setting(*setting),
+        // What has no button, such as another state on its disk, is as drastic as the most drastic one.
+        action if Do(action.clone()).control().is_always => any([Do(ServerAction::WipeDisk)]),
+        action => any([Do(action.clone())]),
+    }
+}
+
+fn of_links(action: LinkAction, route: Route) -> Vec<&'static str> {
+    match action {
+        LinkAction::Cut if route_is_of_one(route) => any([server::Command::CutOff]),
+        LinkAction::Cut => any::<Command, 2>([stage::Command::Cut.into(), world::Command::Cut.into()]),
+        LinkAction::Heal if route_is_all(route) => any([stage::Command::HealAll]),
+        LinkAction::Heal if route_is_of_one(route) => any([server::Command::Reconnect]),
+        LinkAction::Heal => any::<Command, 2>([stage::Command::Cut.into(), world::Command::Heal.into()]),
+        _ => any([dial()]),
+    }
+}
+
+fn of_message(action: MessageAction) -> Vec<&'static str> {
+    any([match action {
+        MessageAction::Delay(_) => message::Command::DELAY,
+        action => message::Command::Do(action),
+    }])
+}
+
+fn of_setting(setting: Setting) -> Vec<&'static str> {
+    match setting {
+        Setting::Backtracking(_)
+        | Setting::NoOp(_)
+        | Setting::PreVote(_)
+        | Setting::CheckQuorum(_)
+        | Setting::LeaderStickiness(_)
+        | Setting::Sessions(_)
+        | Setting::MaxSessions(_)
+        | Setting::LeaseReads(_)
+        | Setting::ClockDriftBound(_) => any([world::Command::Switch(setting)]),
+        Setting::Flaw(flaw, is_on) => any([evidence::Command::Switch(flaw, is_on)]),
+        Setting::LoadInterval(Some(_)) => any([world::Command::LoadOn.into(), dial()]),
+        Setting::LoadInterval(None) => any([world::Command::LoadOff.into(), dial()]),
+        _ => any([dial()]),
+    }
+}
+
+fn of_statement(statement: &Statement) -> Needs {
+    match statement {
+        Statement::Do(instruction) | Statement::Try(instruction) | Statement::ExpectRefused(instruction) => {
+            vec![of_instruction(instruction)]
+        }
+        // The server becomes a candidate, and messages to servers that must not vote are dropped.
+        Statement::Elect { .. } => vec![of_server(&ServerAction::Campaign), of_message(MessageAction::Drop)],
+        Statement::Wait(_) | Statement::Until { .. } | Statement::At { .. } => {
+            vec![any([time::Command::Play])]
+        }
+        Statement::Say(_)
+        | Statement::Expect(_)
+        | Statement::Never(_)
+        | Statement::Goal(_)
+        | Statement::Solution
+        | Statement::Quiz(_)
+        | Statement::Repeat(_)
+        | Statement::End => Vec::new(),
+    }
+}
+
+/// There is no wildcard, so that a new kind of statement can't bypass the locks.
+fn of_instruction(instruction: &Instruction) -> Vec<&'static str> {
+    use cluster::Command::*;
+    match instruction {
+        Instruction::Servers(action, _) => of_server(action),
+        Instruction::SpreadTimers => any([SpreadTimers]),
+        Instruction::LineUpTimers => any([LineUpTimers]),
+        Instruction::Links(action, route) => of_links(*action, *route),
+        Instruction::Partition(_) => any([stage::Command::Part]),
+        Instruction::Message(action, _) => of_message(*action),
+        Instruction::Intercept(_, Interception::Drop) => of_message(MessageAction::Drop),
+        Instruction::Intercept(_, Interception::Hold) => of_message(MessageAction::Hold),
+        Instruction::Intercept(_, Interception::Delay(length)) => of_message(MessageAction::Delay(*length)),
+        Instruction::StopIntercepting(_) => any([EndRule(MessagePattern::default())]),
+        Instruction::Request { operation, .. } => of_operation(*operation),
+        Instruction::GiveUp(_) => any([GiveUp(World::VISITOR)]),
+        Instruction::Change { change: MemberChange::Add(_), .. } => any([AddVoter(S1), Promote(S1)]),
+        Instruction::Change { change: MemberChange::AddLearner(_), .. } => any([AddLearner(S1)]),
+        Instruction::Change { change: MemberChange::Remove(_), .. } => any([Remove(S1)]),
+        Instruction::Change { change: MemberChange::Demote(_), .. } => any([Demote(S1)]),
+        Instruction::Change { .. } => any([ReplaceVoters]),
+        Instruction::Transfer { .. } => {
+            any::<Command, 2>([server::Command::HandOver.into(), HandOver(S1).into()])
+        }
+        Instruction::FollowRaft => any([FollowRaft]),
+        Instruction::Set(setting) => of_setting(*setting),
+    }
+}
+
+fn is_one(servers: Servers) -> bool {
+    matches!(servers, Servers::Leader) || matches!(servers, Servers::These(these) if these.len() == 1)
+}
+
+fn route_is_of_one(Route { from, to, .. }: Route) -> bool {
+    is_one(from) && to == Servers::All || is_one(to) && from == Servers::All
+}
+
+fn route_is_all(Route { from, to, .. }: Route) -> bool {
+    from == Servers::All && to == Servers::All
+}

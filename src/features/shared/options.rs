@@ -1,0 +1,614 @@
+//! The settings from outside: the query of the page, or the attributes of the element.
+//!
+//! Parsing, error messages and the reference in `docs/embedding.md` all use the table [`ATTRIBUTES`].
+
+use homework::Number;
+use lessons::Lesson;
+use player::{Outset, Pin, Place, Player, Speed};
+use raft::Duration;
+use sim::Setup;
+
+use crate::features::shared::allowed::Allowed;
+use crate::features::shared::panels::Panels;
+use crate::link::SessionLink;
+use crate::text::{only_in_docs, short, unknown};
+
+/// The settings of a playground.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Options {
+    /// The lesson to open.
+    pub scenario: Option<&'static Lesson>,
+    /// The number of the student who does lessons as homework.
+    pub student: Option<Number>,
+    /// Their first answers in this lesson so far, as in the event `answer`.
+    pub answers: Option<String>,
+    /// The text of a scenario to open instead. It comes from the host page, never from a query.
+    pub text: Option<String>,
+    /// The fragment of a link with a session to open instead.
+    pub link: Option<String>,
+    /// The starting moment.
+    pub start: Option<Place>,
+    /// A fingerprint of the starting moment, from when the host page was written.
+    pub pin: Option<Pin>,
+    /// Whether playback starts automatically; by default only without a scenario.
+    pub autoplay: Option<bool>,
+    /// Whether it starts as a presentation.
+    pub present: bool,
+    /// The playback speed.
+    pub speed: Speed,
+    /// The seed; `None` for a random one.
+    pub seed: Option<u64>,
+    /// The number of servers.
+    pub servers: u8,
+    /// The interval between automatic requests; `None` for no such requests.
+    pub load: Option<Duration>,
+    /// The visible panels.
+    pub panels: Panels,
+    /// The controls that visitors may use.
+    pub controls: Allowed,
+    /// The theme.
+    pub theme: Theme,
+}
+
+impl Default for Options {
+    fn default() -> Options {
+        Options {
+            scenario: None,
+            student: None,
+            answers: None,
+            text: None,
+            link: None,
+            start: None,
+            pin: None,
+            autoplay: None,
+            present: false,
+            speed: Speed::default(),
+            seed: None,
+            servers: 5,
+            load: None,
+            panels: Panels::default(),
+            controls: Allowed::default(),
+            theme: Theme::default(),
+        }
+    }
+}
+
+/// The theme of a playground.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum Theme {
+    /// The same as the host page.
+    #[default]
+    Auto,
+    /// Light.
+    Light,
+    /// Dark.
+    Dark,
+}
+
+/// A setting: its name, its values and its effect.
+pub struct Attribute {
+    /// Its name, as an attribute and in a query.
+    pub name: &'static str,
+    /// The type of its value.
+    pub kind: &'static str,
+    /// The value if it is not set or invalid.
+    pub default: &'static str,
+    /// The valid values.
+    pub allowed: &'static str,
+    /// A description of one line.
+    pub help: &'static str,
+    set: fn(&mut Options, &str) -> Result<(), Wrong>,
+}
+
+/// Why a value is invalid; `None` for the general message, which lists the valid values.
+type Wrong = Option<String>;
+
+/// All settings, in the order of the reference.
+pub const ATTRIBUTES: [Attribute; 17] = [
+    Attribute {
+        name: "scenario",
+        kind: only_in_docs("name"),
+        default: "free play",
+        allowed: "the name of a lesson",
+        help: only_in_docs(
+            "The lesson to open. A lesson for beginners shows only the cluster and its text, unless you name panels. \
+             The attribute also takes the text of a scenario.",
+        ),
+        set: |options, value| set(&mut options.scenario, read_scenario(value).map(Some)),
+    },
+    Attribute {
+        name: "for",
+        kind: only_in_docs("text"),
+        default: "none",
+        allowed: "a number or a user name: letters, digits and - . _ @",
+        help: only_in_docs(
+            "A student's number. Each lesson opens as this student's own variant, and ends with a completion code. `seed` \
+             has no effect on it.",
+        ),
+        set: |options, value| set(&mut options.student, Number::typed(value).map(Some).ok_or(None)),
+    },
+    Attribute {
+        name: "answers",
+        kind: only_in_docs("text"),
+        default: "none",
+        allowed: "the answers from an `answer` event",
+        help: only_in_docs(
+            "With `for`: the student's first answers before the lesson was interrupted. They can't be changed any more.",
+        ),
+        set: |options, value| set(&mut options.answers, Ok(Some(value.to_owned()))),
+    },
+    Attribute {
+        name: "link",
+        kind: only_in_docs("text"),
+        default: "none",
+        allowed: "a link from the Share dialog, or the part after its #",
+        help: only_in_docs("The shared moment to open, instead of a lesson."),
+        set: |options, value| set(&mut options.link, read_link(value).map(Some)),
+    },
+    Attribute {
+        name: "start",
+        kind: only_in_docs("moment"),
+        default: "start",
+        allowed: "a moment such as 2.4s or 2400ms, a line of the scenario such as “line 12”, start or end",
+        help: only_in_docs("The starting moment. The playground starts paused there."),
+        set: |options, value| set(&mut options.start, Place::parse(value).map(Some).map_err(|_| None)),
+    },
+    Attribute {
+        name: "pin",
+        kind: only_in_docs("text"),
+        default: "none",
+        allowed: "a value from the Share dialog",
+        help: only_in_docs(
+            "A fingerprint of the starting moment. If a later version of Raft Playground gets a different \
+             result, the playground tells the visitor.",
+        ),
+        set: |options, value| set(&mut options.pin, Pin::parse(value).map(Some).map_err(Some)),
+    },
+    Attribute {
+        name: "autoplay",
+        kind: only_in_docs("boolean"),
+        default: "true in free play, false in a scenario or at a moment",
+        allowed: SWITCH,
+        help: only_in_docs("Whether playback starts automatically. A scenario plays from step to step."),
+        set: |options, value| set(&mut options.autoplay, read_switch(value, "autoplay").map(Some)),
+    },
+    Attribute {
+        name: "paused",
+        kind: only_in_docs("boolean"),
+        default: "false",
+        allowed: SWITCH,
+        help: only_in_docs("The older name for autoplay=\"false\"."),
+        set: |options, value| {
+            let is_paused = read_switch(value, "paused")?;
+            options.autoplay = if is_paused { Some(false) } else { options.autoplay };
+            Ok(())
+        },
+    },
+    Attribute {
+        name: "present",
+        kind: only_in_docs("boolean"),
+        default: "false",
+        allowed: SWITCH,
+        help: only_in_docs(
+            "Whether it starts as a presentation for a projector. After the last step of a lesson, it opens the next one. If \
+             `play-lesson` is locked, your page opens another one at the event `next`.",
+        ),
+        set: |options, value| set(&mut options.present, read_switch(value, "present")),
+    },
+    Attribute {
+        name: "speed",
+        kind: only_in_docs("ratio"),
+        default: "1/50",
+        allowed: "one of 10, 5, 2, 1, 1/2, 1/5, 1/10, 1/20, 1/50, 1/100, 1/200, 1/500, 1/1000",
+        help: only_in_docs("The playback speed: virtual time relative to wall-clock time."),
+        set: |options, value| set(&mut options.speed, Speed::parse(value).ok_or(None)),
+    },
+    Attribute {
+        name: "seed",
+        kind: only_in_docs("number"),
+        default: "random",
+        allowed: "a whole number from 0 to 18446744073709551615",
+        help: only_in_docs("The seed. The same seed always gives the same run."),
+        set: |options, value| set(&mut options.seed, value.parse().map(Some).map_err(|_| None)),
+    },
+    Attribute {
+        name: "servers",
+        kind: only_in_docs("number"),
+        default: "5",
+        allowed: "1 to 9",
+        help: only_in_docs("The number of servers in free play."),
+        set: |options, value| {
+            let servers = value.parse().ok().filter(|servers| (1..=Setup::MAX_SERVERS).contains(servers));
+            set(&mut options.servers, servers.ok_or(None))
+        },
+    },
+    Attribute {
+        name: "load",
+        kind: only_in_docs("time"),
+        default: "0",
+        allowed: "an interval from 100ms to 60s, or 0 for no requests",
+        help: only_in_docs("The interval between automatic requests in free play."),
+        set: |options, value| set(&mut options.load, read_load(value).ok_or(None)),
+    },
+    Attribute {
+        name: "panels",
+        kind: only_in_docs("names"),
+        default: "all",
+        allowed: "all, none, or names of panels, each with a - before it to hide it",
+        help: only_in_docs("The visible panels. The first one in the list is open."),
+        set: |options, value| keep(&mut options.panels, Panels::read(value)),
+    },
+    Attribute {
+        name: "controls",
+        kind: only_in_docs("names"),
+        default: "all",
+        allowed: "all, none, or ids and groups of controls, each with a - before it to lock it",
+        help: only_in_docs(
+            "The controls that visitors may use. Locked controls are not shown and cannot be used in any \
+             other way.",
+        ),
+        set: |options, value| keep(&mut options.controls, Allowed::read(value)),
+    },
+    Attribute {
+        name: "theme",
+        kind: only_in_docs("name"),
+        default: "auto",
+        allowed: "auto, light or dark",
+        help: only_in_docs("The theme; auto is the theme of the host page."),
+        set: |options, value| set(&mut options.theme, Theme::named(value).ok_or(None)),
+    },
+    Attribute {
+        name: "lang",
+        kind: only_in_docs("language"),
+        default: "en",
+        allowed: "en, the only language so far",
+        help: only_in_docs("The language of the playground."),
+        set: |_, value| {
+            let language = value.split('-').next().unwrap_or_default();
+            if language.eq_ignore_ascii_case("en") { Ok(()) } else { Err(None) }
+        },
+    },
+];
+
+const SWITCH: &str = "true or false";
+/// An address can be long, but the list of its errors should not be.
+const MOST_NOTICES: usize = 5;
+/// With a shorter interval a client could not keep up, because it waits for each answer.
+const SHORTEST_LOAD_MS: u64 = 100;
+const LONGEST_LOAD_MS: u64 = 60_000;
+
+/// A page that stays open overnight must not grow, so logs and checks are compacted.
+const COMPACT_AFTER: Option<u32> = Some(250);
+
+impl Options {
+    /// The names of all settings, which are also the attributes of the element.
+    pub const NAMES: [&str; ATTRIBUTES.len()] = {
+        let mut names = [""; ATTRIBUTES.len()];
+        let mut place = 0;
+        while place < names.len() {
+            names[place] = ATTRIBUTES[place].name;
+            place += 1;
+        }
+        names
+    };
+
+    /// A player with the run that these settings open, and a notice for each wrong one. False if their text can't be opened.
+    pub(crate) fn player(&self, seed: u64, wrong: Vec<String>) -> (Player, bool) {
+        let (servers, load_interval) = (self.servers, self.load);
+        let mut player = Player::new(Setup {
+            servers,
+            seed,
+            load_interval,
+            compact_after: COMPACT_AFTER,
+            ..Setup::default()
+        });
+        player.set_speed(self.speed);
+        player.set_playing(self.autoplay.unwrap_or(true));
+        player.presents = self.present;
+        player.enroll(self.student.clone(), self.answers.clone());
+        self.panels.fit(&mut player);
+        let is_open = self.text.as_ref().is_none_or(|text| player.open_given(text));
+        if let (None, Some(lesson)) = (&self.text, self.scenario) {
+            player.open_lesson(lesson);
+        }
+        self.panels.fit(&mut player);
+        if let Some(seed) = self.seed.filter(|_| player.has_scenario() && player.student().is_none()) {
+            player.start(seed);
+        }
+        wrong.into_iter().for_each(|notice| player.warn(notice));
+        let start = Outset { place: self.start, pin: self.pin, plays: self.autoplay == Some(true) };
+        // A link still has to be unpacked.
+        if self.link.is_some() {
+            player.start_session_at(start)
+        } else {
+            player.start_at(start)
+        }
+        (player, is_open)
+    }
+
+    /// Parses a query such as `seed=42&servers=5&speed=1/50&load=250ms&paused`.
+    ///
+    /// It never fails: invalid settings keep their defaults, and the second part of the result has a message for the
+    /// visitor about each of them.
+    pub fn parse(query: &str) -> (Options, Vec<String>) {
+        let mut options = Options::default();
+        let mut notices = Vec::new();
+        for pair in query.trim_start_matches('?').split('&').filter(|pair| !pair.is_empty()) {
+            let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
+            if let Err(notice) = options.set(&decode(name), decode(value).trim()) {
+                notices.push(notice);
+            }
+        }
+        if MOST_NOTICES < notices.len() {
+            let more = notices.len() - MOST_NOTICES;
+            notices.truncate(MOST_NOTICES);
+            notices.push(format!("{more} more settings are invalid"));
+        }
+        (options, notices)
+    }
+
+    fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
+        let setting = ATTRIBUTES.iter().find(|setting| setting.name == name).ok_or_else(|| {
+            let choice = format!(". Use one of {}", Options::NAMES.join(", "));
+            unknown(name, "not a setting", &Options::NAMES, &choice)
+        })?;
+        (setting.set)(self, value).map_err(|wrong| {
+            let Attribute { default, allowed, .. } = setting;
+            let wrong = wrong.unwrap_or_else(|| format!("choose {allowed}; using {default}"));
+            format!("{name}={}: {wrong}", short(value))
+        })
+    }
+}
+
+impl Theme {
+    /// All of them.
+    pub const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
+
+    /// Its name; `None` for the theme of the host page.
+    pub fn name(self) -> Option<&'static str> {
+        match self {
+            Theme::Auto => None,
+            Theme::Light => Some("light"),
+            Theme::Dark => Some("dark"),
+        }
+    }
+
+    fn named(name: &str) -> Option<Theme> {
+        Theme::ALL.into_iter().find(|theme| theme.name().unwrap_or("auto") == name)
+    }
+}
+
+fn set<T>(place: &mut T, value: Result<T, Wrong>) -> Result<(), Wrong> {
+    *place = value?;
+    Ok(())
+}
+
+/// Uses the valid part of a list, whatever else is in it.
+fn keep<T>(place: &mut T, (list, result): (T, Result<(), Wrong>)) -> Result<(), Wrong> {
+    *place = list;
+    result
+}
+
+fn read_scenario(value: &str) -> Result<&'static Lesson, Wrong> {
+    Lesson::named(value)
+        .or_else(|| Lesson::cut_short(value))
+        .ok_or_else(|| Some(lessons::no_such(&short(value))))
+}
+
+fn read_link(value: &str) -> Result<String, Wrong> {
+    let fragment = value.rsplit('#').next().unwrap_or_default();
+    match SessionLink::read(fragment) {
+        Some(Ok(_)) => Ok(fragment.to_owned()),
+        Some(Err(error)) => Err(Some(error.to_string())),
+        None => Err(None),
+    }
+}
+
+/// In HTML, the name of an attribute alone, or repeated as its value, means true.
+fn read_switch(value: &str, name: &str) -> Result<bool, Wrong> {
+    match value {
+        "" | "1" | "true" | "yes" => Ok(true),
+        "0" | "false" | "no" => Ok(false),
+        value if value == name => Ok(true),
+        _ => Err(None),
+    }
+}
+
+fn read_load(value: &str) -> Option<Option<Duration>> {
+    if matches!(value, "0" | "0ms" | "0s" | "none" | "off") {
+        return Some(None);
+    }
+    let (number, unit_ms) = match (value.strip_suffix("ms"), value.strip_suffix('s')) {
+        (Some(number), _) => (number.trim_end(), 1),
+        (None, Some(number)) => (number.trim_end(), 1_000),
+        (None, None) => (value, 1),
+    };
+    let millis = number.parse::<u64>().ok()?.checked_mul(unit_ms)?;
+    (SHORTEST_LOAD_MS..=LONGEST_LOAD_MS).contains(&millis).then(|| Some(Duration::from_millis(millis)))
+}
+
+/// Decodes percent-encoding. Invalid sequences stay as they are.
+fn decode(text: &str) -> String {
+    let mut bytes = Vec::with_capacity(text.len());
+    let mut rest = text.as_bytes();
+    while let [first, tail @ ..] = rest {
+        let decoded = match (first, tail) {
+            (b'%', [high, low, ..]) => hex(*high).zip(hex(*low)).map(|(high, low)| high << 4 | low),
+            _ => None,
+        };
+        rest = if decoded.is_some() { &tail[2..] } else { tail };
+        bytes.push(decoded.unwrap_or(if *first == b'+' { b' ' } else { *first }));
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
+}
+
+fn hex(digit: u8) -> Option<u8> {
+    char::from(digit).to_digit(16).map(|value| value as u8)
+}
+
+#[cfg(test)]
+mod tests {
+    use raft::Time;
+
+    use super::*;
+
+    fn options(query: &str) -> Options {
+        let (options, notices) = Options::parse(query);
+        assert_eq!(notices, [""; 0], "{query}");
+        options
+    }
+
+    #[test]
+    fn every_setting_is_parsed() {
+        let check = |query: &str, expected: Options| assert_eq!(options(query), expected, "{query}");
+        let default = Options::default;
+        let load = |millis| Some(Duration::from_millis(millis));
+        check("", default());
+        check("?", default());
+        check("&&", default());
+        check("seed=42", Options { seed: Some(42), ..default() });
+        check("?seed=18446744073709551615", Options { seed: Some(u64::MAX), ..default() });
+        check("servers=1", Options { servers: 1, ..default() });
+        check("servers=%39", Options { servers: 9, ..default() });
+        check("speed=1/1000", Options { speed: Speed::parse("1/1000").unwrap(), ..default() });
+        check("speed=1%2F20", Options { speed: Speed::parse("1/20").unwrap(), ..default() });
+        check("load=250", Options { load: load(250), ..default() });
+        check("load=250ms", Options { load: load(250), ..default() });
+        check("load=+2+s", Options { load: load(2_000), ..default() });
+        check("load=250&load=0", default());
+        let still = || Options { autoplay: Some(false), ..default() };
+        check("paused", still());
+        check("paused=", still());
+        check("paused=true", still());
+        check("paused=paused", still());
+        check("paused=no", default());
+        check("autoplay=false", still());
+        check("autoplay", Options { autoplay: Some(true), ..default() });
+        check("autoplay=autoplay&paused=no", Options { autoplay: Some(true), ..default() });
+        check("theme=dark", Options { theme: Theme::Dark, ..default() });
+        check("theme=auto", default());
+        check("lang=en", default());
+        check("lang=en-GB", default());
+        check("start=2.4s", Options { start: Some(Place::At(Time::from_micros(2_400_000))), ..default() });
+        check("start=line+12", Options { start: Some(Place::Line(12)), ..default() });
+        let pin = "1-000000000000001f-S3-t2-c5-e120";
+        check(&format!("pin={pin}"), Options { pin: Some(Pin::parse(pin).unwrap()), ..default() });
+        let link = || Some("r1t.cmFmdA".to_owned());
+        check("for=s-0042", Options { student: Number::read("s-0042"), ..default() });
+        check("link=r1t.cmFmdA", Options { link: link(), ..default() });
+        check("link=https%3A%2F%2Fexample.org%2F%23r1t.cmFmdA", Options { link: link(), ..default() });
+        let all = "seed=7&servers=3&speed=1&load=1s&paused";
+        let speed = Speed::parse("1").unwrap();
+        let seven = Options { seed: Some(7), servers: 3, speed, load: load(1_000), ..still() };
+        check(all, seven);
+        check("scenario=basics-3-lea", Options { scenario: Lesson::named("basics-3-leader"), ..default() });
+        check("scenario=log-figure-8", Options { scenario: Lesson::named("log-figure-8"), ..default() });
+    }
+
+    #[test]
+    fn invalid_settings_are_reported_and_the_others_are_used() {
+        let check = |query: &str, expected: &[&str]| {
+            let (options, notices) = Options::parse(query);
+            assert_eq!(notices, expected, "{query}");
+            assert_eq!(options, Options::default(), "{query}");
+        };
+        check("speeed=1", &["“speeed” is not a setting. Did you mean “speed”?"]);
+        check("Seed=1", &["“Seed” is not a setting. Did you mean “seed”?"]);
+        check(
+            "utm_source=x",
+            &[
+                "“utm_source” is not a setting. Use one of scenario, for, answers, link, start, pin, autoplay, \
+                paused, present, speed, seed, servers, load, panels, controls, theme, lang",
+            ],
+        );
+        check("servers=12", &["servers=12: choose 1 to 9; using 5"]);
+        check("servers=0", &["servers=0: choose 1 to 9; using 5"]);
+        check("servers=five", &["servers=five: choose 1 to 9; using 5"]);
+        check(
+            "speed=3",
+            &[
+                "speed=3: choose one of 10, 5, 2, 1, 1/2, 1/5, 1/10, 1/20, 1/50, 1/100, 1/200, 1/500, 1/1000; using 1/50",
+            ],
+        );
+        check("seed=-1", &["seed=-1: choose a whole number from 0 to 18446744073709551615; using random"]);
+        let load = "choose an interval from 100ms to 60s, or 0 for no requests; using 0";
+        check(
+            "for=Ada+L",
+            &["for=Ada L: choose a number or a user name: letters, digits and - . _ @; using none"],
+        );
+        check("load=99", &[&format!("load=99: {load}")]);
+        check("load=18446744073709551615s", &[&format!("load=18446744073709551615s: {load}")]);
+        check(
+            "scenario=log-figur-8",
+            &["scenario=log-figur-8: there is no lesson “log-figur-8”. Did you mean “log-figure-8”?"],
+        );
+        check("scenario=", &["scenario=: there is no lesson “”. Choose one such as “basics-1-crash”"]);
+        let (long, start) = ("x".repeat(99), "x".repeat(40));
+        check(
+            &format!("scenario={long}"),
+            &[&format!(
+                "scenario={start}…: there is no lesson “{start}…”. Choose one such as “basics-1-crash”"
+            )],
+        );
+        check("paused=maybe", &["paused=maybe: choose true or false; using false"]);
+        check("paused=autoplay", &["paused=autoplay: choose true or false; using false"]);
+        check("theme=Dark", &["theme=Dark: choose auto, light or dark; using auto"]);
+        check("lang=de", &["lang=de: choose en, the only language so far; using en"]);
+        check(
+            "start=soon",
+            &["start=soon: choose a moment such as 2.4s or 2400ms, a line of the scenario such as \
+                “line 12”, start or end; using start"],
+        );
+        check("pin=1-x", &["pin=1-x: it is damaged. Copy it again"]);
+        check(
+            "link=x",
+            &["link=x: choose a link from the Share dialog, or the part after its #; using none"],
+        );
+        check(
+            "link=r9z.AAAA",
+            &[
+                "link=r9z.AAAA: it is from a different version of Raft Playground: its format is 9, but this page reads format 1. \
+                Open it where it was created",
+            ],
+        );
+        check("panels=tapee", &["panels=tapee: “tapee” is unknown. Did you mean “tape”?"]);
+        check("controls=-crassh", &["controls=-crassh: “crassh” is unknown. Did you mean “crash”?"]);
+    }
+
+    #[test]
+    fn the_table_matches_the_parser() {
+        let of = |name| ATTRIBUTES.iter().find(|setting| setting.name == name).expect(name);
+        let speeds = Speed::ALL.map(|speed| speed.to_string()).join(", ");
+        assert_eq!(of("speed").allowed, format!("one of {speeds}"));
+        assert_eq!(of("speed").default, Speed::default().to_string());
+        assert_eq!(of("seed").allowed, format!("a whole number from 0 to {}", u64::MAX));
+        assert_eq!(of("servers").allowed, format!("1 to {}", Setup::MAX_SERVERS));
+        for name in ["speed", "servers", "load", "panels", "controls", "theme", "lang", "paused"] {
+            let query = format!("{name}={}", of(name).default);
+            assert_eq!(Options::parse(&query), (Options::default(), Vec::new()), "{query}");
+        }
+        for (place, setting) in ATTRIBUTES.iter().enumerate() {
+            assert!(ATTRIBUTES[..place].iter().all(|other| other.name != setting.name), "{}", setting.name);
+            assert!(!setting.help.is_empty() && !setting.kind.is_empty(), "{}", setting.name);
+        }
+    }
+
+    #[test]
+    fn broken_encodings_and_endless_queries_are_survived() {
+        let check = |query: &str, notices| assert_eq!(Options::parse(query).1.len(), notices, "{query}");
+        check("%", 1);
+        check("%zz=%", 1);
+        check("%ff%fe=%c3", 1);
+        check("seed=%", 1);
+        check("=&==&=1", 3);
+        check(&"x&".repeat(100_000), MOST_NOTICES + 1);
+        let (_, notices) = Options::parse(&"ü".repeat(100_000));
+        assert!(notices[0].len() < 300, "a long name is quoted in part");
+    }
+
+    #[test]
+    fn an_invalid_setting_does_not_affect_the_others() {
+        let (options, notices) = Options::parse("servers=99&seed=5&color=red");
+        assert_eq!((options.servers, options.seed, notices.len()), (5, Some(5), 2));
+    }
+}

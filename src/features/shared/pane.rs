@@ -1,0 +1,80 @@
+//! What a part of the page says about being drawn. `page::Drawings` draws it again when it has changed.
+
+use player::{ANSWER_FIRST, Player};
+use yew::{Callback, Html, html};
+
+use super::room::Hall;
+use crate::control::Control;
+use crate::features::Command;
+use crate::ui::Drawn;
+
+/// A part of the page that is too expensive to draw in every frame.
+#[derive(Clone, Copy)]
+pub(crate) struct Pane {
+    /// What changes it during playback.
+    pub(crate) follows: Follows,
+    /// Whether it would give away the answer to the open question.
+    pub(crate) gives_away: fn(&Player) -> bool,
+    pub(crate) draw: fn(&Hall, &Callback<Command>) -> Drawing,
+}
+
+/// What a pane depends on during playback.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Follows {
+    /// The time itself.
+    Time,
+    /// Each event.
+    Events,
+    /// Actions, the lines of the scenario, and whether there is an entry, which some settings depend on.
+    Actions,
+}
+
+/// A pane as it was drawn some time ago.
+pub(crate) enum Drawing {
+    Still(Drawn),
+    Moving(Box<dyn Backdrop>),
+}
+
+/// The expensive part of a drawing on which something moves in every frame.
+pub(crate) trait Backdrop {
+    /// Whether the current moment can be shown on it. Otherwise it is drawn again at once.
+    fn fits(&self, hall: &Hall) -> bool;
+
+    fn show(&self, hall: &Hall, on: &Callback<Command>) -> Html;
+}
+
+impl Pane {
+    /// A pane that gives nothing away.
+    pub(crate) const fn new(follows: Follows, draw: fn(&Hall, &Callback<Command>) -> Drawing) -> Pane {
+        Pane { follows, gives_away: |_| false, draw }
+    }
+
+    /// It is hidden as long as this holds.
+    pub(crate) const fn unless(self, gives_away: fn(&Player) -> bool) -> Pane {
+        Pane { gives_away, ..self }
+    }
+}
+
+impl From<Html> for Drawing {
+    fn from(html: Html) -> Drawing {
+        Drawing::Still(Drawn::new(html))
+    }
+}
+
+/// In place of what would give away the answer to a question.
+pub(crate) fn answer_first() -> Html {
+    html! { <p class="answer-first">{ ANSWER_FIRST }{ "." }</p> }
+}
+
+/// What a feature says about its panel beside the stage.
+pub(crate) struct PanelEntry {
+    /// Its name in settings and in a session.
+    pub(crate) name: &'static str,
+    /// What it shows, for the reference and the Embed dialog.
+    pub(crate) shows: &'static str,
+    /// The button of its tab.
+    pub(crate) control: Control,
+    /// Whether it needs the space of the logs (`www/panels.css`).
+    pub(crate) is_wide: bool,
+    pub(crate) pane: Pane,
+}

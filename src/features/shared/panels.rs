@@ -1,0 +1,200 @@
+//! The visible panels around the stage. The stage itself is always visible.
+
+use lessons::Lesson;
+use player::{Player, Scene};
+
+use super::lists;
+use crate::features::Tab;
+
+/// A part of the page around the stage.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Panel {
+    /// Title, guarantees, sharing and help.
+    Header,
+    /// The caption above the stage.
+    Caption,
+    /// The card of the selection.
+    Card,
+    /// One of the panels beside the stage.
+    Tab(Tab),
+    /// Play, pause, steps and speed.
+    Transport,
+    /// The timeline.
+    Tape,
+}
+
+impl Tab {
+    /// Its name in settings and in a session.
+    pub fn name(self) -> &'static str {
+        self.entry().name
+    }
+}
+
+#[expect(clippy::derivable_impls, reason = "the list of features doesn't say which panel is open first")]
+impl Default for Tab {
+    fn default() -> Tab {
+        Tab::Why
+    }
+}
+
+/// The visible panels.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Panels {
+    /// A bit for each, in the order of [`Panels::ALL`].
+    shown: u32,
+    /// The panel beside the stage that is open first.
+    first: Option<Tab>,
+}
+
+impl Default for Panels {
+    /// All of them.
+    fn default() -> Panels {
+        Panels { shown: u32::MAX, first: None }
+    }
+}
+
+impl Panels {
+    /// All panels with their names and what they show, in the order of the page.
+    pub const ALL: [(&str, Panel, &str); Tab::ALL.len() + 5] = {
+        let mut all = [("tape", Panel::Tape, "timeline and branches"); Tab::ALL.len() + 5];
+        all[0] = ("header", Panel::Header, "title of the run, guarantees, sharing and help");
+        all[1] = ("caption", Panel::Caption, "latest event, or the current step of a lesson");
+        all[2] = ("card", Panel::Card, "selected server or message, with its actions");
+        let mut place = 3;
+        while place < 3 + Tab::ALL.len() {
+            let tab = Tab::ALL[place - 3];
+            all[place] = (tab.entry().name, Panel::Tab(tab), tab.entry().shows);
+            place += 1;
+        }
+        all[place] = ("transport", Panel::Transport, "play, steps, speed and current time");
+        all
+    };
+
+    /// Tells a player what is visible. Wherever a lesson for beginners opens, it has little around it, unless the host page
+    /// names panels.
+    pub(crate) fn fit(self, player: &mut Player) {
+        player.shows_steps = self.shows(Panel::Caption);
+        if self == Panels::default() && player.current_lesson().is_some_and(Lesson::is_basic) {
+            player.scene = Scene::Simple;
+        }
+    }
+
+    /// Parses `all`, `none`, the names of visible panels, or the names of hidden ones, each with a `-`.
+    ///
+    /// # Errors
+    ///
+    /// The first unknown name. The others are used.
+    pub(super) fn read(text: &str) -> (Panels, Result<(), Option<String>>) {
+        let names = Panels::ALL.map(|(name, ..)| name);
+        // The stage can be the only visible part, so it has a name, too.
+        let known: Vec<&str> = names.into_iter().chain(["stage"]).collect();
+        let mut panels = Panels::default();
+        let otherwise = format!(": choose from all, none, stage, {}", names.join(", "));
+        let result = lists::read(text, &known, &otherwise, |meant, is_shown| {
+            let bits = meant.map_or(u32::MAX, |place| 1 << place);
+            panels.shown = if is_shown { panels.shown | bits } else { panels.shown & !bits };
+            if is_shown && let Some((_, Panel::Tab(tab), _)) = meant.and_then(|place| Panels::ALL.get(place))
+            {
+                panels.first = panels.first.or(Some(*tab));
+            }
+        });
+        (panels, result)
+    }
+
+    /// These panels, without those that are hidden.
+    pub fn only(self, panels: &[Panel]) -> Panels {
+        let wanted = (0..).zip(Panels::ALL).filter(|(_, (_, panel, _))| panels.contains(panel));
+        let wanted: u32 = wanted.map(|(place, _)| 1 << place).sum();
+        Panels { shown: self.shown & wanted, ..self }
+    }
+
+    /// Whether a panel is visible.
+    pub fn shows(self, panel: Panel) -> bool {
+        self.shows_first(|(_, known, _)| *known == panel)
+    }
+
+    /// The same for a name.
+    pub fn has(self, name: &str) -> bool {
+        self.shows_first(|(known, ..)| *known == name)
+    }
+
+    fn shows_first(self, is_it: impl Fn(&(&str, Panel, &str)) -> bool) -> bool {
+        Panels::ALL.iter().position(is_it).is_some_and(|place| self.shown & 1 << place != 0)
+    }
+
+    /// The panel beside the stage that is open first: the first one in the list, or the default one if it
+    /// is visible. There is nothing to compare at the start.
+    pub fn first_tab(self) -> Tab {
+        let first = self.first.filter(|tab| *tab != Tab::Compare && self.shows(Panel::Tab(*tab)));
+        first.unwrap_or_else(|| self.usual(|tab| tab != Tab::Compare))
+    }
+
+    /// The panel below the logs until the visitor opens another one; the logs if there is none.
+    pub fn below_logs(self) -> Tab {
+        self.usual(|tab| tab != Tab::Logs && tab != Tab::Compare)
+    }
+
+    fn usual(self, fits: impl Fn(Tab) -> bool) -> Tab {
+        let fits = |tab: &Tab| self.shows(Panel::Tab(*tab)) && fits(*tab);
+        let usual = Some(Tab::default()).filter(fits);
+        usual.or_else(|| Tab::ALL.iter().copied().find(fits)).unwrap_or(Tab::Logs)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shown(panels: Panels) -> Vec<&'static str> {
+        let shown = Panels::ALL.into_iter().filter(|(_, panel, _)| panels.shows(*panel));
+        shown.map(|(name, ..)| name).collect()
+    }
+
+    #[test]
+    fn names_select_the_visible_panels_and_the_first_is_open() {
+        let all = Panels::ALL.map(|(name, ..)| name);
+        let check = |text, expected: &[&str], first: Tab| {
+            let (panels, result) = Panels::read(text);
+            assert_eq!(result, Ok(()), "{text}");
+            assert_eq!(shown(panels), expected, "{text}");
+            assert_eq!(panels.first_tab(), first, "{text}");
+        };
+        check("", &all, Tab::Why);
+        check("all", &all, Tab::Why);
+        check("none", &[], Tab::Logs);
+        check("stage", &[], Tab::Logs);
+        check("transport", &["transport"], Tab::Logs);
+        check("-tape -header", &all[1..15], Tab::Why);
+        check("space-time, why", &["why", "space-time"], Tab::SpaceTime);
+        check("all world", &all, Tab::World);
+        check("all compare", &all, Tab::Why);
+        check("compare", &["compare"], Tab::Logs);
+        check("-why -logs", &[&all[..3], &all[5..]].concat(), Tab::WhyNot);
+        check("why -why logs", &["logs"], Tab::Logs);
+    }
+
+    #[test]
+    fn the_default_panel_is_open_below_the_logs_if_it_is_visible() {
+        let check = |text, expected| assert_eq!(Panels::read(text).0.below_logs(), expected, "{text}");
+        check("all", Tab::Why);
+        check("logs clients", Tab::Clients);
+        check("logs", Tab::Logs);
+        check("logs compare", Tab::Logs);
+    }
+
+    #[test]
+    fn an_unknown_name_is_reported_and_the_others_are_used() {
+        let (panels, result) = Panels::read("transprot tape");
+        assert_eq!(result, Err(Some("“transprot” is unknown. Did you mean “transport”?".to_owned())));
+        assert_eq!(shown(panels), ["tape"]);
+        let (_, result) = Panels::read("everything");
+        assert_eq!(
+            result,
+            Err(Some(
+                "“everything” is unknown: choose from all, none, stage, header, caption, card, logs, why, \
+                 why-not, figure-2, space-time, clients, world, cluster, scenario, experiments, compare, transport, tape"
+                    .to_owned()
+            ))
+        );
+    }
+}

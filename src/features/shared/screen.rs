@@ -1,0 +1,204 @@
+//! How the player is shown, and what features ask of the page.
+
+use std::collections::VecDeque;
+
+use experiment::SessionError;
+use player::{Cue, Notice, Player, Scene};
+
+use super::allowed::Allowed;
+use super::filter::Filter;
+use super::pace::Pace;
+use super::panels::{Panel, Panels};
+use crate::effect::{Effect, Focus};
+use crate::features::{Command, Tab};
+
+/// What several features must know, and the player doesn't: it has no panels and no browser.
+#[derive(Default)]
+pub struct Screen {
+    /// The panels that the host page shows.
+    pub panels: Panels,
+    /// The open panel beside the stage.
+    pub tab: Tab,
+    /// The controls that are not locked.
+    pub allowed: Allowed,
+    /// The address of the page that links lead to.
+    pub address: String,
+    /// Whether the playground may change the address of its page.
+    pub has_address: bool,
+    /// Whether messages jump instead of moving smoothly.
+    pub reduced_motion: bool,
+    /// Whether it was tried to fill the screen, which needs a key or a click.
+    pub(crate) has_filled: bool,
+    /// Whether the browser is unpacking a link.
+    pub(crate) is_unpacking: bool,
+    /// Whether nothing may say what is wrong with the servers, because the visitor wants to find out.
+    pub(crate) keeps_secret: bool,
+    /// Which events are listed.
+    pub(crate) filter: Filter,
+    /// Steady playback, which the browser can continue by itself.
+    pub(crate) pace: Option<Pace>,
+    /// The name of the open dialog, and the number of notices before it.
+    dialog: Option<(&'static str, u64)>,
+    /// The side effects that the app is to carry out.
+    pub(crate) effects: Vec<Effect>,
+    /// What the latest command may have changed.
+    pub(crate) redraw: Redraw,
+    /// Whether a preference has changed.
+    pub(crate) has_new_habit: bool,
+    /// The commands that follow this one.
+    pub(in crate::features) next: VecDeque<Command>,
+}
+
+/// What a command may have changed.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub(crate) enum Redraw {
+    /// Anything. The result of an action must be visible at once.
+    #[default]
+    All,
+    /// Only the open panel.
+    Panel,
+    /// Only what playback changes in this much wall-clock time.
+    Played(u64),
+    /// Nothing before the next frame.
+    Nothing,
+}
+
+impl Screen {
+    /// Runs another feature's command after this one. It needs no control of its own.
+    pub(crate) fn then(&mut self, command: impl Into<Command>) {
+        self.next.push_back(command.into());
+    }
+
+    /// Moves the focus after the next rendering.
+    pub(crate) fn focus(&mut self, focus: Focus) {
+        self.effects.push(Effect::Focus(focus));
+    }
+
+    pub(in crate::features) fn hear(&mut self, cue: &Cue, player: &Player) {
+        match cue {
+            Cue::RunBegan => (self.filter.rule, self.is_unpacking) = (None, false),
+            Cue::Chose if self.tab == Tab::Scenario => self.tab = self.panels.first_tab(),
+            Cue::Reopened(source, view) => self.view_as(view, source.is_again()),
+            Cue::Answered(order, answer) => self.effects.push(Effect::Answer(*order, answer.clone())),
+            Cue::Learned => self.remember_progress(player),
+            _ => {}
+        }
+    }
+
+    pub(crate) fn remember_progress(&mut self, player: &Player) {
+        self.effects.push(Effect::RememberProgress(player.progress.text()));
+    }
+
+    // ── Panels ──
+
+    /// The panels that are visible now.
+    pub fn visible(&self, player: &Player) -> Panels {
+        let logs = Panel::Tab(Tab::Logs);
+        match player.scene {
+            _ if player.presents => self.panels.only(&[Panel::Caption, logs]),
+            Scene::Full => self.panels,
+            Scene::Simple if !player.is_plain() => self.panels.only(&[Panel::Caption, Panel::Card, logs]),
+            _ => self.panels.only(&[Panel::Caption]),
+        }
+    }
+
+    /// The open panel below the logs. On narrow screens it may be the logs.
+    pub fn open_panel(&self) -> Tab {
+        if self.tab == Tab::Logs { self.panels.below_logs() } else { self.tab }
+    }
+
+    /// Whether a panel is open.
+    pub fn is_open(&self, tab: Tab) -> bool {
+        self.open_panel() == tab
+    }
+
+    /// Opens a panel beside the stage, unless it is hidden.
+    pub(crate) fn open_tab(&mut self, tab: Tab) {
+        if self.panels.shows(Panel::Tab(tab)) {
+            self.tab = tab;
+        }
+    }
+
+    /// The same, if it isn't opened by its tab. It gets the focus, so that a screen reader announces it.
+    pub(crate) fn enter_tab(&mut self, tab: Tab) {
+        let before = self.open_panel();
+        self.open_tab(tab);
+        if self.open_panel() != before {
+            self.focus(Focus::Panel);
+        }
+    }
+
+    /// Whether the visitor can see a text and the errors in it.
+    pub(crate) fn can_edit(&self) -> bool {
+        self.panels.shows(Panel::Tab(Tab::Scenario)) && self.allowed.allows("show-text")
+    }
+
+    // ── Dialogs ──
+
+    /// Whether a dialog is open. Nothing behind it can be used.
+    pub fn has_any_dialog(&self) -> bool {
+        self.dialog.is_some()
+    }
+
+    pub(crate) fn has_dialog(&self, name: &str) -> bool {
+        self.dialog.is_some_and(|(open, _)| open == name)
+    }
+
+    /// Opens a dialog instead of any other.
+    pub(crate) fn open_dialog(&mut self, name: &'static str, player: &Player) {
+        self.dialog = Some((name, player.notices.told()));
+        self.focus(Focus::Dialog);
+    }
+
+    /// Closes the open dialog with its notices, and returns the focus to where it was before.
+    pub(crate) fn close_dialog(&mut self, player: &mut Player) {
+        if let Some((_, told)) = self.dialog.take() {
+            player.notices.drop_since(told);
+            self.focus(Focus::Back);
+        }
+    }
+
+    /// Takes a dialog away that is about an earlier run.
+    pub(crate) fn forget_dialog(&mut self, name: &str) {
+        self.dialog.take_if(|(open, _)| *open == name);
+    }
+
+    /// The latest notice since the dialog was opened.
+    pub(crate) fn told_in_dialog<'a>(&self, player: &'a Player) -> Option<&'a Notice> {
+        player.notices.since(self.dialog?.1)
+    }
+
+    // ── Sessions ──
+
+    /// The session as text, for links, files and reloads.
+    ///
+    /// # Errors
+    ///
+    /// If the beginning of the run is no longer in memory.
+    pub fn session(&self, player: &Player) -> Result<String, SessionError> {
+        self.session_with(
+            vec![format!("tab {}", self.tab.name()), format!("speed {}", player.speed())],
+            player,
+        )
+    }
+
+    /// The same with other lines for the open panel and the speed.
+    pub(crate) fn session_with(
+        &self,
+        mut view: Vec<String>,
+        player: &Player,
+    ) -> Result<String, SessionError> {
+        view.extend(self.filter.routine.then(|| "routine".to_owned()));
+        player.session_with(view)
+    }
+
+    fn view_as(&mut self, view: &[String], is_again: bool) {
+        self.filter.routine = view.iter().any(|line| line.split(' ').next() == Some("routine"));
+        for name in view.iter().filter_map(|line| line.strip_prefix("tab ")) {
+            // A shared moment opens with its explanation, not with the list of lessons.
+            let is_for_all = |tab: &Tab| *tab != Tab::Compare && (is_again || *tab != Tab::Scenario);
+            let tab = Tab::ALL.iter().copied().find(|tab| tab.name() == name).filter(is_for_all);
+            self.open_tab(tab.unwrap_or(self.panels.first_tab()));
+        }
+    }
+}

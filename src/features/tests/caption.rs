@@ -1,0 +1,93 @@
+use sim::ServerAction;
+
+use super::*;
+use crate::features::shared::options::Options;
+use crate::features::{Command, look, scenarios, server, time};
+
+const S1: raft::ServerId = raft::ServerId::new(1);
+
+/// A model whose caption is of the highest weight: the visitor has just crashed S1.
+fn crashed() -> Page {
+    let mut page = Page::new(&Options { autoplay: Some(false), ..Options::default() }, 1, Vec::new());
+    for action in
+        [Command::Look(look::Command::Select(S1)), Command::Server(server::Command::Do(ServerAction::Crash))]
+    {
+        page.update(action, &mut Vec::new());
+    }
+    page
+}
+
+fn update(page: &mut Page, action: impl Into<Command>) -> Option<&str> {
+    page.update(action, &mut Vec::new());
+    page.caption.shown().map(|sentence| &*sentence.headline)
+}
+
+/// The announcements in this many seconds of playback.
+fn heard(page: &mut Page, seconds: u64) -> Vec<String> {
+    let mut heard = Vec::new();
+    for _ in 0..seconds * 60 {
+        let before = page.caption.times_spoken();
+        page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
+        if before < page.caption.times_spoken() {
+            heard.push(page.caption.spoken().to_owned());
+        }
+    }
+    heard
+}
+
+#[test]
+fn the_election_is_announced_and_then_there_is_a_pause() {
+    let load = Some(raft::Duration::from_millis(250));
+    let mut page = Page::new(&Options { load, ..Options::default() }, 1, Vec::new());
+    page.update(Command::Time(time::Command::SetSpeed(player::Speed::parse("1").unwrap())), &mut Vec::new());
+    let heard = heard(&mut page, 60);
+    let words: usize = heard.iter().map(|words| words.split(' ').count()).sum();
+    assert!(heard[0].contains("leader") || heard[0].contains("election"), "{heard:?}");
+    assert!(words <= 45, "{words} words a minute: {heard:?}");
+}
+
+#[test]
+fn in_figure_8_the_election_is_announced_and_not_the_dropped_messages() {
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    page.update(Command::Scenarios(scenarios::Command::Open("log-figure-8")), &mut Vec::new());
+    let mut all = Vec::new();
+    while page.has_next_sentence() {
+        let next = page.next_without_answer();
+        page.update(next, &mut Vec::new());
+        all.extend(heard(&mut page, 4));
+        all.push(page.caption.spoken().to_owned());
+    }
+    assert!(all.iter().any(|words| words.contains("S5 becomes leader")), "{all:?}");
+    assert!(all.iter().all(|words| !words.contains("dropped")), "{all:?}");
+}
+
+#[test]
+fn every_single_step_is_announced() {
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    page.update(Command::Scenarios(scenarios::Command::Open("clock-slow-leader")), &mut Vec::new());
+    for step in 0..50 {
+        let before = page.caption.times_spoken();
+        page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
+        assert_eq!(page.caption.times_spoken(), before + 1, "step {step}");
+        assert_ne!(page.caption.spoken(), "", "step {step}");
+    }
+}
+
+#[test]
+fn a_step_shows_the_sentence_of_the_latest_event() {
+    let mut page = crashed();
+    let caption = page.caption.shown().unwrap().headline.clone();
+    let start = page.world().now();
+    update(&mut page, Command::Time(time::Command::To(time::Step::Next(experiment::Landmark::Election))));
+    let told = page.caption.shown().unwrap().headline.clone();
+    assert!(start < page.world().now() && told.contains("starts an election"), "{caption}, then {told}");
+}
+
+#[test]
+fn going_back_shows_the_sentence_of_that_moment() {
+    let mut page = crashed();
+    let caption = page.caption.shown().unwrap().headline.clone();
+    update(&mut page, Command::Server(server::Command::Do(ServerAction::Restart)));
+    assert_eq!(update(&mut page, Command::Time(time::Command::PreviousEvent)), Some(&*caption));
+    assert_eq!(update(&mut page, Command::Time(time::Command::Beginning)), None);
+}

@@ -1,0 +1,36 @@
+use player::Say;
+
+use super::*;
+use crate::features::tests::{page, update};
+use crate::features::{Command, help};
+
+#[test]
+fn single_key_shortcuts_stay_off_on_the_next_visit() {
+    let mut first = page("");
+    let out = update(&mut first, Command::Help(help::Command::Shortcuts));
+    let [Effect::Remember(habits)] = &out[..] else { panic!("{out:?}") };
+    let mut next = page("");
+    next.resume(habits);
+    for page in [&first, &next] {
+        for key in ["3", "c", "?", " ", ":"] {
+            assert_eq!(page.key(key), None, "{key}");
+        }
+        for key in ["ArrowRight", "Ctrl+z"] {
+            assert!(page.key(key).is_some(), "{key}");
+        }
+    }
+    let out = update(&mut next, Command::Help(help::Command::Shortcuts));
+    assert_eq!(out, [Effect::Remember(String::new())]);
+    assert!(next.key("3").is_some());
+}
+
+#[test]
+fn the_amount_of_announcements_is_remembered_too() {
+    let out = update(&mut page(""), Command::Help(help::Command::Say(Say::Nothing)));
+    let [Effect::Remember(habits)] = &out[..] else { panic!("{out:?}") };
+    let mut next = page("");
+    next.resume(habits);
+    assert_eq!(next.caption.say, Say::Nothing);
+    next.resume("say something else\nand more");
+    assert!(next.features.help.shortcuts, "what is not known does no harm");
+}

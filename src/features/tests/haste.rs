@@ -1,0 +1,28 @@
+use crate::features::tests::{page, update};
+use crate::features::{Command, scenarios, time};
+
+/// How many seconds *Next* takes for each step of a lesson.
+fn seconds(lesson: &'static str) -> Vec<u64> {
+    let mut page = page("");
+    update(&mut page, Command::Scenarios(scenarios::Command::Open(lesson)));
+    let mut seconds = Vec::new();
+    while page.has_next_sentence() {
+        let next = page.next_without_answer();
+        update(&mut page, next);
+        let mut frames = 0;
+        while page.is_moving() {
+            update(&mut page, Command::Time(time::Command::Pass(16_667)));
+            frames += 1;
+        }
+        seconds.push(frames / 60);
+    }
+    seconds
+}
+
+#[test]
+fn no_step_of_a_lesson_takes_long() {
+    for lesson in lessons::LESSONS {
+        let seconds = seconds(lesson.name);
+        assert!(seconds.iter().all(|step| *step <= 20), "{}: {seconds:?}", lesson.name);
+    }
+}

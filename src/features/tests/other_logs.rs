@@ -1,0 +1,115 @@
+use player::{FilePart, mistakes};
+
+use super::*;
+use crate::features::shared::options::Options;
+use crate::features::{evidence, look, opening, time};
+
+const RIGHT: &str = include_str!("../../../tests/trace/correct-1.jsonl");
+const WRONG: &str = include_str!("../../../tests/trace/commit-earlier-term.jsonl");
+
+fn update(page: &mut Page, action: impl Into<Command>) {
+    page.update(action, &mut Vec::new());
+}
+
+/// Opens a file that arrives in parts of this size.
+fn open(text: &str, bytes: usize) -> Page {
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    for (place, part) in text.as_bytes().chunks(bytes).enumerate() {
+        let (name, size, from) = ("test.log".to_owned(), text.len() as u64, (place * bytes) as u64);
+        let part = FilePart { name, size, from, bytes: part.to_vec() };
+        update(&mut page, Command::Opening(opening::Command::OpenPart(part)));
+    }
+    arrive(&mut page);
+    page
+}
+
+fn arrive(page: &mut Page) {
+    while page.is_under_way() || page.percent_opened().is_some() {
+        update(page, Command::Time(time::Command::Pass(16_000)));
+    }
+}
+
+fn told(page: &Page) -> Vec<&str> {
+    page.notices.list().iter().map(|notice| &*notice.text).collect()
+}
+
+#[test]
+fn a_log_opens_at_its_first_wrong_decision() {
+    for bytes in [WRONG.len(), 1_000] {
+        let page = open(WRONG, bytes);
+        assert_eq!(page.world().now().as_micros(), 584_000, "in parts of {bytes} bytes");
+        assert!(page.world().is_replaying() && !page.is_playing());
+        assert_eq!(page.scenario_title(), Some("test.log"));
+    }
+}
+
+#[test]
+fn a_correct_log_opens_at_its_beginning() {
+    let page = open(RIGHT, RIGHT.len());
+    assert!(page.world().is_replaying() && !page.has_past());
+    assert!(mistakes(&page.run).next().is_none());
+}
+
+#[test]
+fn of_several_runs_the_first_wrong_one_is_shown_and_others_can_be_chosen() {
+    let log = format!("{{\"run\":\"right\"}}\n{RIGHT}ok\n{{\"run\":\"wrong\"}}\n{WRONG}");
+    let mut page = open(&log, log.len());
+    let shown = |page: &Page| {
+        let (log, shown) = page.log().expect("a log is open");
+        (log.runs[shown].0.name.clone(), log.file_of(shown).expect("it has one").skipped)
+    };
+    assert_eq!(shown(&page), (Some("wrong".to_owned()), 1));
+    update(&mut page, Command::Opening(opening::Command::ShowRun(0)));
+    arrive(&mut page);
+    assert_eq!(shown(&page), (Some("right".to_owned()), 1));
+}
+
+#[test]
+fn a_file_without_events_is_refused_and_the_run_stays() {
+    let text = "{\"level\":\"info\"}\n".repeat(100_000);
+    let page = open(&text, 500_000);
+    assert!(!page.world().is_replaying());
+    assert!(told(&page)[0].starts_with("Can't open test.log: "), "{:?}", told(&page));
+}
+
+#[test]
+fn opening_a_log_can_be_canceled() {
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    let part = |from: usize| {
+        let (name, size, bytes) = ("test.log".to_owned(), 10_000_000, WRONG.as_bytes().to_vec());
+        Command::Opening(opening::Command::OpenPart(FilePart { name, size, from: from as u64, bytes }))
+    };
+    update(&mut page, part(0));
+    assert_eq!(page.percent_opened(), Some(0));
+    update(&mut page, Command::Look(look::Command::Close));
+    update(&mut page, part(WRONG.len()));
+    assert_eq!(page.percent_opened(), None);
+    assert!(!page.world().is_replaying());
+}
+
+#[test]
+fn an_action_in_a_log_lets_raft_take_over_on_a_branch() {
+    let mut page = open(WRONG, WRONG.len());
+    page.act(sim::Action::Server(raft::ServerId::new(3), sim::ServerAction::Crash));
+    assert!(!page.world().is_replaying());
+    assert_eq!(page.run.history().branches().len(), 2);
+}
+
+#[test]
+fn the_faults_of_a_log_can_be_tried_on_correct_raft() {
+    let faults =
+        "{\"time\":1,\"client\":2,\"number\":1,\"done\":\"set x 5\"}\n{\"time\":1,\"done\":\"crash S1\"}\n";
+    let mut page = open(&format!("{WRONG}{faults}"), 10_000);
+    let crash = page
+        .run
+        .feed()
+        .latest(true)
+        .filter_map(text::sentence)
+        .find(|told| told.headline.contains("crashes"));
+    assert!(crash.is_none_or(|told| !told.detail.contains("You")), "the visitor did nothing");
+    update(&mut page, Command::Evidence(evidence::Command::WithoutFlaws));
+    arrive(&mut page);
+    assert!(!page.world().is_replaying());
+    assert_eq!(page.run.branch().name(), "correct Raft");
+    assert_eq!(told(&page), ["On correct Raft, no guarantee is broken. Press b to compare both branches."]);
+}

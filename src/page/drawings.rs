@@ -1,0 +1,153 @@
+//! Draws again what has changed.
+//!
+//! After a command, that is everything. During playback the panes take turns, because one frame can't draw them all, and
+//! visitors can't read that fast.
+
+use experiment::Landmark;
+use raft::LogIndex;
+
+use super::{header, timeline, tray};
+use crate::features::prelude::*;
+use crate::features::shared::classes::Extent;
+use crate::features::shared::pane::{Drawing, answer_first};
+use crate::features::shared::screen::Redraw;
+use crate::features::{Page, stage};
+
+/// A place for a pane.
+#[derive(Clone, Copy)]
+pub(super) enum Slot {
+    Stage,
+    Logs,
+    Tape,
+    Header,
+    Card,
+    Panel,
+}
+
+const SLOTS: [Slot; 6] = [Slot::Stage, Slot::Logs, Slot::Tape, Slot::Header, Slot::Card, Slot::Panel];
+
+/// The panes that are drawn in the same frame.
+const TURNS: [&[Slot]; 3] = [&[Slot::Logs], &[Slot::Tape, Slot::Header, Slot::Card], &[Slot::Panel]];
+
+/// The wall-clock time in which each has its turn.
+const ROUND_US: u64 = 120_000;
+
+impl Slot {
+    /// What stands there at the moment, with its name.
+    fn pane(self, hall: &Hall) -> Option<(&'static str, Pane)> {
+        let of = |tab: Tab| (tab.name(), tab.entry().pane);
+        let (name, pane) = match self {
+            Slot::Stage => return Some(("stage", stage::PANE)),
+            Slot::Logs => of(Tab::Logs),
+            Slot::Tape => ("tape", timeline::PANE),
+            Slot::Header => ("header", header::PANE),
+            Slot::Card => ("card", tray::PANE),
+            Slot::Panel => of(Some(hall.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
+        };
+        hall.screen.visible(hall).has(name).then_some((name, pane))
+    }
+}
+
+/// The panes as they were drawn last.
+pub(crate) struct Drawings {
+    sketches: [Option<Sketch>; SLOTS.len()],
+    turn: usize,
+    /// The wall-clock time since the latest turn.
+    waited_us: u64,
+    /// Whether lists are cut to the visible part.
+    extent: Extent,
+    on: Callback<Command>,
+}
+
+struct Sketch {
+    name: &'static str,
+    drawing: Drawing,
+    follows: Follows,
+    seen: Option<[u64; 3]>,
+}
+
+/// What a pane has seen once it is drawn. There is always more to see of the time.
+fn seen(follows: Follows, player: &Player) -> Option<[u64; 3]> {
+    let last = |landmark| player.run.last(landmark).map_or(0, |moment| moment.events + 1);
+    let has_entry = || player.world().hosts().iter().any(|host| host.log().last_index() != LogIndex::ZERO);
+    match follows {
+        Follows::Time => None,
+        Follows::Events => Some([player.world().events(), 0, 0]),
+        Follows::Actions => Some([last(Landmark::Action), last(Landmark::Line), has_entry().into()]),
+    }
+}
+
+impl Drawings {
+    /// Draws everything.
+    pub(crate) fn new(page: &Page, extent: Extent, on: &Callback<Command>) -> Drawings {
+        let mut all =
+            Drawings { sketches: Default::default(), turn: 0, waited_us: 0, extent, on: on.clone() };
+        SLOTS.into_iter().for_each(|slot| all.draw(slot, page));
+        all
+    }
+
+    /// Whether a list was cut, and is still to be completed.
+    pub(crate) fn is_cut(&self) -> bool {
+        self.extent == Extent::InSight
+    }
+
+    /// Draws what may have changed. If that is everything, lists have this extent.
+    pub(crate) fn follow(&mut self, page: &Page, redraw: Redraw, extent: Extent) {
+        match redraw {
+            Redraw::All => *self = Drawings::new(page, extent, &self.on),
+            Redraw::Panel => self.draw(Slot::Panel, page),
+            Redraw::Played(elapsed_us) => self.play(page, elapsed_us),
+            Redraw::Nothing => {}
+        }
+    }
+
+    fn play(&mut self, page: &Page, elapsed_us: u64) {
+        let mut round_us = ROUND_US;
+        for slot in SLOTS {
+            if let Some(Sketch { drawing: Drawing::Moving(backdrop), .. }) = &self.sketches[slot as usize]
+                && !backdrop.fits(&page.hall())
+            {
+                self.draw(slot, page);
+                // This frame has enough to do, so the others can wait for another one.
+                round_us = 4 * ROUND_US;
+            }
+        }
+        self.waited_us += elapsed_us;
+        if self.is_cut() && round_us <= self.waited_us {
+            self.follow(page, Redraw::All, Extent::Whole);
+        } else if !self.is_cut() && round_us <= self.waited_us * TURNS.len() as u64 {
+            self.waited_us = 0;
+            self.take_turn(page);
+        }
+    }
+
+    /// Draws the next panes that have something new to show.
+    fn take_turn(&mut self, page: &Page) {
+        for _ in TURNS {
+            let slots = TURNS[self.turn];
+            self.turn = (self.turn + 1) % TURNS.len();
+            let is_stale =
+                |sketch: &Sketch| sketch.seen.is_none() || sketch.seen != seen(sketch.follows, page);
+            if slots.iter().flat_map(|slot| &self.sketches[*slot as usize]).any(is_stale) {
+                return slots.iter().for_each(|slot| self.draw(*slot, page));
+            }
+        }
+    }
+
+    fn draw(&mut self, slot: Slot, page: &Page) {
+        let mut hall = page.hall();
+        hall.extent = self.extent;
+        self.sketches[slot as usize] = slot.pane(&hall).map(|(name, Pane { follows, gives_away, draw })| {
+            let drawing = if gives_away(page) { answer_first().into() } else { draw(&hall, &self.on) };
+            Sketch { name, drawing, follows, seen: seen(follows, page) }
+        });
+    }
+
+    pub(super) fn show(&self, slot: Slot, hall: &Hall) -> Html {
+        match &self.sketches[slot as usize] {
+            Some(Sketch { name, drawing: Drawing::Still(drawn), .. }) => drawn.show(name),
+            Some(Sketch { drawing: Drawing::Moving(backdrop), .. }) => backdrop.show(hall, &self.on),
+            None => Html::default(),
+        }
+    }
+}

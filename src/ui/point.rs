@@ -1,0 +1,87 @@
+//! Points and arrows in SVG pictures.
+
+use std::fmt::Write;
+
+use yew::AttrValue;
+
+/// A point on the stage. The origin is in the centre, and y grows downwards.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Point {
+    pub(crate) x: f64,
+    pub(crate) y: f64,
+}
+
+impl Point {
+    pub(crate) fn plus(self, other: Point, times: f64) -> Point {
+        Point { x: self.x + times * other.x, y: self.y + times * other.y }
+    }
+
+    pub(crate) fn minus(self, other: Point) -> Point {
+        self.plus(other, -1.0)
+    }
+
+    pub(crate) fn dot(self, other: Point) -> f64 {
+        self.x * other.x + self.y * other.y
+    }
+
+    pub(crate) fn distance(self, other: Point) -> f64 {
+        let way = self.minus(other);
+        way.dot(way).sqrt()
+    }
+
+    /// The unit vector in this direction.
+    pub(crate) fn unit(self) -> Point {
+        let length = self.dot(self).sqrt().max(0.001);
+        Point { x: self.x / length, y: self.y / length }
+    }
+
+    /// The direction, turned to the right.
+    pub(crate) fn turned(self) -> Point {
+        Point { x: -self.y, y: self.x }.unit()
+    }
+
+    /// The distance to the line between two points.
+    pub(crate) fn distance_to_line(self, from: Point, to: Point) -> f64 {
+        let way = to.minus(from);
+        let along = self.minus(from).dot(way) / way.dot(way).max(0.001);
+        self.distance(from.plus(way, along.clamp(0.0, 1.0)))
+    }
+}
+
+/// A number with one decimal, for SVG.
+pub(crate) fn px(value: f64) -> AttrValue {
+    let mut text = String::new();
+    write_px(&mut text, value);
+    text.into()
+}
+
+pub(crate) fn write_px(text: &mut String, value: f64) {
+    let tenths = (value * 10.0).round() as i64;
+    let sign = if tenths < 0 { "-" } else { "" };
+    let tenths = tenths.unsigned_abs();
+    // Writing to a text always works.
+    let _ = match tenths % 10 {
+        0 => write!(text, "{sign}{}", tenths / 10),
+        rest => write!(text, "{sign}{}.{rest}", tenths / 10),
+    };
+}
+
+/// Adds an arrow to a path, with a head of this length and half this width.
+pub(crate) fn draw_arrow(path: &mut String, [from, to]: [Point; 2], head: Option<(f64, f64)>) {
+    // There are thousands of them, so nothing is copied.
+    let mut go = |letter, at: Point| {
+        path.push(letter);
+        write_px(path, at.x);
+        path.push(' ');
+        write_px(path, at.y);
+    };
+    go('M', from);
+    go('L', to);
+    if let Some((length, half)) = head {
+        let heading = to.minus(from).unit();
+        let (neck, aside) = (to.plus(heading, -length), heading.turned());
+        go('M', neck.plus(aside, -half));
+        go('L', to);
+        go('L', neck.plus(aside, half));
+    }
+}
