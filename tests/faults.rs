@@ -112,6 +112,78 @@ fn a_wiped_server_has_forgotten_its_term_vote_and_log() {
     assert_eq!((cluster.term(S2), cluster.log(S2).len()), (Term::ZERO, 0));
 }
 
+/// Five servers that have applied one entry. Then, the disk of one fills up.
+fn with_full_disk(server: ServerId) -> Cluster {
+    let mut cluster = led();
+    cluster.request("set x 1").until("all have applied it", |c| c.all_applied(1)).run(50);
+    cluster.act(Action::Server(server, ServerAction::FillDisk));
+    cluster
+}
+
+fn stops(cluster: &Cluster) -> Vec<&Event> {
+    cluster.record.iter().filter(|event| matches!(event.kind, EventKind::Stopped { .. })).collect()
+}
+
+#[test]
+fn a_server_with_a_full_disk_runs_until_its_next_write_and_then_says_why_it_stops() {
+    let mut cluster = with_full_disk(S2);
+    assert!(cluster.run(1_000).world.server(S2).is_some());
+    cluster.request("set x 2").until("S2 stops", |c| c.world.server(S2).is_none());
+    let sentence = scenario::narrate(stops(&cluster)[0]).expect("it has a sentence");
+    assert_eq!((&*sentence.headline, sentence.server), ("S2 stops, because its disk is full", Some(S2)));
+    assert!(sentence.detail.starts_with("It couldn't write entry 2. "), "{}", sentence.detail);
+    assert_eq!(cluster.restart(S2).log(S2).len(), 1, "what was durable stays");
+}
+
+#[test]
+fn a_server_sends_nothing_that_depends_on_a_failed_write() {
+    let mut cluster = with_full_disk(S2);
+    cluster.record.clear();
+    cluster.act(Action::Server(S2, ServerAction::Campaign)).run(100);
+    let sends = |kind: &EventKind| matches!(kind, EventKind::Sent { packet, .. } if packet.from() == Endpoint::Server(S2));
+    assert_eq!((cluster.first(sends), stops(&cluster).len()), (None, 1));
+    assert_eq!(cluster.restart(S2).term(S2), Term(1));
+}
+
+#[test]
+fn a_restarted_server_stops_again_until_its_disk_has_room() {
+    let mut cluster = with_full_disk(S2);
+    cluster.request("set x 2").run(300).restart(S2).run(300);
+    assert_eq!(stops(&cluster).len(), 2);
+    cluster.act(Action::Server(S2, ServerAction::FreeDisk)).restart(S2);
+    cluster.until("S2 has caught up", |c| c.values(S2) == [("x".to_owned(), 2)]);
+    assert_eq!(stops(&cluster).len(), 2);
+}
+
+#[test]
+fn a_leader_with_a_full_disk_is_replaced() {
+    let mut cluster = with_full_disk(S1);
+    cluster
+        .request("set x 2")
+        .until("another leads", |c| c.world.leader().is_some_and(|leader| leader != S1));
+    assert_eq!(cluster.restart(S1).log(S1).len(), 1);
+}
+
+#[test]
+fn a_paused_server_learns_of_a_failed_write_when_it_resumes_even_if_there_is_room_again() {
+    let mut cluster = with_full_disk(S2);
+    cluster.request("set x 2").until("S2 writes it", |c| c.log(S2).len() == 2);
+    cluster
+        .act(Action::Server(S2, ServerAction::Pause))
+        .run(50)
+        .act(Action::Server(S2, ServerAction::FreeDisk));
+    assert!(stops(&cluster).is_empty());
+    cluster.act(Action::Server(S2, ServerAction::Resume));
+    assert_eq!((stops(&cluster).len(), cluster.restart(S2).log(S2).len()), (1, 1));
+}
+
+#[test]
+fn no_crash_gets_a_write_onto_a_full_disk() {
+    let mut cluster = with_full_disk(S2);
+    cluster.request("set x 2").until("S2 writes it", |c| c.log(S2).len() == 2);
+    assert_eq!(cluster.act(Action::Server(S2, ServerAction::CrashSynced)).restart(S2).log(S2).len(), 1);
+}
+
 #[test]
 fn a_slow_disk_has_the_given_latency() {
     let mut cluster = led();
@@ -500,6 +572,7 @@ fn an_impossible_action_is_refused_without_effect() {
         (Action::Server(S5, ServerAction::Crash), Refused::IsCrashed(S5)),
         (Action::Server(S5, ServerAction::CrashSynced), Refused::IsCrashed(S5)),
         (Action::Server(S1, ServerAction::Restart), Refused::IsRunning(S1)),
+        (Action::Server(S1, ServerAction::FreeDisk), Refused::NothingToChange),
         (Action::Server(S1, ServerAction::WipeDisk), Refused::IsRunning(S1)),
         (Action::Server(S4, ServerAction::Pause), Refused::IsPaused(S4)),
         (Action::Server(S5, ServerAction::Pause), Refused::IsCrashed(S5)),

@@ -255,7 +255,7 @@ fn server_action() -> BoxedStrategy<ServerAction> {
     prop_oneof![
         8 => select(vec![
             ServerAction::TimeOut, ServerAction::Campaign, ServerAction::Crash, ServerAction::CrashSynced, ServerAction::CrashTorn, ServerAction::CrashLossy, ServerAction::Restart,
-            ServerAction::Pause, ServerAction::Resume, ServerAction::WipeDisk, ServerAction::Compact,
+            ServerAction::Pause, ServerAction::Resume, ServerAction::WipeDisk, ServerAction::Compact, ServerAction::FillDisk, ServerAction::FreeDisk,
         ]),
         1 => span().prop_map(ServerAction::SetDiskLatency),
         1 => rate.prop_map(ServerAction::SetClock),

@@ -4,7 +4,7 @@
 //! and play on without new actions. What an answer predicted must come true.
 //!
 //! `MINUTES=5 cargo test -p raft-experiment --test native by_hand_every -- --ignored --nocapture` does this for longer,
-//! beginning with the seed `SEED`.
+//! beginning with the seed `SEED`. From `SEED=4294967296` on, disks also fill up.
 
 mod draw;
 mod refute;
@@ -191,6 +191,13 @@ fn no_run_refutes_an_explanation() {
     assert!(new.is_empty(), "these explanations predict nothing: {new:#?}");
     let done: Vec<_> = listed.iter().filter(|kind| with.contains(**kind)).collect();
     assert!(done.is_empty(), "these have predictions, so remove them from the list: {done:#?}");
+}
+
+#[test]
+fn no_run_with_full_disks_refutes_an_explanation() {
+    let (checked, lies) = check((draw::FULL_DISKS..).take(500).chain([4_295_062_553]));
+    assert!(lies.is_empty(), "{} false explanations:\n\n{}", lies.len(), lies.join("\n"));
+    assert!(checked.sentences[0].contains("S can't win an election, because its disk is full"));
 }
 
 #[test]

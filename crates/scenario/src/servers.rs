@@ -40,6 +40,8 @@ verbs! {
     WipeDisk = ["wipe", ""], ["'s disk is wiped",
         "It forgets its vote and the entries that it acknowledged. Raft assumes that this never happens."];
     Compact = ["compact", ""], [" is told to compact its log", ""];
+    FillDisk = ["disk", "full"], ["'s disk is full", "It can still read, but its next write will fail."];
+    FreeDisk = ["disk", "free"], ["'s disk has room again", ""];
 }
 
 impl Verb {
@@ -58,6 +60,14 @@ pub(crate) fn tell_fault(event: &EventKind) -> Option<(ServerId, String, String)
             format!(
                 "It crashed while its disk was writing {}. It had not acknowledged this write to any server, so nothing is lost.",
                 written(torn)
+            ),
+        )),
+        EventKind::Stopped { server, ref write } => Some((
+            server,
+            format!("{server} stops, because its disk is full"),
+            format!(
+                "It couldn't write {}. A server may only confirm what is on its disk, so it can't go on. It keeps what it wrote before, and needs room and a restart.",
+                written(write)
             ),
         )),
         _ => None,

@@ -1,8 +1,8 @@
 //! A host that runs one server, with a disk, a clock and a state machine, and the actions on it.
 
 use raft::{
-    ClientId, Command, Config, Dice, Leader, LogIndex, Mark, Membership, Message, Role, Server, ServerId,
-    Snapshot, State, Term, Time,
+    ClientId, Command, Config, Dice, DiskWrite, Leader, LogIndex, Mark, Membership, Message, Role, Server,
+    ServerId, Snapshot, State, Term, Time,
 };
 
 use crate::clock::Clock;
@@ -20,6 +20,9 @@ pub struct Host {
     pub(crate) disk_dice: Dice,
     /// Its own disk latency, if it differs from the default.
     pub(crate) disk_latency: Option<Span>,
+    is_disk_full: bool,
+    /// The write that the full disk has refused. A paused server does not know of it yet.
+    pub(crate) failed: Option<DiskWrite>,
     pub(crate) clock: Clock,
     key_value: KeyValue,
     /// How often the server was started. Events scheduled before the last start are void.
@@ -98,6 +101,10 @@ pub enum ServerAction {
     /// Crash and lose the last write that the disk reported as durable, which is everything one step wrote.
     /// Raft does not tolerate this in general.
     CrashLossy,
+    /// Fill its disk. The next write that would complete fails, and the server stops, as etcd does.
+    FillDisk,
+    /// Make room on its full disk. A server that has stopped still needs a restart.
+    FreeDisk,
 }
 
 /// A given state for a server, such as one from the paper's figures.
@@ -125,6 +132,7 @@ impl ServerAction {
         match self {
             Crash | CrashSynced | CrashTorn | CrashLossy => Some(Restart),
             Pause => Some(Resume),
+            FillDisk => Some(FreeDisk),
             _ => None,
         }
     }
@@ -138,6 +146,7 @@ impl Host {
         [
             self.server.is_none().then_some(ServerAction::Crash),
             self.paused.then_some(ServerAction::Pause),
+            self.is_disk_full.then_some(ServerAction::FillDisk),
             self.disk_latency.map(ServerAction::SetDiskLatency),
             (self.clock.rate != ClockRate::TRUE).then_some(ServerAction::SetClock(self.clock.rate)),
         ]
@@ -170,6 +179,8 @@ impl Host {
             }
             ServerAction::SetDiskLatency(span) => span.validate().map_err(Refused::BadSetting),
             ServerAction::SetClock(rate) => is_news(self.clock.rate != rate),
+            ServerAction::FillDisk => is_news(!self.is_disk_full),
+            ServerAction::FreeDisk => is_news(self.is_disk_full),
             ServerAction::SetState(_) | ServerAction::Set(_) => Ok(()),
         }
     }
@@ -178,6 +189,7 @@ impl Host {
     pub(crate) fn undergo(&mut self, action: &ServerAction, now: Time) {
         match *action {
             ServerAction::Crash | ServerAction::SetState(_) => self.crash(now),
+            ServerAction::CrashSynced | ServerAction::CrashTorn if self.refuses_writes() => self.crash(now),
             ServerAction::CrashSynced => self.crash_after(Disk::sync_all, now),
             ServerAction::CrashTorn => self.crash_after(Disk::tear, now),
             ServerAction::CrashLossy => self.crash_after(Disk::lose_last_write, now),
@@ -186,6 +198,8 @@ impl Host {
             ServerAction::WipeDisk => self.disk = Disk::empty(self.membership),
             ServerAction::SetDiskLatency(span) => self.disk_latency = Some(span),
             ServerAction::SetClock(rate) => self.clock = self.clock.with_rate(now, rate),
+            ServerAction::FillDisk => self.is_disk_full = true,
+            ServerAction::FreeDisk => self.is_disk_full = false,
             ServerAction::TimeOut
             | ServerAction::Campaign
             | ServerAction::Restart
@@ -197,6 +211,21 @@ impl Host {
     fn crash_after(&mut self, last: fn(&mut Disk), now: Time) {
         last(&mut self.disk);
         self.crash(now);
+    }
+
+    /// A disk writes in order, so nothing follows a failed write, even if there is room again.
+    fn refuses_writes(&self) -> bool {
+        self.is_disk_full || self.failed.is_some()
+    }
+
+    /// Completes the writes up to `mark`. False if they fail.
+    pub(crate) fn sync(&mut self, mark: Mark) -> bool {
+        if self.refuses_writes() {
+            self.failed = self.disk.under_way().next().cloned();
+        } else {
+            self.disk.sync(mark);
+        }
+        self.failed.is_none()
     }
 
     fn running(&self) -> Result<&Server, Refused> {
@@ -220,6 +249,8 @@ impl Host {
             disk: Disk::empty(membership),
             disk_dice: Dice::keyed(seed, &[purpose::DISK, id.number().into()]),
             disk_latency: None,
+            is_disk_full: false,
+            failed: None,
             clock: Clock::TRUE,
             key_value: KeyValue::default(),
             boot: 0,
@@ -340,6 +371,18 @@ impl Host {
         self.disk_latency
     }
 
+    /// Whether the server's disk is full.
+    #[must_use]
+    pub fn is_disk_full(&self) -> bool {
+        self.is_disk_full
+    }
+
+    /// Whether a write has failed during a pause, so that the server stops when it resumes.
+    #[must_use]
+    pub fn has_failed_write(&self) -> bool {
+        self.failed.is_some()
+    }
+
     /// The speed of the server's clock.
     #[must_use]
     pub fn clock_rate(&self) -> ClockRate {
@@ -401,6 +444,7 @@ impl Host {
         self.key_value = KeyValue::default();
         self.paused = false;
         self.unheard = None;
+        self.failed = None;
         self.durable = Mark::NONE;
         self.outbox.clear();
         self.reads.clear();

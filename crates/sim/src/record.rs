@@ -126,6 +126,12 @@ pub enum EventKind {
         line: u32,
         mistake: Mistake,
     },
+    /// A server stopped, as in a crash, because its disk is full.
+    Stopped {
+        server: ServerId,
+        /// The write that failed.
+        write: DiskWrite,
+    },
 }
 
 impl EventKind {
@@ -140,6 +146,7 @@ impl EventKind {
             | Applied { server, .. }
             | Restored { server, .. }
             | CutOff { server, .. }
+            | Stopped { server, .. }
             | Mistook { server, .. } => Some(server),
             Acted(_) | Sent { .. } | Arrived { .. } | Lost { .. } | Intercepted { .. } => None,
             Called { .. } | Returned { .. } | GaveUp { .. } => None,

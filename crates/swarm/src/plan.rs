@@ -103,10 +103,14 @@ pub enum Kind {
     SetOwn,
     /// Take the next step in removing a server, erasing its disk, and adding it again.
     Return,
+    /// Fill a server's disk, so that it stops at its next write.
+    FillDisk,
+    /// Make room on a full disk.
+    FreeDisk,
 }
 
 impl Kind {
-    /// The kinds that any plan may contain. The others occur only in mixtures.
+    /// The kinds that any plan may contain. The others occur only in some.
     pub const ALL: [Kind; 38] = [
         Kind::TimeOut,
         Kind::Campaign,
@@ -161,6 +165,8 @@ impl Kind {
             Kind::Pause => (ServerAction::Pause, Target::Victim),
             Kind::Resume => (ServerAction::Resume, Target::Such(Host::is_paused)),
             Kind::Compact => (ServerAction::Compact, Target::Victim),
+            Kind::FillDisk => (ServerAction::FillDisk, Target::Victim),
+            Kind::FreeDisk => (ServerAction::FreeDisk, Target::Such(Host::is_disk_full)),
             _ => return None,
         })
     }
@@ -170,6 +176,7 @@ impl Kind {
         match self {
             Kind::Crash | Kind::CrashSynced | Kind::CrashTorn => Some(Kind::Restart),
             Kind::Pause => Some(Kind::Resume),
+            Kind::FillDisk => Some(Kind::FreeDisk),
             Kind::Cut | Kind::Partition => Some(Kind::Heal),
             Kind::Hold => Some(Kind::Release),
             Kind::Intercept => Some(Kind::StopIntercepting),
@@ -252,6 +259,10 @@ impl Plan {
         if one_in(dice, 2) {
             plan.mix(pick(dice, &Mixture::ALL), dice);
         }
+        if FULL_DISKS_FROM <= seed && one_in(dice, 3) {
+            plan.add(Kind::FillDisk, 1 + dice.below(3));
+            plan.add(Kind::Restart, 3);
+        }
         plan
     }
 
@@ -321,6 +332,9 @@ impl Plan {
 
 /// The client that tests for progress after the repair. No plan uses it earlier.
 pub(crate) const FRESH: ClientId = ClientId(World::MAX_CLIENTS);
+
+/// The first seed whose plan may fill disks. Tests and published examples name lower seeds, which keep their runs.
+const FULL_DISKS_FROM: u64 = 500;
 
 /// Selects the random numbers for a plan.
 const PLAN: u64 = 100;

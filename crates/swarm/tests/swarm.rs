@@ -6,8 +6,8 @@ use std::mem::discriminant;
 use experiment::run;
 use raft::{Duration, Flaw};
 use scenario::{Scenario, scenario_of};
-use sim::{Action, ServerAction, Setting, Span};
-use swarm::{Hunt, Plan, TrialFailure, TrialOutcome, kind_of};
+use sim::{Action, EventKind, ServerAction, Setting, Span, World};
+use swarm::{Hunt, Kind, Plan, TrialFailure, TrialOutcome, kind_of};
 
 fn plan(seed: u64) -> Plan {
     Plan { length: Duration::from_millis(4_000), ..Plan::new(seed) }
@@ -21,6 +21,23 @@ fn correct_raft_violates_nothing_and_recovers_after_faults() {
 }
 
 #[test]
+fn correct_raft_violates_nothing_and_recovers_when_disks_fill_up() {
+    let fills = |plan: &Plan| plan.shares.iter().any(|(kind, _)| *kind == Kind::FillDisk);
+    let mut stops = 0;
+    for plan in (500..800).map(plan).filter(fills) {
+        let outcome = plan.run();
+        assert_eq!(outcome.failure, None, "seed {}", plan.setup.seed);
+        let (mut world, mut record) = (World::new(plan.setup).expect("a valid setup"), Vec::new());
+        for deed in outcome.deeds {
+            world.run_until(deed.at, &mut record);
+            let _ = world.act(deed.action, &mut record);
+        }
+        stops += record.iter().filter(|event| matches!(event.kind, EventKind::Stopped { .. })).count();
+    }
+    assert!(100 < stops, "only {stops} servers stopped");
+}
+
+#[test]
 fn a_seed_determines_the_outcome() {
     assert_eq!(plan(7).run(), plan(7).run());
     assert_ne!(plan(7).run().digest, plan(8).run().digest);
@@ -31,7 +48,7 @@ fn a_seed_determines_the_outcome() {
 #[test]
 fn runs_cover_all_actions_except_losing_writes_and_setting_states() {
     let mut done = Vec::new();
-    for seed in 0..150 {
+    for seed in (0..150).chain(500..520) {
         let mut wiped = BTreeSet::new();
         for deed in plan(seed).run().deeds {
             match deed.action {
@@ -50,7 +67,7 @@ fn runs_cover_all_actions_except_losing_writes_and_setting_states() {
             }
         }
     }
-    assert_eq!(done.len(), 35, "all but two of the 37 kinds of action");
+    assert_eq!(done.len(), 37, "all but two of the 39 kinds of action");
 }
 
 /// Settings that leases rely on change as well, which must invalidate existing leases.

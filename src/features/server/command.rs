@@ -57,6 +57,8 @@ pub(super) const DEEDS: &[(ServerAction, Control)] = &[
             .help("Crash it, and lose the last write that its disk confirmed. Raft does not protect against this")),
 (ServerAction::WipeDisk, button("wipe", "Wipe disk", "Wipe the disk")
             .help("Erase its disk. Raft does not protect against this")),
+    (ServerAction::FillDisk, button("fill-disk", "Fill disk", "Fill the disk").help("Leave no room on its disk. Its next write fails, and it stops")),
+    (ServerAction::FreeDisk, button("free-disk", "Free disk", "Make room on the disk").help("Make room on its full disk, so that it can write again")),
 ];
 
 /// A setting of a server itself, which *World* has for all of them.

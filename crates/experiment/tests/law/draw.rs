@@ -10,9 +10,13 @@ const PASTS: [&[&str]; 4] = [
     &["S1 term 5 log 1 4", "S2 S3 term 5 log 1 2 5", "S4 S5 term 5 log 1 2"],
 ];
 
+/// From this seed on, disks also fill up.
+pub(super) const FULL_DISKS: u64 = 1 << 32;
+
 /// The lines of a scenario. It ends at the moment that the questions are about.
 pub(super) fn scenario(seed: u64) -> Vec<String> {
     let dice = &mut Dice::keyed(seed, &[61]);
+    let disks = &mut Dice::keyed(seed, &[62]);
     let servers = pick(dice, &[3, 3, 4, 5, 5]);
     let mut lines = vec![format!("servers {servers}"), format!("seed {seed}")];
     for option in [
@@ -38,6 +42,10 @@ pub(super) fn scenario(seed: u64) -> Vec<String> {
     }
     for _ in 0..2 + dice.below(14) {
         lines.push(line(dice, servers));
+        if disks.below(4) == 0 && FULL_DISKS <= seed {
+            let (server, how) = (1 + disks.below(servers), pick(disks, &["full", "full", "full", "free"]));
+            lines.push(format!("try disk S{server} {how}"));
+        }
         if dice.below(3) != 0 {
             lines.push(format!("wait {}ms", pick(dice, &[3, 10, 25, 60, 150, 400])));
         }

@@ -219,9 +219,11 @@ pub(super) fn find_missing(world: &World, server: ServerId, told: &[Sentence]) -
     }
     // With a slow disk, it takes luck. A candidate may be about to win, and a new configuration to take effect.
     let shortest = world.setup().config.election_timeout_min;
-    let membership = world.host(server)?.membership();
+    // A full disk can only repeat a vote that the server has forgotten asking for, which takes luck, too.
+    let (membership, term) = (world.host(server)?.membership(), world.host(server)?.term());
     let is_unclear = |host: &Host| {
         host.disk_latency().is_some_and(|latency| shortest <= latency.max)
+            || host.is_disk_full() && host.vote() == Some(server) && term < host.term()
             || host.status() == Status::Candidate
             || host.membership() != membership
             || host.membership().is_joint()
@@ -374,9 +376,12 @@ fn winner(world: &World, such: impl Fn(bool) -> bool, index: LogIndex, term: Ter
     let ids: Vec<ServerId> = world.hosts().iter().map(Host::id).collect();
     let latency = world.setup().disk_latency;
     for id in &ids {
-        for action in
-            [ServerAction::SetDiskLatency(latency), ServerAction::CrashSynced, ServerAction::Restart]
-        {
+        for action in [
+            ServerAction::FreeDisk,
+            ServerAction::SetDiskLatency(latency),
+            ServerAction::CrashSynced,
+            ServerAction::Restart,
+        ] {
             act(&mut world, Action::Server(*id, action));
         }
     }

@@ -4,7 +4,9 @@
 //! copy of the world what this says about elections, and a test compares the two.
 
 use raft::{Body, Duration, LogIndex, Server, ServerId, ServerSet, Term, Time};
-use sim::{Endpoint, Flight, Host, Interception, MessageId, MessageKind, MessagePattern, Packet, World};
+use sim::{
+    Endpoint, Flight, Host, HostLog, Interception, MessageId, MessageKind, MessagePattern, Packet, World,
+};
 
 use super::Prediction;
 use crate::narrate::words::{list, millis};
@@ -35,6 +37,8 @@ enum Gap {
     Paused,
     /// Its vote wouldn't be on disk before the candidate tries again.
     SlowDisk,
+    /// It stops instead of storing a vote or entries.
+    FullDisk,
     Cut(Way),
     Lossy(Way),
     Dropped(Way),
@@ -50,10 +54,11 @@ enum Way {
 
 impl Gap {
     /// In the order in which they are told.
-    const ALL: [Gap; 11] = [
+    const ALL: [Gap; 12] = [
         Gap::Crashed,
         Gap::Paused,
         Gap::SlowDisk,
+        Gap::FullDisk,
         Gap::Cut(Way::There),
         Gap::Cut(Way::Back),
         Gap::Lossy(Way::There),
@@ -84,6 +89,9 @@ impl Gap {
                 list(others),
                 several("takes", "take")
             ),
+            Gap::FullDisk => {
+                format!("the {} of {} {} full", several("disk", "disks"), list(others), several("is", "are"))
+            }
             Gap::Cut(way) => {
                 format!("the {} {}", several("link", "links"), ends(way)) + several(" is cut", " are cut")
             }
@@ -177,6 +185,9 @@ fn separated(
                 kinds.iter().find_map(|kind| stopped(world, ends, *kind, way))
             };
             let gap = gap([from, to], asks, Way::There).or_else(|| gap([to, from], answers, Way::Back));
+            let is_full =
+                world.host(to).is_some_and(|host| host.is_disk_full() && must_write(world, from, host, asks));
+            let gap = gap.or(is_full.then_some(Gap::FullDisk));
             // Only a cut stops messages that are already on their way.
             gap.filter(|gap| matches!(gap, Gap::Cut(_)) || !talks(to))
         }
@@ -192,7 +203,27 @@ fn separated(
 /// What is wrong with a server's disk if that keeps it from winning an election, and why it does.
 pub(super) fn unfit_disk(world: &World, host: &Host) -> Option<(&'static str, &'static str)> {
     let slow = "A candidate must write its new term and its own vote to disk before it asks for votes. Its election timer runs out earlier, so it has to start again.";
-    is_slow(world, host.id(), host).then_some(("too slow", slow))
+    let full = "A candidate must write its new term and its own vote to disk before it asks for votes. That write would fail, and it would stop.";
+    let slow = is_slow(world, host.id(), host).then_some(("too slow", slow));
+    host.is_disk_full().then_some(("full", full)).or(slow)
+}
+
+/// Whether a server has to write before it can grant a request. It can repeat what is on its disk.
+fn must_write(world: &World, from: ServerId, asked: &Host, asks: &[MessageKind]) -> bool {
+    let (Some(asking), held) = (world.host(from), asked.disk().held()) else { return false };
+    if asks.contains(&MessageKind::RequestVote) {
+        return held.voted_for != Some(from) || held.current_term <= asking.term();
+    }
+    HostLog::OnDisk(held).term_at(asking.log().last_index()) != Some(asking.log().last_term())
+}
+
+/// When a full disk stops a server, if it does soon. That depends on what it is sent, so a copy of the world finds out.
+fn stops_at(world: &World, server: ServerId) -> Option<Time> {
+    const MOST_EVENTS: u32 = 500;
+    world.host(server).filter(|host| host.is_disk_full() && host.server().is_some())?;
+    let (mut world, mut record) = (world.clone(), Vec::new());
+    (0..MOST_EVENTS)
+        .find_map(|_| (world.step(&mut record) && world.server(server).is_none()).then(|| world.now()))
 }
 
 /// Whether a server's disk is too slow for an election: a vote must be durable before it is told (Figure 2), and by then the
@@ -213,7 +244,7 @@ fn is_slow(world: &World, candidate: ServerId, voter: &Host) -> bool {
 
 /// The end of the log with which a server takes part in elections.
 pub(super) fn last(host: &Host) -> (Term, LogIndex) {
-    let log = host.log();
+    let log = if host.has_failed_write() { HostLog::OnDisk(host.disk().held()) } else { host.log() };
     (log.last_term(), log.last_index())
 }
 
@@ -242,6 +273,9 @@ pub(super) fn silence(world: &World, leader: ServerId, to: ServerId) -> Option<P
         // A leader only sends to the servers of its configuration (thesis 4.2.3).
         Some((_, knows)) if !knows.followers().any(|(follower, _)| follower == to) => {
             part(format!("{leader} sends nothing to {to}, which is not in its configuration"))
+        }
+        Some(_) if stops(MessageKind::Heartbeat).is_none() => {
+            stops_at(world, to).map(|_| format!("{to}'s full disk will stop it").into())
         }
         Some(_) => match (
             stops(MessageKind::Heartbeat)?,
@@ -300,6 +334,8 @@ pub(super) fn fate(world: &World, flight: &Flight) -> Fate {
         Fate::Lost
     } else if flight.waits || receiver.is_some_and(Host::is_paused) {
         Fate::Waits
+    } else if receiver.and_then(|host| stops_at(world, host.id())).is_some_and(|at| at < flight.arrives) {
+        Fate::Lost
     } else {
         Fate::Arrives(flight.arrives)
     }
@@ -351,9 +387,10 @@ pub(super) fn left(world: &World, host: &Host, deadline: Time) -> Duration {
     Duration::from_micros(left.as_micros() * 1_000 / u64::from(host.clock_rate().get()))
 }
 
-/// When a server's election timer runs out. A paused server's timer waits.
+/// When a server's election timer runs out. A paused server's timer waits, and a failed write ends it.
 pub(super) fn times_out(world: &World, host: &Host, server: &Server) -> Option<Prediction> {
-    let deadline = server.deadline().filter(|_| !host.is_paused())?;
+    let will_stop = host.is_disk_full() && 0 < host.disk().writing();
+    let deadline = server.deadline().filter(|_| !host.is_paused() && !will_stop)?;
     Some(Prediction::TimesOut { server: host.id(), at: when(world, host, deadline) })
 }
 

@@ -101,9 +101,10 @@ impl World {
 
     /// Completes the disk writes up to `mark`. A paused server learns of that when it is resumed.
     pub(super) fn sync(&mut self, server: ServerId, mark: Mark, out: &mut Vec<Event>) {
-        self.record(EventKind::Synced { server, mark }, out);
+        if self.host_mut(server).sync(mark) {
+            self.record(EventKind::Synced { server, mark }, out);
+        }
         let host = self.host_mut(server);
-        host.disk_mut().sync(mark);
         if host.paused {
             host.unheard = Some(mark);
         } else {
@@ -113,6 +114,11 @@ impl World {
 
     /// A server learns what became of its writes up to `mark`.
     pub(super) fn hear_disk(&mut self, server: ServerId, mark: Mark, out: &mut Vec<Event>) {
+        let now = self.now;
+        if let Some(write) = self.host_mut(server).failed.take() {
+            self.host_mut(server).crash(now);
+            return self.record(EventKind::Stopped { server, write }, out);
+        }
         for message in self.host_mut(server).on_durable(mark) {
             self.send(Packet::Raft(message), out);
         }
