@@ -195,7 +195,7 @@ fn no_run_refutes_an_explanation() {
 
 #[test]
 fn no_run_with_full_disks_refutes_an_explanation() {
-    let (checked, lies) = check((draw::FULL_DISKS..).take(500).chain([4_295_062_553]));
+    let (checked, lies) = check((draw::FULL_DISKS..).take(500).chain([4_295_062_553, 4_295_118_852]));
     assert!(lies.is_empty(), "{} false explanations:\n\n{}", lies.len(), lies.join("\n"));
     assert!(checked.sentences[0].contains("S can't win an election, because its disk is full"));
 }

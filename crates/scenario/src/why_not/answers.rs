@@ -83,7 +83,9 @@ fn under_way(world: &World, client: &Client) -> Option<Sentence> {
 fn entry_of(state: &State, client: &Client, call: Call) -> Option<LogIndex> {
     let wanted = |command: &Command| match command {
         Command::Client(command) => (command.client, command.serial) == (client.id(), call.serial),
-        Command::OpenSession(who) => *who == client.id() && client.session().is_none(),
+        Command::OpenSession(who) => {
+            *who == client.id() && client.session().is_none() && !call.operation.is_read()
+        }
         Command::Noop | Command::Unknown | Command::Configure(_) => false,
     };
     // Each attempt can add an entry. The client gets its answer from the next one that is applied.
