@@ -4,8 +4,8 @@ use std::fmt::{self, Display, Formatter};
 
 use raft::{ClientId, Config, Duration, LogIndex, Membership, ServerId, ServerSet};
 use sim::{
-    Interception, LinkAction, LogLine, MessageAction, MessageId, PlacedState, ServerAction, Setting, Setup,
-    Span, Trace,
+    Interception, LinkAction, LogLine, MessageAction, MessageId, PlacedState, ServerAction, Setting,
+    SettingUnit, Setup, Span, Trace,
 };
 
 use crate::names::{ANSWERS, COMPARISONS, KINDS, ROLES, SERVERS, name_of};
@@ -45,7 +45,7 @@ impl Scenario {
             config: Config { flaws: default.config.flaws, ..Config::complete() },
             ..Setup::default()
         };
-        let (from_default, from_complete) = (differences(&default, setup), differences(&complete, setup));
+        let (from_default, from_complete) = (setup.unlike(&default), setup.unlike(&complete));
         if from_default.len() <= from_complete.len() {
             lines.extend(from_default.iter().map(set));
         } else {
@@ -80,36 +80,6 @@ fn trace(trace: &Trace) -> Vec<String> {
         if follows { line("trace", text) } else { line("trace", format_args!("{number} {text}")) }
     };
     log.iter().map(event).collect()
-}
-
-/// The options that differ between two setups.
-fn differences(from: &Setup, to: &Setup) -> Vec<Setting> {
-    options(from).into_iter().zip(options(to)).filter(|(old, new)| old != new).map(|(_, new)| new).collect()
-}
-
-/// All options of a setup.
-fn options(setup: &Setup) -> [Setting; 18] {
-    let Setup { config, client_patience, client_attempts, load_interval, compact_after, .. } = *setup;
-    [
-        Setting::ElectionTimeout(Span { min: config.election_timeout_min, max: config.election_timeout_max }),
-        Setting::HeartbeatInterval(config.heartbeat_interval),
-        Setting::MaxBatch(config.max_batch),
-        Setting::MaxInFlight(config.max_in_flight),
-        Setting::SnapshotChunk(config.snapshot_chunk),
-        Setting::Backtracking(config.backtracking),
-        Setting::NoOp(config.no_op),
-        Setting::PreVote(config.pre_vote),
-        Setting::CheckQuorum(config.check_quorum),
-        Setting::LeaderStickiness(config.leader_stickiness),
-        Setting::Sessions(config.sessions),
-        Setting::MaxSessions(config.max_sessions),
-        Setting::LeaseReads(config.lease_reads),
-        Setting::ClockDriftBound(config.clock_drift_bound_permille),
-        Setting::ClientPatience(client_patience),
-        Setting::ClientAttempts(client_attempts),
-        Setting::LoadInterval(load_interval),
-        Setting::CompactAfter(compact_after),
-    ]
 }
 
 /// Whether the parser would take it for a part of the setup.
@@ -307,30 +277,17 @@ fn write_state(state: &PlacedState, servers: Servers, f: &mut Formatter<'_>) -> 
 /// A setting for some servers, or for all.
 fn write_setting(setting: Setting, whose: Option<Servers>, f: &mut Formatter<'_>) -> fmt::Result {
     let whose = whose.map_or(String::new(), |servers| format!("{servers} "));
-    let mut option = |name: &str, value: &dyn Display| write!(f, "option {whose}{name} {value}");
-    match setting {
-        Setting::ElectionTimeout(span) => option("election-timeout", &Range(span)),
-        Setting::HeartbeatInterval(length) => option("heartbeat-interval", &Length(length)),
-        Setting::MaxBatch(entries) => option("max-batch", &entries),
-        Setting::MaxInFlight(messages) => option("max-in-flight", &messages),
-        Setting::SnapshotChunk(bytes) => option("snapshot-chunk", &bytes),
-        Setting::Backtracking(on) => option("backtracking", &Switch(on)),
-        Setting::NoOp(on) => option("no-op", &Switch(on)),
-        Setting::PreVote(on) => option("pre-vote", &Switch(on)),
-        Setting::CheckQuorum(on) => option("check-quorum", &Switch(on)),
-        Setting::LeaderStickiness(on) => option("leader-stickiness", &Switch(on)),
-        Setting::Sessions(on) => option("sessions", &Switch(on)),
-        Setting::MaxSessions(clients) => option("max-sessions", &clients),
-        Setting::LeaseReads(on) => option("lease-reads", &Switch(on)),
-        Setting::ClockDriftBound(permille) => option("clock-drift-bound", &Percent(permille)),
-        Setting::ClientPatience(length) => option("client-patience", &Length(length)),
-        Setting::ClientAttempts(Some(attempts)) => option("client-attempts", &attempts),
-        Setting::ClientAttempts(None) => option("client-attempts", &Switch(false)),
-        Setting::LoadInterval(Some(length)) => option("load-interval", &Length(length)),
-        Setting::LoadInterval(None) => option("load-interval", &Switch(false)),
-        Setting::CompactAfter(Some(entries)) => option("compact-after", &entries),
-        Setting::CompactAfter(None) => option("compact-after", &Switch(false)),
-        Setting::Flaw(flaw, on) => write!(f, "flaw {whose}{}{}", flaw.name(), if on { "" } else { " off" }),
+    if let Setting::Flaw(flaw, on) = setting {
+        return write!(f, "flaw {whose}{}{}", flaw.name(), if on { "" } else { " off" });
+    }
+    let (kind, value) = setting.parts().ok_or(fmt::Error)?;
+    write!(f, "option {whose}{} ", kind.description().name)?;
+    let Some(value) = value else { return f.write_str("off") };
+    match kind.description().unit {
+        SettingUnit::Span | SettingUnit::Duration => Range(value.span()).fmt(f),
+        SettingUnit::Percent => Percent(value.max).fmt(f),
+        SettingUnit::Count => value.max.fmt(f),
+        SettingUnit::Switch => f.write_str("on"),
     }
 }
 
@@ -560,8 +517,7 @@ impl Display for Measure {
 /// A duration in the largest unit in which it is at least 1.
 pub(crate) struct Length(pub(crate) Duration);
 struct Range(Span);
-struct Percent(u32);
-struct Switch(bool);
+struct Percent(u64);
 pub(crate) struct List(pub(crate) ServerSet);
 pub(crate) struct ClientName(pub(crate) ClientId);
 
@@ -599,12 +555,6 @@ impl Display for Percent {
             write!(f, ".{}", permille % 10)?;
         }
         f.write_str("%")
-    }
-}
-
-impl Display for Switch {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        f.write_str(if self.0 { "on" } else { "off" })
     }
 }
 

@@ -19,6 +19,7 @@
 mod action;
 mod client;
 mod clock;
+mod description;
 mod digest;
 mod disk;
 mod history;
@@ -40,6 +41,7 @@ mod world;
 
 pub use action::{Action, ClusterAction, LinkAction, Links, MessageAction};
 pub use client::{Call, Client};
+pub use description::{Description, SettingKind, SettingUnit, SettingValue};
 pub use digest::Digest;
 pub use disk::Disk;
 pub use history::{

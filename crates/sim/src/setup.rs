@@ -3,7 +3,7 @@
 use raft::{Config, Duration, Flaws, ServerId};
 
 use crate::setting::{LONGEST, MOST_SERVERS};
-use crate::{Setting, SetupError, Span, Trace};
+use crate::{Setting, SettingKind, SettingValue, SetupError, Span, Trace};
 
 /// The initial setup of a world. Together with the actions applied, it determines everything that happens.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -88,6 +88,42 @@ impl Setup {
             Setting::CompactAfter(entries) => self.compact_after = entries,
             Setting::ClientAttempts(attempts) => self.client_attempts = attempts,
         }
+    }
+
+    /// The value of a setting for the servers that have none of their own. None is *off*.
+    #[must_use]
+    pub fn value(&self, kind: SettingKind) -> Option<SettingValue> {
+        let Setup { config, .. } = self;
+        let switch = |is_on: bool| is_on.then_some(SettingValue::one(1));
+        Some(match kind {
+            SettingKind::ElectionTimeout => {
+                Span { min: config.election_timeout_min, max: config.election_timeout_max }.into()
+            }
+            SettingKind::HeartbeatInterval => config.heartbeat_interval.into(),
+            SettingKind::MaxBatch => config.max_batch.into(),
+            SettingKind::MaxInFlight => config.max_in_flight.into(),
+            SettingKind::SnapshotChunk => config.snapshot_chunk.into(),
+            SettingKind::Backtracking => switch(config.backtracking)?,
+            SettingKind::NoOp => switch(config.no_op)?,
+            SettingKind::PreVote => switch(config.pre_vote)?,
+            SettingKind::CheckQuorum => switch(config.check_quorum)?,
+            SettingKind::LeaderStickiness => switch(config.leader_stickiness)?,
+            SettingKind::Sessions => switch(config.sessions)?,
+            SettingKind::MaxSessions => config.max_sessions.into(),
+            SettingKind::LeaseReads => switch(config.lease_reads)?,
+            SettingKind::ClockDriftBound => config.clock_drift_bound_permille.into(),
+            SettingKind::ClientPatience => self.client_patience.into(),
+            SettingKind::ClientAttempts => self.client_attempts?.into(),
+            SettingKind::LoadInterval => self.load_interval?.into(),
+            SettingKind::CompactAfter => self.compact_after?.into(),
+        })
+    }
+
+    /// The settings in which it differs from another setup, except flaws.
+    #[must_use]
+    pub fn unlike(&self, other: &Setup) -> Vec<Setting> {
+        let differ = SettingKind::ALL.iter().filter(|kind| self.value(**kind) != other.value(**kind));
+        differ.map(|kind| kind.with(self.value(*kind))).collect()
     }
 
     /// Changes a setting for one server.

@@ -1,9 +1,10 @@
 //! The settings of the World panel, each with its unit, its slider and its actions.
 
 use player::servers::all_of;
-use raft::{Duration, ServerId, ServerSet};
+use raft::{ServerId, ServerSet};
 use sim::{
-    Action, ClockRate, Host, Link, LinkAction, Links, Permille, ServerAction, Setting, Setup, Span, World,
+    Action, ClockRate, Host, Link, LinkAction, Links, Permille, ServerAction, SettingKind, SettingUnit, Span,
+    World,
 };
 
 use super::quantity::{Unit, Value};
@@ -23,22 +24,8 @@ pub enum Dial {
     Disk(Option<ServerId>),
     /// The speed of a server's clock.
     Clock(ServerId),
-    /// The election timeout.
-    ElectionTimeout,
-    /// The heartbeat interval.
-    Heartbeat,
-    /// The interval between automatic requests.
-    Load,
-    /// How long a client waits for an answer before it asks another server.
-    Patience,
-    /// How often a client retries before it gives up.
-    Attempts,
-    /// How many entries a server applies before it takes a snapshot.
-    CompactAfter,
-    /// The most entries in one AppendEntries.
-    MaxBatch,
-    /// The most AppendEntries in flight to one follower.
-    MaxInFlight,
+    /// A setting of all servers or clients.
+    Of(SettingKind),
 }
 
 /// The links that a setting applies to.
@@ -64,86 +51,52 @@ pub struct Shown {
     pub differs: bool,
 }
 
-/// The kind of values that a setting takes.
-struct Kind {
-    unit: Unit,
-    /// Whether a value can be a range.
-    spans: bool,
-    /// The word for no value, if that is possible.
-    off: Option<&'static str>,
-    /// The smallest and the largest valid value.
-    bounds: (u64, u64),
-    /// The stops of the slider.
-    stops: Vec<u64>,
-    /// What to enter.
-    expected: &'static str,
-}
-
-const LONGEST: u64 = Setup::LONGEST.as_micros();
 const RATES: &[u64] =
     &[0, 1, 2, 5, 10, 20, 30, 50, 70, 100, 150, 200, 250, 300, 400, 500, 600, 700, 800, 900, 1_000];
-const MOST: u64 = u32::MAX as u64;
-
 const SPAN: &str = "enter a duration or a range, such as 20 ms, 10–20 ms or 1.5 s";
-const LENGTH: &str = "enter a duration, such as 50 ms or 1.5 s";
 const LOAD: &str = "enter the interval between two requests, such as 250 ms, or off";
-const RATE: &str = "enter a percentage from 0 to 100 %, such as 2.5 %";
 const CLOCK: &str = "enter a percentage from 10 to 1000 %, where 100 % is normal speed";
-const COUNT: &str = "enter a whole number, 1 or more";
-const COUNT_OR_NEVER: &str = "enter a whole number, 1 or more, or never";
 
+#[expect(non_upper_case_globals, reason = "they read like variants")]
 impl Dial {
-    fn kind(self) -> Kind {
-        let time = |spans, off, from, to, zero: bool, expected| Kind {
-            unit: Unit::Time,
-            spans,
-            off,
-            bounds: (0, LONGEST),
-            stops: zero.then_some(0).into_iter().chain(decades(from, to)).collect(),
-            expected,
-        };
-        let rate = |bounds, stops, expected| Kind {
-            unit: Unit::Percent,
-            spans: false,
-            off: None,
-            bounds,
-            stops,
-            expected,
-        };
-        let count = |off: Option<&'static str>, to| Kind {
-            unit: Unit::Number,
-            spans: false,
-            off,
-            bounds: (1, MOST),
-            stops: decades(1, to),
-            expected: if off.is_some() { COUNT_OR_NEVER } else { COUNT },
-        };
+    /// The election timeout.
+    pub const ElectionTimeout: Dial = Dial::Of(SettingKind::ElectionTimeout);
+    /// The heartbeat interval.
+    pub const Heartbeat: Dial = Dial::Of(SettingKind::HeartbeatInterval);
+
+    fn unit(self) -> SettingUnit {
         match self {
-            Dial::Latency(_) => time(true, None, 1_000, 2_000_000, true, SPAN),
-            Dial::Disk(_) => time(true, None, 100, 1_000_000, true, SPAN),
-            Dial::ElectionTimeout => time(true, None, 10_000, 100_000_000, false, SPAN),
-            Dial::Heartbeat => time(false, None, 1_000, 10_000_000, false, LENGTH),
-            Dial::Load => time(false, Some("off"), 10_000, 10_000_000, false, LOAD),
-            Dial::Patience => time(false, None, 10_000, 10_000_000, false, LENGTH),
-            Dial::Loss(_) | Dial::Duplication(_) | Dial::Reordering(_) => {
-                rate((0, 1_000), RATES.to_vec(), RATE)
+            Dial::Latency(_) | Dial::Disk(_) => SettingUnit::Span,
+            Dial::Loss(_) | Dial::Duplication(_) | Dial::Reordering(_) | Dial::Clock(_) => {
+                SettingUnit::Percent
             }
-            Dial::Clock(_) => {
-                let bounds = (ClockRate::MIN.get().into(), ClockRate::MAX.get().into());
-                rate(bounds, (900..=1_100).step_by(10).collect(), CLOCK)
-            }
-            Dial::Attempts => count(Some("never"), 100),
-            Dial::CompactAfter => count(Some("never"), 1_000),
-            Dial::MaxBatch => count(None, 1_000),
-            Dial::MaxInFlight => count(None, 100),
+            Dial::Of(kind) => kind.description().unit,
+        }
+    }
+
+    /// The word for no value, if that is possible.
+    fn off(self) -> Option<&'static str> {
+        let can_be = matches!(self, Dial::Of(kind) if kind.description().can_be_off);
+        can_be.then_some(if self.unit() == SettingUnit::Count { "never" } else { "off" })
+    }
+
+    /// How its values are written, and what to enter.
+    fn form(self) -> (Unit, &'static str) {
+        match (self.unit(), self.off()) {
+            (SettingUnit::Span, _) => (Unit::Time, SPAN),
+            (SettingUnit::Duration, None) => (Unit::Time, "enter a duration, such as 50 ms or 1.5 s"),
+            (SettingUnit::Duration, _) => (Unit::Time, LOAD),
+            _ if matches!(self, Dial::Clock(_)) => (Unit::Percent, CLOCK),
+            (SettingUnit::Percent, _) => (Unit::Percent, "enter a percentage from 0 to 100 %, such as 2.5 %"),
+            (_, None) => (Unit::Number, "enter a whole number, 1 or more"),
+            (_, Some(_)) => (Unit::Number, "enter a whole number, 1 or more, or never"),
         }
     }
 
     /// Its value in a world.
     pub fn read(self, world: &World) -> Shown {
         let setup = world.setup();
-        let own =
-            |read: fn(&Setup) -> Value| self.each_host(world, |host| read(&setup.of(host.id())), read(setup));
+        let of_hosts = |read: &dyn Fn(&Host) -> Value| Shown::hull(world.hosts().iter().map(read));
         match self {
             Dial::Latency(ways) => {
                 ways.read(world, |from, to| world.link(from, to).latency.unwrap_or(setup.latency).into())
@@ -157,29 +110,18 @@ impl Dial {
                 let disk = |host: &Host| host.disk_latency().unwrap_or(setup.disk_latency).into();
                 match whose.and_then(|server| world.host(server)) {
                     Some(host) => Shown::of(Some(disk(host))),
-                    None => self.each_host(world, disk, setup.disk_latency.into()),
+                    None => of_hosts(&disk).unwrap_or(Shown::of(None)),
                 }
             }
             Dial::Clock(server) => {
                 let rate = world.host(server).map_or(ClockRate::TRUE, Host::clock_rate);
                 Shown::of(Some(Value::one(rate.get().into())))
             }
-            Dial::ElectionTimeout => own(|setup| {
-                let (min, max) = (setup.config.election_timeout_min, setup.config.election_timeout_max);
-                Span { min, max }.into()
-            }),
-            Dial::Heartbeat => own(|setup| setup.config.heartbeat_interval.into()),
-            Dial::MaxBatch => own(|setup| Value::one(setup.config.max_batch.into())),
-            Dial::MaxInFlight => own(|setup| Value::one(setup.config.max_in_flight.into())),
-            Dial::Load => Shown::of(setup.load_interval.map(Value::from)),
-            Dial::Patience => Shown::of(Some(setup.client_patience.into())),
-            Dial::Attempts => Shown::of(setup.client_attempts.map(|times| Value::one(times.into()))),
-            Dial::CompactAfter => Shown::of(setup.compact_after.map(|entries| Value::one(entries.into()))),
+            Dial::Of(kind) => {
+                let own = |usual| of_hosts(&|host| setup.of(host.id()).value(kind).unwrap_or(usual));
+                setup.value(kind).and_then(own).unwrap_or(Shown::of(None))
+            }
         }
-    }
-
-    fn each_host(self, world: &World, read: impl Fn(&Host) -> Value, without: Value) -> Shown {
-        Shown::hull(world.hosts().iter().map(read)).unwrap_or(Shown::of(Some(without)))
     }
 
     /// The actions that set a value; `None` stands for *off* or *never*.
@@ -188,28 +130,18 @@ impl Dial {
     ///
     /// If the value is invalid.
     pub fn deeds(self, value: Option<Value>, world: &World) -> Result<Vec<Action>, &'static str> {
-        let Kind { spans, off, bounds, expected, .. } = self.kind();
-        let fits = match value {
-            Some(Value { min, max }) => {
-                bounds.0 <= min.min(max) && min.max(max) <= bounds.1 && (spans || min == max)
-            }
-            None => off.is_some(),
-        };
-        if !fits {
+        let (_, expected) = self.form();
+        if !value.map_or(self.off().is_some(), |value| self.unit().allows(value)) {
             return Err(expected);
         }
-        let Value { min, max } = value.unwrap_or(Value::one(0));
-        let rate = || u16::try_from(max).ok().and_then(Permille::new).unwrap_or(Permille::ZERO);
-        let number = u32::try_from(max).unwrap_or(u32::MAX);
-        let length = Duration::from_micros(max);
-        let span = Span { min: Duration::from_micros(min), max: length };
-        let set = |setting| Ok(vec![Action::Set(setting)]);
+        let (span, Value { max, .. }) = (value.unwrap_or_default().span(), value.unwrap_or_default());
+        let rate = u16::try_from(max).ok().and_then(Permille::new).ok_or(expected);
         let link = |ways: Ways, action| Ok(vec![Action::Links(ways.links(), action)]);
         match self {
             Dial::Latency(ways) => link(ways, LinkAction::SetLatency(span)),
-            Dial::Loss(ways) => link(ways, LinkAction::SetLoss(rate())),
-            Dial::Duplication(ways) => link(ways, LinkAction::SetDuplication(rate())),
-            Dial::Reordering(ways) => link(ways, LinkAction::SetReordering(rate())),
+            Dial::Loss(ways) => link(ways, LinkAction::SetLoss(rate?)),
+            Dial::Duplication(ways) => link(ways, LinkAction::SetDuplication(rate?)),
+            Dial::Reordering(ways) => link(ways, LinkAction::SetReordering(rate?)),
             Dial::Disk(whose) => {
                 let servers = whose.map_or_else(|| all_of(world), only);
                 let set = |server| Action::Server(server, ServerAction::SetDiskLatency(span));
@@ -219,21 +151,13 @@ impl Dial {
                 let rate = u16::try_from(max).ok().and_then(ClockRate::new).ok_or(expected)?;
                 Ok(vec![Action::Server(server, ServerAction::SetClock(rate))])
             }
-            Dial::ElectionTimeout => set(Setting::ElectionTimeout(span)),
-            Dial::Heartbeat => set(Setting::HeartbeatInterval(length)),
-            Dial::Load => set(Setting::LoadInterval(value.map(|_| length))),
-            Dial::Patience => set(Setting::ClientPatience(length)),
-            Dial::Attempts => set(Setting::ClientAttempts(value.map(|_| number))),
-            Dial::CompactAfter => set(Setting::CompactAfter(value.map(|_| number))),
-            Dial::MaxBatch => set(Setting::MaxBatch(number)),
-            Dial::MaxInFlight => set(Setting::MaxInFlight(number)),
+            Dial::Of(kind) => Ok(vec![Action::Set(kind.with(value))]),
         }
     }
 
     /// A value as people write it.
     pub fn write(self, value: Option<Value>) -> String {
-        let Kind { unit, off, .. } = self.kind();
-        value.map_or_else(|| off.unwrap_or_default().to_owned(), |value| unit.write(value))
+        value.map_or_else(|| self.off().unwrap_or_default().to_owned(), |value| self.form().0.write(value))
     }
 
     /// Parses what the visitor has typed.
@@ -242,8 +166,8 @@ impl Dial {
     ///
     /// What to enter instead.
     pub fn parse(self, text: &str) -> Result<Option<Value>, &'static str> {
-        let Kind { unit, off, expected, .. } = self.kind();
-        if off.is_some_and(|off| off.eq_ignore_ascii_case(text.trim())) {
+        let (unit, expected) = self.form();
+        if self.off().is_some_and(|off| off.eq_ignore_ascii_case(text.trim())) {
             return Ok(None);
         }
         unit.read(text).map(Some).ok_or(expected)
@@ -251,12 +175,16 @@ impl Dial {
 
     /// The stops of its slider. *Off* comes first, and *never* comes last because it is the maximum.
     pub fn stops(self) -> Vec<Option<u64>> {
-        let Kind { off, stops, .. } = self.kind();
+        let stops = match self {
+            Dial::Latency(_) => [vec![0], decades(1_000, 2_000_000)].concat(),
+            Dial::Disk(_) => [vec![0], decades(100, 1_000_000)].concat(),
+            Dial::Loss(_) | Dial::Duplication(_) | Dial::Reordering(_) => RATES.to_vec(),
+            Dial::Clock(_) => (900..=1_100).step_by(10).collect(),
+            Dial::Of(kind) => decades(kind.description().range.0, kind.description().range.1),
+        };
         let mut stops: Vec<Option<u64>> = stops.into_iter().map(Some).collect();
-        match off {
-            Some(_) if self == Dial::Load => stops.insert(0, None),
-            Some(_) => stops.push(None),
-            None => {}
+        if let Some(off) = self.off() {
+            stops.insert(if off == "off" { 0 } else { stops.len() }, None);
         }
         stops
     }
@@ -275,7 +203,7 @@ impl Dial {
     /// The value at a stop. The stop is the maximum of the range, and the minimum keeps its proportion.
     pub fn at_stop(self, place: usize, reading: Shown) -> Option<Value> {
         let max = self.stops().get(place).copied().flatten()?;
-        if !self.kind().spans {
+        if self.unit() != SettingUnit::Span {
             return Some(Value::one(max));
         }
         let part = |value: Value| max * value.min / value.max.max(1);

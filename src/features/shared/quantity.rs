@@ -1,31 +1,8 @@
 //! Values as people write them: *20 ms*, *10–20 ms*, *2.5 %*, *64*.
 
-use raft::Duration;
-use sim::Span;
+pub(crate) use sim::SettingValue as Value;
 
 use crate::text::{decimal, parse_decimal};
-
-/// The value of a setting as a range, in microseconds, thousandths or items. A single value has two equal
-/// ends.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Value {
-    /// The smallest.
-    pub min: u64,
-    /// The largest.
-    pub max: u64,
-}
-
-impl From<Duration> for Value {
-    fn from(length: Duration) -> Value {
-        Value::one(length.as_micros())
-    }
-}
-
-impl From<Span> for Value {
-    fn from(Span { min, max }: Span) -> Value {
-        Value { min: min.as_micros(), max: max.as_micros() }
-    }
-}
 
 /// The unit of a value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -36,13 +13,6 @@ pub(crate) enum Unit {
     Percent,
     /// A number of items.
     Number,
-}
-
-impl Value {
-    /// A single value.
-    pub const fn one(value: u64) -> Value {
-        Value { min: value, max: value }
-    }
 }
 
 impl Unit {

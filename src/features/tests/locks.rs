@@ -2,12 +2,11 @@
 
 use player::{FilePart, LOCKED, Order, Outcome, Source, Speed};
 use raft::{ClientId, Flaw, ServerId, Time};
-use sim::{BranchId, MessagePattern, Moment, Setting};
+use sim::{BranchId, MessagePattern, Moment, Setting, SettingKind};
 
 use super::*;
 use crate::features::shared::controls::groups;
-use crate::features::shared::dial::Dial;
-use crate::features::shared::dial::Ways;
+use crate::features::shared::dial::{Dial, Ways};
 use crate::features::shared::keys::shortcuts;
 use crate::features::shared::options::Options;
 use crate::features::*;
@@ -255,7 +254,7 @@ fn one_of_each() -> Vec<(&'static str, Command)> {
         world::Command::ChooseLinks(Ways::All).into(),
         world::Command::Switch(option).into(),
         world::Command::StartWith(option).into(),
-        world::Command::Set(Dial::Heartbeat, None).into(),
+        world::Command::Set(Dial::Of(SettingKind::HeartbeatInterval), None).into(),
         evidence::Command::Broken(0).into(),
         evidence::Command::Witness(moment).into(),
         evidence::Command::GoToBreak(moment).into(),
@@ -305,7 +304,7 @@ fn with_everything_locked_the_visitor_can_still_look_and_close() {
         Command::Time(time::Command::SetSpeed(speed)),
         Command::Time(time::Command::GoTo(page.run.moment())),
         Command::Time(time::Command::Seek(player::Place::End)),
-        Command::World(world::Command::Set(Dial::Heartbeat, None)),
+        Command::World(world::Command::Set(Dial::Of(SettingKind::HeartbeatInterval), None)),
         Command::Cluster(cluster::Command::Start(7)),
         Command::Opening(opening::Command::OpenFile(Ok("servers 3\n".to_owned()))),
     ] {

@@ -1,5 +1,6 @@
 //! The timing diagram: durations on a logarithmic axis, with handles.
 
+use sim::SettingKind;
 use web_sys::Element;
 
 use super::State;
@@ -20,8 +21,8 @@ pub(super) fn timing(room: &Room<State>, on: &Callback<Command>) -> Html {
             <Axis {timing} on={moved} />
             <div class="exactly">
                 { field(room, Dial::Latency(Ways::All), ["each-way", "message latency", "all links"], on) }
-                { field(room, Dial::Heartbeat, ["heartbeat", "heartbeat", ""], on) }
-                { field(room, Dial::ElectionTimeout, ["election-timeout", "election timeout", ""], on) }
+                { field(room, Dial::Of(SettingKind::HeartbeatInterval), ["heartbeat", "heartbeat", ""], on) }
+                { field(room, Dial::Of(SettingKind::ElectionTimeout), ["election-timeout", "election timeout", ""], on) }
             </div>
         </section>
     }
@@ -31,8 +32,8 @@ pub(super) fn timing(room: &Room<State>, on: &Callback<Command>) -> Html {
 fn set(timing: Timing, handle: Handle) -> Command {
     let (dial, value) = match handle {
         Handle::BroadcastMin | Handle::BroadcastMax => (Dial::Latency(Ways::All), timing.latency),
-        Handle::Heartbeat => (Dial::Heartbeat, Value::one(timing.heartbeat)),
-        Handle::TimeoutMin | Handle::TimeoutMax => (Dial::ElectionTimeout, timing.timeout),
+        Handle::Heartbeat => (Dial::Of(SettingKind::HeartbeatInterval), Value::one(timing.heartbeat)),
+        Handle::TimeoutMin | Handle::TimeoutMax => (Dial::Of(SettingKind::ElectionTimeout), timing.timeout),
     };
     Command::World(world::Command::Set(dial, Some(value)))
 }

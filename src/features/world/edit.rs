@@ -3,7 +3,7 @@
 use player::fresh;
 use raft::Config;
 use scenario::Scenario;
-use sim::{LinkAction, Setting};
+use sim::{LinkAction, Setting, Setup};
 
 use super::State;
 use crate::features::prelude::*;
@@ -34,26 +34,13 @@ pub(super) fn start_with(setting: Setting, player: &mut Player) {
 
 /// The production options that are off and can be switched on now.
 pub(super) fn missing_options(player: &Player) -> impl Iterator<Item = sim::Action> {
-    complete().map(sim::Action::Set).into_iter().filter(|action| player.world().check(action).is_ok())
+    let complete = Setup { config: Config::complete(), ..Setup::default() }.unlike(&Setup::default());
+    complete.into_iter().map(sim::Action::Set).filter(|action| player.world().check(action).is_ok())
 }
 
 /// Starting or stopping the automatic requests.
 pub(super) fn load(is_on: bool) -> sim::Action {
     sim::Action::Set(Setting::LoadInterval(is_on.then_some(USUAL_LOAD)))
-}
-
-/// The options of a production system.
-fn complete() -> [Setting; 7] {
-    let config = Config::complete();
-    [
-        Setting::MaxInFlight(config.max_in_flight),
-        Setting::Backtracking(config.backtracking),
-        Setting::NoOp(config.no_op),
-        Setting::PreVote(config.pre_vote),
-        Setting::CheckQuorum(config.check_quorum),
-        Setting::LeaderStickiness(config.leader_stickiness),
-        Setting::Sessions(config.sessions),
-    ]
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 use check::Property;
 use raft::Flaw;
 use scenario::{flaw_does, rule_broken_by};
+use sim::SettingKind;
 
 use crate::features::evidence;
 use crate::features::prelude::*;
@@ -80,7 +81,7 @@ fn row(hall: &Hall, flaw: Flaw, on: &Callback<Command>) -> Html {
             </small>
             <small>{ "endangers: " }{ endangered }</small>
             if !flaw.matters(&setup.config) {
-                <small class="idle">{ "has no effect while " }{ needs(flaw) }{ " is off" }</small>
+                <small class="idle">{ "has no effect while " }{ needs(flaw).description().name }{ " is off" }</small>
             }
         </>
     };
@@ -88,18 +89,16 @@ fn row(hall: &Hall, flaw: Flaw, on: &Callback<Command>) -> Html {
 }
 
 /// The option that it needs to have an effect.
-fn needs(flaw: Flaw) -> &'static str {
+fn needs(flaw: Flaw) -> SettingKind {
     match flaw {
-        Flaw::NoLeaderStickiness => "leader-stickiness",
-        Flaw::NoPreVoteReply => "pre-vote",
-        _ => "sessions",
+        Flaw::NoLeaderStickiness => SettingKind::LeaderStickiness,
+        Flaw::NoPreVoteReply => SettingKind::PreVote,
+        _ => SettingKind::Sessions,
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use sim::Setting;
-
     use super::*;
 
     #[test]
@@ -116,11 +115,7 @@ mod tests {
             if flaw.matters(&setup.config) {
                 continue;
             }
-            setup.set(match needs(flaw) {
-                "pre-vote" => Setting::PreVote(true),
-                "sessions" => Setting::Sessions(true),
-                _ => Setting::LeaderStickiness(true),
-            });
+            setup.set(needs(flaw).switched(true));
             assert!(flaw.matters(&setup.config), "{}", flaw.name());
         }
     }

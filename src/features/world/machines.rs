@@ -1,5 +1,7 @@
 //! Disks, clocks and automatic requests.
 
+use sim::SettingKind;
+
 use super::State;
 use super::slider::slider;
 use crate::features::prelude::*;
@@ -8,12 +10,15 @@ use crate::features::shared::draw::menu;
 use crate::features::world;
 
 /// Settings that are rarely changed.
-const MORE: [(Dial, [&str; 3]); 5] = [
-    (Dial::Patience, ["patience", "client timeout", "before it asks another server"]),
-    (Dial::Attempts, ["attempts", "client attempts", "before it gives up"]),
-    (Dial::CompactAfter, ["compact-after", "snapshot after", "applied entries"]),
-    (Dial::MaxBatch, ["max-batch", "entries per message", "at most"]),
-    (Dial::MaxInFlight, ["max-in-flight", "messages in flight", "AppendEntries to one follower, at most"]),
+const MORE: [(SettingKind, [&str; 3]); 5] = [
+    (SettingKind::ClientPatience, ["patience", "client timeout", "before it asks another server"]),
+    (SettingKind::ClientAttempts, ["attempts", "client attempts", "before it gives up"]),
+    (SettingKind::CompactAfter, ["compact-after", "snapshot after", "applied entries"]),
+    (SettingKind::MaxBatch, ["max-batch", "entries per message", "at most"]),
+    (
+        SettingKind::MaxInFlight,
+        ["max-in-flight", "messages in flight", "AppendEntries to one follower, at most"],
+    ),
 ];
 
 /// The sections.
@@ -45,11 +50,11 @@ pub(super) fn machines(room: &Room<State>, on: &Callback<Command>) -> Html {
                     <h3>{ "Automatic requests" }</h3>
                     { button(turn_load, None, on) }
                 </div>
-                { slider(room, Dial::Load, ["load", "interval", "automatic requests"], on) }
+                { slider(room, Dial::Of(SettingKind::LoadInterval), ["load", "interval", "automatic requests"], on) }
                 <details>
                     <summary>{ "More: clients, snapshots, messages" }</summary>
-                    for (dial, words) in MORE {
-                        { slider(room, dial, words, on) }
+                    for (kind, words) in MORE {
+                        { slider(room, Dial::Of(kind), words, on) }
                     }
                 </details>
             </section>

@@ -1,35 +1,15 @@
 //! Raft's options: choices that the paper and the thesis leave open.
 
-use sim::{Refused, Setting};
+use sim::SettingKind::{self, *};
+use sim::{Description, Refused, Setting};
 
 use crate::features::prelude::*;
 use crate::features::shared::draw::switch;
 use crate::features::world;
 
-/// An option: its name in scenarios, what it does, where that is described, and how it is set.
-type Choice = (&'static str, &'static str, &'static str, fn(bool) -> Setting);
-
-const OPTIONS: [Choice; 7] = [
-    ("pre-vote", "candidates first ask whether they could win", "thesis 9.6", Setting::PreVote),
-    ("check-quorum", "a leader without a majority steps down", "thesis 6.2", Setting::CheckQuorum),
-    (
-        "leader-stickiness",
-        "servers with a leader ignore candidates",
-        "thesis 4.2.3",
-        Setting::LeaderStickiness,
-    ),
-    ("no-op", "a new leader adds an empty entry at once", "§8", Setting::NoOp),
-    ("backtracking", "after a mismatch, leaders skip the whole term", "§5.3", Setting::Backtracking),
-    ("sessions", "each command takes effect only once", "thesis 6.3", Setting::Sessions),
-    ("lease-reads", "reads rely on a clock, not on a majority", "thesis 6.4.1", Setting::LeaseReads),
-];
-
-/// Whether switching an option on would change nothing.
-fn is_on(player: &Player, set: fn(bool) -> Setting) -> bool {
-    let mut setup = player.world().setup().clone();
-    setup.set(set(true));
-    setup.config == player.world().setup().config
-}
+/// The switches, in their order on the page.
+const OPTIONS: [SettingKind; 7] =
+    [PreVote, CheckQuorum, LeaderStickiness, NoOp, Backtracking, Sessions, LeaseReads];
 
 /// The section.
 pub(super) fn options(hall: &Hall, on: &Callback<Command>) -> Html {
@@ -52,11 +32,12 @@ pub(super) fn options(hall: &Hall, on: &Callback<Command>) -> Html {
     }
 }
 
-fn row(hall: &Hall, (name, does, source, set): Choice, on: &Callback<Command>) -> Html {
-    let is_on = is_on(hall, set);
-    let setting = set(!is_on);
+fn row(hall: &Hall, kind: SettingKind, on: &Callback<Command>) -> Html {
+    let Description { name, sentence, source, .. } = *kind.description();
+    let is_on = hall.world().setup().value(kind).is_some();
+    let setting = kind.switched(!is_on);
     let (control, refusal) = hall.offered(world::Command::Switch(setting));
-    let about = refusal.map_or_else(|| format!("{does} · {source}"), Refusal::sentence);
+    let about = refusal.map_or_else(|| format!("{sentence} · {source}"), Refusal::sentence);
     let words = html! { <><b>{ name }</b><small>{ about }</small></> };
     html! {
         <li data-option={name}>
@@ -76,9 +57,10 @@ mod tests {
     use crate::features::shared::options::Options;
     use crate::features::{Page, stage, time};
 
-    fn refusal(page: &Page, name: &str) -> Option<Refusal> {
-        let (.., set) = OPTIONS.into_iter().find(|(known, ..)| *known == name).expect(name);
-        page.hall().offered(world::Command::Switch(set(!is_on(page, set)))).1
+    fn refusal(page: &Page, kind: SettingKind) -> Option<Refusal> {
+        page.hall()
+            .offered(world::Command::Switch(kind.switched(page.world().setup().value(kind).is_none())))
+            .1
     }
 
     fn press(page: &mut Page, control: world::Command) {
@@ -88,25 +70,25 @@ mod tests {
     #[test]
     fn an_option_that_needs_another_one_is_explained() {
         let mut page = Page::new(&Options::default(), 1, Vec::new());
-        let needs = refusal(&page, "lease-reads").expect("stickiness is off").sentence();
+        let needs = refusal(&page, LeaseReads).expect("stickiness is off").sentence();
         assert!(needs.contains("needs leader-stickiness"), "{needs}");
         press(&mut page, world::Command::Switch(Setting::LeaderStickiness(true)));
-        assert_eq!(refusal(&page, "lease-reads"), None);
+        assert_eq!(refusal(&page, LeaseReads), None);
         press(&mut page, world::Command::Switch(Setting::LeaseReads(true)));
-        assert!(refusal(&page, "leader-stickiness").is_some(), "the lease stands on it");
+        assert!(refusal(&page, LeaderStickiness).is_some(), "the lease stands on it");
     }
 
     #[test]
     fn an_option_that_must_be_set_at_the_start_restarts_the_run() {
         let mut page = Page::new(&Options::default(), 7, Vec::new());
-        assert_eq!(refusal(&page, "sessions"), None);
+        assert_eq!(refusal(&page, Sessions), None);
         while page.world().hosts().iter().all(|host| host.log().is_empty()) {
             page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
             if page.world().leader().is_some() {
                 page.update(Command::Stage(stage::Command::Send), &mut Vec::new());
             }
         }
-        assert_eq!(refusal(&page, "sessions"), Some(Refusal::World(Refused::TooLate)));
+        assert_eq!(refusal(&page, Sessions), Some(Refusal::World(Refused::TooLate)));
         press(&mut page, world::Command::StartWith(Setting::Sessions(true)));
         assert!(page.world().setup().config.sessions && page.world().events() == 0);
         assert_eq!(page.seed(), 7);

@@ -3,7 +3,7 @@
 use std::mem;
 
 use raft::{Config, Flaw};
-use sim::{Setting, Setup, SetupError};
+use sim::{Description, Setting, SettingKind, SettingUnit, Setup, SetupError};
 
 use super::log::TraceLines;
 use super::values;
@@ -23,29 +23,6 @@ pub(super) struct Header {
     /// The line that made the setup invalid.
     broken: Option<(u32, SetupError)>,
 }
-
-/// Every option.
-pub(crate) const OPTIONS: [&str; 19] = [
-    "complete",
-    "election-timeout",
-    "heartbeat-interval",
-    "max-batch",
-    "max-in-flight",
-    "snapshot-chunk",
-    "backtracking",
-    "no-op",
-    "pre-vote",
-    "check-quorum",
-    "leader-stickiness",
-    "sessions",
-    "max-sessions",
-    "lease-reads",
-    "clock-drift-bound",
-    "client-patience",
-    "client-attempts",
-    "load-interval",
-    "compact-after",
-];
 
 impl Header {
     /// Parses a line of the setup. False if it is not one.
@@ -152,32 +129,25 @@ impl Header {
 impl Words<'_> {
     /// An option's name and its value.
     pub(super) fn option(&mut self) -> Result<Setting, ScenarioError> {
-        let name = self.peek();
-        if !OPTIONS.contains(&name.text) {
-            return Err(self.wrong("unknown option").with_words(&OPTIONS));
-        }
-        self.next();
-        Ok(match name.text {
-            "election-timeout" => Setting::ElectionTimeout(self.span()?),
-            "heartbeat-interval" => Setting::HeartbeatInterval(self.duration()?),
-            "max-batch" => Setting::MaxBatch(self.small_number()?),
-            "max-in-flight" => Setting::MaxInFlight(self.small_number()?),
-            "snapshot-chunk" => Setting::SnapshotChunk(self.small_number()?),
-            "backtracking" => Setting::Backtracking(self.on_or_off()?),
-            "no-op" => Setting::NoOp(self.on_or_off()?),
-            "pre-vote" => Setting::PreVote(self.on_or_off()?),
-            "check-quorum" => Setting::CheckQuorum(self.on_or_off()?),
-            "leader-stickiness" => Setting::LeaderStickiness(self.on_or_off()?),
-            "sessions" => Setting::Sessions(self.on_or_off()?),
-            "max-sessions" => Setting::MaxSessions(self.small_number()?),
-            "lease-reads" => Setting::LeaseReads(self.on_or_off()?),
-            "clock-drift-bound" => Setting::ClockDriftBound(self.thousandths()?),
-            "client-patience" => Setting::ClientPatience(self.duration()?),
-            "client-attempts" => Setting::ClientAttempts(self.unless_off(Words::small_number)?),
-            "load-interval" => Setting::LoadInterval(self.unless_off(Words::duration)?),
-            "compact-after" => Setting::CompactAfter(self.unless_off(Words::small_number)?),
-            _ => return Err(self.wrong_at(name, "this belongs in the setup, before the first statement")),
-        })
+        let name = |kind: &SettingKind| kind.description().name;
+        let Some(kind) = self.take_if(|word| SettingKind::ALL.iter().find(|kind| name(kind) == word)) else {
+            if self.peek().text == "complete" {
+                let word = self.next();
+                return Err(self.wrong_at(word, "this belongs in the setup, before the first statement"));
+            }
+            let names: Vec<_> = ["complete"].into_iter().chain(SettingKind::ALL.iter().map(name)).collect();
+            return Err(self.wrong("unknown option").with_words(&names));
+        };
+        let Description { unit, can_be_off, .. } = *kind.description();
+        let value = match unit {
+            SettingUnit::Switch => return Ok(kind.switched(self.on_or_off()?)),
+            _ if can_be_off && self.take("off") => return Ok(kind.with(None)),
+            SettingUnit::Span => self.span()?.into(),
+            SettingUnit::Duration => self.duration()?.into(),
+            SettingUnit::Percent => self.thousandths()?.into(),
+            SettingUnit::Count => self.small_number()?.into(),
+        };
+        Ok(kind.with(Some(value)))
     }
 
     /// A flaw's name, and whether it is on.
@@ -186,12 +156,5 @@ impl Words<'_> {
         let flaw = flaw.ok_or_else(|| self.wrong("unknown flaw").with_words(&Flaw::ALL.map(Flaw::name)))?;
         let on = self.at_end() || self.on_or_off()?;
         Ok(Setting::Flaw(flaw, on))
-    }
-
-    fn unless_off<T>(
-        &mut self,
-        read: impl FnOnce(&mut Self) -> Result<T, ScenarioError>,
-    ) -> Result<Option<T>, ScenarioError> {
-        if self.take("off") { Ok(None) } else { read(self).map(Some) }
     }
 }

@@ -1,8 +1,7 @@
-use sim::Setup;
+use sim::{SettingKind, Setup};
 
 use super::*;
-use crate::features::shared::dial::Ways;
-use crate::features::shared::dial::{Dial, Shown};
+use crate::features::shared::dial::{Dial, Shown, Ways};
 use crate::features::tests::page;
 use crate::features::world::preset::Preset;
 use crate::features::{Page, time, world};
@@ -34,14 +33,14 @@ fn every_dial() -> [Dial; 14] {
         Dial::Reordering(Ways::One(S1, S3)),
         Dial::Disk(None),
         Dial::Clock(S3),
-        Dial::ElectionTimeout,
-        Dial::Heartbeat,
-        Dial::Load,
-        Dial::Patience,
-        Dial::Attempts,
-        Dial::CompactAfter,
-        Dial::MaxBatch,
-        Dial::MaxInFlight,
+        Dial::Of(SettingKind::ElectionTimeout),
+        Dial::Of(SettingKind::HeartbeatInterval),
+        Dial::Of(SettingKind::LoadInterval),
+        Dial::Of(SettingKind::ClientPatience),
+        Dial::Of(SettingKind::ClientAttempts),
+        Dial::Of(SettingKind::CompactAfter),
+        Dial::Of(SettingKind::MaxBatch),
+        Dial::Of(SettingKind::MaxInFlight),
     ]
 }
 
@@ -55,14 +54,14 @@ fn a_typed_value_is_set_and_undone_as_one_action() {
         (Dial::Disk(None), "1–3 ms", "0.5ms", "0.5 ms"),
         (Dial::Disk(Some(S3)), "1–3 ms", "1 – 2 s", "1–2 s"),
         (Dial::Clock(S3), "100 %", "95", "95 %"),
-        (Dial::ElectionTimeout, "150–300 ms", "300-600", "300–600 ms"),
-        (Dial::Heartbeat, "50 ms", "20", "20 ms"),
-        (Dial::Load, "off", "1 s", "1 s"),
-        (Dial::Patience, "300 ms", "2 s", "2 s"),
-        (Dial::Attempts, "never", "3", "3"),
-        (Dial::CompactAfter, "250", "Never", "never"),
-        (Dial::MaxBatch, "64", "1", "1"),
-        (Dial::MaxInFlight, "1", "16", "16"),
+        (Dial::Of(SettingKind::ElectionTimeout), "150–300 ms", "300-600", "300–600 ms"),
+        (Dial::Of(SettingKind::HeartbeatInterval), "50 ms", "20", "20 ms"),
+        (Dial::Of(SettingKind::LoadInterval), "off", "1 s", "1 s"),
+        (Dial::Of(SettingKind::ClientPatience), "300 ms", "2 s", "2 s"),
+        (Dial::Of(SettingKind::ClientAttempts), "never", "3", "3"),
+        (Dial::Of(SettingKind::CompactAfter), "250", "Never", "never"),
+        (Dial::Of(SettingKind::MaxBatch), "64", "1", "1"),
+        (Dial::Of(SettingKind::MaxInFlight), "1", "16", "16"),
     ] {
         let mut page = page("seed=1");
         let events = page.world().events();
@@ -91,24 +90,24 @@ fn an_invalid_value_is_reported_in_place_and_changes_nothing() {
         (Dial::Latency(Ways::All), "20–10 ms", "the longest must not be shorter than the shortest"),
         (Dial::Latency(Ways::All), "2000000 s", "“2000000 s” is not valid"),
         (
-            Dial::ElectionTimeout,
+            Dial::Of(SettingKind::ElectionTimeout),
             "40–300",
             "The shortest election timeout must be longer than the heartbeat interval (§5.6)",
         ),
         (
-            Dial::Heartbeat,
+            Dial::Of(SettingKind::HeartbeatInterval),
             "150",
             "The shortest election timeout must be longer than the heartbeat interval (§5.6)",
         ),
-        (Dial::Heartbeat, "0", "The heartbeat interval is 0: make it at least 1 us"),
-        (Dial::Heartbeat, "10–20", "“10–20” is not valid"),
+        (Dial::Of(SettingKind::HeartbeatInterval), "0", "The heartbeat interval is 0: make it at least 1 us"),
+        (Dial::Of(SettingKind::HeartbeatInterval), "10–20", "“10–20” is not valid"),
         (Dial::Clock(S3), "9", "from 10 to 1000 %"),
         (Dial::Clock(S3), "1001", "from 10 to 1000 %"),
-        (Dial::Load, "0", "must be longer than 0"),
-        (Dial::Load, "never", "“never” is not valid"),
-        (Dial::Attempts, "0", "1 or more, or never"),
-        (Dial::MaxBatch, "9999999999", "a whole number, 1 or more"),
-        (Dial::MaxBatch, "never", "“never” is not valid"),
+        (Dial::Of(SettingKind::LoadInterval), "0", "must be longer than 0"),
+        (Dial::Of(SettingKind::LoadInterval), "never", "“never” is not valid"),
+        (Dial::Of(SettingKind::ClientAttempts), "0", "1 or more, or never"),
+        (Dial::Of(SettingKind::MaxBatch), "9999999999", "a whole number, 1 or more"),
+        (Dial::Of(SettingKind::MaxBatch), "never", "“never” is not valid"),
     ] {
         let mut page = page("seed=1");
         let (before, events) = (shown(&page, dial), page.world().events());
@@ -130,11 +129,11 @@ fn an_invalid_value_is_reported_in_place_and_changes_nothing() {
 fn an_error_stays_until_the_value_is_corrected() {
     let mut page = page("seed=1");
     let write = |page: &mut Page, text: &str| {
-        act(page, world::Command::Type(Dial::Heartbeat, text.to_owned()));
-        page.features.world.typed.wrong(Dial::Heartbeat).map(str::to_owned)
+        act(page, world::Command::Type(Dial::Of(SettingKind::HeartbeatInterval), text.to_owned()));
+        page.features.world.typed.wrong(Dial::Of(SettingKind::HeartbeatInterval)).map(str::to_owned)
     };
     assert_eq!(write(&mut page, "200 x"), None, "nothing is reported before it is entered");
-    enter(&mut page, Dial::Heartbeat, "200 x");
+    enter(&mut page, Dial::Of(SettingKind::HeartbeatInterval), "200 x");
     assert!(write(&mut page, "20 y").is_some_and(|why| why.contains("“20 y” is not valid")));
     assert!(write(&mut page, "400").is_some_and(|why| why.contains("must be longer than the heartbeat")));
     assert_eq!(write(&mut page, "40"), None);
@@ -211,18 +210,18 @@ fn settings_of_single_servers_are_shown_and_can_be_set_for_all() {
     let mut page = page("seed=1");
     let own = sim::ServerAction::Set(Setting::ElectionTimeout(sim::Span::millis(100, 200)));
     page.act(sim::Action::Server(S3, own));
-    assert_eq!(shown(&page, Dial::ElectionTimeout), "100–300 ms, differs");
-    enter(&mut page, Dial::ElectionTimeout, "150–300 ms");
-    assert_eq!(shown(&page, Dial::ElectionTimeout), "150–300 ms");
+    assert_eq!(shown(&page, Dial::Of(SettingKind::ElectionTimeout)), "100–300 ms, differs");
+    enter(&mut page, Dial::Of(SettingKind::ElectionTimeout), "150–300 ms");
+    assert_eq!(shown(&page, Dial::Of(SettingKind::ElectionTimeout)), "150–300 ms");
 }
 
 #[test]
 fn automatic_requests_can_be_started_and_stopped() {
     let mut page = page("seed=1");
     act(&mut page, world::Command::LoadOn);
-    assert_eq!(shown(&page, Dial::Load), "250 ms");
+    assert_eq!(shown(&page, Dial::Of(SettingKind::LoadInterval)), "250 ms");
     act(&mut page, world::Command::LoadOff);
-    assert_eq!(shown(&page, Dial::Load), "off");
+    assert_eq!(shown(&page, Dial::Of(SettingKind::LoadInterval)), "off");
 }
 
 #[test]

@@ -1,0 +1,273 @@
+//! The one description of each setting. The scenario language, its reference and the page read it.
+
+use raft::Duration;
+
+use crate::setting::LONGEST;
+use crate::{Setting, Span};
+
+/// What people need to know about a setting.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Description {
+    /// Its name in scenarios.
+    pub name: &'static str,
+    /// The unit of its values.
+    pub unit: SettingUnit,
+    /// Whether it can have no value.
+    pub can_be_off: bool,
+    /// The smallest and the largest value that are worth trying.
+    pub range: (u64, u64),
+    /// What it does.
+    pub sentence: &'static str,
+    /// Where the paper or the thesis describes it. Empty if neither does.
+    pub source: &'static str,
+}
+
+/// The unit of a setting.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SettingUnit {
+    /// A range of durations, in microseconds.
+    Span,
+    /// One duration, in microseconds.
+    Duration,
+    /// A percentage, in thousandths.
+    Percent,
+    /// A number of items.
+    Count,
+    /// On is any value, and off is none.
+    Switch,
+}
+
+/// The value of a setting in its unit. A single value has two equal ends.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct SettingValue {
+    /// The smallest.
+    pub min: u64,
+    /// The largest.
+    pub max: u64,
+}
+
+macro_rules! describe {
+    ($($kind:ident($type:ty) = $name:literal, $unit:ident, $range:expr, $source:literal, $sentence:literal;)*) => {
+        /// A [`Setting`] without its value. Flaws are not among them.
+        #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+        pub enum SettingKind {
+            $(#[doc = concat!("`", $name, "`: ", $sentence, ".")] $kind,)*
+        }
+
+        impl SettingKind {
+            /// All of them, in the order of the reference.
+            pub const ALL: &[SettingKind] = &[$(SettingKind::$kind),*];
+
+            /// Its description.
+            #[must_use]
+            pub const fn description(self) -> &'static Description {
+                match self {
+                    $(SettingKind::$kind => &Description {
+                        name: $name,
+                        unit: SettingUnit::$unit,
+                        can_be_off: <$type>::CAN_BE_OFF,
+                        range: $range,
+                        sentence: $sentence,
+                        source: $source,
+                    },)*
+                }
+            }
+
+            /// The setting with a value. None is *off*.
+            #[must_use]
+            pub fn with(self, value: Option<SettingValue>) -> Setting {
+                match self {
+                    $(SettingKind::$kind => Setting::$kind(<$type>::from_value(value)),)*
+                }
+            }
+        }
+
+        impl Setting {
+            /// Its kind and its value. None for a flaw.
+            #[must_use]
+            pub fn parts(self) -> Option<(SettingKind, Option<SettingValue>)> {
+                match self {
+                    $(Setting::$kind(value) => Some((SettingKind::$kind, value.to_value())),)*
+                    Setting::Flaw(..) => None,
+                }
+            }
+        }
+    };
+}
+
+const MS: u64 = 1_000;
+const S: u64 = 1_000 * MS;
+
+describe! {
+    ElectionTimeout(Span) = "election-timeout", Span, (10 * MS, 100 * S), "§5.2",
+        "how long a follower waits for a leader";
+    HeartbeatInterval(Duration) = "heartbeat-interval", Duration, (MS, 10 * S), "§5.2",
+        "the longest time that a leader goes without sending a message";
+    MaxBatch(u32) = "max-batch", Count, (1, 1_000), "", "the most entries in one AppendEntries";
+    MaxInFlight(u32) = "max-in-flight", Count, (1, 100), "thesis 10.2.2",
+        "the most unanswered AppendEntries per follower";
+    SnapshotChunk(u32) = "snapshot-chunk", Count, (1, 10_000), "Figure 13", "the most bytes in one InstallSnapshot";
+    Backtracking(bool) = "backtracking", Switch, (1, 1), "§5.3", "after a mismatch, leaders skip the whole term";
+    NoOp(bool) = "no-op", Switch, (1, 1), "§8", "a new leader adds an empty entry at once";
+    PreVote(bool) = "pre-vote", Switch, (1, 1), "thesis 9.6", "candidates first ask whether they could win";
+    CheckQuorum(bool) = "check-quorum", Switch, (1, 1), "thesis 6.2", "a leader without a majority steps down";
+    LeaderStickiness(bool) = "leader-stickiness", Switch, (1, 1), "thesis 4.2.3",
+        "servers with a leader ignore candidates";
+    Sessions(bool) = "sessions", Switch, (1, 1), "thesis 6.3", "each command takes effect only once";
+    MaxSessions(u32) = "max-sessions", Count, (1, 1_000), "", "how many clients can have a session";
+    LeaseReads(bool) = "lease-reads", Switch, (1, 1), "thesis 6.4.1", "reads rely on a clock, not on a majority";
+    ClockDriftBound(u32) = "clock-drift-bound", Percent, (0, 300), "",
+        "for leases: how much faster one clock can be than another";
+    ClientPatience(Duration) = "client-patience", Duration, (10 * MS, 10 * S), "",
+        "how long a client waits before it tries another server";
+    ClientAttempts(Option<u32>) = "client-attempts", Count, (1, 100), "",
+        "how often a client tries before it gives up";
+    LoadInterval(Option<Duration>) = "load-interval", Duration, (10 * MS, 10 * S), "",
+        "the time between automatic client requests";
+    CompactAfter(Option<u32>) = "compact-after", Count, (1, 1_000), "",
+        "a server takes a snapshot after applying this many entries";
+}
+
+impl SettingKind {
+    /// The setting that turns a switch on or off.
+    #[must_use]
+    pub fn switched(self, is_on: bool) -> Setting {
+        self.with(is_on.to_value())
+    }
+}
+
+impl SettingUnit {
+    /// Whether a value can be one of this unit. The world may still refuse it.
+    #[must_use]
+    pub fn allows(self, SettingValue { min, max }: SettingValue) -> bool {
+        let (least, most) = match self {
+            SettingUnit::Span | SettingUnit::Duration => (0, LONGEST.as_micros()),
+            SettingUnit::Percent => (0, u32::MAX.into()),
+            SettingUnit::Count | SettingUnit::Switch => (1, u32::MAX.into()),
+        };
+        least <= min.min(max) && min.max(max) <= most && (self == SettingUnit::Span || min == max)
+    }
+}
+
+impl SettingValue {
+    /// A single value.
+    #[must_use]
+    pub const fn one(value: u64) -> SettingValue {
+        SettingValue { min: value, max: value }
+    }
+
+    /// The value as a range of durations.
+    #[must_use]
+    pub const fn span(self) -> Span {
+        Span { min: Duration::from_micros(self.min), max: Duration::from_micros(self.max) }
+    }
+}
+
+impl From<Duration> for SettingValue {
+    fn from(length: Duration) -> SettingValue {
+        SettingValue::one(length.as_micros())
+    }
+}
+
+impl From<Span> for SettingValue {
+    fn from(Span { min, max }: Span) -> SettingValue {
+        SettingValue { min: min.as_micros(), max: max.as_micros() }
+    }
+}
+
+impl From<u32> for SettingValue {
+    fn from(number: u32) -> SettingValue {
+        SettingValue::one(number.into())
+    }
+}
+
+/// The types that a [`Setting`] holds.
+trait Held {
+    const CAN_BE_OFF: bool = false;
+    fn from_value(value: Option<SettingValue>) -> Self;
+    fn to_value(self) -> Option<SettingValue>;
+}
+
+impl Held for Span {
+    fn from_value(value: Option<SettingValue>) -> Span {
+        value.unwrap_or_default().span()
+    }
+
+    fn to_value(self) -> Option<SettingValue> {
+        Some(self.into())
+    }
+}
+
+impl Held for Duration {
+    fn from_value(value: Option<SettingValue>) -> Duration {
+        Span::from_value(value).max
+    }
+
+    fn to_value(self) -> Option<SettingValue> {
+        Some(self.into())
+    }
+}
+
+impl Held for u32 {
+    fn from_value(value: Option<SettingValue>) -> u32 {
+        u32::try_from(value.unwrap_or_default().max).unwrap_or(u32::MAX)
+    }
+
+    fn to_value(self) -> Option<SettingValue> {
+        Some(self.into())
+    }
+}
+
+impl Held for bool {
+    const CAN_BE_OFF: bool = true;
+
+    fn from_value(value: Option<SettingValue>) -> bool {
+        value.is_some()
+    }
+
+    fn to_value(self) -> Option<SettingValue> {
+        self.then_some(SettingValue::one(1))
+    }
+}
+
+impl<T: Held> Held for Option<T> {
+    const CAN_BE_OFF: bool = true;
+
+    fn from_value(value: Option<SettingValue>) -> Option<T> {
+        value.map(|_| T::from_value(value))
+    }
+
+    fn to_value(self) -> Option<SettingValue> {
+        self?.to_value()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Setup;
+
+    #[test]
+    fn a_setup_gives_back_each_value_that_was_set() {
+        for &kind in SettingKind::ALL {
+            let Description { unit, can_be_off, range: (least, most), .. } = *kind.description();
+            let values = [least, most].map(|end| Some(SettingValue::one(end)));
+            assert!(values.iter().flatten().all(|value| unit.allows(*value)), "{kind:?}");
+            for value in values.into_iter().chain(can_be_off.then_some(None)) {
+                let mut setup = Setup::default();
+                setup.set(kind.with(value));
+                assert_eq!(setup.value(kind), value, "{kind:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn the_reference_has_each_setting_with_its_sentence() {
+        let reference = include_str!("../../../docs/scenario-language.md");
+        for kind in SettingKind::ALL {
+            let Description { name, sentence, source, .. } = kind.description();
+            let row = reference.lines().find(|line| line.starts_with(&format!("| `{name}` |")));
+            assert!(row.is_some_and(|row| row.contains(sentence) && row.contains(source)), "{name}");
+        }
+    }
+}
