@@ -1,13 +1,13 @@
 //! Side effects that features ask for.
 
-use player::{Selected, Source};
+use player::{Selected, SessionSource};
 use raft::Flaw;
 
 use crate::link::SessionLink;
 
 /// A side effect; the app carries it out.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Effect {
+pub enum SideEffect {
     /// Move the focus after the next rendering.
     Focus(Focus),
     /// Choose a random seed and start with it.
@@ -15,13 +15,13 @@ pub enum Effect {
     /// Copy a text to the clipboard and report the result.
     Copy(String),
     /// Save a file.
-    Save(File),
+    Save(Download),
     /// Save a picture of the page.
     SavePicture(Picture),
     /// Make a link for a session.
     Pack(String),
     /// Unpack the session of a link.
-    Unpack(Source, SessionLink),
+    Unpack(SessionSource, SessionLink),
     /// Let the visitor choose a file, and read it.
     PickFile,
     /// Remember the visitor's preferences for all playgrounds on this site.
@@ -82,7 +82,7 @@ pub enum Focus {
 
 /// A file for the visitor to save.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct File {
+pub struct Download {
     /// Its name: *raft-playground.raft*.
     pub name: String,
     /// Its media type: *text/plain*.

@@ -11,12 +11,12 @@ use yew::prelude::*;
 use crate::platform::is_in;
 use crate::platform::listener::Listener;
 use crate::ui::use_kept;
-pub(crate) use crate::words::glossary::{WORDS, Word};
+pub(crate) use crate::words::glossary::{GlossaryWord, WORDS};
 
 /// A sentence whose technical words are marked. It belongs into [`Explained`].
 pub(crate) fn marked(sentence: &str) -> Html {
     let piece = |(text, word): glossary::Piece<'_>| match word {
-        Some(Word { name, meaning, .. }) => html! {
+        Some(GlossaryWord { name, meaning, .. }) => html! {
             <span class="word" role="button" tabindex="0" data-word={*name} aria-description={*meaning}>{ text }</span>
         },
         None => html! { text },
@@ -31,8 +31,8 @@ pub(crate) struct ExplainedProps {
 
 /// The open explanation.
 #[derive(Clone, PartialEq)]
-struct Open {
-    word: &'static Word,
+struct OpenWord {
+    word: &'static GlossaryWord,
     /// The word in the sentence.
     at: Element,
     /// Whether it stays open when the pointer leaves.
@@ -42,7 +42,7 @@ struct Open {
 /// Explains the marked words of a text. The text does not change while the visitor reads an explanation.
 #[component]
 pub(crate) fn Explained(ExplainedProps { children }: &ExplainedProps) -> Html {
-    let open = use_state_eq(|| None::<Open>);
+    let open = use_state_eq(|| None::<OpenWord>);
     let kept = use_kept(Html::default);
     if open.is_none() {
         kept.set(children.clone());
@@ -67,7 +67,7 @@ pub(crate) fn Explained(ExplainedProps { children }: &ExplainedProps) -> Html {
             return false;
         };
         let stays = stays || shown.as_ref().is_some_and(|open| open.stays && open.at == at);
-        shown.set(Some(Open { word, at, stays }));
+        shown.set(Some(OpenWord { word, at, stays }));
         true
     };
     let [pointed, focused, clicked] = [(); 3].map(|()| show.clone());
@@ -101,7 +101,7 @@ pub(crate) fn Explained(ExplainedProps { children }: &ExplainedProps) -> Html {
     html! {
         <div {onmouseover} {onmouseout} {onfocusin} {onfocusout} {onclick} {onkeydown}>
             { kept.get() }
-            if let Some(Open { word, .. }) = &*open {
+            if let Some(OpenWord { word, .. }) = &*open {
                 <div class="explanation" popover="manual" role="tooltip" aria-live="off" ref={card}
                     onclick={|event: MouseEvent| event.stop_propagation()}>
                     { explanation(word) }
@@ -112,7 +112,7 @@ pub(crate) fn Explained(ExplainedProps { children }: &ExplainedProps) -> Html {
 }
 
 /// The word that an event happened on.
-fn word_of(event: &Event) -> Option<(&'static Word, Element)> {
+fn word_of(event: &Event) -> Option<(&'static GlossaryWord, Element)> {
     let at = event.target()?.dyn_into::<Element>().ok()?.closest(".word").ok()??;
     let name = at.get_attribute("data-word")?;
     Some((WORDS.iter().find(|word| word.name == name)?, at))
@@ -120,7 +120,7 @@ fn word_of(event: &Event) -> Option<(&'static Word, Element)> {
 
 /// Closes the explanation when the text scrolls away below it. One that follows the pointer also closes with
 /// any key, like the tooltips of the browser.
-fn close_later(now: &Open, open: &UseStateSetter<Option<Open>>) -> Vec<Listener> {
+fn close_later(now: &OpenWord, open: &UseStateSetter<Option<OpenWord>>) -> Vec<Listener> {
     let Some(app) = now.at.closest(".app").ok().flatten() else {
         return Vec::new();
     };
@@ -133,7 +133,7 @@ fn close_later(now: &Open, open: &UseStateSetter<Option<Open>>) -> Vec<Listener>
     events.map(close).collect()
 }
 
-fn explanation(word: &Word) -> Html {
+fn explanation(word: &GlossaryWord) -> Html {
     html! {
         <div>
             <p><b>{ word.name }</b>{ " " }{ word.meaning }</p>

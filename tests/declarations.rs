@@ -1,6 +1,6 @@
 //! The TypeScript declarations match the code.
 
-use raft_playground::api::events::Event;
+use raft_playground::api::events::HostEvent;
 use raft_playground::features::shared::options::ATTRIBUTES;
 
 const DECLARATIONS: &str = include_str!("../www/raft-playground.d.ts");
@@ -16,7 +16,7 @@ fn interface(name: &str) -> String {
 #[test]
 fn each_event_is_declared_with_its_detail_and_no_other_is() {
     let declared = interface("RaftPlaygroundEventMap");
-    for event in Event::ALL {
+    for event in HostEvent::ALL {
         let detail = event.detail().replace(", ", "; ");
         let wanted = [
             format!("{}: CustomEvent<{{ {detail} }}>;", event.name()),
@@ -26,7 +26,7 @@ fn each_event_is_declared_with_its_detail_and_no_other_is() {
     }
     // The element itself sends one more event: `ready`, when the program has loaded.
     assert!(declared.contains("ready: CustomEvent<"));
-    assert_eq!(declared.matches(": CustomEvent<").count(), Event::ALL.len() + 1);
+    assert_eq!(declared.matches(": CustomEvent<").count(), HostEvent::ALL.len() + 1);
 }
 
 #[test]

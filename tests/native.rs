@@ -17,6 +17,7 @@ mod language;
 mod leader_election;
 mod leader_server;
 mod log_replication;
+mod names;
 mod paper;
 mod properties;
 mod random_walk;

@@ -9,7 +9,7 @@ use scenario::{ScenarioError, flaw_does};
 use serde::Serialize;
 
 use crate::run::contents;
-use crate::screen::{Screen, Tone, harmless};
+use crate::screen::{Terminal, Tone, harmless};
 
 /// The help text, without the flaws.
 const HELP: &str = "\
@@ -97,7 +97,7 @@ struct SuiteFailureJson {
 }
 
 /// Plays the scenarios of a file, and returns whether they are right and catch something.
-pub(crate) fn catch(options: &Options, input: &mut dyn Read, screen: &mut Screen<'_>) -> bool {
+pub(crate) fn catch(options: &Options, input: &mut dyn Read, screen: &mut Terminal<'_>) -> bool {
     let text = match read(&options.file, input) {
         Ok(text) => text,
         Err(problem) => {
@@ -173,7 +173,7 @@ fn failures(test: &Test) -> Vec<SuiteFailureJson> {
     }
 }
 
-fn tell(report: &SuiteJson<'_>, screen: &mut Screen<'_>) {
+fn tell(report: &SuiteJson<'_>, screen: &mut Terminal<'_>) {
     for FlawJson { flaw, does, caught_by } in &report.flaws {
         let (verdict, by) = match caught_by {
             Some(TestNameJson { title, line }) => {

@@ -6,7 +6,7 @@ use std::io::Read;
 
 use homework::{Class, Past};
 
-use crate::screen::{Screen, harmless};
+use crate::screen::{Terminal, harmless};
 
 /// The texts that lessons had before, so that older codes stay valid.
 const PAST: &str = include_str!("../../crates/homework/past-lessons.txt");
@@ -56,7 +56,7 @@ an invalid command.
 ";
 
 /// Checks all codes of a table, and returns whether they are valid.
-pub(crate) fn check_codes(options: &Options, input: &mut dyn Read, screen: &mut Screen<'_>) -> bool {
+pub(crate) fn check_codes(options: &Options, input: &mut dyn Read, screen: &mut Terminal<'_>) -> bool {
     match read(options, input) {
         Ok((table, texts)) => {
             let class = Class::check_with(&table, Past::new(&texts));

@@ -8,7 +8,7 @@ use experiment::Experiment;
 use raft::Config;
 
 use crate::run;
-use crate::screen::{Screen, Tone, harmless};
+use crate::screen::{Terminal, Tone, harmless};
 
 /// The help text.
 pub(crate) const HELP: &str = "\
@@ -42,7 +42,7 @@ pub(crate) struct Options {
 }
 
 /// Runs the search, and returns whether every property holds.
-pub(crate) fn explore(options: &Options, input: &mut dyn Read, screen: &mut Screen<'_>) -> bool {
+pub(crate) fn explore(options: &Options, input: &mut dyn Read, screen: &mut Terminal<'_>) -> bool {
     let start = match &options.file {
         None => Ok(Start::fresh(3, Config::default())),
         Some(file) => end_of(file, input),

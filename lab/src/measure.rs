@@ -8,7 +8,7 @@ use scenario::{Instruction, Line, Scenario, Statement};
 use sim::{ServerAction, Setting, Setup, World};
 use trials::{Question, Survey, changes_in, cluster_of};
 
-use crate::screen::{Screen, harmless};
+use crate::screen::{Terminal, harmless};
 use crate::{cores, run};
 
 /// The help text.
@@ -52,7 +52,7 @@ pub(crate) struct Options {
 const MOST_UNUSED: usize = 10;
 
 /// Runs the experiment, and returns whether it could.
-pub(crate) fn measure(options: &Options, input: &mut dyn Read, screen: &mut Screen<'_>) -> bool {
+pub(crate) fn measure(options: &Options, input: &mut dyn Read, screen: &mut Terminal<'_>) -> bool {
     let base = match options.file.as_ref().map(|file| end_of(file, input)).transpose() {
         Ok(base) => base,
         Err(why) => {

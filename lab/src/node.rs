@@ -8,7 +8,7 @@ use std::time::Duration;
 use wasm_bindgen::prelude::*;
 
 use crate::machine::{Launch, Machine, Output, Processes};
-use crate::screen::Screen;
+use crate::screen::Terminal;
 use crate::{arguments, finish, obey_on};
 
 #[wasm_bindgen]
@@ -87,7 +87,7 @@ pub fn run(words: Vec<String>, colours: bool, node: Node) -> u8 {
         let _ = writeln!(NodeFile { node: &told, number: 2 }, "{panic}");
     }));
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    let screen = Screen::new(&mut results, &mut problems, colours);
+    let screen = Terminal::new(&mut results, &mut problems, colours);
     finish(arguments::parse_portable(&words, ""), |command, screen| obey_on(&node, command, screen), screen)
 }
 

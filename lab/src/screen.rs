@@ -8,7 +8,7 @@ use std::io::{self, ErrorKind, IsTerminal, Write};
 ///
 /// If standard output fails, all further results are dropped. With `… | head`, the reader has seen enough,
 /// and the exit status stays correct.
-pub(crate) struct Screen<'a> {
+pub(crate) struct Terminal<'a> {
     results: &'a mut dyn Write,
     problems: &'a mut dyn Write,
     colours: bool,
@@ -30,9 +30,13 @@ pub(crate) fn may_colour() -> bool {
     io::stdout().is_terminal() && env::var_os("NO_COLOR").is_none_or(|value| value.is_empty())
 }
 
-impl<'a> Screen<'a> {
-    pub(crate) fn new(results: &'a mut dyn Write, problems: &'a mut dyn Write, colours: bool) -> Screen<'a> {
-        Screen { results, problems, colours, lost: None }
+impl<'a> Terminal<'a> {
+    pub(crate) fn new(
+        results: &'a mut dyn Write,
+        problems: &'a mut dyn Write,
+        colours: bool,
+    ) -> Terminal<'a> {
+        Terminal { results, problems, colours, lost: None }
     }
 
     /// Writes a line to standard output.
@@ -83,7 +87,7 @@ pub(crate) fn harmless(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Screen, Tone, harmless};
+    use super::{Terminal, Tone, harmless};
     use std::io::{self, ErrorKind, Write};
 
     /// A closed pipe, or a full disk.
@@ -103,7 +107,7 @@ mod tests {
     fn a_reader_who_leaves_is_no_error_and_a_full_disk_is_one() {
         for (kind, is_error) in [(ErrorKind::BrokenPipe, false), (ErrorKind::StorageFull, true)] {
             let (mut results, mut problems) = (Gone(kind), Vec::new());
-            let mut screen = Screen::new(&mut results, &mut problems, false);
+            let mut screen = Terminal::new(&mut results, &mut problems, false);
             screen.say("one");
             screen.say("two");
             assert_eq!(screen.finish().is_err(), is_error, "{kind}");
@@ -115,7 +119,7 @@ mod tests {
     fn there_are_colours_only_where_they_are_wanted() {
         let (mut results, mut problems) = (Vec::new(), Vec::new());
         let mut painted =
-            |colours| Screen::new(&mut results, &mut problems, colours).paint(Tone::Good, "passed");
+            |colours| Terminal::new(&mut results, &mut problems, colours).paint(Tone::Good, "passed");
         assert_eq!(painted(false), "passed");
         assert_eq!(painted(true), "\x1b[32mpassed\x1b[m");
     }

@@ -11,7 +11,7 @@ use serde::Serialize;
 use trace::{File, Names, Opened, Problem, Run};
 
 use crate::machine::Machine;
-use crate::screen::{Screen, Tone, harmless};
+use crate::screen::{Terminal, Tone, harmless};
 
 /// The help text.
 pub(crate) const HELP: &str = "\
@@ -115,7 +115,7 @@ struct FieldJson<'a> {
 }
 
 /// Replays the files, and returns whether all runs follow Raft.
-pub(crate) fn trace(options: &Options, machine: &dyn Machine, screen: &mut Screen<'_>) -> bool {
+pub(crate) fn trace(options: &Options, machine: &dyn Machine, screen: &mut Terminal<'_>) -> bool {
     let mut all_is_well = true;
     let mut files: Vec<(&str, Vec<u8>)> = Vec::new();
     for name in &options.files {
@@ -164,7 +164,7 @@ fn complain<'a>(
     problem: &str,
     fields: &'a [trace::FoundField],
     json: bool,
-    screen: &mut Screen<'_>,
+    screen: &mut Terminal<'_>,
 ) {
     if json {
         let field = |field: &'a trace::FoundField| FieldJson {
@@ -231,11 +231,11 @@ fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> TraceJson<'a> {
     }
 }
 
-fn print_json(report: &impl Serialize, screen: &mut Screen<'_>) {
+fn print_json(report: &impl Serialize, screen: &mut Terminal<'_>) {
     screen.say(&serde_json::to_string(report).expect("it has only text and numbers"));
 }
 
-fn print(report: &TraceJson<'_>, run: &Run, screen: &mut Screen<'_>) {
+fn print(report: &TraceJson<'_>, run: &Run, screen: &mut Terminal<'_>) {
     let named = |text: &str| harmless(&run.with_own_names(text));
     let name =
         [Some(report.file), report.run].into_iter().flatten().map(harmless).collect::<Vec<_>>().join(": ");
@@ -248,7 +248,7 @@ fn print(report: &TraceJson<'_>, run: &Run, screen: &mut Screen<'_>) {
     let servers = screen.paint(Tone::Quiet, names.join(", "));
     let events = if report.events == 1 { "event" } else { "events" };
     screen.say(&format!("  {} {events} of {servers}", report.events));
-    let tell = |mistake: &MistakeJson, tone: Tone, screen: &mut Screen<'_>| {
+    let tell = |mistake: &MistakeJson, tone: Tone, screen: &mut Terminal<'_>| {
         let MistakeJson { line, file, at_us, headline, detail, section, rule, .. } = mistake;
         let place = place(file.as_ref(), *line);
         screen.say(&format!("  {}", screen.paint(tone, format!("{place}: {}", named(headline)))));

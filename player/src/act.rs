@@ -7,7 +7,7 @@ use crate::Player;
 use crate::caption::last_step;
 use crate::changed::Changed;
 use crate::cue::{Cue, Dropped};
-use crate::refusal::Refusal;
+use crate::refusal::Unavailable;
 use crate::servers::{all_of, decides, membership, sides};
 
 impl Player {
@@ -16,16 +16,16 @@ impl Player {
     /// # Errors
     ///
     /// The reason why it can't be carried out, or why the world or the leader would reject it.
-    pub fn check(&self, deed: Result<sim::Action, Refusal>) -> Result<(), Refusal> {
+    pub fn check(&self, deed: Result<sim::Action, Unavailable>) -> Result<(), Unavailable> {
         let deed = deed?;
-        let checked = self.world().check(&deed).map_err(Refusal::World);
+        let checked = self.world().check(&deed).map_err(Unavailable::World);
         checked
             .and_then(|()| self.check_leader(&deed))
             .map_err(|refusal| advised(refusal, &deed, self.world()))
     }
 
     /// The leader may reject what only a leader can do.
-    fn check_leader(&self, action: &sim::Action) -> Result<(), Refusal> {
+    fn check_leader(&self, action: &sim::Action) -> Result<(), Unavailable> {
         let sim::Action::Cluster(asked) = action else {
             return Ok(());
         };
@@ -33,19 +33,19 @@ impl Player {
             ClusterAction::ChangeMembership { via, change } => {
                 let Some((id, state, leader)) = leader(self.world(), via) else { return Ok(()) };
                 let check = leader.check_change(state, change);
-                check.map(|_| ()).map_err(|because| Refusal::Change { leader: id, because })
+                check.map(|_| ()).map_err(|because| Unavailable::Change { leader: id, because })
             }
             ClusterAction::TransferLeadership { via, to } => {
                 let Some((id, state, leader)) = leader(self.world(), via) else { return Ok(()) };
                 let check = leader.check_transfer(state, to);
-                check.map_err(|because| Refusal::Transfer { leader: id, to, because })
+                check.map_err(|because| Unavailable::Transfer { leader: id, to, because })
             }
             _ => Ok(()),
         }
     }
 
     /// Carries out an action on the world, or tells why that is not possible. True if it was tried.
-    pub fn act_if_possible(&mut self, deed: Result<sim::Action, Refusal>) -> bool {
+    pub fn act_if_possible(&mut self, deed: Result<sim::Action, Unavailable>) -> bool {
         match deed {
             Ok(deed) => {
                 self.act(deed);
@@ -71,14 +71,14 @@ impl Player {
     /// Carries out an action that can be undone, or tells why that is not possible.
     pub fn act(&mut self, action: sim::Action) {
         if let Err(refused) = self.act_all([action.clone()]) {
-            self.notify(advised(Refusal::World(refused), &action, self.world()).sentence());
+            self.notify(advised(Unavailable::World(refused), &action, self.world()).sentence());
         }
     }
 
     /// Carries out several actions as one, or reports why that is not possible.
     pub fn do_all(&mut self, actions: Vec<sim::Action>) {
         if let Err(refused) = self.act_all(actions) {
-            self.refuse(Refusal::World(refused));
+            self.refuse(Unavailable::World(refused));
         }
     }
 
@@ -110,7 +110,7 @@ impl Player {
 
 /// The same refusal, or another one if its advice can't be followed: without a majority, no leader can be elected, and
 /// nothing is committed.
-fn advised(refusal: Refusal, deed: &sim::Action, world: &World) -> Refusal {
+fn advised(refusal: Unavailable, deed: &sim::Action, world: &World) -> Unavailable {
     let (sides, is_split) = (sides(world), decides(world, all_of(world)));
     let decides =
         if sides.is_empty() { is_split } else { sides.into_iter().any(|side| decides(world, side)) };
@@ -123,31 +123,31 @@ fn advised(refusal: Refusal, deed: &sim::Action, world: &World) -> Refusal {
         )
     };
     match refusal {
-        Refusal::World(Refused::NoLeader) if !decides && is_split => {
+        Unavailable::World(Refused::NoLeader) if !decides && is_split => {
             "There is no leader, and no majority of the voters can reach each other. Heal the links first".into()
         }
-        Refusal::World(Refused::NoLeader) if !decides => {
+        Unavailable::World(Refused::NoLeader) if !decides => {
             "There is no leader, and too few voters run to elect one. Restart or resume a server first".into()
         }
-        Refusal::World(Refused::ClientIsBusy(_)) if !decides => {
+        Unavailable::World(Refused::ClientIsBusy(_)) if !decides => {
             "This client has too many waiting requests, and without a majority, none is answered. Choose another client"
                 .into()
         }
-        Refusal::World(Refused::Leads(_)) if !has_timers => {
+        Unavailable::World(Refused::Leads(_)) if !has_timers => {
             "It leads already, and leaders have no election timer".into()
         }
-        Refusal::Transfer { because: TransferRefusal::LeadsAlready, .. } if is_alone => {
+        Unavailable::Transfer { because: TransferRefusal::LeadsAlready, .. } if is_alone => {
             "It is the only voter, so no other server can lead".into()
         }
-        Refusal::Change { because, .. } if needs_entry(because) && !decides && is_split => {
+        Unavailable::Change { because, .. } if needs_entry(because) && !decides && is_split => {
             "The leader can't commit anything, because it can't reach a majority. Heal the links first".into()
         }
-        Refusal::Change { because, .. } if needs_entry(because) && !decides => {
+        Unavailable::Change { because, .. } if needs_entry(because) && !decides => {
             "The leader can't commit anything, because too few voters run. Restart or resume a server first".into()
         }
-        Refusal::Change { because: ChangeRefusal::NotCaughtUp, .. } => match newcomer(deed, world) {
-            Some(host) if host.server().is_none() => Refusal::World(Refused::IsCrashed(host.id())),
-            Some(host) if host.is_paused() => Refusal::World(Refused::IsPaused(host.id())),
+        Unavailable::Change { because: ChangeRefusal::NotCaughtUp, .. } => match newcomer(deed, world) {
+            Some(host) if host.server().is_none() => Unavailable::World(Refused::IsCrashed(host.id())),
+            Some(host) if host.is_paused() => Unavailable::World(Refused::IsPaused(host.id())),
             _ => refusal,
         },
         _ => refusal,

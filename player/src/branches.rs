@@ -11,7 +11,7 @@ use crate::Player;
 use crate::run::Spot;
 use crate::undo::Undo;
 
-pub use compare::Compare;
+pub use compare::SideBySide;
 pub use without::NO_FLAW;
 
 impl Player {

@@ -15,7 +15,7 @@ pub enum Cue {
     /// The visitor has chosen a lesson or a question.
     Chose,
     /// A session is open. These are the lines of its view.
-    Reopened(Source, Vec<String>),
+    Reopened(SessionSource, Vec<String>),
     /// The cursor has arrived at another moment, without playing there.
     Arrived,
     /// The visitor has clicked on the timeline or dragged it.
@@ -25,7 +25,7 @@ pub enum Cue {
     /// The visitor has dropped a message.
     Dropped(Dropped),
     /// A typed statement has ended.
-    Concluded(Outcome),
+    Concluded(StatementResult),
     /// The order with this number has ended, with its results or an error.
     Answered(u64, Result<Vec<String>, String>),
     /// The visitor has finished a lesson.
@@ -57,7 +57,7 @@ impl Dropped {
 
 /// The result of a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Outcome {
+pub enum StatementResult {
     /// It is still running.
     UnderWay,
     /// It has run, with these messages.
@@ -70,7 +70,7 @@ pub enum Outcome {
 
 /// Where a session or scenario comes from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Source {
+pub enum SessionSource {
     /// The address.
     Link,
     /// A file.
@@ -83,9 +83,9 @@ pub enum Source {
     Page,
 }
 
-impl Source {
+impl SessionSource {
     /// Whether this restores the visitor's own session.
     pub fn is_again(self) -> bool {
-        matches!(self, Source::Reload | Source::Return)
+        matches!(self, SessionSource::Reload | SessionSource::Return)
     }
 }

@@ -51,19 +51,19 @@ mod undo;
 use experiment::Experiment;
 use sim::{Moment, Setup};
 
-pub use branches::{Compare, NO_FLAW};
+pub use branches::{NO_FLAW, SideBySide};
 pub use caption::{Caption, Say};
 pub use changed::Changed;
 pub use commits::Commits;
-pub use cue::{Cue, Dropped, Outcome, Source};
+pub use cue::{Cue, Dropped, SessionSource, StatementResult};
 pub use lesson::{Touch, lesson_given};
 pub use notices::{Notice, Notices};
 pub use opening::{Arriving, FilePart, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 pub use orders::{NoStatement, Order, read_statement};
 pub use playback::Speed;
-pub use progress::{Progress, TestRecord};
+pub use progress::{LearningProgress, TestRecord};
 pub use reading::{ANSWER_FIRST, Above, BETWEEN_ANSWERS, Quiz, QuizStage, Reading};
-pub use refusal::{LOCKED, Refusal};
+pub use refusal::{LOCKED, Unavailable};
 pub use request::NextRequest;
 pub use run::fresh;
 pub use scene::Scene;
@@ -102,9 +102,9 @@ pub struct Player {
     /// The open scenario, and the position in it.
     pub reading: Reading,
     /// What the visitor has learned.
-    pub progress: Progress,
+    pub progress: LearningProgress,
     begin: begin::Before,
-    branches: Option<Box<Compare>>,
+    branches: Option<Box<SideBySide>>,
     lesson: lesson::Learner,
     opening: opening::Intake,
     orders: orders::Orders,

@@ -1,7 +1,7 @@
 //! Notices for the visitor. They answer what the visitor did last, so they go with the next thing that is done.
 
 use crate::Player;
-use crate::refusal::Refusal;
+use crate::refusal::Unavailable;
 
 /// A notice for the visitor.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -21,7 +21,7 @@ enum Until {
     /// With the next thing that the visitor does.
     NextDeed,
     /// The same, but an error in what was typed stays until it is corrected.
-    Corrected(Refusal),
+    Corrected(Unavailable),
     /// It stays, because a setting in the address stays wrong.
     Dismissed,
 }
@@ -88,7 +88,7 @@ impl Player {
     }
 
     /// Tells why something is not available.
-    pub fn refuse(&mut self, why: Refusal) {
+    pub fn refuse(&mut self, why: Unavailable) {
         self.note(why.sentence(), true, Until::Corrected(why));
     }
 
@@ -110,7 +110,7 @@ impl Player {
     pub fn drop_notices(&mut self, told: u64) {
         let is_request_wrong = self.request.error().is_some();
         self.notices.list.retain(|notice| match notice.until {
-            Until::Corrected(Refusal::Request) if is_request_wrong => true,
+            Until::Corrected(Unavailable::Request) if is_request_wrong => true,
             Until::NextDeed | Until::Corrected(_) => told < notice.id,
             Until::Dismissed => true,
         });

@@ -9,7 +9,7 @@ use raft::Time;
 use scenario::Instruction;
 
 use crate::Player;
-use crate::cue::Source;
+use crate::cue::SessionSource;
 use crate::notices::MAY_DIFFER;
 use crate::run::EVENTS_PER_FRAME_OF_OPENING;
 use crate::seek::Outset;
@@ -23,7 +23,7 @@ pub(crate) struct Intake {
     /// The run that all this belongs to.
     of_run: u64,
     /// The session that is being opened, with the lines of its view.
-    session: Option<(Source, Opening, Vec<String>)>,
+    session: Option<(SessionSource, Opening, Vec<String>)>,
     arriving: Option<Arriving>,
     /// The log of another implementation that is open, and which of its runs is shown.
     log: Option<(Rc<OpenLog>, usize)>,
@@ -69,7 +69,7 @@ impl Player {
     }
 
     /// Opens a session, or tells why that is not possible. A short one opens at once.
-    pub fn open_session(&mut self, source: Source, session: Session) {
+    pub fn open_session(&mut self, source: SessionSource, session: Session) {
         let view = session.view.clone();
         self.stop();
         self.opening.follow(self.runs);
@@ -101,7 +101,7 @@ impl Player {
                     None => {}
                 }
                 // A playground that returns has already started there.
-                if let Some(start) = self.opening.start.take().filter(|_| source != Source::Return) {
+                if let Some(start) = self.opening.start.take().filter(|_| source != SessionSource::Return) {
                     self.start_at(start);
                 }
             }
@@ -110,23 +110,23 @@ impl Player {
     }
 
     /// Tells why a session can't be opened.
-    pub fn refuse_to_open(&mut self, source: Source, error: &str) {
+    pub fn refuse_to_open(&mut self, source: SessionSource, error: &str) {
         let what = match source {
-            Source::Link | Source::Page => "this link",
-            Source::File => "this file",
-            Source::Reload => "your session from before the reload",
-            Source::Return => "your earlier session",
+            SessionSource::Link | SessionSource::Page => "this link",
+            SessionSource::File => "this file",
+            SessionSource::Reload => "your session from before the reload",
+            SessionSource::Return => "your earlier session",
         };
         self.notify(format!("Can't open {what}: {error}"));
     }
 }
 
 /// Tells that the run may differ from the original, and which actions were skipped.
-fn updated(source: Source, skipped: &[(Time, Instruction)]) -> String {
+fn updated(source: SessionSource, skipped: &[(Time, Instruction)]) -> String {
     let since = match source {
-        Source::Link | Source::Page => "this link was made",
-        Source::File => "this file was saved",
-        Source::Reload | Source::Return => "this page was last loaded",
+        SessionSource::Link | SessionSource::Page => "this link was made",
+        SessionSource::File => "this file was saved",
+        SessionSource::Reload | SessionSource::Return => "this page was last loaded",
     };
     let mut text = format!("Raft Playground has changed since {since}, {MAY_DIFFER}");
     if let Some(more) = skipped.len().checked_sub(1) {

@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 use raft::Time;
 use scenario::Statement;
 
-use crate::cue::{Cue, Outcome};
+use crate::cue::{Cue, StatementResult};
 use crate::{Player, text};
 
 pub use order::{NoStatement, Order, read_statement};
@@ -31,7 +31,7 @@ impl Orders {
             let order = self.current.as_mut()?;
             match order.statements.front().cloned() {
                 Some((_, Ok(statement))) => return Some(statement),
-                Some((_, Err(why))) => self.conclude(Outcome::Refused(why)),
+                Some((_, Err(why))) => self.conclude(StatementResult::Refused(why)),
                 None => {
                     let said = std::mem::take(&mut order.said);
                     self.answer(Ok(said));
@@ -41,14 +41,16 @@ impl Orders {
     }
 
     /// A statement has finished.
-    pub(crate) fn conclude(&mut self, outcome: Outcome) {
+    pub(crate) fn conclude(&mut self, outcome: StatementResult) {
         let Some(order) = &mut self.current else { return };
         let line = order.statements.pop_front().map_or(0, |(line, _)| line);
         match outcome {
-            Outcome::Done(said) => order.said.extend(said),
-            Outcome::Refused(why) if order.has_lines => self.answer(Err(format!("line {line}: {why}"))),
-            Outcome::Refused(why) => self.answer(Err(why)),
-            Outcome::UnderWay | Outcome::Wrong(..) => {}
+            StatementResult::Done(said) => order.said.extend(said),
+            StatementResult::Refused(why) if order.has_lines => {
+                self.answer(Err(format!("line {line}: {why}")))
+            }
+            StatementResult::Refused(why) => self.answer(Err(why)),
+            StatementResult::UnderWay | StatementResult::Wrong(..) => {}
         }
     }
 

@@ -13,7 +13,7 @@ const MISSED: &str = " missed";
 
 /// What the visitor has learned.
 #[derive(Default)]
-pub struct Progress {
+pub struct LearningProgress {
     done: Vec<Done>,
     /// The visitor's tests for broken servers.
     pub tests: TestRecord,
@@ -27,7 +27,7 @@ struct Done {
     missed: bool,
 }
 
-impl Progress {
+impl LearningProgress {
     /// Whether any lesson was read to its end.
     pub fn has_any(&self) -> bool {
         !self.done.is_empty()
@@ -91,7 +91,7 @@ mod tests {
 
     #[test]
     fn progress_is_restored_from_its_text_and_unknown_lines_do_no_harm() {
-        let mut first = Progress::default();
+        let mut first = LearningProgress::default();
         assert_eq!(first.next(), lessons::basics().next());
         first.add(
             "raft-progress 1\ndone basics-2-majority\r\ndone gone\nnonsense\ndone basics-1-crash missed\n",
@@ -103,6 +103,6 @@ mod tests {
         let rest: String = lessons::basics().map(|lesson| format!("done {}\n", lesson.name)).collect();
         first.add(&rest);
         assert_eq!(name(first.next()), Some("election-first"), "after the first topic comes the next one");
-        assert!(Progress::is_meant(&first.text()) && !Progress::is_meant("servers 3"));
+        assert!(LearningProgress::is_meant(&first.text()) && !LearningProgress::is_meant("servers 3"));
     }
 }

@@ -14,7 +14,7 @@ use raft::ServerSet;
 use scenario::{QuizAnswer, QuizQuestion, Scenario, Sentence};
 use sim::{BranchId, Moment};
 
-use crate::branches::Compare;
+use crate::branches::SideBySide;
 use crate::caption::Caption;
 use crate::undo::Undo;
 
@@ -183,7 +183,7 @@ pub(crate) struct Detour {
     pub(crate) start: Moment,
     pub(crate) reading: Reading,
     pub(crate) undo: Undo,
-    pub(crate) compare: Option<Box<Compare>>,
+    pub(crate) compare: Option<Box<SideBySide>>,
     pub(crate) caption: Caption,
     pub(crate) quiz: Quiz,
 }

@@ -11,7 +11,7 @@ pub const LOCKED: &str = "This page does not allow that";
 
 /// Why something is not available. The sentence is only made when it is needed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Refusal {
+pub enum Unavailable {
     /// For a reason of the page itself.
     Said(&'static str),
     /// The request is invalid.
@@ -38,32 +38,32 @@ pub enum Refusal {
     },
 }
 
-impl Refusal {
+impl Unavailable {
     /// What is wrong, and what to do.
     pub fn sentence(self) -> String {
         match self {
-            Refusal::Said(why) => why.to_owned(),
-            Refusal::Request => "Fix the request first. Write set x 1, add x 5 or get x".to_owned(),
-            Refusal::Locked => LOCKED.to_owned(),
-            Refusal::World(refused) => text::capital(&narrate_refusal(refused)),
-            Refusal::Change { leader, because } => {
+            Unavailable::Said(why) => why.to_owned(),
+            Unavailable::Request => "Fix the request first. Write set x 1, add x 5 or get x".to_owned(),
+            Unavailable::Locked => LOCKED.to_owned(),
+            Unavailable::World(refused) => text::capital(&narrate_refusal(refused)),
+            Unavailable::Change { leader, because } => {
                 format!("{leader} would reject this. {}", narrate_change_refusal(because))
             }
-            Refusal::Transfer { leader, to, because } => {
+            Unavailable::Transfer { leader, to, because } => {
                 format!("{leader} would reject this. {}", narrate_transfer_refusal(to, because))
             }
         }
     }
 }
 
-impl From<&'static str> for Refusal {
-    fn from(why: &'static str) -> Refusal {
-        Refusal::Said(why)
+impl From<&'static str> for Unavailable {
+    fn from(why: &'static str) -> Unavailable {
+        Unavailable::Said(why)
     }
 }
 
-impl From<Refused> for Refusal {
-    fn from(refused: Refused) -> Refusal {
-        Refusal::World(refused)
+impl From<Refused> for Unavailable {
+    fn from(refused: Refused) -> Unavailable {
+        Unavailable::World(refused)
     }
 }

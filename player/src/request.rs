@@ -3,7 +3,7 @@
 use raft::{ClientId, ServerId};
 use sim::{ClusterAction, Operation, OperationError, World};
 
-use crate::refusal::Refusal;
+use crate::refusal::Unavailable;
 
 /// The visitor's next request.
 pub struct NextRequest {
@@ -30,8 +30,8 @@ impl NextRequest {
     /// # Errors
     ///
     /// If it is invalid.
-    pub fn operation(&self) -> Result<Operation, Refusal> {
-        Operation::parse(&self.text).map_err(|_| Refusal::Request)
+    pub fn operation(&self) -> Result<Operation, Unavailable> {
+        Operation::parse(&self.text).map_err(|_| Unavailable::Request)
     }
 
     /// Sending it to a server, or to the one that the client believes to be the leader.
@@ -39,7 +39,7 @@ impl NextRequest {
     /// # Errors
     ///
     /// If it is invalid.
-    pub fn ask(&self, via: Option<ServerId>) -> Result<sim::Action, Refusal> {
+    pub fn ask(&self, via: Option<ServerId>) -> Result<sim::Action, Unavailable> {
         Ok(self.ask_for(via, self.operation()?))
     }
 

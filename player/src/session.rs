@@ -3,7 +3,7 @@
 use experiment::{Session, SessionError};
 
 use crate::Player;
-use crate::cue::{Cue, Source};
+use crate::cue::{Cue, SessionSource};
 use crate::playback::{Motion, Speed};
 use crate::scene::Scene;
 use crate::selection::Selected;
@@ -28,7 +28,7 @@ impl Player {
     }
 
     /// Unknown lines are ignored, because the view does not change the run.
-    pub fn view_as(&mut self, lines: Vec<String>, source: Source) {
+    pub fn view_as(&mut self, lines: Vec<String>, source: SessionSource) {
         // A shared moment opens paused and with all tools, so that the receiver can see it.
         (self.selection, self.playback.motion) = (None, Motion::Paused);
         self.scene = if source.is_again() { self.scene } else { Scene::Full };

@@ -15,11 +15,11 @@ use crate::features::Page;
 use crate::features::prelude::*;
 
 /// An event for the host page, with its detail as JSON.
-pub type News = (Event, String);
+pub type Announcement = (HostEvent, String);
 
 /// An event for the host page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Event {
+pub enum HostEvent {
     /// The visible state has changed, apart from time passing.
     Change,
     /// There is a new leader, no leader, or a new term.
@@ -42,85 +42,85 @@ pub enum Event {
     Error,
 }
 
-impl Event {
+impl HostEvent {
     /// All of them.
-    pub const ALL: [Event; 10] = [
-        Event::Change,
-        Event::Leader,
-        Event::Commit,
-        Event::Goal,
-        Event::Violation,
-        Event::Line,
-        Event::Answer,
-        Event::Complete,
-        Event::Next,
-        Event::Error,
+    pub const ALL: [HostEvent; 10] = [
+        HostEvent::Change,
+        HostEvent::Leader,
+        HostEvent::Commit,
+        HostEvent::Goal,
+        HostEvent::Violation,
+        HostEvent::Line,
+        HostEvent::Answer,
+        HostEvent::Complete,
+        HostEvent::Next,
+        HostEvent::Error,
     ];
 
     /// The event type.
     pub const fn name(self) -> &'static str {
         match self {
-            Event::Change => "change",
-            Event::Leader => "leader",
-            Event::Commit => "commit",
-            Event::Goal => "goal",
-            Event::Violation => "violation",
-            Event::Line => "line",
-            Event::Answer => "answer",
-            Event::Complete => "complete",
-            Event::Next => "next",
-            Event::Error => "error",
+            HostEvent::Change => "change",
+            HostEvent::Leader => "leader",
+            HostEvent::Commit => "commit",
+            HostEvent::Goal => "goal",
+            HostEvent::Violation => "violation",
+            HostEvent::Line => "line",
+            HostEvent::Answer => "answer",
+            HostEvent::Complete => "complete",
+            HostEvent::Next => "next",
+            HostEvent::Error => "error",
         }
     }
 
     /// When it is sent.
     pub const fn about(self) -> &'static str {
         match self {
-            Event::Change => {
+            HostEvent::Change => {
                 "playback starts or stops, or another moment, branch, scenario, speed, server or panel is \
                  selected; not while time passes"
             }
-            Event::Leader => "there is a new leader, no leader, or a new term",
-            Event::Commit => "the highest commit index rises",
-            Event::Goal => "a goal of the scenario is reached",
-            Event::Violation => "a guarantee of Raft is broken",
-            Event::Line => "another line of the scenario starts to run",
-            Event::Answer => {
+            HostEvent::Leader => "there is a new leader, no leader, or a new term",
+            HostEvent::Commit => "the highest commit index rises",
+            HostEvent::Goal => "a goal of the scenario is reached",
+            HostEvent::Violation => "a guarantee of Raft is broken",
+            HostEvent::Line => "another line of the scenario starts to run",
+            HostEvent::Answer => {
                 "a question is answered for the first time, if the setting `for` is used; keep `answers` for the setting with \
                  this name"
             }
-            Event::Complete => {
+            HostEvent::Complete => {
                 "a lesson is over, if the setting `for` is used; `right` counts first answers, and a `task` is `solved` or `shown`"
             }
-            Event::Next => "a presenter goes on after the last step of a lesson; see `present`",
-            Event::Error => "something fails, such as a setting, a statement or a file",
+            HostEvent::Next => "a presenter goes on after the last step of a lesson; see `present`",
+            HostEvent::Error => "something fails, such as a setting, a statement or a file",
         }
     }
 
     /// The fields of its detail, with their types.
     pub const fn detail(self) -> &'static str {
         match self {
-            Event::Change => {
+            HostEvent::Change => {
                 "seed: number, playing: boolean, speed: string, now_us: number, events: number, branch: number, is_at_end: boolean, scenario: string | null, selected: string | null, panel: string"
             }
-            Event::Leader => "leader: number | null, term: number, now_us: number",
-            Event::Commit => "index: number, leader: number | null, term: number, now_us: number",
-            Event::Goal => "line: number, condition: string, now_us: number, is_last: boolean",
-            Event::Violation => {
+            HostEvent::Leader => "leader: number | null, term: number, now_us: number",
+            HostEvent::Commit => "index: number, leader: number | null, term: number, now_us: number",
+            HostEvent::Goal => "line: number, condition: string, now_us: number, is_last: boolean",
+            HostEvent::Violation => {
                 "property: string, at_us: number, events: number[], servers: number[], term: number, index: number | null"
             }
-            Event::Line => "line: number, statement: string, says: string | null, now_us: number",
-            Event::Answer => "answers: string",
-            Event::Complete => "code: string, right: number, questions: number, task: string | null",
-            Event::Next => "scenario: string | null",
-            Event::Error => "message: string",
+            HostEvent::Line => "line: number, statement: string, says: string | null, now_us: number",
+            HostEvent::Answer => "answers: string",
+            HostEvent::Complete => "code: string, right: number, questions: number, task: string | null",
+            HostEvent::Next => "scenario: string | null",
+            HostEvent::Error => "message: string",
         }
     }
 }
 
-/// The detail of [`Event::Change`].
+/// The detail of [`HostEvent::Change`].
 #[derive(Serialize)]
-struct Change<'a> {
+struct ChangeDetail<'a> {
     seed: u64,
     playing: bool,
     speed: String,
@@ -133,72 +133,72 @@ struct Change<'a> {
     panel: &'static str,
 }
 
-/// The detail of [`Event::Leader`].
+/// The detail of [`HostEvent::Leader`].
 #[derive(Serialize)]
-struct Leader {
+struct LeaderDetail {
     leader: Option<u64>,
     term: u64,
     now_us: u64,
 }
 
-/// The detail of [`Event::Commit`].
+/// The detail of [`HostEvent::Commit`].
 #[derive(Serialize)]
-struct Commit {
+struct CommitDetail {
     index: u64,
     leader: Option<u64>,
     term: u64,
     now_us: u64,
 }
 
-/// The detail of [`Event::Goal`].
+/// The detail of [`HostEvent::Goal`].
 #[derive(Serialize)]
-struct Goal {
+struct GoalDetail {
     line: u64,
     condition: String,
     now_us: u64,
     is_last: bool,
 }
 
-/// The detail of [`Event::Line`].
+/// The detail of [`HostEvent::Line`].
 #[derive(Serialize)]
-struct Line {
+struct LineDetail {
     line: u64,
     statement: String,
     says: Option<String>,
     now_us: u64,
 }
 
-/// The detail of [`Event::Answer`].
+/// The detail of [`HostEvent::Answer`].
 #[derive(Serialize)]
-struct Answer {
+struct AnswerDetail {
     answers: String,
 }
 
-/// The detail of [`Event::Complete`].
+/// The detail of [`HostEvent::Complete`].
 #[derive(Serialize)]
-struct Complete<'a> {
+struct CompleteDetail<'a> {
     code: &'a str,
     right: usize,
     questions: usize,
     task: Option<&'static str>,
 }
 
-/// The detail of [`Event::Next`].
+/// The detail of [`HostEvent::Next`].
 #[derive(Serialize)]
-struct Next<'a> {
+struct NextDetail<'a> {
     scenario: Option<&'a str>,
 }
 
-/// The detail of [`Event::Error`].
+/// The detail of [`HostEvent::Error`].
 #[derive(Serialize)]
-struct Error<'a> {
+struct ErrorDetail<'a> {
     message: &'a str,
 }
 
 /// What the host page already knows.
 #[derive(Default)]
 pub struct Known {
-    shown: Option<Shown>,
+    shown: Option<AtRest>,
     leader: Option<(Option<ServerId>, Term)>,
     commit: LogIndex,
     /// The lines of the goals that are reached.
@@ -217,7 +217,7 @@ pub struct Known {
 
 /// What does not change during playback.
 #[derive(Clone, Copy, PartialEq)]
-struct Shown {
+struct AtRest {
     run: u64,
     branch: BranchId,
     playing: bool,
@@ -230,7 +230,7 @@ struct Shown {
 
 impl Known {
     /// The new events; usually none.
-    pub fn catch_up(&mut self, page: &Page) -> Vec<News> {
+    pub fn catch_up(&mut self, page: &Page) -> Vec<Announcement> {
         let mut news = Vec::new();
         self.begin_anew(page);
         self.see_leader(page, &mut news);
@@ -256,29 +256,32 @@ impl Known {
         }
     }
 
-    fn see_leader(&mut self, page: &Page, news: &mut Vec<News>) {
+    fn see_leader(&mut self, page: &Page, news: &mut Vec<Announcement>) {
         let leader = page.world().leader();
         let term = leader.and_then(|leader| page.world().host(leader)).map(sim::Host::term);
         let known = (leader, term.unwrap_or_default());
         if self.leader != Some(known) {
             self.leader = Some(known);
             let term = term.unwrap_or_else(|| page.world().highest_term()).0;
-            let detail = Leader { leader: leader.map(state::number), term, now_us: now_us(page) };
-            news.push((Event::Leader, json(&detail)));
+            let detail = LeaderDetail { leader: leader.map(state::number), term, now_us: now_us(page) };
+            news.push((HostEvent::Leader, json(&detail)));
         }
     }
 
-    fn see_commit(&mut self, page: &Page, news: &mut Vec<News>) {
+    fn see_commit(&mut self, page: &Page, news: &mut Vec<Announcement>) {
         let index = page.world().highest_commit();
         // Going back lowers the commit index. That is not an event, but the next rise is.
         if std::mem::replace(&mut self.commit, index) < index {
             let term = page.world().highest_term().0;
             let leader = page.world().leader().map(state::number);
-            news.push((Event::Commit, json(&Commit { index: index.0, leader, term, now_us: now_us(page) })));
+            news.push((
+                HostEvent::Commit,
+                json(&CommitDetail { index: index.0, leader, term, now_us: now_us(page) }),
+            ));
         }
     }
 
-    fn see_line(&mut self, page: &Page, news: &mut Vec<News>) {
+    fn see_line(&mut self, page: &Page, news: &mut Vec<Announcement>) {
         let line = page.run.director().line();
         let known = line.map(|line| (page.runs, line.number));
         if std::mem::replace(&mut self.line, known) != known {
@@ -286,7 +289,7 @@ impl Known {
         }
     }
 
-    fn see_goals(&mut self, page: &Page, news: &mut Vec<News>) {
+    fn see_goals(&mut self, page: &Page, news: &mut Vec<Announcement>) {
         let goals = page.run.director().goals();
         let reached = goals.iter().filter(|goal| goal.reached);
         let new = reached.clone().filter(|goal| !self.goals.contains(&goal.line));
@@ -294,7 +297,7 @@ impl Known {
         self.goals = reached.map(|goal| goal.line).collect();
     }
 
-    fn see_violations(&mut self, page: &Page, news: &mut Vec<News>) {
+    fn see_violations(&mut self, page: &Page, news: &mut Vec<Announcement>) {
         let name = |verdict: &check::Verdict| (verdict.property, verdict.events.last().copied().unwrap_or(0));
         let violations = page.run.judges().violations();
         if violations.len() == self.violations.len()
@@ -303,19 +306,19 @@ impl Known {
             return;
         }
         for verdict in violations.iter().filter(|verdict| !self.violations.contains(&name(verdict))) {
-            news.push((Event::Violation, json(&Violation::of(verdict))));
+            news.push((HostEvent::Violation, json(&Violation::of(verdict))));
         }
         self.violations = violations.iter().map(name).collect();
     }
 
-    fn see_answers(&mut self, page: &Page, news: &mut Vec<News>) {
+    fn see_answers(&mut self, page: &Page, news: &mut Vec<Announcement>) {
         let given = page.answers_given();
         if std::mem::replace(&mut self.answers, given) < given {
-            news.push((Event::Answer, json(&Answer { answers: page.answers_so_far() })));
+            news.push((HostEvent::Answer, json(&AnswerDetail { answers: page.answers_so_far() })));
         }
     }
 
-    fn see_completion(&mut self, page: &Page, news: &mut Vec<News>) {
+    fn see_completion(&mut self, page: &Page, news: &mut Vec<Announcement>) {
         let code = page.completion_code().map(|(_, code)| code);
         if self.code.as_deref() == code {
             return;
@@ -326,26 +329,29 @@ impl Known {
             let task = page
                 .completed_task()
                 .map(|task| if task == homework::Task::Solved { "solved" } else { "shown" });
-            news.push((Event::Complete, json(&Complete { code, right, questions, task })));
+            news.push((HostEvent::Complete, json(&CompleteDetail { code, right, questions, task })));
         }
     }
 
-    fn see_presenter(&mut self, page: &Page, news: &mut Vec<News>) {
+    fn see_presenter(&mut self, page: &Page, news: &mut Vec<Announcement>) {
         let presented = page.features.lesson.presented;
         if std::mem::replace(&mut self.presented, presented) < presented {
-            news.push((Event::Next, json(&Next { scenario: page.lesson().or(page.scenario_title()) })));
+            news.push((
+                HostEvent::Next,
+                json(&NextDetail { scenario: page.lesson().or(page.scenario_title()) }),
+            ));
         }
     }
 
-    fn see_notices(&mut self, page: &Page, news: &mut Vec<News>) {
+    fn see_notices(&mut self, page: &Page, news: &mut Vec<Announcement>) {
         let new = page.notices.list().iter().filter(|notice| self.told < notice.id && notice.is_error);
         news.extend(new.map(|notice| error(&notice.text)));
         self.told = page.notices.told();
     }
 
-    fn see_shown(&mut self, page: &Page, news: &mut Vec<News>) {
+    fn see_shown(&mut self, page: &Page, news: &mut Vec<Announcement>) {
         let is_still = !page.is_playing() && !page.is_under_way();
-        let shown = Shown {
+        let shown = AtRest {
             run: page.runs,
             branch: page.run.branch().id(),
             playing: page.is_playing(),
@@ -356,12 +362,12 @@ impl Known {
         };
         // During a jump there is no resting position.
         let known =
-            self.shown.map(|known| if page.is_under_way() { Shown { rest: None, ..known } } else { known });
+            self.shown.map(|known| if page.is_under_way() { AtRest { rest: None, ..known } } else { known });
         if known == Some(shown) {
             return;
         }
         self.shown = Some(shown);
-        let detail = Change {
+        let detail = ChangeDetail {
             seed: page.seed(),
             playing: page.is_playing(),
             speed: page.speed().to_string(),
@@ -377,26 +383,26 @@ impl Known {
             },
             panel: page.screen.tab.name(),
         };
-        news.push((Event::Change, json(&detail)));
+        news.push((HostEvent::Change, json(&detail)));
     }
 }
 
 /// The event for a failure with this message.
-pub fn error(message: &str) -> News {
-    (Event::Error, json(&Error { message }))
+pub fn error(message: &str) -> Announcement {
+    (HostEvent::Error, json(&ErrorDetail { message }))
 }
 
-fn begun(page: &Page, line: &scenario::Line) -> News {
+fn begun(page: &Page, line: &scenario::Line) -> Announcement {
     let says = line.statement.prose().map(|text| text.as_str().to_owned());
     let number = page.line_in_text(line.number).into();
     let statement = line.statement.to_string();
-    (Event::Line, json(&Line { line: number, statement, says, now_us: now_us(page) }))
+    (HostEvent::Line, json(&LineDetail { line: number, statement, says, now_us: now_us(page) }))
 }
 
-fn reached_goal(page: &Page, goal: &scenario::Goal, is_last: bool) -> News {
+fn reached_goal(page: &Page, goal: &scenario::Goal, is_last: bool) -> Announcement {
     let line = page.line_in_text(goal.line).into();
     let condition = goal.condition.to_string();
-    (Event::Goal, json(&Goal { line, condition, now_us: now_us(page), is_last }))
+    (HostEvent::Goal, json(&GoalDetail { line, condition, now_us: now_us(page), is_last }))
 }
 
 fn now_us(page: &Page) -> u64 {
@@ -429,17 +435,17 @@ mod tests {
             Watched { page, known: Known::default() }
         }
 
-        fn news(&mut self) -> Vec<News> {
+        fn news(&mut self) -> Vec<Announcement> {
             self.known.catch_up(&self.page)
         }
 
-        fn act(&mut self, action: impl Into<Command>) -> Vec<News> {
+        fn act(&mut self, action: impl Into<Command>) -> Vec<Announcement> {
             self.page.update(action, &mut Vec::new());
             self.news()
         }
 
         /// Performs an action. Returns all events until the model is idle again.
-        fn all(&mut self, action: impl Into<Command>) -> Vec<News> {
+        fn all(&mut self, action: impl Into<Command>) -> Vec<Announcement> {
             let mut told = self.act(action);
             while self.page.is_under_way() {
                 told.extend(self.frame());
@@ -447,20 +453,20 @@ mod tests {
             told
         }
 
-        fn frame(&mut self) -> Vec<News> {
+        fn frame(&mut self) -> Vec<Announcement> {
             self.act(Command::Time(time::Command::Pass(16_667)))
         }
 
-        fn run(&mut self, line: &str) -> Vec<News> {
+        fn run(&mut self, line: &str) -> Vec<Announcement> {
             self.all(Command::Console(console::Command::CarryOut(Order::read(line, true).expect(line))))
         }
     }
 
-    fn kinds(news: &[News]) -> Vec<Event> {
+    fn kinds(news: &[Announcement]) -> Vec<HostEvent> {
         news.iter().map(|(event, _)| *event).collect()
     }
 
-    fn detail(news: &[News], event: Event) -> serde_json::Value {
+    fn detail(news: &[Announcement], event: HostEvent) -> serde_json::Value {
         let (_, json) = news.iter().rev().find(|(known, _)| *known == event).expect("it is told");
         serde_json::from_str(json).expect("it is JSON")
     }
@@ -469,9 +475,9 @@ mod tests {
     fn the_first_update_has_every_event_and_later_ones_only_changes() {
         let mut page = Watched::new("seed=3&servers=3&paused&color=red");
         let news = page.news();
-        assert_eq!(kinds(&news), [Event::Leader, Event::Error, Event::Change]);
-        assert!(detail(&news, Event::Error)["message"].as_str().expect("text").contains("“color”"));
-        let change = detail(&news, Event::Change);
+        assert_eq!(kinds(&news), [HostEvent::Leader, HostEvent::Error, HostEvent::Change]);
+        assert!(detail(&news, HostEvent::Error)["message"].as_str().expect("text").contains("“color”"));
+        let change = detail(&news, HostEvent::Change);
         assert_eq!(
             (&change["seed"], &change["playing"], &change["panel"]),
             (&3.into(), &false.into(), &"why".into())
@@ -489,18 +495,19 @@ mod tests {
             told.extend(page.frame());
         }
         let kinds = kinds(&told);
-        assert!(kinds.contains(&Event::Leader) && kinds.contains(&Event::Commit), "{kinds:?}");
-        assert!(!kinds.contains(&Event::Change) && kinds.len() < 20, "{kinds:?}");
+        assert!(kinds.contains(&HostEvent::Leader) && kinds.contains(&HostEvent::Commit), "{kinds:?}");
+        assert!(!kinds.contains(&HostEvent::Change) && kinds.len() < 20, "{kinds:?}");
         let leader = page.page.world().leader().expect("one leads").number();
-        assert_eq!(detail(&told, Event::Leader)["leader"], leader);
-        assert_eq!(detail(&told, Event::Commit)["index"], page.page.world().highest_commit().0);
+        assert_eq!(detail(&told, HostEvent::Leader)["leader"], leader);
+        assert_eq!(detail(&told, HostEvent::Commit)["index"], page.page.world().highest_commit().0);
     }
 
     #[test]
     fn a_change_is_sent_once_and_after_it_has_happened() {
         let mut page = Watched::new("seed=3&servers=3&paused");
         page.news();
-        let change = |news: &[News]| kinds(news).iter().filter(|event| **event == Event::Change).count();
+        let change =
+            |news: &[Announcement]| kinds(news).iter().filter(|event| **event == HostEvent::Change).count();
         assert_eq!(change(&page.act(Command::Time(time::Command::Play))), 1);
         assert_eq!(change(&page.frame()), 0);
         assert_eq!(change(&page.act(Command::Time(time::Command::Pause))), 1);
@@ -509,16 +516,16 @@ mod tests {
         assert_eq!(change(&page.act(Command::Look(look::Command::Open(Tab::World)))), 1);
         let chosen = look::Command::Select(ServerId::new(2));
         let news = page.act(Command::from(chosen));
-        assert_eq!(detail(&news, Event::Change)["selected"], "S2");
+        assert_eq!(detail(&news, HostEvent::Change)["selected"], "S2");
         assert_eq!(change(&page.act(Command::Cluster(cluster::Command::StartAgain))), 1);
         // It takes several frames.
         let news = page.all(Command::Time(time::Command::Seek(Place::parse("60s").expect("a moment"))));
         assert_eq!(change(&news), 1);
-        assert_eq!(detail(&news, Event::Change)["now_us"], 60_000_000);
+        assert_eq!(detail(&news, HostEvent::Change)["now_us"], 60_000_000);
         // An action in the past creates a branch.
         page.all(Command::Time(time::Command::Seek(Place::parse("2s").expect("a moment"))));
         let news = page.run("crash S1");
-        assert_eq!(detail(&news, Event::Change)["branch"], 2);
+        assert_eq!(detail(&news, HostEvent::Change)["branch"], 2);
         assert_eq!(change(&page.act(time::Command::Redo)), 0, "there is nothing to redo");
     }
 
@@ -526,8 +533,8 @@ mod tests {
     fn losing_the_leader_is_an_event_with_the_current_term() {
         let mut page = Watched::new("seed=8&servers=3&paused");
         page.news();
-        assert_eq!(detail(&page.run("elect S1"), Event::Leader)["leader"], 1);
-        let lost = detail(&page.run("crash S1"), Event::Leader);
+        assert_eq!(detail(&page.run("elect S1"), HostEvent::Leader)["leader"], 1);
+        let lost = detail(&page.run("crash S1"), HostEvent::Leader);
         assert_eq!((&lost["leader"], &lost["term"]), (&serde_json::Value::Null, &1.into()));
     }
 
@@ -539,7 +546,7 @@ mod tests {
         let open = Command::Opening(opening::Command::OpenFile(Ok(text.to_owned())));
         for time in 0..2 {
             if time == 0 {
-                assert!(kinds(&page.act(open.clone())).contains(&Event::Change));
+                assert!(kinds(&page.act(open.clone())).contains(&HostEvent::Change));
             } else {
                 page.all(Command::Time(time::Command::Beginning));
             }
@@ -549,14 +556,14 @@ mod tests {
             }
             let lines: Vec<_> = told
                 .iter()
-                .filter(|(event, _)| *event == Event::Line)
+                .filter(|(event, _)| *event == HostEvent::Line)
                 .map(|(_, json)| {
                     serde_json::from_str::<serde_json::Value>(json).expect("JSON")["line"].clone()
                 })
                 .collect();
             assert_eq!(lines.last(), Some(&7.into()), "{time}");
-            assert_eq!(detail(&told, Event::Line)["says"], "Then.");
-            let goal = detail(&told, Event::Goal);
+            assert_eq!(detail(&told, HostEvent::Line)["says"], "Then.");
+            let goal = detail(&told, HostEvent::Goal);
             assert_eq!(
                 (&goal["line"], &goal["condition"], &goal["is_last"]),
                 (&5.into(), &"a leader".into(), &true.into())
@@ -573,11 +580,13 @@ mod tests {
         let end = Command::Time(time::Command::To(time::Step::Next(experiment::Landmark::Violation)));
         let told = page.all(end.clone());
         let found = page.page.run.judges().violations().len();
-        let count = |news: &[News]| kinds(news).iter().filter(|event| **event == Event::Violation).count();
+        let count = |news: &[Announcement]| {
+            kinds(news).iter().filter(|event| **event == HostEvent::Violation).count()
+        };
         assert_eq!(count(&told), found);
         assert!(0 < found);
         assert_eq!(
-            detail(&told, Event::Violation)["property"],
+            detail(&told, HostEvent::Violation)["property"],
             page.page.run.judges().violations()[found - 1].property.name()
         );
         page.all(Command::Time(time::Command::Beginning));
@@ -586,8 +595,8 @@ mod tests {
 
     #[test]
     fn every_event_has_a_unique_name_and_a_detail() {
-        for event in Event::ALL {
-            assert_eq!(Event::ALL.iter().filter(|other| other.name() == event.name()).count(), 1);
+        for event in HostEvent::ALL {
+            assert_eq!(HostEvent::ALL.iter().filter(|other| other.name() == event.name()).count(), 1);
             assert!(event.detail().contains(": ") && !event.about().is_empty());
         }
     }

@@ -24,27 +24,27 @@ struct PageState {
     playing: bool,
     speed: String,
     leader: Option<u64>,
-    servers: Vec<Server>,
+    servers: Vec<ServerState>,
     /// The links that are cut: from one server to another.
     cut: Vec<(u64, u64)>,
-    messages: Vec<Message>,
+    messages: Vec<MessageState>,
     violations: Vec<Violation>,
     notices: Vec<String>,
     /// The caption above the stage.
     caption: Option<String>,
     /// The current branch.
     branch: u64,
-    branches: Vec<Branch>,
+    branches: Vec<BranchState>,
     /// The end of that branch.
     end_us: u64,
     /// Whether this is its end. Elsewhere, an action creates a new branch.
     is_at_end: bool,
     /// `None` without a scenario.
-    scenario: Option<Scenario>,
+    scenario: Option<ScenarioState>,
 }
 
 #[derive(Serialize)]
-struct Scenario {
+struct ScenarioState {
     title: String,
     /// Its name, if it is a lesson.
     name: Option<&'static str>,
@@ -57,7 +57,7 @@ struct Scenario {
 }
 
 #[derive(Serialize)]
-struct Branch {
+struct BranchState {
     id: u64,
     name: String,
     /// When it split off; for the first branch, the beginning of the history.
@@ -66,14 +66,14 @@ struct Branch {
 }
 
 #[derive(Serialize)]
-struct Server {
+struct ServerState {
     id: u64,
     running: bool,
     paused: bool,
     role: &'static str,
     term: u64,
     voted_for: Option<u64>,
-    log: Vec<Entry>,
+    log: Vec<EntryState>,
     commit_index: u64,
     last_applied: u64,
     #[serde(serialize_with = "pairs")]
@@ -87,14 +87,14 @@ struct Server {
 }
 
 #[derive(Serialize)]
-struct Entry {
+struct EntryState {
     index: u64,
     term: u64,
     command: String,
 }
 
 #[derive(Serialize)]
-struct Message {
+struct MessageState {
     id: u64,
     /// The number of the server; `None` for a client.
     from: Option<u64>,
@@ -157,10 +157,10 @@ fn pairs<S: Serializer>(pairs: &[(String, i64)], serializer: S) -> Result<S::Ok,
     serializer.collect_map(pairs.iter().map(|(key, value)| (key, value)))
 }
 
-fn server(host: &Host, page: &Page) -> Server {
+fn server(host: &Host, page: &Page) -> ServerState {
     let (running, membership) = (host.server(), host.membership());
     let state = running.map(raft::Server::state);
-    Server {
+    ServerState {
         id: number(host.id()),
         running: running.is_some(),
         paused: host.is_paused(),
@@ -190,11 +190,11 @@ pub(super) fn number(server: ServerId) -> u64 {
     server.number().into()
 }
 
-fn entry(entry: &raft::Entry) -> Entry {
-    Entry { index: entry.index.0, term: entry.term.0, command: text::assignment(&entry.command) }
+fn entry(entry: &raft::Entry) -> EntryState {
+    EntryState { index: entry.index.0, term: entry.term.0, command: text::assignment(&entry.command) }
 }
 
-fn message(id: MessageId, flight: &Flight) -> Message {
+fn message(id: MessageId, flight: &Flight) -> MessageState {
     let packet = &flight.packet;
     let server = |endpoint| match endpoint {
         Endpoint::Server(server) => Some(number(server)),
@@ -209,7 +209,7 @@ fn message(id: MessageId, flight: &Flight) -> Message {
         _ => None,
     };
     let body = raft.map(|message| &message.body);
-    Message {
+    MessageState {
         id: id.0,
         from: server(packet.from()),
         to: server(packet.to()),
@@ -233,8 +233,8 @@ fn message(id: MessageId, flight: &Flight) -> Message {
     }
 }
 
-fn branch(branch: &sim::Branch) -> Branch {
-    Branch {
+fn branch(branch: &sim::Branch) -> BranchState {
+    BranchState {
         id: branch.id().0.into(),
         name: branch.name().to_owned(),
         fork_us: branch.fork().at.as_micros(),
@@ -242,8 +242,8 @@ fn branch(branch: &sim::Branch) -> Branch {
     }
 }
 
-fn scenario(page: &Page, title: &str) -> Scenario {
-    Scenario {
+fn scenario(page: &Page, title: &str) -> ScenarioState {
+    ScenarioState {
         title: title.to_owned(),
         name: page.lesson(),
         sentences: page.sentences().count() as u64,

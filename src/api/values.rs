@@ -12,7 +12,7 @@ use crate::text::{decimal, only_in_docs};
 
 /// A value at the current moment.
 #[derive(Clone, Copy, Debug)]
-pub enum Value {
+pub enum NamedValue {
     /// A value of the whole run.
     Whole(fn(&Page) -> String),
     /// A value of a server, or of the leader if none is named.
@@ -96,13 +96,13 @@ pub const VALUE: &str = "value";
 
 const NONE: &str = "none";
 
-impl Value {
+impl NamedValue {
     /// Parses the name of a value: *leader*, *S3 role*, *leader value x*.
     ///
     /// # Errors
     ///
     /// If the name is unknown, with the closest one.
-    pub fn parse(name: &str) -> Result<Value, String> {
+    pub fn parse(name: &str) -> Result<NamedValue, String> {
         let words: Vec<&str> = name.split_ascii_whitespace().collect();
         let whose = match words.first() {
             Some(&"leader") if 1 < words.len() => Some(None),
@@ -111,14 +111,14 @@ impl Value {
         };
         match (whose, &words[..]) {
             (Some(whose), [_, VALUE, key]) => match Key::new(key) {
-                Ok(key) => Ok(Value::Key(whose, key)),
+                Ok(key) => Ok(NamedValue::Key(whose, key)),
                 Err(_) => Err(format!("“{}” is not a key. Use 1 to 8 letters or digits", text::short(key))),
             },
             (Some(whose), [_, rest @ ..]) => {
-                find(SERVER, &rest.join(" "), &[VALUE], "value x").map(|read| Value::Server(whose, read))
+                find(SERVER, &rest.join(" "), &[VALUE], "value x").map(|read| NamedValue::Server(whose, read))
             }
-            (_, [word]) => find(WHOLE, word, &[], "S3 role").map(Value::Whole),
-            _ => find(WHOLE, name, &[], "S3 role").map(Value::Whole),
+            (_, [word]) => find(WHOLE, word, &[], "S3 role").map(NamedValue::Whole),
+            _ => find(WHOLE, name, &[], "S3 role").map(NamedValue::Whole),
         }
     }
 
@@ -126,9 +126,9 @@ impl Value {
     pub fn read(self, page: &Page) -> String {
         let host = |whose: Option<ServerId>| page.world().host(whose.or_else(|| page.world().leader())?);
         let value = match self {
-            Value::Whole(read) => Some(read(page)),
-            Value::Server(whose, read) => host(whose).map(read),
-            Value::Key(whose, key) => {
+            NamedValue::Whole(read) => Some(read(page)),
+            NamedValue::Server(whose, read) => host(whose).map(read),
+            NamedValue::Key(whose, key) => {
                 host(whose).and_then(|host| Some(host.key_value().get(key)?.to_string()))
             }
         };
@@ -187,7 +187,7 @@ mod tests {
     }
 
     fn value(page: &Page, name: &str) -> String {
-        Value::parse(name).expect(name).read(page)
+        NamedValue::parse(name).expect(name).read(page)
     }
 
     #[test]
@@ -249,7 +249,7 @@ mod tests {
     #[test]
     fn an_unknown_name_is_reported_with_the_closest_one() {
         let check = |name: &str, expected: &str| {
-            let told = Value::parse(name).expect_err(name);
+            let told = NamedValue::parse(name).expect_err(name);
             assert!(told.contains(expected), "{told}");
         };
         check("leadr", "“leadr” is not a known value. Did you mean “leader”?");

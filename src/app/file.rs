@@ -12,19 +12,19 @@ use web_sys::{
 use yew::Callback;
 
 use super::pack;
-use crate::effect::File;
+use crate::effect::Download;
 use crate::features::{Command, opening};
 use crate::platform::document;
 
 /// Downloads a file.
-pub(crate) fn save(file: &File) {
+pub(crate) fn save(file: &Download) {
     if let Some(blob) = blob(file) {
         save_blob(&file.name, &blob);
     }
 }
 
 /// The file as a blob.
-pub(crate) fn blob(File { kind, text, .. }: &File) -> Option<Blob> {
+pub(crate) fn blob(Download { kind, text, .. }: &Download) -> Option<Blob> {
     let options = BlobPropertyBag::new();
     options.set_type(kind);
     Blob::new_with_str_sequence_and_options(&Array::of1(&text.as_str().into()), &options).ok()

@@ -2,7 +2,7 @@
 
 use experiment::{Session, SessionError};
 use js_sys::{Array, Promise, Uint8Array};
-use player::Source;
+use player::SessionSource;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use yew::Callback;
@@ -28,7 +28,7 @@ pub(crate) async fn link(session: String, page: &str) -> String {
 }
 
 /// Opens the session of a link.
-pub(crate) fn unpack(source: Source, link: SessionLink, on: &Callback<Command>) {
+pub(crate) fn unpack(source: SessionSource, link: SessionLink, on: &Callback<Command>) {
     let on = on.clone();
     yew::platform::spawn_local(async move {
         let text = unpacked(link).await;

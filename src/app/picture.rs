@@ -11,7 +11,7 @@ use web_sys::{
 use yew::Callback;
 
 use crate::app::file;
-use crate::effect::{File, Picture, PictureForm};
+use crate::effect::{Download, Picture, PictureForm};
 use crate::features::{Command, notices};
 use crate::platform::{document, window};
 
@@ -23,7 +23,7 @@ pub(crate) fn save(root: &HtmlElement, picture: &Picture, on: &Callback<Command>
     let Some((text, width, height)) = drawing(root, picture.selector) else {
         return on.emit(Command::Notices(notices::Command::Notify(NOT_THERE)));
     };
-    let file = File { name: picture.file_name(), kind: "image/svg+xml", text };
+    let file = Download { name: picture.file_name(), kind: "image/svg+xml", text };
     match picture.form {
         PictureForm::Svg => file::save(&file),
         PictureForm::Png => {
@@ -183,7 +183,7 @@ const SCALE: f64 = 2.0;
 /// The largest size that every browser supports.
 const MOST_DOTS: f64 = 8_192.0;
 
-async fn png(svg: &File, width: f64, height: f64) -> Result<Blob, JsValue> {
+async fn png(svg: &Download, width: f64, height: f64) -> Result<Blob, JsValue> {
     let scale = SCALE.min(MOST_DOTS / width.max(height));
     let document = document().ok_or(JsValue::NULL)?;
     let image = HtmlImageElement::new()?;

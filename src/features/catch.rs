@@ -20,7 +20,7 @@ pub struct State {
     /// The latest attempt at the open level.
     tried: Option<attempt::Tried>,
     /// The check of the tests for all flaws.
-    checked: Option<suite::Checked>,
+    checked: Option<suite::SuiteCheck>,
     /// The student's number for the completion code, as typed.
     number: String,
 }

@@ -8,8 +8,8 @@ pub mod wish;
 
 use crate::features::prelude::*;
 
-use start::Found;
-use wish::Wish;
+use start::Finding;
+use wish::EmbedWish;
 
 pub use command::Command;
 
@@ -19,9 +19,9 @@ const DIALOG: &str = "embed";
 #[derive(Default)]
 pub struct State {
     /// The settings.
-    wish: Wish,
+    wish: EmbedWish,
     /// What is known about the starting moment, while the dialog is open.
-    found: Option<Found>,
+    found: Option<Finding>,
 }
 
 impl Feature for State {
@@ -40,6 +40,6 @@ impl Feature for State {
     }
 
     fn is_busy(&self) -> bool {
-        matches!(self.found, Some(Found::Underway(..)))
+        matches!(self.found, Some(Finding::Underway(..)))
     }
 }

@@ -12,7 +12,7 @@ pub use task::State;
 
 /// What the helper does.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Task {
+pub enum Job {
     /// It measures.
     Measure,
     /// It searches.

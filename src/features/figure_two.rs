@@ -13,7 +13,7 @@ use crate::features::prelude::*;
 use crate::platform::scroll;
 use crate::ui::facts;
 
-use lines::{Line, Part, Shown};
+use lines::{FigureBox, RuleLine, RuleText};
 
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "figure-2",
@@ -40,7 +40,7 @@ pub use command::Command;
 /// A line as it is now.
 #[derive(PartialEq, Debug)]
 struct LineView {
-    line: &'static Line,
+    line: &'static RuleLine,
     /// Its number in its group, or the name of its rule.
     label: String,
     fired: Option<Fired>,
@@ -72,7 +72,7 @@ impl Fired {
 pub(crate) fn figure_two(hall: &Hall, on: &Callback<super::Command>) -> Html {
     let look = Look::new(hall);
     let step = (!hall.is_playing()).then(|| hall.world().events());
-    let parts = |parts: &'static [Part]| parts.iter().map(|part| look.part(part, on)).collect::<Html>();
+    let parts = |parts: &'static [FigureBox]| parts.iter().map(|part| look.part(part, on)).collect::<Html>();
     html! {
         <Figure {step} server={look.server} rule={hall.screen.filter.rule}>
             <div>{ look.state(on) }{ parts(lines::LEFT) }</div>
@@ -182,7 +182,7 @@ impl<'a> Look<'a> {
     }
 
     /// A box, or nothing if none of its lines matters.
-    fn part(&self, part: &'static Part, on: &Callback<super::Command>) -> Html {
+    fn part(&self, part: &'static FigureBox, on: &Callback<super::Command>) -> Html {
         let groups = part.groups().map(|(heading, lines)| (heading, self.group(part.shown, lines)));
         let groups: Vec<_> = groups.filter(|(_, lines)| !lines.is_empty()).collect();
         if groups.is_empty() {
@@ -195,7 +195,7 @@ impl<'a> Look<'a> {
                     if !heading.is_empty() {
                         <h4>{ heading }</h4>
                     }
-                    <ol class={(part.shown == Shown::OneByOne).then_some("named")}>
+                    <ol class={(part.shown == RuleText::OneByOne).then_some("named")}>
                         { for lines.iter().map(|line| self.draw(line, on)) }
                     </ol>
                 }
@@ -203,12 +203,14 @@ impl<'a> Look<'a> {
         }
     }
 
-    fn group(&self, shown: Shown, lines: &'static [Line]) -> Vec<LineView> {
-        let matters = |line: &&Line| line.rule.is_some_and(|rule| self.matters(rule));
-        let name = |line: &Line| line.rule.map_or("", Rule::name).to_owned();
+    fn group(&self, shown: RuleText, lines: &'static [RuleLine]) -> Vec<LineView> {
+        let matters = |line: &&RuleLine| line.rule.is_some_and(|rule| self.matters(rule));
+        let name = |line: &RuleLine| line.rule.map_or("", Rule::name).to_owned();
         match shown {
-            Shown::OneByOne => lines.iter().filter(matters).map(|line| self.line(line, name(line))).collect(),
-            Shown::With(rule) if !self.matters(rule) && !lines.iter().any(|line| matters(&line)) => {
+            RuleText::OneByOne => {
+                lines.iter().filter(matters).map(|line| self.line(line, name(line))).collect()
+            }
+            RuleText::With(rule) if !self.matters(rule) && !lines.iter().any(|line| matters(&line)) => {
                 Vec::new()
             }
             _ => lines.iter().zip(1..).map(|(line, number)| self.line(line, number.to_string())).collect(),
@@ -227,7 +229,7 @@ impl<'a> Look<'a> {
         config.flaws.iter().filter(move |flaw| Some(flaw.rule()) == rule && flaw.matters(config))
     }
 
-    fn line(&self, line: &'static Line, label: String) -> LineView {
+    fn line(&self, line: &'static RuleLine, label: String) -> LineView {
         let place = self.now.iter().position(|(known, _)| Some(*known) == line.rule);
         let (rule, filter) = (line.rule, self.hall.screen.filter);
         LineView {

@@ -42,7 +42,7 @@ impl Page {
 
     /// Carries out a command of the visitor and adds its side effects to `out`. If it is locked or not available, the
     /// visitor is told why.
-    pub fn update(&mut self, command: impl Into<Command>, out: &mut Vec<Effect>) {
+    pub fn update(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
         let command = command.into();
         let is_next_part =
             matches!(&command, Command::Opening(opening::Command::OpenPart(part)) if 0 < part.from);
@@ -51,7 +51,7 @@ impl Page {
             self.player.notify(why);
         } else if let Offer::No(why) = command.offer(self) {
             self.player.refuse(why);
-            out.extend((why == Refusal::Said(ANSWER_FIRST)).then_some(Effect::Focus(Focus::Answers)));
+            out.extend((why == Unavailable::Said(ANSWER_FIRST)).then_some(SideEffect::Focus(Focus::Answers)));
         } else {
             self.update_for_page(command, out);
         }
@@ -61,7 +61,7 @@ impl Page {
     }
 
     /// The same for the host page, which may do everything.
-    pub fn update_for_page(&mut self, command: impl Into<Command>, out: &mut Vec<Effect>) {
+    pub fn update_for_page(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
         let scene = self.scene;
         match command.into() {
             Command::Time(time::Command::Pass(elapsed_us)) => self.pass(elapsed_us),
@@ -128,7 +128,7 @@ impl Page {
         if std::mem::take(&mut screen.has_new_habit) {
             let mut lines = Vec::new();
             features.each().for_each(|feature| feature.habits(player, &mut lines));
-            screen.effects.push(Effect::Remember(lines.join("\n")));
+            screen.effects.push(SideEffect::Remember(lines.join("\n")));
         }
     }
 
@@ -194,7 +194,7 @@ impl Page {
     pub(crate) fn offered(&self, command: Command) -> Offered {
         let refusal = match self.offer(&command) {
             Offer::No(why) => Some(why),
-            Offer::Absent => self.screen.allowed.missing(command.control()).map(|_| Refusal::Locked),
+            Offer::Absent => self.screen.allowed.missing(command.control()).map(|_| Unavailable::Locked),
             Offer::Yes => None,
         };
         (command, refusal)

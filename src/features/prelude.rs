@@ -3,7 +3,7 @@
 pub(crate) use std::rc::Rc;
 
 pub(crate) use experiment::Experiment;
-pub(crate) use player::{Cue, Player, Refusal, Scene, Selected};
+pub(crate) use player::{Cue, Player, Scene, Selected, Unavailable};
 pub(crate) use raft::{Duration, ServerId, ServerSet, Time};
 pub(crate) use sim::{Host, Moment, World};
 pub(crate) use yew::prelude::*;
@@ -18,5 +18,5 @@ pub(crate) use super::shared::panels::Panel;
 pub(crate) use super::shared::room::{Hall, Room};
 pub(crate) use super::shared::screen::Screen;
 pub(crate) use super::{Command, Tab};
-pub(crate) use crate::effect::{Effect, Focus};
+pub(crate) use crate::effect::{Focus, SideEffect};
 pub(crate) use crate::text;

@@ -16,7 +16,7 @@ pub use command::Command;
 
 /// The tabs of the panel.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub enum Part {
+pub enum ScenarioTab {
     /// The lessons.
     #[default]
     Library,
@@ -30,7 +30,7 @@ pub enum Part {
 #[derive(Default)]
 pub struct State {
     /// The open tab of the panel.
-    part: Part,
+    part: ScenarioTab,
     /// The search text of the lessons.
     search: String,
     /// The text as the visitor has changed it; `None` while it is unchanged.

@@ -11,7 +11,7 @@ use crate::features::prelude::*;
 use crate::features::shared::pane::Drawing;
 
 pub use command::Command;
-pub use state::{Spot, State};
+pub use state::{Pixel, State};
 
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "space-time",

@@ -15,7 +15,7 @@ use crate::features::{Page, stage};
 
 /// A place for a pane.
 #[derive(Clone, Copy)]
-pub(super) enum Slot {
+pub(super) enum Area {
     Stage,
     Logs,
     Tape,
@@ -24,25 +24,25 @@ pub(super) enum Slot {
     Panel,
 }
 
-const SLOTS: [Slot; 6] = [Slot::Stage, Slot::Logs, Slot::Tape, Slot::Header, Slot::Card, Slot::Panel];
+const SLOTS: [Area; 6] = [Area::Stage, Area::Logs, Area::Tape, Area::Header, Area::Card, Area::Panel];
 
 /// The panes that are drawn in the same frame.
-const TURNS: [&[Slot]; 3] = [&[Slot::Logs], &[Slot::Tape, Slot::Header, Slot::Card], &[Slot::Panel]];
+const TURNS: [&[Area]; 3] = [&[Area::Logs], &[Area::Tape, Area::Header, Area::Card], &[Area::Panel]];
 
 /// The wall-clock time in which each has its turn.
 const ROUND_US: u64 = 120_000;
 
-impl Slot {
+impl Area {
     /// What stands there at the moment, with its name.
     fn pane(self, hall: &Hall) -> Option<(&'static str, Pane)> {
         let of = |tab: Tab| (tab.name(), tab.entry().pane);
         let (name, pane) = match self {
-            Slot::Stage => return Some(("stage", stage::PANE)),
-            Slot::Logs => of(Tab::Logs),
-            Slot::Tape => ("tape", timeline::PANE),
-            Slot::Header => ("header", header::PANE),
-            Slot::Card => ("card", tray::PANE),
-            Slot::Panel => of(Some(hall.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
+            Area::Stage => return Some(("stage", stage::PANE)),
+            Area::Logs => of(Tab::Logs),
+            Area::Tape => ("tape", timeline::PANE),
+            Area::Header => ("header", header::PANE),
+            Area::Card => ("card", tray::PANE),
+            Area::Panel => of(Some(hall.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
         };
         hall.screen.visible(hall).has(name).then_some((name, pane))
     }
@@ -95,7 +95,7 @@ impl Drawings {
     pub(crate) fn follow(&mut self, page: &Page, redraw: Redraw, extent: Extent) {
         match redraw {
             Redraw::All => *self = Drawings::new(page, extent, &self.on),
-            Redraw::Panel => self.draw(Slot::Panel, page),
+            Redraw::Panel => self.draw(Area::Panel, page),
             Redraw::Played(elapsed_us) => self.play(page, elapsed_us),
             Redraw::Nothing => {}
         }
@@ -134,7 +134,7 @@ impl Drawings {
         }
     }
 
-    fn draw(&mut self, slot: Slot, page: &Page) {
+    fn draw(&mut self, slot: Area, page: &Page) {
         let mut hall = page.hall();
         hall.extent = self.extent;
         self.sketches[slot as usize] = slot.pane(&hall).map(|(name, Pane { follows, gives_away, draw })| {
@@ -143,7 +143,7 @@ impl Drawings {
         });
     }
 
-    pub(super) fn show(&self, slot: Slot, hall: &Hall) -> Html {
+    pub(super) fn show(&self, slot: Area, hall: &Hall) -> Html {
         match &self.sketches[slot as usize] {
             Some(Sketch { name, drawing: Drawing::Still(drawn), .. }) => drawn.show(name),
             Some(Sketch { drawing: Drawing::Moving(backdrop), .. }) => backdrop.show(hall, &self.on),

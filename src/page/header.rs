@@ -9,7 +9,7 @@ use scenario::{Sentence, narrate_mistake, narrate_verdict};
 
 use crate::control::icon;
 use crate::features::prelude::*;
-use crate::features::scenarios::Part;
+use crate::features::scenarios::ScenarioTab;
 use crate::features::shared::draw::{icon, worded};
 use crate::features::{cluster, evidence, help, look, scenarios, share};
 use crate::ui::menu;
@@ -17,7 +17,7 @@ use crate::ui::menu;
 pub(crate) use simple::simple;
 
 /// A broken guarantee, or a wrong decision.
-struct Broken {
+struct Breach {
     /// *Election Safety broken*, or only *broken* if it is still to come.
     short: String,
     headline: String,
@@ -27,26 +27,26 @@ struct Broken {
 }
 
 /// A guarantee that is broken now: the place of the first violation, and their number.
-fn now(violations: &[Verdict], (place, count): (usize, usize)) -> Broken {
+fn now(violations: &[Verdict], (place, count): (usize, usize)) -> Breach {
     let first = &violations[place];
     let Sentence { headline, detail, .. } = narrate_verdict(first);
     let control = Command::Evidence(evidence::Command::Broken(place));
     let short = format!("{} broken", first.property.name());
-    Broken { short, headline, detail: told(&detail, count), at: first.at, control }
+    Breach { short, headline, detail: told(&detail, count), at: first.at, control }
 }
 
 /// A guarantee that will be broken.
-fn later((property, moment): (Property, Moment)) -> Broken {
+fn later((property, moment): (Property, Moment)) -> Breach {
     let headline = format!("{} will be broken on this branch", property.name());
     let control = Command::Evidence(evidence::Command::BrokenLater(moment));
-    Broken { short: "broken".to_owned(), headline, detail: String::new(), at: moment.at, control }
+    Breach { short: "broken".to_owned(), headline, detail: String::new(), at: moment.at, control }
 }
 
 /// A wrong decision of another implementation.
-fn decided(wrong: &WrongDecision) -> Broken {
+fn decided(wrong: &WrongDecision) -> Breach {
     let Sentence { headline, detail, .. } = narrate_mistake(wrong.server, wrong.mistake);
     let control = Command::Evidence(evidence::Command::GoToBreak(wrong.moment));
-    Broken { short: "mistake".to_owned(), headline, detail, at: wrong.moment.at, control }
+    Breach { short: "mistake".to_owned(), headline, detail, at: wrong.moment.at, control }
 }
 
 /// The header.
@@ -79,11 +79,11 @@ fn run(hall: &Hall, on: &Callback<Command>) -> Html {
     let content = html! {
         <>
             if has_scenarios {
-                { button(scenarios::Command::Show(Part::Library), None, on) }
+                { button(scenarios::Command::Show(ScenarioTab::Library), None, on) }
             }
             if title.is_some() {
                 if has_scenarios {
-                    { button(scenarios::Command::Show(Part::Text), None, on) }
+                    { button(scenarios::Command::Show(ScenarioTab::Text), None, on) }
                 }
                 { button(scenarios::Command::Leave, None, on) }
             }
@@ -133,9 +133,9 @@ fn stamp(hall: &Hall, on: &Callback<Command>) -> Html {
 fn verdict(player: &Player, on: &Callback<Command>) -> Html {
     let run = &player.run;
     let violations = run.judges().violations();
-    let mut broken: Vec<Broken> =
+    let mut broken: Vec<Breach> =
         broken(violations).into_iter().map(|found| now(violations, found)).collect();
-    let mut later: Vec<Broken> = broken_later(run).into_iter().map(later).collect();
+    let mut later: Vec<Breach> = broken_later(run).into_iter().map(later).collect();
     // What is broken follows from it.
     if let Some(wrong) = mistakes(run).next() {
         let list = if wrong.moment <= run.moment() { &mut broken } else { &mut later };
@@ -206,7 +206,7 @@ fn told(detail: &str, count: usize) -> String {
 }
 
 /// A button that goes to a violation and shows the evidence.
-fn violation(Broken { headline, detail, at, control, .. }: &Broken, on: &Callback<Command>) -> Html {
+fn violation(Breach { headline, detail, at, control, .. }: &Breach, on: &Callback<Command>) -> Html {
     let description = control.control();
     html! {
         <li>

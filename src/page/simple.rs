@@ -8,8 +8,8 @@ use player::servers::{all_of, is_any_cut};
 use player::{Above, Say};
 use sim::{Operation, Status};
 
-use crate::features::lesson::question::Question;
-use crate::features::lesson::step::{OFF_COURSE, Sentence, flaws, said, sentence as step};
+use crate::features::lesson::question::QuizView;
+use crate::features::lesson::step::{OFF_COURSE, StepText, flaws, said, sentence as step};
 use crate::features::lesson::{class, code, question};
 use crate::features::prelude::*;
 use crate::features::shared::draw::worded;
@@ -32,7 +32,7 @@ pub(super) fn sentence(hall: &Hall) -> Html {
                 if hall.is_plain() {
                     <p class="sentence" data-sentence="" aria-atomic="true">{ text }</p>
                 } else {
-                    { memo(step, Sentence { text, is_past: false, is_told: false }) }
+                    { memo(step, StepText { text, is_past: false, is_told: false }) }
                 }
             </div>
             { flaws(hall) }
@@ -96,7 +96,7 @@ pub(crate) fn turn(hall: &Hall, on: &Callback<Command>) -> Html {
 fn told(hall: &Hall) -> Html {
     let quiz = hall.quiz().filter(|_| hall.is_trying() || !hall.is_free());
     let question = quiz.and_then(|quiz| Some((quiz.question.text, question::view(hall)?)));
-    let is_open = matches!(question, Some((_, Question::Open(_))));
+    let is_open = matches!(question, Some((_, QuizView::Open(_))));
     html! {
         <>
             if let Some((text, question)) = &question {
@@ -147,7 +147,7 @@ fn choice(control: Command, words: &'static str, about: &str, on: &Callback<Comm
 fn next(hall: &Hall, on: &Callback<Command>) -> Html {
     let control = |control| button(Command::from(control), None, on);
     match question::view(hall) {
-        Some(Question::Open(answers)) => {
+        Some(QuizView::Open(answers)) => {
             let others = html! { <>{ class::show_answer(&hall.enter(), on) }{ hall.button(lesson::Command::Back, on) }</> };
             question::answers(&answers, others, on)
         }
@@ -165,7 +165,7 @@ fn next(hall: &Hall, on: &Callback<Command>) -> Html {
             </>
         },
         question => {
-            let can_try = matches!(question, Some(Question::Decided { can_try: true, .. }));
+            let can_try = matches!(question, Some(QuizView::Decided { can_try: true, .. }));
             let try_it = if can_try { control(lesson::Command::TryIt) } else { Html::default() };
             way(hall, control(lesson::Command::Next), try_it, on)
         }

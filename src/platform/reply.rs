@@ -6,14 +6,14 @@ use wasm_bindgen::JsValue;
 use crate::platform::panic::has_panicked;
 
 /// A reply to the host page: a promise that is always settled.
-pub(crate) struct Reply(Option<(Function, Function)>);
+pub(crate) struct Promised(Option<(Function, Function)>);
 
 const GONE: &str = "the playground was removed before it could reply";
 
-impl Reply {
+impl Promised {
     /// A promise, and the reply that settles it.
-    pub(crate) fn promised() -> (Promise, Reply) {
-        let mut reply = Reply(None);
+    pub(crate) fn promised() -> (Promise, Promised) {
+        let mut reply = Promised(None);
         let promise = Promise::new(&mut |resolve, reject| reply.0 = Some((resolve, reject)));
         (promise, reply)
     }
@@ -39,10 +39,10 @@ impl Reply {
     }
 }
 
-impl Drop for Reply {
+impl Drop for Promised {
     fn drop(&mut self) {
         if self.0.is_some() && !has_panicked() {
-            Reply(self.0.take()).settle(Err(GONE.to_owned()));
+            Promised(self.0.take()).settle(Err(GONE.to_owned()));
         }
     }
 }

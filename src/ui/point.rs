@@ -6,42 +6,42 @@ use yew::AttrValue;
 
 /// A point on the stage. The origin is in the centre, and y grows downwards.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) struct Point {
+pub(crate) struct Vector {
     pub(crate) x: f64,
     pub(crate) y: f64,
 }
 
-impl Point {
-    pub(crate) fn plus(self, other: Point, times: f64) -> Point {
-        Point { x: self.x + times * other.x, y: self.y + times * other.y }
+impl Vector {
+    pub(crate) fn plus(self, other: Vector, times: f64) -> Vector {
+        Vector { x: self.x + times * other.x, y: self.y + times * other.y }
     }
 
-    pub(crate) fn minus(self, other: Point) -> Point {
+    pub(crate) fn minus(self, other: Vector) -> Vector {
         self.plus(other, -1.0)
     }
 
-    pub(crate) fn dot(self, other: Point) -> f64 {
+    pub(crate) fn dot(self, other: Vector) -> f64 {
         self.x * other.x + self.y * other.y
     }
 
-    pub(crate) fn distance(self, other: Point) -> f64 {
+    pub(crate) fn distance(self, other: Vector) -> f64 {
         let way = self.minus(other);
         way.dot(way).sqrt()
     }
 
     /// The unit vector in this direction.
-    pub(crate) fn unit(self) -> Point {
+    pub(crate) fn unit(self) -> Vector {
         let length = self.dot(self).sqrt().max(0.001);
-        Point { x: self.x / length, y: self.y / length }
+        Vector { x: self.x / length, y: self.y / length }
     }
 
     /// The direction, turned to the right.
-    pub(crate) fn turned(self) -> Point {
-        Point { x: -self.y, y: self.x }.unit()
+    pub(crate) fn turned(self) -> Vector {
+        Vector { x: -self.y, y: self.x }.unit()
     }
 
     /// The distance to the line between two points.
-    pub(crate) fn distance_to_line(self, from: Point, to: Point) -> f64 {
+    pub(crate) fn distance_to_line(self, from: Vector, to: Vector) -> f64 {
         let way = to.minus(from);
         let along = self.minus(from).dot(way) / way.dot(way).max(0.001);
         self.distance(from.plus(way, along.clamp(0.0, 1.0)))
@@ -67,9 +67,9 @@ pub(crate) fn write_px(text: &mut String, value: f64) {
 }
 
 /// Adds an arrow to a path, with a head of this length and half this width.
-pub(crate) fn draw_arrow(path: &mut String, [from, to]: [Point; 2], head: Option<(f64, f64)>) {
+pub(crate) fn draw_arrow(path: &mut String, [from, to]: [Vector; 2], head: Option<(f64, f64)>) {
     // There are thousands of them, so nothing is copied.
-    let mut go = |letter, at: Point| {
+    let mut go = |letter, at: Vector| {
         path.push(letter);
         write_px(path, at.x);
         path.push(' ');

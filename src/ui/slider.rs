@@ -21,7 +21,7 @@ pub(crate) enum Dialed {
 
 /// A value that can be typed.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Entry {
+pub(crate) struct InputView {
     /// Its id, for scripts and style sheets.
     pub(crate) id: String,
     /// The visible label.
@@ -36,7 +36,7 @@ pub(crate) struct Entry {
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct SliderProps {
-    pub(crate) entry: Entry,
+    pub(crate) entry: InputView,
     /// The closest stop, and the last one.
     pub(crate) at: usize,
     pub(crate) last: usize,
@@ -79,7 +79,7 @@ pub(crate) fn Slider(SliderProps { entry, at, last, tell, on }: &SliderProps) ->
     let onkeyup = move |event: KeyboardEvent| released(&event);
     let onfocusout = move |event: FocusEvent| release(&event);
     let told = draft.map_or_else(|| entry.text.clone(), |draft| tell.emit(draft));
-    let Entry { id, name, label, .. } = entry;
+    let InputView { id, name, label, .. } = entry;
     html! {
         <div class="dial" data-dial={id.clone()}>
             <label for={format!("{id}-slider")}>{ name }</label>
@@ -92,7 +92,7 @@ pub(crate) fn Slider(SliderProps { entry, at, last, tell, on }: &SliderProps) ->
 }
 
 /// An input for an exact value, without a slider.
-pub(crate) fn entry(entry: &Entry, on: &Callback<Dialed>) -> Html {
+pub(crate) fn entry(entry: &InputView, on: &Callback<Dialed>) -> Html {
     html! {
         <div class="dial" data-dial={entry.id.clone()}>
             <label for={entry.id.clone()}>{ &entry.name }</label>
@@ -101,7 +101,7 @@ pub(crate) fn entry(entry: &Entry, on: &Callback<Dialed>) -> Html {
     }
 }
 
-fn exact(Entry { id, label, error, .. }: &Entry, text: &str, on: &Callback<Dialed>) -> Html {
+fn exact(InputView { id, label, error, .. }: &InputView, text: &str, on: &Callback<Dialed>) -> Html {
     let error_id = format!("{id}-error");
     let oninput = on.reform(|event: InputEvent| Dialed::Typed(typed_in(event)));
     let onchange = on.reform(|_: Event| Dialed::Entered);

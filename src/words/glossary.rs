@@ -2,7 +2,7 @@
 
 /// A technical word.
 #[derive(PartialEq, Debug)]
-pub(crate) struct Word {
+pub(crate) struct GlossaryWord {
     pub(crate) name: &'static str,
     /// How it appears in sentences besides its name.
     forms: &'static [&'static str],
@@ -16,12 +16,12 @@ const fn word(
     forms: &'static [&'static str],
     lesson: Option<&'static str>,
     meaning: &'static str,
-) -> Word {
-    Word { name, forms, meaning, lesson }
+) -> GlossaryWord {
+    GlossaryWord { name, forms, meaning, lesson }
 }
 
 /// All technical words. Each explanation uses only ordinary words and those before it.
-pub(crate) const WORDS: &[Word] = &[
+pub(crate) const WORDS: &[GlossaryWord] = &[
     word(
         "leader",
         &["leaders", "leads", "led"],
@@ -140,7 +140,7 @@ pub(crate) const WORDS: &[Word] = &[
 ];
 
 /// A part of a sentence, with its technical word if it is one.
-pub(super) type Piece<'a> = (&'a str, Option<&'static Word>);
+pub(super) type Piece<'a> = (&'a str, Option<&'static GlossaryWord>);
 
 /// Splits a sentence at the technical words. Each word is found only where it first occurs.
 pub(super) fn pieces(sentence: &str) -> Vec<Piece<'_>> {
@@ -164,7 +164,7 @@ pub(super) fn pieces(sentence: &str) -> Vec<Piece<'_>> {
 }
 
 /// The longest technical word at the beginning of a text, and its length there.
-fn word_at(text: &str) -> Option<(&'static Word, usize)> {
+fn word_at(text: &str) -> Option<(&'static GlossaryWord, usize)> {
     let begins = |form: &str| {
         let is_it = text.get(..form.len()).is_some_and(|start| start.eq_ignore_ascii_case(form));
         is_it && !text[form.len()..].starts_with(is_within_word)
@@ -263,7 +263,7 @@ mod tests {
         let is_read = |line: &&str| {
             ["#", "title", "say", "ask", "choice", "reply"].iter().any(|verb| line.starts_with(verb))
         };
-        let uses = |lesson: &Lesson, word: &Word| {
+        let uses = |lesson: &Lesson, word: &GlossaryWord| {
             let mut lines = lesson.text().lines().filter(is_read);
             lines.any(|line| pieces(line).iter().any(|(_, found)| *found == Some(word)))
         };

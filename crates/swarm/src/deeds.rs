@@ -9,7 +9,7 @@ use sim::{
     Status, World,
 };
 
-use crate::plan::{FRESH, Kind, Plan, Target, one_in, pick, span};
+use crate::plan::{Aim, FRESH, Kind, Plan, one_in, pick, span};
 
 /// Chooses random actions and their times.
 #[derive(Clone, Debug)]
@@ -152,9 +152,9 @@ impl Deeds {
             Kind::Return => self.next_of_return(world)?,
             Kind::SetOwn => Action::Server(self.victim(world), ServerAction::Set(self.own_setting())),
             _ => match kind.on_server()? {
-                (action, Target::Any) => Action::Server(self.any_server(world), action),
-                (action, Target::Victim) => Action::Server(self.victim(world), action),
-                (action, Target::Such(such)) => Action::Server(self.host(world, such)?, action),
+                (action, Aim::Any) => Action::Server(self.any_server(world), action),
+                (action, Aim::Victim) => Action::Server(self.victim(world), action),
+                (action, Aim::Such(such)) => Action::Server(self.host(world, such)?, action),
             },
         })
     }

@@ -153,20 +153,20 @@ impl Kind {
     ];
 
     /// The action and its target, for the kinds that only need a server.
-    pub(crate) fn on_server(self) -> Option<(ServerAction, Target)> {
+    pub(crate) fn on_server(self) -> Option<(ServerAction, Aim)> {
         let writes = |host: &Host| host.server().is_some() && 0 < host.disk().writing();
         Some(match self {
-            Kind::TimeOut => (ServerAction::TimeOut, Target::Any),
-            Kind::Campaign => (ServerAction::Campaign, Target::Any),
-            Kind::Crash => (ServerAction::Crash, Target::Victim),
-            Kind::CrashSynced => (ServerAction::CrashSynced, Target::Victim),
-            Kind::CrashTorn => (ServerAction::CrashTorn, Target::Such(writes)),
-            Kind::Restart => (ServerAction::Restart, Target::Such(|host| host.server().is_none())),
-            Kind::Pause => (ServerAction::Pause, Target::Victim),
-            Kind::Resume => (ServerAction::Resume, Target::Such(Host::is_paused)),
-            Kind::Compact => (ServerAction::Compact, Target::Victim),
-            Kind::FillDisk => (ServerAction::FillDisk, Target::Victim),
-            Kind::FreeDisk => (ServerAction::FreeDisk, Target::Such(Host::is_disk_full)),
+            Kind::TimeOut => (ServerAction::TimeOut, Aim::Any),
+            Kind::Campaign => (ServerAction::Campaign, Aim::Any),
+            Kind::Crash => (ServerAction::Crash, Aim::Victim),
+            Kind::CrashSynced => (ServerAction::CrashSynced, Aim::Victim),
+            Kind::CrashTorn => (ServerAction::CrashTorn, Aim::Such(writes)),
+            Kind::Restart => (ServerAction::Restart, Aim::Such(|host| host.server().is_none())),
+            Kind::Pause => (ServerAction::Pause, Aim::Victim),
+            Kind::Resume => (ServerAction::Resume, Aim::Such(Host::is_paused)),
+            Kind::Compact => (ServerAction::Compact, Aim::Victim),
+            Kind::FillDisk => (ServerAction::FillDisk, Aim::Victim),
+            Kind::FreeDisk => (ServerAction::FreeDisk, Aim::Such(Host::is_disk_full)),
             _ => return None,
         })
     }
@@ -186,7 +186,7 @@ impl Kind {
 }
 
 /// How the server for an action is chosen.
-pub(crate) enum Target {
+pub(crate) enum Aim {
     Any,
     /// The leader more often than the others.
     Victim,

@@ -12,7 +12,7 @@ use raft::Duration;
 use swarm::{Kind, Plan};
 
 use crate::machine::{Launch, Machine};
-use crate::screen::{Screen, Tone, harmless};
+use crate::screen::{Terminal, Tone, harmless};
 use programs::ServerProcesses;
 use report::SeedRemarks;
 
@@ -115,7 +115,7 @@ impl Options {
 }
 
 /// Tries seeds until one fails. Returns whether none did.
-pub(crate) fn run(options: &Options, machine: &dyn Machine, screen: &mut Screen<'_>) -> bool {
+pub(crate) fn run(options: &Options, machine: &dyn Machine, screen: &mut Terminal<'_>) -> bool {
     let begun = machine.now();
     machine.catch_interrupt();
     let (launch, is_simulated) = match launch::find(options, machine) {
@@ -175,7 +175,7 @@ fn explain(
     attempt: Attempt,
     launch: &Launch,
     machine: &dyn Machine,
-    screen: &mut Screen<'_>,
+    screen: &mut Terminal<'_>,
 ) -> Attempt {
     let before = attempt.outcome.faults;
     if before == 0 {
@@ -208,7 +208,7 @@ const NO_LOG: &str = "Your program logs no events, so only its messages and answ
                       found before they do harm, and the playground shows each server's entries: see docs/own-raft.md.";
 
 /// Prints an adapter.
-pub(crate) fn adapter(language: &str, screen: &mut Screen<'_>) {
+pub(crate) fn adapter(language: &str, screen: &mut Terminal<'_>) {
     let text = ADAPTERS.iter().find(|(name, _)| *name == language).map_or("", |(_, text)| text);
     screen.say(text.trim_end());
 }

@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 use swarm::TrialFailure;
 
 use crate::machine::Machine;
-use crate::screen::{Screen, Tone, harmless};
+use crate::screen::{Terminal, Tone, harmless};
 
 /// Says what went wrong, and which rule forbids it.
-pub(super) fn failure(seed: u64, attempt: &Attempt, screen: &mut Screen<'_>) {
+pub(super) fn failure(seed: u64, attempt: &Attempt, screen: &mut Terminal<'_>) {
     let Some(failure) = &attempt.outcome.failure else { return };
     let what = match (&attempt.wrong, failure) {
         (Some(wrong), _) => wrong.headline.clone(),
@@ -28,7 +28,7 @@ pub(super) fn failure(seed: u64, attempt: &Attempt, screen: &mut Screen<'_>) {
 }
 
 /// Says what went wrong. Further lines are the program's own.
-pub(super) fn headline(seed: u64, what: &str, screen: &mut Screen<'_>) {
+pub(super) fn headline(seed: u64, what: &str, screen: &mut Terminal<'_>) {
     let mut lines = what.lines().map(harmless);
     screen.say(&screen.paint(Tone::Bad, format!("seed {seed}: {}", lines.next().unwrap_or_default())));
     lines.for_each(|line| screen.say(&format!("    {line}")));
@@ -85,7 +85,7 @@ impl SeedRemarks {
     }
 
     /// Prints the remarks, and saves their runs.
-    pub(super) fn tell(machine: &dyn Machine, screen: &mut Screen<'_>) {
+    pub(super) fn tell(machine: &dyn Machine, screen: &mut Terminal<'_>) {
         let mut all: Vec<SeedRemark> =
             machine.kept().iter().filter_map(|text| serde_json::from_str(text).ok()).collect();
         all.sort_by_key(|remark| (remark.kind.clone(), remark.seed));

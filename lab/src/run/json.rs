@@ -7,7 +7,7 @@ use scenario::{AnswerKind, QuizQuestion, Scenario, Sentence};
 use serde::Serialize;
 
 use super::{AnswerInput, FileProblem, Options, parse, play, read};
-use crate::screen::Screen;
+use crate::screen::Terminal;
 
 /// The result of a file.
 #[derive(Serialize)]
@@ -116,7 +116,7 @@ pub(super) fn run(
     options: &Options,
     file: &str,
     reader: &mut AnswerInput<'_>,
-    screen: &mut Screen<'_>,
+    screen: &mut Terminal<'_>,
 ) -> bool {
     let scenario = read(file, reader.input).map_err(|trouble| vec![trouble]).and_then(|text| parse(&text));
     let report = match scenario {

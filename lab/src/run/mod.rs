@@ -11,7 +11,7 @@ use experiment::{Experiment, Item, News, Outcome};
 use lessons::{LESSONS, Lesson};
 use scenario::{Failure, Question, Scenario, ScenarioError, Sentence};
 
-use crate::screen::Screen;
+use crate::screen::Terminal;
 use reader::AnswerInput;
 
 /// The help text, without the lessons.
@@ -77,7 +77,7 @@ pub(crate) fn run(
     options: &Options,
     input: &mut dyn BufRead,
     is_terminal: bool,
-    screen: &mut Screen<'_>,
+    screen: &mut Terminal<'_>,
 ) -> bool {
     let mut reader = AnswerInput::new(options, input, is_terminal);
     let mut passed = 0;

@@ -6,7 +6,7 @@ use std::slice;
 use scenario::QuizQuestion;
 
 use super::Options;
-use crate::screen::Screen;
+use crate::screen::Terminal;
 
 /// The longest line that a reader can type.
 const LONGEST: u64 = 1_000;
@@ -35,7 +35,7 @@ impl<'a> AnswerInput<'a> {
     }
 
     /// The answer to a question: from the command line, or else typed. None if there is none.
-    pub(super) fn answer(&mut self, question: &QuizQuestion, screen: &mut Screen<'_>) -> Option<String> {
+    pub(super) fn answer(&mut self, question: &QuizQuestion, screen: &mut Terminal<'_>) -> Option<String> {
         if let Some(given) = self.given() {
             return Some(given);
         }
@@ -65,7 +65,7 @@ mod tests {
 
     use super::AnswerInput;
     use crate::run::Options;
-    use crate::screen::Screen;
+    use crate::screen::Terminal;
 
     /// The answers to this question of two readers in a row.
     fn answers(options: &Options, typed: &str) -> [Option<String>; 2] {
@@ -73,7 +73,7 @@ mod tests {
         let question = &experiment::run(&scenario, &mut |_, _| {}).expect("it works").questions[0];
         let (mut input, mut results, mut problems) = (typed.as_bytes(), Vec::new(), Vec::new());
         let mut reader = AnswerInput::new(options, &mut input, true);
-        let mut screen = Screen::new(&mut results, &mut problems, false);
+        let mut screen = Terminal::new(&mut results, &mut problems, false);
         [(); 2].map(|()| reader.answer(question, &mut screen))
     }
 

@@ -6,7 +6,7 @@ use raft::Time;
 use scenario::{Failure, Line, QuizAnswer, QuizLine, QuizQuestion, Scenario, Sentence, Statement};
 
 use super::{AnswerInput, FileProblem, Options, Why, parse, play, read};
-use crate::screen::{Screen, Tone, harmless};
+use crate::screen::{Terminal, Tone, harmless};
 
 /// The maximum width of a source line in an error.
 const WIDTH: usize = 100;
@@ -18,7 +18,7 @@ pub(super) fn run(
     options: &Options,
     file: &str,
     reader: &mut AnswerInput<'_>,
-    screen: &mut Screen<'_>,
+    screen: &mut Terminal<'_>,
 ) -> bool {
     let name = if file == "-" { "standard input" } else { file };
     let text = match read(file, reader.input) {
@@ -45,7 +45,7 @@ fn play_and_tell(
     text: &str,
     scenario: &Scenario,
     reader: &mut AnswerInput<'_>,
-    screen: &mut Screen<'_>,
+    screen: &mut Terminal<'_>,
 ) -> bool {
     let title = scenario.title.as_ref().map_or("", |title| title.as_str());
     let separator = if title.is_empty() { "" } else { ": " };
@@ -72,7 +72,7 @@ fn play_and_tell(
 }
 
 /// Prints texts and actions. Failed `until` and `expect` lines come at the end.
-fn tell_line(line: &Line, now: Time, screen: &mut Screen<'_>) {
+fn tell_line(line: &Line, now: Time, screen: &mut Terminal<'_>) {
     let told = match &line.statement {
         Statement::Say(prose) | Statement::Quiz(QuizLine::Ask(prose)) => prose.to_string(),
         instruction @ (Statement::Do(_) | Statement::Elect { .. }) => screen.paint(Tone::Title, instruction),
@@ -82,7 +82,7 @@ fn tell_line(line: &Line, now: Time, screen: &mut Screen<'_>) {
 }
 
 /// Prints the choices, and returns the reader's answer, if there is one.
-fn ask(question: &QuizQuestion, reader: &mut AnswerInput<'_>, screen: &mut Screen<'_>) -> Option<String> {
+fn ask(question: &QuizQuestion, reader: &mut AnswerInput<'_>, screen: &mut Terminal<'_>) -> Option<String> {
     for (place, (_, text)) in (0..).zip(&question.choices) {
         screen.say(&format!("{MARGIN}{}  {text}", QuizAnswer::Choice(place)));
     }
@@ -90,7 +90,7 @@ fn ask(question: &QuizQuestion, reader: &mut AnswerInput<'_>, screen: &mut Scree
 }
 
 /// Prints the right answer, the reply to the given one, and what decided.
-fn tell_answer(question: &QuizQuestion, given: Option<&str>, now: Time, screen: &mut Screen<'_>) {
+fn tell_answer(question: &QuizQuestion, given: Option<&str>, now: Time, screen: &mut Terminal<'_>) {
     let Some(right) = question.answer else { return };
     let answer = given.and_then(|given| question.read(given));
     let verdict = match given {
@@ -108,14 +108,14 @@ fn tell_answer(question: &QuizQuestion, given: Option<&str>, now: Time, screen: 
     screen.say(&format!("{MARGIN}{decided_by}"));
 }
 
-fn tell_item(item: &Item, all: bool, screen: &mut Screen<'_>) {
+fn tell_item(item: &Item, all: bool, screen: &mut Terminal<'_>) {
     if let Some(sentence) = item.sentence().filter(|sentence| all || !sentence.is_routine()) {
         tell_sentence(&format!("{}    ", moment(item.moment().at)), &sentence, screen);
     }
 }
 
 /// Prints a headline, and below it the detail with the same indentation.
-fn tell_sentence(before: &str, sentence: &Sentence, screen: &mut Screen<'_>) {
+fn tell_sentence(before: &str, sentence: &Sentence, screen: &mut Terminal<'_>) {
     let Sentence { headline, detail, source, .. } = sentence;
     screen.say(&format!("{before}{headline}"));
     let source = source.map_or(String::new(), |source| format!("({}, {})", source.section, source.rule));
@@ -125,13 +125,13 @@ fn tell_sentence(before: &str, sentence: &Sentence, screen: &mut Screen<'_>) {
     }
 }
 
-fn tell_violation(verdict: &Verdict, screen: &mut Screen<'_>) {
+fn tell_violation(verdict: &Verdict, screen: &mut Terminal<'_>) {
     let Sentence { headline, detail, .. } = scenario::narrate_verdict(verdict);
     let told = screen.paint(Tone::Bad, format!("{headline}: {detail}"));
     screen.say(&format!("{}  {told}", moment(verdict.at)));
 }
 
-fn tell_ending(outcome: &Outcome, why: &Why, name: &str, text: &str, screen: &mut Screen<'_>) {
+fn tell_ending(outcome: &Outcome, why: &Why, name: &str, text: &str, screen: &mut Terminal<'_>) {
     for goal in &outcome.goals {
         let reached = if goal.reached { "reached" } else { "not reached" };
         screen.say(&format!("goal {reached}: {}", goal.condition));

@@ -7,10 +7,10 @@ use swarm::{Hunt, TrialOutcome};
 
 use super::{Options, story};
 use crate::cores;
-use crate::screen::{Screen, Tone};
+use crate::screen::{Terminal, Tone};
 
 /// Hunts for one flaw, prints the first seed that fails, and returns whether there is one.
-pub(super) fn find(flaw: Flaw, options: &Options, screen: &mut Screen<'_>) -> bool {
+pub(super) fn find(flaw: Flaw, options: &Options, screen: &mut Terminal<'_>) -> bool {
     let found = first(flaw, options);
     match &found {
         Some((seed, outcome)) => {
@@ -23,7 +23,7 @@ pub(super) fn find(flaw: Flaw, options: &Options, screen: &mut Screen<'_>) -> bo
 }
 
 /// Hunts for every flaw, prints a table, and returns whether all were found.
-pub(super) fn find_all(options: &Options, screen: &mut Screen<'_>) -> bool {
+pub(super) fn find_all(options: &Options, screen: &mut Terminal<'_>) -> bool {
     cores::name_pieces_in_panics("the hunt for flaw number");
     let begun = Instant::now();
     let count = Flaw::ALL.len();

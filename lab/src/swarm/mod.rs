@@ -7,7 +7,7 @@ mod story;
 use raft::{Duration, Flaw};
 use swarm::{Hunt, Plan, TrialOutcome};
 
-use crate::screen::Screen;
+use crate::screen::Terminal;
 
 /// The help text.
 pub(crate) const HELP: &str = "\
@@ -84,7 +84,7 @@ impl Quarry {
 }
 
 /// Runs the command, and returns whether it succeeded.
-pub(crate) fn swarm(options: &Options, screen: &mut Screen<'_>) -> bool {
+pub(crate) fn swarm(options: &Options, screen: &mut Terminal<'_>) -> bool {
     match options.quarry {
         Quarry::Nothing => seeds::run(options, screen),
         Quarry::Flaw(flaw) => hunts::find(flaw, options, screen),

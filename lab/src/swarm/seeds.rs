@@ -6,7 +6,7 @@ use swarm::{Plan, TrialOutcome};
 
 use super::{Options, story};
 use crate::cores;
-use crate::screen::{Screen, Tone};
+use crate::screen::{Terminal, Tone};
 
 /// The result of a seed.
 struct SeedResult {
@@ -20,7 +20,7 @@ struct SeedResult {
 }
 
 /// Runs all seeds, prints the failed ones and the speed, and returns whether all passed.
-pub(super) fn run(options: &Options, screen: &mut Screen<'_>) -> bool {
+pub(super) fn run(options: &Options, screen: &mut Terminal<'_>) -> bool {
     cores::name_pieces_in_panics("seed");
     let begun = Instant::now();
     let ran = cores::on_all_cores(options.from, options.seeds, |seed| attempt(seed, options));

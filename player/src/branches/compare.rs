@@ -7,7 +7,7 @@ use crate::Player;
 use crate::run::MOST_EVENTS_PER_FRAME;
 
 /// Another branch at the same time as the current one.
-pub struct Compare {
+pub struct SideBySide {
     /// The current branch and the other one.
     pub branches: [BranchId; 2],
     /// What has happened since the two branches split, on the current one and on the other one.
@@ -19,11 +19,11 @@ pub struct Compare {
 /// The most events to replay when looking for the first difference.
 const MOST_EVENTS: u64 = 20_000;
 
-impl Compare {
-    fn new(run: &Experiment, other: BranchId) -> Result<Compare, BranchError> {
+impl SideBySide {
+    fn new(run: &Experiment, other: BranchId) -> Result<SideBySide, BranchError> {
         let shown = run.branch().id();
         let found = run.compare(shown, other, MOST_EVENTS)?;
-        let mut compare = Compare { branches: [shown, other], found, second: run.beside(other)? };
+        let mut compare = SideBySide { branches: [shown, other], found, second: run.beside(other)? };
         compare.second.go_on(MOST_EVENTS_PER_FRAME);
         Ok(compare)
     }
@@ -31,13 +31,13 @@ impl Compare {
 
 impl Player {
     /// The comparison with another branch, if there is one.
-    pub fn comparison(&self) -> Option<&Compare> {
+    pub fn comparison(&self) -> Option<&SideBySide> {
         self.branches.as_deref()
     }
 
     /// Compares a branch with the current one, or stops comparing.
     pub fn compare_with(&mut self, other: Option<BranchId>) {
-        match other.map(|other| Compare::new(&self.run, other)).transpose() {
+        match other.map(|other| SideBySide::new(&self.run, other)).transpose() {
             Ok(compare) => self.branches = compare.map(Box::new),
             Err(error) => self.notify(error.to_string()),
         }

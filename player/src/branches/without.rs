@@ -3,7 +3,7 @@
 use experiment::{MarkKind, Redo, TimelineMark, WithoutError};
 
 use crate::playback::Motion;
-use crate::refusal::Refusal;
+use crate::refusal::Unavailable;
 use crate::run::MOST_EVENTS_PER_FRAME;
 use crate::{Player, text};
 
@@ -31,7 +31,7 @@ impl Player {
                 "Nothing has happened since the flaw was switched on. Press play first".to_owned()
             }
             WithoutError::Branch(error) => text::capital(&error.to_string()),
-            WithoutError::Refused(refused) => Refusal::World(refused).sentence(),
+            WithoutError::Refused(refused) => Unavailable::World(refused).sentence(),
         });
     }
 

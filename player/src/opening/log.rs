@@ -51,10 +51,10 @@ impl OpenLog {
 pub struct Arriving {
     name: String,
     size: u64,
-    stage: Arrival,
+    stage: LogStage,
 }
 
-enum Arrival {
+enum LogStage {
     Reading { reader: Box<Reader>, read: u64 },
     Replaying(Box<Replaying>),
 }
@@ -80,33 +80,33 @@ impl Arriving {
     pub fn new(FilePart { name, size, bytes, .. }: &FilePart) -> Arriving {
         let mut reader = Box::new(Reader::new());
         reader.push(bytes);
-        let stage = Arrival::Reading { reader, read: bytes.len() as u64 };
+        let stage = LogStage::Reading { reader, read: bytes.len() as u64 };
         Arriving { name: name.clone(), size: *size, stage }
     }
 
     /// Files that are read already, with their names.
     pub fn read(files: Vec<(String, trace::File)>) -> Arriving {
         let name = files.iter().map(|(name, _)| &**name).collect::<Vec<_>>().join(", ");
-        let stage = Arrival::Replaying(Box::new(Replaying::new(name.clone(), files)));
+        let stage = LogStage::Replaying(Box::new(Replaying::new(name.clone(), files)));
         Arriving { name, size: 0, stage }
     }
 
     /// Whether the part read so far has events.
     pub fn has_events(&self) -> bool {
-        matches!(&self.stage, Arrival::Reading { reader, .. } if reader.has_events())
+        matches!(&self.stage, LogStage::Reading { reader, .. } if reader.has_events())
     }
 
     /// The progress in percent. Reading takes about as long as replaying.
     pub(crate) fn percent(&self) -> u64 {
         match &self.stage {
-            Arrival::Reading { read, .. } => 50 * read / self.size.max(1),
-            Arrival::Replaying(replaying) => 50 + 50 * replaying.done as u64 / replaying.all.max(1) as u64,
+            LogStage::Reading { read, .. } => 50 * read / self.size.max(1),
+            LogStage::Replaying(replaying) => 50 + 50 * replaying.done as u64 / replaying.all.max(1) as u64,
         }
     }
 
     /// Reads the next part. Parts of another file are ignored.
     pub fn read_on(&mut self, part: &FilePart) {
-        if let Arrival::Reading { reader, read } = &mut self.stage
+        if let LogStage::Reading { reader, read } = &mut self.stage
             && (&self.name, self.size, *read) == (&part.name, part.size, part.from)
         {
             reader.push(&part.bytes);
@@ -117,14 +117,14 @@ impl Arriving {
     /// Continues for a frame. Returns the log and the run to show once everything is replayed.
     fn go_on(&mut self) -> Result<Option<(OpenLog, usize, Experiment)>, String> {
         match &mut self.stage {
-            Arrival::Reading { read, .. } if *read < self.size => Ok(None),
-            Arrival::Reading { reader, .. } => {
+            LogStage::Reading { read, .. } if *read < self.size => Ok(None),
+            LogStage::Reading { reader, .. } => {
                 let file = std::mem::take(reader).finish().map_err(|problem| problem.to_string())?;
                 let name = self.name.clone();
-                self.stage = Arrival::Replaying(Box::new(Replaying::new(name.clone(), vec![(name, file)])));
+                self.stage = LogStage::Replaying(Box::new(Replaying::new(name.clone(), vec![(name, file)])));
                 Ok(None)
             }
-            Arrival::Replaying(replaying) => Ok(replaying.go_on()),
+            LogStage::Replaying(replaying) => Ok(replaying.go_on()),
         }
     }
 }

@@ -6,7 +6,7 @@ use scenario::{Sentence, Statement, narrate_refusal};
 
 use super::motion::{Motion, Running, Whose};
 use crate::changed::Changed;
-use crate::cue::{Cue, Dropped, Outcome};
+use crate::cue::{Cue, Dropped, StatementResult};
 use crate::run::MOST_EVENTS_PER_FRAME;
 use crate::{Player, text};
 
@@ -42,18 +42,22 @@ impl Player {
                 self.playback.motion = Motion::Running(running);
                 return;
             }
-            Some(Ok(())) => Outcome::Done(self.what_came(&running)),
-            Some(Err(failure)) => Outcome::Refused(text::capital(&failure.message)),
+            Some(Ok(())) => StatementResult::Done(self.what_came(&running)),
+            Some(Err(failure)) => StatementResult::Refused(text::capital(&failure.message)),
         };
         self.conclude(*running, outcome);
     }
 
     /// Cancels the running statement.
     pub(super) fn cancel(&mut self, running: Running) {
-        self.conclude(running, Outcome::Refused(format!("Canceled at {}", self.moment())));
+        self.conclude(running, StatementResult::Refused(format!("Canceled at {}", self.moment())));
     }
 
-    fn conclude(&mut self, Running { errand, whose, from, before, then, .. }: Running, outcome: Outcome) {
+    fn conclude(
+        &mut self,
+        Running { errand, whose, from, before, then, .. }: Running,
+        outcome: StatementResult,
+    ) {
         match whose {
             Whose::Console => self.cues.push(Cue::Concluded(outcome)),
             Whose::Order => self.orders.conclude(outcome),

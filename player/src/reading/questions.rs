@@ -8,7 +8,7 @@ use scenario::{
 use sim::Moment;
 
 use super::{Phase, Quiz, QuizStage};
-use crate::refusal::Refusal;
+use crate::refusal::Unavailable;
 use crate::{Player, text};
 
 /// Why time does not go on.
@@ -106,15 +106,15 @@ impl Player {
     }
 
     /// Why the answer can't be entered yet, if so.
-    pub fn missing_in_answer(&self) -> Option<Refusal> {
+    pub fn missing_in_answer(&self) -> Option<Unavailable> {
         let Some(Quiz { question, .. }) = self.quiz() else {
-            return Some(Refusal::Said("There is no question"));
+            return Some(Unavailable::Said("There is no question"));
         };
         let missing = match question.kind {
             AnswerKind::Number => "Enter a whole number",
             _ => "Choose at least one server, or None",
         };
-        self.entered(&question).is_none().then_some(Refusal::Said(missing))
+        self.entered(&question).is_none().then_some(Unavailable::Said(missing))
     }
 
     /// The highest possible answer, if the question is about a number of servers.

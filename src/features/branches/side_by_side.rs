@@ -2,7 +2,7 @@
 //! since the split.
 
 use experiment::{Comparison, Item, News};
-use player::Compare;
+use player::SideBySide;
 
 use crate::features::branches;
 use crate::features::prelude::*;
@@ -11,7 +11,7 @@ use crate::features::prelude::*;
 const MOST_LINES: usize = 24;
 
 /// The comparison, with the names of the current branch and the other one.
-fn open(player: &Player) -> Option<(&Compare, [String; 2])> {
+fn open(player: &Player) -> Option<(&SideBySide, [String; 2])> {
     let compare = player.comparison()?;
     Some((compare, compare.branches.map(|branch| text::full_name(branch, player.branch_name(branch)))))
 }

@@ -147,7 +147,7 @@ mod tests {
     #[test]
     fn each_level_is_solved_by_its_sample_and_both_runs_are_shown() {
         let mut page = page("seed=1");
-        update(&mut page, scenarios::Command::Show(scenarios::Part::Catch));
+        update(&mut page, scenarios::Command::Show(scenarios::ScenarioTab::Catch));
         for level in Level::all() {
             update(&mut page, Command::Open(level.flaw));
             assert!(page.world().setup().flaws().has(level.flaw), "the visitor can try the broken servers");

@@ -51,7 +51,7 @@ impl Does<State> for Command {
             Command::TakeActions => own.take_actions(player),
             Command::Hint => own.hints += 1,
             Command::KeepSecret(is_secret) => own.is_secret = is_secret,
-            Command::CopyCode => screen.effects.extend(own.code_of_tests(player).map(Effect::Copy)),
+            Command::CopyCode => screen.effects.extend(own.code_of_tests(player).map(SideEffect::Copy)),
             Command::Type(text) => own.type_test(&text, player),
             Command::TypeNumber(number) => own.number = number,
         }

@@ -3,12 +3,12 @@
 use catch::{Catch, Fault, Level, Verdict};
 use scenario::ScenarioErrors;
 
-use super::suite::Checked;
+use super::suite::SuiteCheck;
 use super::{Command as Own, Open, State};
 use crate::features::branches;
 use crate::features::prelude::*;
 use crate::features::shared::draw::{switch, worded};
-use crate::features::shared::editor::{Editor, Written, Wrong};
+use crate::features::shared::editor::{Editor, TextError, Written};
 use crate::ui::typed_in;
 
 /// The panel.
@@ -114,7 +114,7 @@ fn level(room: &Room<State>, level: Level, on: &Callback<Command>) -> Html {
     }
 }
 
-fn wrong(ScenarioErrors(errors): &ScenarioErrors) -> Vec<Wrong> {
+fn wrong(ScenarioErrors(errors): &ScenarioErrors) -> Vec<TextError> {
     errors.iter().map(|error| (error.line, error.column, error.message())).collect()
 }
 
@@ -182,7 +182,7 @@ fn all(room: &Room<State>, on: &Callback<Command>) -> Html {
     }
 }
 
-fn found(room: &Room<State>, Checked { suite, found }: &Checked, on: &Callback<Command>) -> Html {
+fn found(room: &Room<State>, SuiteCheck { suite, found }: &SuiteCheck, on: &Callback<Command>) -> Html {
     let caught = found.iter().filter(|(_, by)| by.is_some()).count();
     let typed = on.reform(|event: InputEvent| Command::Catch(Own::TypeNumber(typed_in(event))));
     html! {

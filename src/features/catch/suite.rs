@@ -16,7 +16,7 @@ expect S1 leads
 ";
 
 /// Which flaws the tests catch.
-pub(super) struct Checked {
+pub(super) struct SuiteCheck {
     pub(super) suite: Suite,
     /// The flaws so far, each with the place of the first test that catches it.
     pub(super) found: Vec<(Level, Option<usize>)>,
@@ -30,7 +30,7 @@ impl super::State {
 
     /// Checks the next flaw, so that the page stays alive.
     pub(super) fn check_on(&mut self) {
-        let Some(Checked { suite, found }) = &mut self.checked else { return };
+        let Some(SuiteCheck { suite, found }) = &mut self.checked else { return };
         if let Some(level) = Level::all().nth(found.len()) {
             found.push((level, suite.tests.iter().position(|test| test.catches(level.flaw))));
         }
@@ -40,7 +40,7 @@ impl super::State {
 impl State {
     pub(super) fn check_tests(&mut self, player: &Player, screen: &mut Screen) {
         screen.remember_progress(player);
-        self.checked = Some(Checked { suite: Suite::read(&self.test_text(player)), found: Vec::new() });
+        self.checked = Some(SuiteCheck { suite: Suite::read(&self.test_text(player)), found: Vec::new() });
     }
 
     /// The completion code, once all flaws are checked and the student's number is known.

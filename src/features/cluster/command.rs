@@ -95,7 +95,7 @@ impl Does<State> for Command {
         }
         match self {
             Command::StartAgain => player.start(player.seed()),
-            Command::NewSeed => screen.effects.push(Effect::RollSeed),
+            Command::NewSeed => screen.effects.push(SideEffect::RollSeed),
             Command::Start(seed) => player.start(seed),
             Command::ChooseVoter(server) => own.choose_voter(server, player),
             Command::ReplaceVoters => own.voters = None,

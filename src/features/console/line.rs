@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use player::{NoStatement, Outcome, read_statement};
+use player::{NoStatement, StatementResult, read_statement};
 use scenario::{Completion, ScenarioError, complete};
 
 use super::State;
@@ -10,23 +10,23 @@ use crate::features::prelude::*;
 
 /// The line that is being written, its suggestions, and the results of earlier lines.
 #[derive(Default)]
-pub(crate) struct Line {
+pub(crate) struct Prompt {
     text: String,
     completion: Completion,
     /// Whether the suggestions are open.
     open: bool,
-    chosen: Option<Chosen>,
+    chosen: Option<Suggestion>,
     history: Vec<String>,
     /// The position in the history, and the line that was being written before.
     back: usize,
     draft: String,
-    answers: VecDeque<Answer>,
+    answers: VecDeque<LineResult>,
     answered: u64,
 }
 
 /// One of the suggestions.
 #[derive(Clone, Copy)]
-struct Chosen {
+struct Suggestion {
     place: usize,
     /// Whether the visitor selected it, rather than typed its beginning.
     by_hand: bool,
@@ -34,13 +34,13 @@ struct Chosen {
 
 /// A line that was entered, and its result.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Answer {
+pub(crate) struct LineResult {
     /// Its number, from 1.
     pub number: u64,
     /// The line.
     pub line: String,
     /// Its result.
-    pub outcome: Outcome,
+    pub outcome: StatementResult,
 }
 
 /// The length of the history.
@@ -49,7 +49,7 @@ const MOST_LINES: usize = 100;
 const MOST_ANSWERS: usize = 20;
 const A_COMMENT: &str = "This is a comment, so nothing was run";
 
-impl Line {
+impl Prompt {
     /// Its text.
     pub(crate) fn text(&self) -> &str {
         &self.text
@@ -71,7 +71,7 @@ impl Line {
     }
 
     /// The results of the latest lines, oldest first.
-    pub(crate) fn answers(&self) -> impl DoubleEndedIterator<Item = &Answer> {
+    pub(crate) fn answers(&self) -> impl DoubleEndedIterator<Item = &LineResult> {
         self.answers.iter()
     }
 
@@ -113,24 +113,26 @@ impl Line {
     fn choose(&mut self, forward: bool) {
         let words = self.completion.words.len();
         let place = match self.chosen {
-            Some(Chosen { place, .. }) => (place + if forward { 1 } else { words - 1 }) % words,
+            Some(Suggestion { place, .. }) => (place + if forward { 1 } else { words - 1 }) % words,
             None if forward => 0,
             None => words - 1,
         };
-        self.chosen = Some(Chosen { place, by_hand: true });
+        self.chosen = Some(Suggestion { place, by_hand: true });
     }
 
-    fn answer(&mut self, line: &str, outcome: Outcome) {
+    fn answer(&mut self, line: &str, outcome: StatementResult) {
         if self.answers.len() == MOST_ANSWERS {
             self.answers.pop_front();
         }
         self.answered += 1;
-        self.answers.push_back(Answer { number: self.answered, line: line.to_owned(), outcome });
+        self.answers.push_back(LineResult { number: self.answered, line: line.to_owned(), outcome });
     }
 
     /// The oldest line that was still running has ended.
-    pub(super) fn amend(&mut self, outcome: Outcome) {
-        if let Some(answer) = self.answers.iter_mut().find(|answer| answer.outcome == Outcome::UnderWay) {
+    pub(super) fn amend(&mut self, outcome: StatementResult) {
+        if let Some(answer) =
+            self.answers.iter_mut().find(|answer| answer.outcome == StatementResult::UnderWay)
+        {
             answer.outcome = outcome;
         }
     }
@@ -156,7 +158,7 @@ impl State {
         let is_there = matches!(&*completion.words, [word] if word == typed);
         let console = &mut self.line;
         console.open = !line.trim().is_empty() && !completion.words.is_empty() && !is_there;
-        console.chosen = (console.open && is_begun).then_some(Chosen { place: 0, by_hand: false });
+        console.chosen = (console.open && is_begun).then_some(Suggestion { place: 0, by_hand: false });
         (console.text, console.completion) = (line, completion);
     }
 
@@ -186,7 +188,7 @@ impl State {
     /// Runs the line, or accepts the suggestion that the visitor selected.
     pub(super) fn enter_line(&mut self, player: &mut Player, screen: &mut Screen) {
         match self.line.chosen.filter(|chosen| chosen.by_hand) {
-            Some(Chosen { place, .. }) if self.line.open => self.accept(place, player, screen),
+            Some(Suggestion { place, .. }) if self.line.open => self.accept(place, player, screen),
             _ => self.run_line(player, screen),
         }
     }
@@ -200,19 +202,19 @@ impl State {
         self.line.remember(&line);
         let outcome = match read_statement(&line) {
             Ok(Some(statement)) => match screen.allowed.lock_of_statement(&statement) {
-                Some(why) => Outcome::Refused(why),
+                Some(why) => StatementResult::Refused(why),
                 None => {
                     self.line.write(String::new());
-                    self.line.answer(&line, Outcome::UnderWay);
+                    self.line.answer(&line, StatementResult::UnderWay);
                     return player.run_typed(statement);
                 }
             },
-            Ok(None) => Outcome::Done(vec![A_COMMENT.to_owned()]),
-            Err(NoStatement::Elsewhere(why)) => Outcome::Refused(why.to_owned()),
+            Ok(None) => StatementResult::Done(vec![A_COMMENT.to_owned()]),
+            Err(NoStatement::Elsewhere(why)) => StatementResult::Refused(why.to_owned()),
             Err(NoStatement::Wrong(error)) => wrong(&line, &error),
         };
         // A line with an error stays, so that it can be corrected.
-        let stays = if matches!(outcome, Outcome::Wrong(..)) { line.clone() } else { String::new() };
+        let stays = if matches!(outcome, StatementResult::Wrong(..)) { line.clone() } else { String::new() };
         self.line.write(stays);
         self.line.answer(&line, outcome);
         self.put_line_caret(screen);
@@ -220,10 +222,14 @@ impl State {
 }
 
 /// An error, with its position in the line.
-fn wrong(line: &str, error: &ScenarioError) -> Outcome {
+fn wrong(line: &str, error: &ScenarioError) -> StatementResult {
     let place = |column: usize| line.char_indices().nth(column).map_or(line.len(), |(at, _)| at);
     let from = (error.column as usize).saturating_sub(1);
-    Outcome::Wrong(place(from), place(from + error.found.chars().count()), text::capital(&error.message()))
+    StatementResult::Wrong(
+        place(from),
+        place(from + error.found.chars().count()),
+        text::capital(&error.message()),
+    )
 }
 
 // The random numbers of proptest are not available in a browser.

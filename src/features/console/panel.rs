@@ -1,10 +1,10 @@
 //! The console, at the bottom of the panel.
 
-use player::Outcome;
+use player::StatementResult;
 use web_sys::{HtmlElement, HtmlInputElement};
 
 use super::State;
-use super::line::{Answer, Line};
+use super::line::{LineResult, Prompt};
 use crate::features::console;
 use crate::features::prelude::*;
 use crate::platform::keyboard;
@@ -46,7 +46,7 @@ pub(crate) fn console(room: &Room<State>, on: &Callback<Command>) -> Html {
     }
 }
 
-fn field(line: &Line, on: &Callback<Command>) -> Html {
+fn field(line: &Prompt, on: &Callback<Command>) -> Html {
     let oninput = on.reform(|event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let (line, caret) = (field.value(), field.selection_start().ok().flatten());
@@ -67,7 +67,7 @@ fn field(line: &Line, on: &Callback<Command>) -> Html {
 }
 
 /// The keys for suggestions and history. All other keys are left to the input.
-fn keys(line: &Line, on: &Callback<Command>) -> Callback<KeyboardEvent> {
+fn keys(line: &Prompt, on: &Callback<Command>) -> Callback<KeyboardEvent> {
     let (on, is_open, is_chosen) = (on.clone(), !line.words().is_empty(), line.chosen().is_some());
     let length = line.text().encode_utf16().count() as u32;
     Callback::from(move |event: KeyboardEvent| {
@@ -138,7 +138,7 @@ fn Words(WordsProps { words, chosen, on }: &WordsProps) -> Html {
 }
 
 /// What the line is missing, or a hint if it is empty.
-fn hint(line: &Line) -> &str {
+fn hint(line: &Prompt) -> &str {
     match line.problem() {
         _ if !line.words().is_empty() => "",
         Some(problem) => problem,
@@ -150,15 +150,15 @@ fn hint(line: &Line) -> &str {
 }
 
 /// A line and its result. Whatever was typed is only treated as text.
-fn told(Answer { number, line, outcome }: &Answer) -> Html {
+fn told(LineResult { number, line, outcome }: &LineResult) -> Html {
     let (class, words) = match outcome {
-        Outcome::UnderWay => ("under-way", "…".to_owned()),
-        Outcome::Done(said) => ("done", said.join("\n")),
-        Outcome::Refused(why) => ("refused", why.clone()),
-        Outcome::Wrong(_, _, why) => ("wrong", why.clone()),
+        StatementResult::UnderWay => ("under-way", "…".to_owned()),
+        StatementResult::Done(said) => ("done", said.join("\n")),
+        StatementResult::Refused(why) => ("refused", why.clone()),
+        StatementResult::Wrong(_, _, why) => ("wrong", why.clone()),
     };
     let typed = match *outcome {
-        Outcome::Wrong(from, to, _) => html! {
+        StatementResult::Wrong(from, to, _) => html! {
             <>{ &line[..from] }<mark>{ if from == to { "⌄" } else { &line[from..to] } }</mark>{ &line[to..] }</>
         },
         _ => line.into(),

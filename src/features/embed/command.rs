@@ -1,7 +1,7 @@
 //! The code that embeds the playground.
 
 use super::snippet::Form;
-use super::wish::{Start, Wish};
+use super::wish::{EmbedWish, StartChoice};
 use super::{DIALOG, State};
 use crate::control::{Control, button};
 use crate::features::prelude::*;
@@ -16,7 +16,7 @@ commands! {
         /// Copy the code to the clipboard.
         Copy(Form) => FORMS;
         /// Change the settings.
-        Wish(Box<Wish>);
+        Wish(Box<EmbedWish>);
         /// The link to the starting moment is ready.
         Packed(String) = IDLE;
     }
@@ -42,16 +42,16 @@ impl Does<State> for Command {
     fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Open => {
-                (own.wish.start, own.wish.speed) = (Start::Here, player.speed());
+                (own.wish.start, own.wish.speed) = (StartChoice::Here, player.speed());
                 own.find_start(player, screen);
                 screen.open_dialog(DIALOG, player);
             }
             Command::Close if screen.has_dialog(DIALOG) => screen.close_dialog(player),
             Command::Close => {}
             Command::Packed(link) => own.take_link(&link),
-            Command::Copy(form) => {
-                screen.effects.extend(own.snippet(screen).map(|snippet| Effect::Copy(snippet.write(form))))
-            }
+            Command::Copy(form) => screen
+                .effects
+                .extend(own.snippet(screen).map(|snippet| SideEffect::Copy(snippet.write(form)))),
             Command::Wish(wish) => {
                 if std::mem::replace(&mut own.wish, *wish).start != own.wish.start {
                     own.find_start(player, screen);

@@ -6,8 +6,8 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement, KeyboardEvent};
 use yew::Callback;
 
 use super::State;
-use super::snippet::{Form, Snippet, Way};
-use super::wish::{PANELS, PRESETS, SIZES, Start, Wish};
+use super::snippet::{Form, Reproduction, Snippet};
+use super::wish::{EmbedWish, PANELS, PRESETS, SIZES, StartChoice};
 use crate::features::prelude::*;
 use crate::features::shared::controls::groups;
 use crate::features::shared::local::only_here;
@@ -58,19 +58,19 @@ pub(crate) fn embed(room: &Room<State>, on: &Callback<Command>) -> Html {
 
 // ── Settings ──
 
-fn start(room: &Room<State>, on: &Callback<Wish>) -> Html {
+fn start(room: &Room<State>, on: &Callback<EmbedWish>) -> Html {
     let wish = room.own.wish.clone();
     let here = format!("Now, {} s", text::seconds(room.world().now()));
     let names = vec![here, "Beginning".to_owned(), "Another moment or line".to_owned()];
     let chosen = match wish.start {
-        Start::Here => 0,
-        Start::Beginning => 1,
-        Start::At(_) => 2,
+        StartChoice::Here => 0,
+        StartChoice::Beginning => 1,
+        StartChoice::At(_) => 2,
     };
     let choose = changed(&wish, on, |wish, place| match place {
-        0 => wish.start = Start::Here,
-        1 => wish.start = Start::Beginning,
-        _ => wish.start = Start::At(String::from("0s")),
+        0 => wish.start = StartChoice::Here,
+        1 => wish.start = StartChoice::Beginning,
+        _ => wish.start = StartChoice::At(String::from("0s")),
     });
     let speeds: Vec<String> = Speed::ALL.iter().map(|speed| format!("{speed}×")).collect();
     let speed = Speed::ALL.iter().position(|speed| *speed == wish.speed).unwrap_or_default();
@@ -79,8 +79,8 @@ fn start(room: &Room<State>, on: &Callback<Wish>) -> Html {
         <fieldset>
             <legend>{ "Start" }</legend>
             <label>{ "Start at" }<Select id="embed-start" label="Start at" {names} {chosen} on={choose} /></label>
-            if let Start::At(text) = &wish.start {
-                { typed("start", "Moment or line, such as 2.4s or line 12", text, changed(&wish, on, |wish, text| wish.start = Start::At(text))) }
+            if let StartChoice::At(text) = &wish.start {
+                { typed("start", "Moment or line, such as 2.4s or line 12", text, changed(&wish, on, |wish, text| wish.start = StartChoice::At(text))) }
             }
             { check("embed-autoplay", "Auto-play".to_owned(), wish.autoplay, changed(&wish, on, |wish, is_on| wish.autoplay = is_on)) }
             <label>{ "Speed" }<Select id="embed-speed" label="Speed" names={speeds} chosen={speed} on={choose_speed} /></label>
@@ -88,7 +88,7 @@ fn start(room: &Room<State>, on: &Callback<Wish>) -> Html {
     }
 }
 
-fn size(wish: &Wish, on: &Callback<Wish>) -> Html {
+fn size(wish: &EmbedWish, on: &Callback<EmbedWish>) -> Html {
     let mut names: Vec<String> = SIZES.iter().map(|(name, ..)| (*name).to_owned()).collect();
     names.push("Custom".to_owned());
     let chosen = SIZES.iter().position(|(_, width, height)| *width == wish.width && *height == wish.height);
@@ -117,7 +117,7 @@ fn size(wish: &Wish, on: &Callback<Wish>) -> Html {
     }
 }
 
-fn panels(wish: &Wish, on: &Callback<Wish>) -> Html {
+fn panels(wish: &EmbedWish, on: &Callback<EmbedWish>) -> Html {
     let mut names: Vec<String> = PRESETS.iter().map(|(name, _)| (*name).to_owned()).collect();
     names.push("Custom".to_owned());
     let chosen = PRESETS.iter().position(|(_, panels)| *panels == wish.panels);
@@ -140,7 +140,7 @@ fn panels(wish: &Wish, on: &Callback<Wish>) -> Html {
     }
 }
 
-fn locks(wish: &Wish, on: &Callback<Wish>) -> Html {
+fn locks(wish: &EmbedWish, on: &Callback<EmbedWish>) -> Html {
     let lock = |name: &'static str, words: String| {
         let lock = changed(wish, on, move |wish, is_on| wish.lock(name, is_on));
         check(name, words, wish.locked.contains(&name), lock)
@@ -175,9 +175,9 @@ fn locks(wish: &Wish, on: &Callback<Wish>) -> Html {
 
 /// Reports the changed settings.
 fn changed<T: 'static>(
-    wish: &Wish,
-    on: &Callback<Wish>,
-    change: impl Fn(&mut Wish, T) + 'static,
+    wish: &EmbedWish,
+    on: &Callback<EmbedWish>,
+    change: impl Fn(&mut EmbedWish, T) + 'static,
 ) -> Callback<T> {
     let wish = wish.clone();
     on.reform(move |value| {
@@ -237,7 +237,7 @@ fn preview(snippet: &Snippet) -> Html {
     for (name, value) in snippet.attributes() {
         element.add_attribute(name, value.to_owned());
     }
-    if let Way::Text { text, .. } = &snippet.way {
+    if let Reproduction::Text { text, .. } = &snippet.way {
         element.add_child(html! { <script type="text/raft">{ text }</script> });
     }
     // Keys pressed in the preview belong to the preview.

@@ -10,7 +10,7 @@ pub struct Snippet {
     /// The settings that apply however it reaches its moment: names from the table, and values.
     pub settings: Vec<AttributeValue>,
     /// How it reaches its moment.
-    pub way: Way,
+    pub way: Reproduction,
     /// Its size.
     pub size: Size,
 }
@@ -20,7 +20,7 @@ pub type AttributeValue = (&'static str, String);
 
 /// How a playground reaches its moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Way {
+pub enum Reproduction {
     /// With settings only.
     Settings(Vec<AttributeValue>),
     /// With the fragment of a link, which includes all actions.
@@ -81,9 +81,9 @@ impl Snippet {
 
     fn all_settings(&self, has_text: bool) -> impl Iterator<Item = (&'static str, &str)> {
         let (more, link): (&[AttributeValue], Option<&String>) = match &self.way {
-            Way::Settings(settings) => (settings, None),
-            Way::Text { settings, .. } if has_text => (settings, None),
-            Way::Link(link) | Way::Text { link, .. } => (&[], Some(link)),
+            Reproduction::Settings(settings) => (settings, None),
+            Reproduction::Text { settings, .. } if has_text => (settings, None),
+            Reproduction::Link(link) | Reproduction::Text { link, .. } => (&[], Some(link)),
         };
         let link = link.map(|link| ("link", &**link));
         link.into_iter().chain(more.iter().chain(&self.settings).map(|(name, value)| (*name, &**value)))
@@ -109,7 +109,7 @@ impl Snippet {
             }
         }
         tag.extend([" style=\"", &self.style(), "\">\n"]);
-        if let Way::Text { text, .. } = &self.way {
+        if let Reproduction::Text { text, .. } = &self.way {
             tag.extend(["<script type=\"text/raft\">\n", text.trim_end(), "\n</script>\n"]);
         }
         let (address, title) = (html(&self.address()), html(&self.title));

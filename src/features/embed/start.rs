@@ -2,31 +2,31 @@
 
 use experiment::Session;
 use lessons::Lesson;
-use player::{Pin, Place, Source};
+use player::{Pin, Place, SessionSource};
 use scenario::{Scenario, Statement};
 
-use super::snippet::{AttributeValue, Form, Snippet, Way};
-use super::wish::Start;
+use super::snippet::{AttributeValue, Form, Reproduction, Snippet};
+use super::wish::StartChoice;
 use super::{State, snippet};
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
 
 /// What is known about the starting moment.
-pub(super) enum Found {
+pub(super) enum Finding {
     /// A second player is on its way there.
-    Underway(Box<Player>, Way),
+    Underway(Box<Player>, Reproduction),
     /// It has arrived, and its link is being made.
-    Packing(Spot, String),
+    Packing(StartingMoment, String),
     /// Everything is known.
-    There(Spot),
+    There(StartingMoment),
     /// There is no such moment, for this reason.
     Nowhere(String),
 }
 
 /// A starting moment.
 #[derive(Clone)]
-pub(super) struct Spot {
-    way: Way,
+pub(super) struct StartingMoment {
+    way: Reproduction,
     pin: String,
     title: String,
 }
@@ -44,14 +44,14 @@ impl State {
     /// Why there is no code, if so.
     pub(super) fn embed_error(&self) -> Option<String> {
         match self.found.as_ref()? {
-            Found::Nowhere(why) => Some(why.clone()),
-            Found::Underway(..) | Found::Packing(..) | Found::There(_) => self.wish.size().err(),
+            Finding::Nowhere(why) => Some(why.clone()),
+            Finding::Underway(..) | Finding::Packing(..) | Finding::There(_) => self.wish.size().err(),
         }
     }
 
     /// The code; `None` until everything is known.
     pub(super) fn snippet(&self, screen: &Screen) -> Option<Snippet> {
-        let Found::There(Spot { way, pin, title }) = self.found.as_ref()? else {
+        let Finding::There(StartingMoment { way, pin, title }) = self.found.as_ref()? else {
             return None;
         };
         // The embedded playground has nothing to compare at first.
@@ -79,24 +79,24 @@ impl State {
     // ── The starting moment ──
 
     /// What is known immediately about the starting moment.
-    fn set_out_to_start(&self, player: &Player, screen: &Screen) -> Found {
+    fn set_out_to_start(&self, player: &Player, screen: &Screen) -> Finding {
         match &self.wish.start {
-            Start::Here => spot_here(player, screen),
-            Start::Beginning => set_out_for_start(Place::Start, None, player, screen),
-            Start::At(text) => match Place::parse(text) {
+            StartChoice::Here => spot_here(player, screen),
+            StartChoice::Beginning => set_out_for_start(Place::Start, None, player, screen),
+            StartChoice::At(text) => match Place::parse(text) {
                 Ok(place) => set_out_for_start(place, Some(text.trim().to_owned()), player, screen),
-                Err(why) => Found::Nowhere(why),
+                Err(why) => Finding::Nowhere(why),
             },
         }
     }
 }
 
-fn spot_here(player: &Player, screen: &Screen) -> Found {
+fn spot_here(player: &Player, screen: &Screen) -> Finding {
     let is_beginning = !player.has_past();
     // A time means the moment after all events at that time.
     let is_exact = player.run.next_at().is_none_or(|next| player.world().now() < next);
     let way = match way_of(player) {
-        _ if !is_beginning && !is_exact => Way::Link(String::new()),
+        _ if !is_beginning && !is_exact => Reproduction::Link(String::new()),
         way if is_beginning => way,
         way => starting_at(way, time_in_words(player)),
     };
@@ -110,65 +110,65 @@ fn time_in_words(player: &Player) -> String {
 }
 
 /// Starts a second player, as the embedded one will start, and sends it to the chosen place.
-fn set_out_for_start(place: Place, words: Option<String>, player: &Player, screen: &Screen) -> Found {
+fn set_out_for_start(place: Place, words: Option<String>, player: &Player, screen: &Screen) -> Finding {
     let way = way_of(player);
     let mut options = match &way {
-        Way::Settings(settings) => read(settings),
-        Way::Text { text, .. } => Options { text: Some(text.clone()), ..Options::default() },
-        Way::Link(link) => Options { link: Some(link.clone()), ..Options::default() },
+        Reproduction::Settings(settings) => read(settings),
+        Reproduction::Text { text, .. } => Options { text: Some(text.clone()), ..Options::default() },
+        Reproduction::Link(link) => Options { link: Some(link.clone()), ..Options::default() },
     };
     (options.start, options.autoplay) = (Some(place), Some(false));
     let (mut second, _) = options.player(player.seed(), Vec::new());
-    if let Way::Link(_) = way {
+    if let Reproduction::Link(_) = way {
         match screen.session(player).and_then(|session| Session::parse(&session)) {
-            Ok(session) => second.open_session(Source::Reload, session),
-            Err(why) => return Found::Nowhere(why.to_string()),
+            Ok(session) => second.open_session(SessionSource::Reload, session),
+            Err(why) => return Finding::Nowhere(why.to_string()),
         }
     }
     let way = match words {
         Some(words) => starting_at(way, words),
         None => way,
     };
-    Found::Underway(Box::new(second), way)
+    Finding::Underway(Box::new(second), way)
 }
 
 /// The current moment, with the way to reach it.
-fn spot(way: Way, player: &Player, screen: &Screen) -> Found {
+fn spot(way: Reproduction, player: &Player, screen: &Screen) -> Finding {
     let servers = text::count(player.world().hosts().len() as u64, "server", "servers");
     let mut title = player.scenario_title().map_or(format!("Raft cluster with {servers}"), str::to_owned);
     if player.has_past() {
         title += &format!(", at {} s", text::seconds(player.world().now()));
     }
-    let spot = Spot { pin: Pin::of(player.world()).to_string(), way, title };
+    let spot = StartingMoment { pin: Pin::of(player.world()).to_string(), way, title };
     // The settings of the embedded playground decide its panel and its speed.
     match (&spot.way, screen.session_with(Vec::new(), player)) {
-        (Way::Settings(_), _) => Found::There(spot),
-        (_, Ok(session)) => Found::Packing(spot, session),
-        (_, Err(error)) => Found::Nowhere(error.to_string()),
+        (Reproduction::Settings(_), _) => Finding::There(spot),
+        (_, Ok(session)) => Finding::Packing(spot, session),
+        (_, Err(error)) => Finding::Nowhere(error.to_string()),
     }
 }
 
 /// The shortest way to reproduce this run.
-fn way_of(player: &Player) -> Way {
+fn way_of(player: &Player) -> Reproduction {
     let experiment = &player.run;
     let [branch] = experiment.history().branches() else {
-        return Way::Link(String::new());
+        return Reproduction::Link(String::new());
     };
     if branch.actions().iter().any(|timed| !timed.was_wanted) {
-        return Way::Link(String::new());
+        return Reproduction::Link(String::new());
     }
     let is_same = |options: &Options| {
         options.player(player.seed(), Vec::new()).0.run.scenario() == experiment.scenario()
     };
     let settings = settings_of(player);
     if is_same(&read(&settings)) {
-        return Way::Settings(settings);
+        return Reproduction::Settings(settings);
     }
     match player.reading.own_text().filter(|text| snippet::fits(text)) {
         Some(text) if is_same(&Options { text: Some(text.to_owned()), ..Options::default() }) => {
-            Way::Text { text: text.to_owned(), settings: Vec::new(), link: String::new() }
+            Reproduction::Text { text: text.to_owned(), settings: Vec::new(), link: String::new() }
         }
-        _ => Way::Link(String::new()),
+        _ => Reproduction::Link(String::new()),
     }
 }
 
@@ -196,11 +196,11 @@ fn settings_of(player: &Player) -> Vec<AttributeValue> {
 impl State {
     /// Continues the second player for one frame.
     pub(super) fn go_on_to_start(&mut self, screen: &mut Screen) {
-        let Some(Found::Underway(second, way)) = &mut self.found else { return };
+        let Some(Finding::Underway(second, way)) = &mut self.found else { return };
         second.frame(0, &mut |_| {});
         if !second.is_under_way() && !second.is_opening() {
             let found = match second.notices.list().first() {
-                Some(wrong) => Found::Nowhere(wrong.text.clone()),
+                Some(wrong) => Finding::Nowhere(wrong.text.clone()),
                 None => spot(way.clone(), second, screen),
             };
             self.learn(found, screen);
@@ -208,28 +208,28 @@ impl State {
     }
 
     /// Asks for a link, if one is needed.
-    fn learn(&mut self, found: Found, screen: &mut Screen) {
-        if let Found::Packing(_, session) = &found {
-            screen.effects.push(Effect::Pack(session.clone()));
+    fn learn(&mut self, found: Finding, screen: &mut Screen) {
+        if let Finding::Packing(_, session) = &found {
+            screen.effects.push(SideEffect::Pack(session.clone()));
         }
         self.found = Some(found);
     }
 
     /// The link is ready.
     pub(super) fn take_link(&mut self, address: &str) {
-        let Some(Found::Packing(spot, _)) = &mut self.found else { return };
-        if let (Way::Link(link) | Way::Text { link, .. }, Some((_, fragment))) =
+        let Some(Finding::Packing(spot, _)) = &mut self.found else { return };
+        if let (Reproduction::Link(link) | Reproduction::Text { link, .. }, Some((_, fragment))) =
             (&mut spot.way, address.split_once('#'))
         {
             fragment.clone_into(link);
         }
-        self.found = Some(Found::There(spot.clone()));
+        self.found = Some(Finding::There(spot.clone()));
     }
 }
 
 /// The same way with a starting moment. A link includes its own.
-fn starting_at(mut way: Way, moment: String) -> Way {
-    if let Way::Settings(settings) | Way::Text { settings, .. } = &mut way {
+fn starting_at(mut way: Reproduction, moment: String) -> Reproduction {
+    if let Reproduction::Settings(settings) | Reproduction::Text { settings, .. } = &mut way {
         settings.push(("start", moment));
     }
     way

@@ -9,13 +9,13 @@ use crate::features::shared::panels::Panels;
 
 /// The settings of an embedded playground.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Wish {
+pub struct EmbedWish {
     /// The visible panels, in the order of the table.
     pub panels: Vec<&'static str>,
     /// The locked groups and controls.
     pub locked: Vec<&'static str>,
     /// The starting moment.
-    pub start: Start,
+    pub start: StartChoice,
     /// Whether it starts playing.
     pub autoplay: bool,
     /// The playback speed.
@@ -30,7 +30,7 @@ pub struct Wish {
 
 /// Where the embedded playground starts.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Start {
+pub enum StartChoice {
     /// At the current moment.
     Here,
     /// At the beginning.
@@ -69,12 +69,12 @@ pub const SIZES: [(&str, &str, &str); 4] = [
 const WIDTHS: std::ops::RangeInclusive<u16> = 240..=4000;
 const HEIGHTS: std::ops::RangeInclusive<u16> = 160..=4000;
 
-impl Default for Wish {
-    fn default() -> Wish {
-        Wish {
+impl Default for EmbedWish {
+    fn default() -> EmbedWish {
+        EmbedWish {
             panels: PANELS.into(),
             locked: Vec::new(),
-            start: Start::Here,
+            start: StartChoice::Here,
             autoplay: false,
             speed: Speed::default(),
             theme: Theme::Auto,
@@ -84,7 +84,7 @@ impl Default for Wish {
     }
 }
 
-impl Wish {
+impl EmbedWish {
     /// The size.
     ///
     /// # Errors

@@ -3,7 +3,7 @@
 use raft::Flaw;
 use trials::Question;
 
-use super::{State, Task};
+use super::{Job, State};
 use crate::control::{Control, button};
 use crate::features::prelude::*;
 
@@ -65,19 +65,19 @@ impl Does<State> for Command {
     fn offer(&self, room: &Room<State>) -> Offer {
         let (task, survey) = (room.own.task(), &room.own.survey);
         Offer::present(match self {
-            Command::Measure => task != Some(Task::Measure),
-            Command::StopMeasuring => task == Some(Task::Measure),
+            Command::Measure => task != Some(Job::Measure),
+            Command::StopMeasuring => task == Some(Job::Measure),
             Command::SaveCurves | Command::SaveValues => {
                 survey.as_ref().is_some_and(|survey| 0 < survey.done())
             }
-            Command::Search => task != Some(Task::Search),
-            Command::StopSearch => task == Some(Task::Search),
+            Command::Search => task != Some(Job::Search),
+            Command::StopSearch => task == Some(Job::Search),
             Command::Trouble => room.own.trouble.is_none(),
             Command::EndTrouble => room.own.trouble.is_some(),
-            Command::Explore => task != Some(Task::Explore),
-            Command::StopExploring => task == Some(Task::Explore),
-            Command::Decide => task != Some(Task::Decide),
-            Command::StopDeciding => task == Some(Task::Decide),
+            Command::Explore => task != Some(Job::Explore),
+            Command::StopExploring => task == Some(Job::Explore),
+            Command::Decide => task != Some(Job::Decide),
+            Command::StopDeciding => task == Some(Job::Decide),
             Command::ToDecision => room.own.deciding(room).is_some(),
             Command::WatchFound => room.own.search.found.is_some(),
             _ => true,

@@ -2,7 +2,7 @@
 
 use trials::{Chance, Point, Survey, Unit};
 
-use super::decision::Decision;
+use super::decision::Hindsight;
 use crate::features::prelude::*;
 use crate::features::{experiments, time};
 use crate::ui::use_width;
@@ -15,7 +15,7 @@ const TIMES_US: [u64; 2] = [50_000, 20_000_000];
 /// A diagram.
 #[derive(PartialEq, Debug)]
 pub(super) struct Diagram {
-    lines: Vec<Line>,
+    lines: Vec<Polyline>,
     /// The places on both axes, with their names.
     across: Vec<(u64, String)>,
     up: Vec<(u64, String)>,
@@ -27,7 +27,7 @@ pub(super) struct Diagram {
 
 /// A curve.
 #[derive(PartialEq, Debug)]
-struct Line {
+struct Polyline {
     name: String,
     path: Vec<(u64, u64)>,
     dots: Vec<Dot>,
@@ -50,7 +50,7 @@ impl Diagram {
     }
 
     /// How likely an outcome was at earlier moments.
-    pub(super) fn of_chances(decision: &Decision) -> Diagram {
+    pub(super) fn of_chances(decision: &Hindsight) -> Diagram {
         let known = decision.chances.known();
         let at = |chance: &Chance| chance.moment.at.as_micros();
         let [from, until] = [known.first(), known.last()].map(|chance| chance.map_or(0, at));
@@ -67,7 +67,7 @@ impl Diagram {
         };
         let path = dots.iter().map(|dot| dot.at).collect();
         Diagram {
-            lines: vec![Line { name: decision.outcome.clone(), path, dots }],
+            lines: vec![Polyline { name: decision.outcome.clone(), path, dots }],
             across: if until == from { Vec::new() } else { (0..=4).map(tick).collect() },
             up: [0, 1, 2].map(|half| (half * WHOLE / 2, Unit::Share.show(half * 500))).into(),
             names: ["time of the run".to_owned(), "chance".to_owned()],
@@ -99,7 +99,7 @@ fn distributions(survey: &Survey) -> Diagram {
                 opens: open(place, 0, point, share),
             })
         };
-        Line { name: curve.name.clone(), path, dots: TOLD.into_iter().filter_map(dot).collect() }
+        Polyline { name: curve.name.clone(), path, dots: TOLD.into_iter().filter_map(dot).collect() }
     };
     let across = [100, 200, 500, 1_000, 2_000, 5_000, 10_000]
         .map(|ms: u64| (time(1_000 * ms), Unit::Time.show(1_000 * ms)));
@@ -134,7 +134,7 @@ fn averages(survey: &Survey, varies: &str) -> Diagram {
             })
         };
         let dots: Vec<Dot> = curve.points.iter().enumerate().filter_map(dot).collect();
-        Line { name: curve.name.clone(), path: dots.iter().map(|dot| dot.at).collect(), dots }
+        Polyline { name: curve.name.clone(), path: dots.iter().map(|dot| dot.at).collect(), dots }
     };
     let across = survey.curves().first().into_iter().flat_map(|curve| &curve.points).enumerate();
     Diagram {
@@ -193,7 +193,7 @@ pub(super) struct CurvesProps {
 }
 
 /// The point whose value is shown.
-type Chosen = UseStateHandle<Option<usize>>;
+type ChosenPoint = UseStateHandle<Option<usize>>;
 
 /// The diagram. Arrow keys move from point to point, and Enter opens a run.
 #[component]
@@ -236,11 +236,11 @@ pub(super) fn Curves(CurvesProps { diagram, on }: &CurvesProps) -> Html {
     }
 }
 
-fn draw(diagram: &Diagram, width: u64, chosen: &Chosen, on: &Callback<Command>) -> Html {
+fn draw(diagram: &Diagram, width: u64, chosen: &ChosenPoint, on: &Callback<Command>) -> Html {
     let x = |at: u64| LEFT + at * width / WHOLE;
     let y = |at: u64| TOP + HEIGHT - at.min(WHOLE) * HEIGHT / WHOLE;
     let points =
-        |line: &Line| line.path.iter().map(|at| format!("{},{} ", x(at.0), y(at.1))).collect::<String>();
+        |line: &Polyline| line.path.iter().map(|at| format!("{},{} ", x(at.0), y(at.1))).collect::<String>();
     let rows = diagram.lines.len().div_ceil(2) as u64;
     let (right, bottom) = (x(WHOLE), y(0));
     let size = format!("0 0 {} {}", right + RIGHT, bottom + BELOW + rows * ROW);

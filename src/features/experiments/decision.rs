@@ -4,11 +4,11 @@ use raft::Server;
 use sim::BranchId;
 use trials::{Chance, Chances};
 
-use super::{State, Task};
+use super::{Job, State};
 use crate::features::prelude::*;
 
 /// How likely an outcome was at earlier moments.
-pub struct Decision {
+pub struct Hindsight {
     /// The outcome in words.
     pub outcome: String,
     /// The chances.
@@ -48,18 +48,18 @@ impl State {
         };
         let mut all = outcomes(player);
         let (outcome, condition) = all.swap_remove(self.outcome.min(all.len() - 1));
-        self.decision = Some(Decision {
+        self.decision = Some(Hindsight {
             outcome,
             chances: Chances::new(player.run.moment().events),
             condition,
             scenario,
             of: (player.runs, player.run.branch().id()),
         });
-        self.begin_task(Task::Decide, screen);
+        self.begin_task(Job::Decide, screen);
     }
 
     /// What was traced back, if it was on this branch.
-    pub(super) fn decision_here(&self, player: &Player) -> Option<&Decision> {
+    pub(super) fn decision_here(&self, player: &Player) -> Option<&Hindsight> {
         let here = (player.runs, player.run.branch().id());
         self.decision.as_ref().filter(|decision| decision.of == here)
     }

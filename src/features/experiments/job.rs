@@ -107,12 +107,12 @@ pub struct Explored {
     /// The servers that can be elected.
     pub elected: ServerSet,
     /// What came of it, if it is over.
-    pub end: Option<Ending>,
+    pub end: Option<ExploreEnd>,
 }
 
 /// What came of a search of everything.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Ending {
+pub enum ExploreEnd {
     /// Every state was visited, and every property holds.
     Safe,
     /// There are more states than fit into memory, or it would take too long.
@@ -130,13 +130,13 @@ impl Explored {
         let mut found = values(numbers);
         let end = match word {
             "more" => None,
-            "whole" => Some(Ending::Safe),
-            "large" => Some(Ending::TooMany),
+            "whole" => Some(ExploreEnd::Safe),
+            "large" => Some(ExploreEnd::TooMany),
             "broken" => {
                 let mut lines = rest.lines().map(str::to_owned);
-                Some(Ending::Broken(lines.next()?, lines.collect()))
+                Some(ExploreEnd::Broken(lines.next()?, lines.collect()))
             }
-            _ => Some(Ending::Impossible(numbers.to_owned())),
+            _ => Some(ExploreEnd::Impossible(numbers.to_owned())),
         };
         let (states, depth) = (found.next().unwrap_or(0), found.next().unwrap_or(0));
         let elected = found.filter_map(|number| Some(ServerId::new(u8::try_from(number).ok()?))).collect();

@@ -6,9 +6,9 @@ use trials::{Chance, Question, Survey};
 
 use super::curves::{Curves, Diagram};
 use super::decision::outcomes;
-use super::job::{Ending, Explored};
-use super::task::Found;
-use super::{State, Task};
+use super::job::{ExploreEnd, Explored};
+use super::task::FoundRun;
+use super::{Job, State};
 use crate::features::experiments;
 use crate::features::prelude::*;
 use crate::features::shared::draw::menu;
@@ -31,7 +31,7 @@ pub(crate) fn experiments(room: &Room<State>, on: &Callback<Command>) -> Html {
             }
             <div class="acts">
                 { room.present([Measure, StopMeasuring, SaveCurves, SaveValues], on) }
-                if let Some(survey) = state.survey.as_ref().filter(|_| state.task() == Some(Task::Measure)) {
+                if let Some(survey) = state.survey.as_ref().filter(|_| state.task() == Some(Job::Measure)) {
                     <progress value={survey.done().to_string()} max={survey.count().to_string()} aria-label="Runs" />
                     <span>{ progress(room, survey) }</span>
                 }
@@ -49,17 +49,17 @@ const QUIET_MS: u64 = 15_000;
 
 /// What a screen reader reads: the start of a task, its progress now and then, and its end. The visible numbers change
 /// several times a second. It is due again when the second part differs.
-fn spoken(room: &Room<State>) -> (String, (Option<Task>, u64)) {
+fn spoken(room: &Room<State>) -> (String, (Option<Job>, u64)) {
     let state = &room.own;
     let survey = state.survey.as_ref();
     let (begun, result) = match state.latest {
         None => ("", String::new()),
-        Some(Task::Measure) => {
+        Some(Job::Measure) => {
             ("Measuring. ", survey.map_or_else(String::new, |survey| progress(room, survey)))
         }
-        Some(Task::Search) => ("Searching. ", searched(room)),
-        Some(Task::Decide) => ("Going back. ", decided(room)),
-        Some(Task::Explore) => ("Trying every order. ", explored(room)),
+        Some(Job::Search) => ("Searching. ", searched(room)),
+        Some(Job::Decide) => ("Going back. ", decided(room)),
+        Some(Job::Explore) => ("Trying every order. ", explored(room)),
     };
     let begun = if state.task().is_some() { begun } else { "" };
     (format!("{begun}{result}"), (state.task(), state.spent_ms / QUIET_MS))
@@ -68,7 +68,7 @@ fn spoken(room: &Room<State>) -> (String, (Option<Task>, u64)) {
 /// How far a measurement got, and how long it will probably take; or how many runs there were.
 fn progress(room: &Room<State>, survey: &Survey) -> String {
     let (done, all) = (survey.done(), survey.count());
-    if room.own.task() != Some(Task::Measure) {
+    if room.own.task() != Some(Job::Measure) {
         return format!("{} measured.", text::count(done, "run", "runs"));
     }
     let left_ms = (room.own.spent_ms * (all - done)).checked_div(done);
@@ -91,18 +91,18 @@ fn explored(room: &Room<State>) -> String {
     };
     here + &match end {
         None => format!("{states} so far, and no property breaks."),
-        Some(Ending::Safe) => {
+        Some(ExploreEnd::Safe) => {
             format!(
                 "{states}, up to {depth} steps away. Within these limits, no property can be broken. {leaders}."
             )
         }
-        Some(Ending::TooMany) => format!(
+        Some(ExploreEnd::TooMany) => format!(
             "{states}, with all that are up to {depth} steps away. None of them breaks a property. Choose smaller numbers to visit the others, too."
         ),
-        Some(Ending::Broken(law, story)) => {
+        Some(ExploreEnd::Broken(law, story)) => {
             format!("{law} can be broken in {} steps. The shortest example:", story.len())
         }
-        Some(Ending::Impossible(why)) => format!("{}.", text::capital(why)),
+        Some(ExploreEnd::Impossible(why)) => format!("{}.", text::capital(why)),
     }
 }
 
@@ -151,7 +151,7 @@ fn searched(room: &Room<State>) -> String {
 const MOST_TOLD: usize = 12;
 
 /// The actions in the run that was found.
-fn told(found: &Found) -> Vec<String> {
+fn told(found: &FoundRun) -> Vec<String> {
     let line = |statement: &Statement| statement.to_string().split_whitespace().collect::<Vec<_>>().join(" ");
     let mut told: Vec<String> = found.actions().take(MOST_TOLD).map(line).collect();
     let more = found.actions().count() - told.len();
@@ -222,7 +222,7 @@ fn explore(room: &Room<State>, on: &Callback<Command>) -> Html {
                 { room.present([Explore, StopExploring], on) }
             </div>
             <p>{ explored(room) }</p>
-            if let Some((Explored { end: Some(Ending::Broken(_, story)), .. }, _)) = room.own.explored(room) {
+            if let Some((Explored { end: Some(ExploreEnd::Broken(_, story)), .. }, _)) = room.own.explored(room) {
                 <ol>for line in story { <li>{ line }</li> }</ol>
             }
         </section>

@@ -7,10 +7,10 @@ use sim::BranchId;
 use swarm::Trouble;
 use trials::{Chance, Question, Survey, cluster_of};
 
-use super::decision::{Decision, run_up_to_here};
-use super::job::{Ending, Explored};
-use super::{Task, job};
-use crate::effect::{File, Picture, PictureForm};
+use super::decision::{Hindsight, run_up_to_here};
+use super::job::{ExploreEnd, Explored};
+use super::{Job, job};
+use crate::effect::{Download, Picture, PictureForm};
 use crate::features::prelude::*;
 use crate::features::shared::screen::Redraw;
 
@@ -24,20 +24,20 @@ pub struct State {
     /// The flaw for the search, if any.
     pub flaw: Option<Flaw>,
     /// How far the search got.
-    pub search: Search,
+    pub search: SearchState,
     /// What is traced back: the place in `outcomes`.
     pub outcome: usize,
     /// When it was decided.
-    pub decision: Option<Decision>,
+    pub decision: Option<Hindsight>,
     /// How many timeouts, requests and crashes there may be while everything is visited, if the visitor has chosen.
     limits: Option<Limits>,
     /// How far that got, and within which limits.
     explored: Option<(Explored, Limits)>,
     /// Where it began.
     origin: Option<Origin>,
-    task: Option<Task>,
+    task: Option<Job>,
     /// The task that began last. It may be over.
-    pub(super) latest: Option<Task>,
+    pub(super) latest: Option<Job>,
     /// The number of requests to the helper. It may still answer one that is no longer wanted.
     requests: u64,
     /// How long the current task has taken.
@@ -85,17 +85,17 @@ const MOST_MS: u64 = 8_000;
 
 /// The search for a violation.
 #[derive(Default)]
-pub struct Search {
+pub struct SearchState {
     /// The number of runs so far.
     pub runs: u64,
     /// The number of their events.
     pub events: u64,
     /// The run that breaks a guarantee.
-    pub found: Option<Found>,
+    pub found: Option<FoundRun>,
 }
 
 /// A run that breaks a guarantee.
-pub struct Found {
+pub struct FoundRun {
     /// The scenario, shortened to what is needed.
     pub scenario: Scenario,
     /// The number of actions before that.
@@ -104,12 +104,12 @@ pub struct Found {
 
 impl State {
     /// What the helper does at the moment.
-    pub fn task(&self) -> Option<Task> {
+    pub fn task(&self) -> Option<Job> {
         self.task
     }
 }
 
-impl Found {
+impl FoundRun {
     /// The actions that are needed.
     pub fn actions(&self) -> impl Iterator<Item = &Statement> {
         let statements = self.scenario.lines.iter().map(|line| &line.statement);
@@ -128,7 +128,7 @@ impl Found {
 
 impl State {
     pub(super) fn choose_question(&mut self, question: Question, screen: &mut Screen) {
-        self.end_task(Task::Measure, screen);
+        self.end_task(Job::Measure, screen);
         self.question = question;
         self.survey = None;
     }
@@ -137,19 +137,19 @@ impl State {
         let cluster = cluster_of(player.world());
         let survey = Survey::starting_from(self.question, cluster, Survey::TRIALS);
         self.survey = Some(survey);
-        self.begin_task(Task::Measure, screen);
+        self.begin_task(Job::Measure, screen);
     }
 
     /// Chooses the flaw for the search, or none.
     pub(super) fn suspect(&mut self, flaw: Option<Flaw>, screen: &mut Screen) {
-        self.end_task(Task::Search, screen);
+        self.end_task(Job::Search, screen);
         self.flaw = flaw;
-        self.search = Search::default();
+        self.search = SearchState::default();
     }
 
     pub(super) fn search(&mut self, screen: &mut Screen) {
-        self.search = Search::default();
-        self.begin_task(Task::Search, screen);
+        self.search = SearchState::default();
+        self.begin_task(Job::Search, screen);
     }
 
     pub(super) fn begin_trouble(&mut self, player: &mut Player) {
@@ -159,7 +159,7 @@ impl State {
 
     /// Chooses how much may happen while everything is visited.
     pub(super) fn bound(&mut self, limit: usize, most: u8, screen: &mut Screen) {
-        self.end_task(Task::Explore, screen);
+        self.end_task(Job::Explore, screen);
         let mut limits = self.limits();
         limits[limit] = most;
         self.limits = Some(limits);
@@ -168,7 +168,7 @@ impl State {
 
     pub(super) fn stop_task(&mut self, screen: &mut Screen) {
         if self.task.take().is_some() {
-            screen.effects.push(Effect::DismissHelper);
+            screen.effects.push(SideEffect::DismissHelper);
         }
     }
 
@@ -187,7 +187,7 @@ impl State {
 
     pub(super) fn save_curves(&self, screen: &mut Screen) {
         let name = self.file_name();
-        screen.effects.push(Effect::SavePicture(Picture {
+        screen.effects.push(SideEffect::SavePicture(Picture {
             selector: ".curves svg",
             name,
             form: PictureForm::Svg,
@@ -197,7 +197,7 @@ impl State {
     pub(super) fn save_values(&self, screen: &mut Screen) {
         if let Some(survey) = &self.survey {
             let name = format!("{}.csv", self.file_name());
-            screen.effects.push(Effect::Save(File { name, kind: "text/csv", text: survey.csv() }));
+            screen.effects.push(SideEffect::Save(Download { name, kind: "text/csv", text: survey.csv() }));
         }
     }
 
@@ -207,7 +207,7 @@ impl State {
             let (of, moment) = (explorable(player), player.run.moment());
             self.origin = Some(Origin { of, moment, scenario, limits });
             self.explored = None;
-            self.begin_task(Task::Explore, screen);
+            self.begin_task(Job::Explore, screen);
         }
     }
 
@@ -223,13 +223,13 @@ impl State {
         Some((&self.explored.as_ref()?.0, origin.moment))
     }
 
-    pub(super) fn begin_task(&mut self, task: Task, screen: &mut Screen) {
+    pub(super) fn begin_task(&mut self, task: Job, screen: &mut Screen) {
         (self.task, self.latest) = (Some(task), Some(task));
         self.spent_ms = 0;
         self.request(screen);
     }
 
-    fn end_task(&mut self, task: Task, screen: &mut Screen) {
+    fn end_task(&mut self, task: Job, screen: &mut Screen) {
         if self.task == Some(task) {
             self.stop_task(screen);
         }
@@ -238,10 +238,10 @@ impl State {
     /// Requests the next piece of work, or dismisses the helper.
     fn request(&mut self, screen: &mut Screen) {
         let Some(job) = self.job() else {
-            return screen.effects.push(Effect::DismissHelper);
+            return screen.effects.push(SideEffect::DismissHelper);
         };
         self.requests += 1;
-        screen.effects.push(Effect::Request(self.requests, job));
+        screen.effects.push(SideEffect::Request(self.requests, job));
     }
 
     /// Opens a run of the experiment at its last action.
@@ -295,37 +295,37 @@ fn open_run(scenario: Scenario, line: Option<u32>, player: &mut Player, screen: 
 
 impl State {
     /// Notes an answer, and returns what is left to do.
-    fn note_answer(&mut self, answer: &str) -> Option<Task> {
+    fn note_answer(&mut self, answer: &str) -> Option<Job> {
         if answer.is_empty() {
             return None;
         }
         match self.task? {
-            Task::Measure => {
+            Job::Measure => {
                 let survey = self.survey.as_mut()?;
                 job::values(answer).for_each(|value| survey.note(value));
-                (survey.done() < survey.count()).then_some(Task::Measure)
+                (survey.done() < survey.count()).then_some(Job::Measure)
             }
-            Task::Decide => {
+            Job::Decide => {
                 let chances = &mut self.decision.as_mut()?.chances;
                 let [events, at, permille] = job::values(answer).collect::<Vec<_>>()[..] else { return None };
                 chances.note(Chance { moment: Moment { events, at: Time::from_micros(at) }, permille });
-                chances.next_events().map(|_| Task::Decide)
+                chances.next_events().map(|_| Job::Decide)
             }
-            Task::Explore => {
+            Job::Explore => {
                 let explored = Explored::parse(answer)?;
-                self.hear_of_everything(explored).then_some(Task::Explore)
+                self.hear_of_everything(explored).then_some(Job::Explore)
             }
-            Task::Search => {
+            Job::Search => {
                 let (first, scenario) = job::first_line(answer);
                 let (word, numbers) = first.split_once(' ')?;
                 let [runs, number] = job::values(numbers).collect::<Vec<_>>()[..] else { return None };
                 self.search.runs += runs;
                 if word == "nothing" {
                     self.search.events += number;
-                    return Some(Task::Search);
+                    return Some(Job::Search);
                 }
                 let scenario = Scenario::parse(scenario).ok();
-                self.search.found = scenario.map(|scenario| Found { scenario, actions: number });
+                self.search.found = scenario.map(|scenario| FoundRun { scenario, actions: number });
                 None
             }
         }
@@ -339,17 +339,17 @@ impl State {
         let is_late = MOST_MS <= self.spent_ms;
         let goes_on = match (&explored.end, larger) {
             (None, _) => !is_late,
-            (Some(Ending::Safe), Some(larger)) if self.limits.is_none() && !is_late => {
+            (Some(ExploreEnd::Safe), Some(larger)) if self.limits.is_none() && !is_late => {
                 origin.limits = *larger;
                 true
             }
             _ => false,
         };
         // The answer for smaller limits is better than none for these.
-        let is_open = matches!(explored.end, None | Some(Ending::TooMany));
+        let is_open = matches!(explored.end, None | Some(ExploreEnd::TooMany));
         let has_answer = matches!(self.explored, Some((Explored { end: Some(_), .. }, _)));
         if !is_open || !has_answer {
-            explored.end = explored.end.or((!goes_on).then_some(Ending::TooMany));
+            explored.end = explored.end.or((!goes_on).then_some(ExploreEnd::TooMany));
             self.explored = Some((explored, limits));
         }
         goes_on
@@ -358,20 +358,20 @@ impl State {
     /// The next request to the helper; see [`job::work`].
     fn job(&self) -> Option<String> {
         Some(match self.task? {
-            Task::Measure => {
+            Job::Measure => {
                 let survey = self.survey.as_ref()?;
                 let cluster = survey.cluster();
                 format!("measure {} {} {}\n{cluster}", self.question.name(), Survey::TRIALS, survey.done())
             }
-            Task::Decide => {
-                let Decision { condition, scenario, chances, .. } = self.decision.as_ref()?;
+            Job::Decide => {
+                let Hindsight { condition, scenario, chances, .. } = self.decision.as_ref()?;
                 format!("decide {}\n{condition}\n{scenario}", chances.next_events()?)
             }
-            Task::Explore => {
+            Job::Explore => {
                 let Origin { scenario, limits: [timeouts, requests, crashes], .. } = self.origin.as_ref()?;
                 format!("explore {timeouts} {requests} {crashes}\n{scenario}")
             }
-            Task::Search => {
+            Job::Search => {
                 format!("search {} {}", self.flaw.map_or("none", Flaw::name), self.search.runs + 1)
             }
         })

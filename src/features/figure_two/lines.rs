@@ -3,17 +3,17 @@
 use raft::{Config, Rule};
 
 /// A box of the panel.
-pub(super) struct Part {
+pub(super) struct FigureBox {
     pub(super) name: &'static str,
     /// When its lines apply.
     pub(super) when: &'static str,
-    pub(super) shown: Shown,
-    lines: &'static [Line],
+    pub(super) shown: RuleText,
+    lines: &'static [RuleLine],
 }
 
 /// When lines are shown.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Shown {
+pub(super) enum RuleText {
     /// Always, with the numbers of the paper.
     Always,
     /// As soon as this rule or one of the lines matters, with the numbers of the paper.
@@ -24,27 +24,27 @@ pub(super) enum Shown {
 
 /// A line, or the heading of those that follow. Some lines of the paper decide nothing, so they never fire.
 #[derive(PartialEq, Debug)]
-pub(super) struct Line {
+pub(super) struct RuleLine {
     pub(super) rule: Option<Rule>,
     pub(super) words: &'static str,
     is_heading: bool,
 }
 
-const fn line(rule: Rule, words: &'static str) -> Line {
-    Line { rule: Some(rule), words, is_heading: false }
+const fn line(rule: Rule, words: &'static str) -> RuleLine {
+    RuleLine { rule: Some(rule), words, is_heading: false }
 }
 
-const fn plain(words: &'static str) -> Line {
-    Line { rule: None, words, is_heading: false }
+const fn plain(words: &'static str) -> RuleLine {
+    RuleLine { rule: None, words, is_heading: false }
 }
 
-const fn heading(words: &'static str) -> Line {
-    Line { rule: None, words, is_heading: true }
+const fn heading(words: &'static str) -> RuleLine {
+    RuleLine { rule: None, words, is_heading: true }
 }
 
-impl Part {
+impl FigureBox {
     /// Each heading with its lines. It is empty if the name of the box says enough.
-    pub(super) fn groups(&self) -> impl Iterator<Item = (&'static str, &'static [Line])> {
+    pub(super) fn groups(&self) -> impl Iterator<Item = (&'static str, &'static [RuleLine])> {
         self.lines.chunk_by(|_, next| !next.is_heading).map(|lines| match lines {
             [first, lines @ ..] if first.is_heading => (first.words, lines),
             lines => ("", lines),
@@ -53,13 +53,13 @@ impl Part {
 }
 
 /// The line of the *State* box.
-pub(super) const ON_DISK: Line = line(Rule::PersistentState, "Write this to disk before answering.");
+pub(super) const ON_DISK: RuleLine = line(Rule::PersistentState, "Write this to disk before answering.");
 
 /// The boxes below *State*, as in the paper.
-pub(super) const LEFT: &[Part] = &[Part {
+pub(super) const LEFT: &[FigureBox] = &[FigureBox {
     name: "AppendEntries",
     when: "when it arrives",
-    shown: Shown::Always,
+    shown: RuleText::Always,
     lines: &[
         line(Rule::AppendEntries1, "Refuse if its term is older than mine."),
         line(Rule::AppendEntries2, "Refuse if I don’t have the entry before the new ones."),
@@ -70,11 +70,11 @@ pub(super) const LEFT: &[Part] = &[Part {
 }];
 
 /// The boxes beside them.
-pub(super) const RIGHT: &[Part] = &[
-    Part {
+pub(super) const RIGHT: &[FigureBox] = &[
+    FigureBox {
         name: "RequestVote",
         when: "when it arrives",
-        shown: Shown::Always,
+        shown: RuleText::Always,
         lines: &[
             line(Rule::RequestVote1, "Refuse if its term is older than mine."),
             line(
@@ -83,10 +83,10 @@ pub(super) const RIGHT: &[Part] = &[
             ),
         ],
     },
-    Part {
+    FigureBox {
         name: "Rules for servers",
         when: "",
-        shown: Shown::Always,
+        shown: RuleText::Always,
         lines: &[
             heading("All servers"),
             line(Rule::AllServers1, "Apply committed entries in order."),
@@ -112,11 +112,11 @@ pub(super) const RIGHT: &[Part] = &[
 ];
 
 /// The boxes for options and extensions, which appear when they matter.
-pub(super) const MORE: &[Part] = &[
-    Part {
+pub(super) const MORE: &[FigureBox] = &[
+    FigureBox {
         name: "InstallSnapshot",
         when: "when it arrives · Figure 13",
-        shown: Shown::With(Rule::Compaction),
+        shown: RuleText::With(Rule::Compaction),
         lines: &[
             plain("Refuse if its term is older than mine."),
             plain("Start a new snapshot with the first part."),
@@ -131,10 +131,10 @@ pub(super) const MORE: &[Part] = &[
             plain("Load the snapshot into the state machine."),
         ],
     },
-    Part {
+    FigureBox {
         name: "More rules",
         when: "from the text and the thesis",
-        shown: Shown::OneByOne,
+        shown: RuleText::OneByOne,
         lines: &[
             heading("Terms and leaders"),
             line(Rule::StaleTerms, "Ignore answers that are out of date."),
@@ -186,7 +186,7 @@ pub(super) fn is_on(rule: Rule, config: &Config) -> bool {
 /// The words of all lines.
 #[cfg(test)]
 pub(super) fn words() -> Vec<&'static str> {
-    let groups = [LEFT, RIGHT, MORE].into_iter().flatten().flat_map(Part::groups);
+    let groups = [LEFT, RIGHT, MORE].into_iter().flatten().flat_map(FigureBox::groups);
     [&ON_DISK].into_iter().chain(groups.flat_map(|(_, lines)| lines)).map(|line| line.words).collect()
 }
 
@@ -194,13 +194,13 @@ pub(super) fn words() -> Vec<&'static str> {
 mod tests {
     use super::*;
 
-    fn parts() -> impl Iterator<Item = &'static Part> {
+    fn parts() -> impl Iterator<Item = &'static FigureBox> {
         [LEFT, RIGHT, MORE].into_iter().flatten()
     }
 
     #[test]
     fn every_rule_has_one_line() {
-        let lines = || parts().flat_map(Part::groups).flat_map(|(_, lines)| lines).chain([&ON_DISK]);
+        let lines = || parts().flat_map(FigureBox::groups).flat_map(|(_, lines)| lines).chain([&ON_DISK]);
         for rule in Rule::ALL {
             assert_eq!(lines().filter(|line| line.rule == Some(rule)).count(), 1, "{rule:?}");
         }
@@ -208,7 +208,7 @@ mod tests {
 
     #[test]
     fn lines_have_the_numbers_of_the_paper() {
-        for part in parts().filter(|part| part.shown != Shown::OneByOne) {
+        for part in parts().filter(|part| part.shown != RuleText::OneByOne) {
             for (heading, lines) in part.groups() {
                 let heading = if heading.is_empty() { part.name } else { heading };
                 for (line, number) in lines.iter().zip(1..) {

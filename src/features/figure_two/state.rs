@@ -3,10 +3,10 @@
 use raft::{LogIndex, Progress};
 
 use crate::features::prelude::*;
-use crate::ui::Fact;
+use crate::ui::Detail;
 
 /// The parts of the state, with their names.
-pub(super) type Groups = [(&'static str, Vec<Fact>); 3];
+pub(super) type Groups = [(&'static str, Vec<Detail>); 3];
 
 /// The value of a variable that the server does not have now.
 const NONE: &str = "–";
@@ -28,7 +28,7 @@ pub(super) fn groups(host: &Host, before: Option<&Host>) -> Groups {
 
 /// The names alone.
 pub(super) fn without_values(host: &Host) -> Groups {
-    state(host).map(|(name, facts)| (name, facts.iter().map(|fact| Fact::new(fact.name, "")).collect()))
+    state(host).map(|(name, facts)| (name, facts.iter().map(|fact| Detail::new(fact.name, "")).collect()))
 }
 
 fn state(host: &Host) -> Groups {
@@ -44,23 +44,23 @@ fn state(host: &Host) -> Groups {
         (
             "On disk",
             vec![
-                Fact::new("currentTerm", host.term().to_string()),
-                Fact::new("votedFor", text::server(host.vote())),
-                Fact::new("log[ ]", log(host)),
+                Detail::new("currentTerm", host.term().to_string()),
+                Detail::new("votedFor", text::server(host.vote())),
+                Detail::new("log[ ]", log(host)),
             ],
         ),
         (
             "In memory",
             vec![
-                Fact::new("commitIndex", memory(raft::State::commit_index)),
-                Fact::new("lastApplied", memory(raft::State::last_applied)),
+                Detail::new("commitIndex", memory(raft::State::commit_index)),
+                Detail::new("lastApplied", memory(raft::State::last_applied)),
             ],
         ),
         (
             "Leaders only",
             vec![
-                Fact::new("nextIndex[ ]", followers(|progress| progress.next_index)),
-                Fact::new("matchIndex[ ]", followers(|progress| progress.match_index)),
+                Detail::new("nextIndex[ ]", followers(|progress| progress.next_index)),
+                Detail::new("matchIndex[ ]", followers(|progress| progress.match_index)),
             ],
         ),
     ]

@@ -11,7 +11,7 @@ use crate::features::shared::keys::{HelpLine, shortcuts};
 use crate::features::shared::room::{Inset, Room};
 use crate::features::{Command, help, look, scenarios};
 use crate::ui::Select;
-use crate::words::glossary::{WORDS, Word};
+use crate::words::glossary::{GlossaryWord, WORDS};
 
 /// What to do without a keyboard.
 const GESTURES: [(&str, &str); 5] = [
@@ -76,7 +76,7 @@ pub(crate) fn help(room: &Room<State>, on: &Callback<Command>) -> Html {
 }
 
 /// A word with its meaning, and the lesson that shows it if the visitor may open lessons.
-fn explained(word: &Word, allowed: &Allowed, on: &Callback<Command>) -> Html {
+fn explained(word: &GlossaryWord, allowed: &Allowed, on: &Callback<Command>) -> Html {
     let open = |lesson: &'static Lesson| {
         let control = Command::Scenarios(scenarios::Command::Open(lesson.name));
         let on = on.clone();

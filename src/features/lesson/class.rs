@@ -14,7 +14,7 @@ impl State {
     pub(super) fn next_for_class(&mut self, player: &mut Player, screen: &mut Screen) {
         if !std::mem::replace(&mut screen.has_filled, true) {
             // The browser didn't allow it before the first press.
-            screen.effects.push(Effect::FullScreen(true));
+            screen.effects.push(SideEffect::FullScreen(true));
         }
         if waits_for_class(player) {
             let is_asked = &mut self.is_asked;
@@ -76,7 +76,7 @@ pub(crate) fn votes(room: &Room<State>) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use player::Source;
+    use player::SessionSource;
 
     use super::*;
     use crate::features::tests::{page as open, update};
@@ -157,13 +157,16 @@ mod tests {
         }
         let session = first.session().expect("it can be told");
         let mut again = open("");
-        update(&mut again, Command::Opening(opening::Command::OpenText(Source::Reload, Ok(session.clone()))));
+        update(
+            &mut again,
+            Command::Opening(opening::Command::OpenText(SessionSource::Reload, Ok(session.clone()))),
+        );
         let shown = |page: &Page| {
             (page.presents, page.lesson(), page.is_plain(), page.sentence(), waits_for_class(page))
         };
         assert_eq!(shown(&again), shown(&first));
         let mut other = open("");
-        update(&mut other, Command::Opening(opening::Command::OpenText(Source::Link, Ok(session))));
+        update(&mut other, Command::Opening(opening::Command::OpenText(SessionSource::Link, Ok(session))));
         assert!(!other.presents, "a link is for readers");
     }
 

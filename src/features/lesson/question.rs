@@ -14,9 +14,9 @@ use crate::ui::source;
 
 /// The part of the lesson below the text of the question.
 #[derive(PartialEq, Debug)]
-pub(crate) enum Question {
+pub(crate) enum QuizView {
     /// Time waits for an answer.
-    Open(Answers),
+    Open(Choices),
     /// The cluster shows what happens, or the reader is back at the question.
     Answered {
         said: Option<String>,
@@ -35,7 +35,7 @@ pub(crate) enum Question {
 
 /// The answers to choose from.
 #[derive(PartialEq, Debug)]
-pub(crate) struct Answers {
+pub(crate) struct Choices {
     /// Answers with a button of their own.
     buttons: Vec<(QuizAnswer, String)>,
     /// The servers, if the answer can be several, and whether each one is chosen.
@@ -43,28 +43,28 @@ pub(crate) struct Answers {
     /// The text in the field for a number, if there is one.
     typed: Option<String>,
     /// Why what was typed or chosen is not an answer yet.
-    missing: Option<Refusal>,
+    missing: Option<Unavailable>,
 }
 
 /// The question at which the reader is.
-pub(crate) fn view(hall: &Hall) -> Option<Question> {
+pub(crate) fn view(hall: &Hall) -> Option<QuizView> {
     let Quiz { question, stage, given } = hall.quiz()?;
     let said = given.map(|answer| words(&question, answer));
     Some(match (stage, question.answer) {
-        (QuizStage::Open, _) => Question::Open(Answers::of(hall, &question)),
-        (QuizStage::Decided, Some(right)) => Question::Decided {
+        (QuizStage::Open, _) => QuizView::Open(Choices::of(hall, &question)),
+        (QuizStage::Decided, Some(right)) => QuizView::Decided {
             said,
             answer: words(&question, right),
             reply: given.and_then(|given| question.reply_to(given)).map(|reply| reply.as_str().to_owned()),
             reason: hall.reason_of_answer().cloned(),
             can_try: hall.offer(Command::Lesson(lesson::Command::TryIt)) == Offer::Yes,
         },
-        _ => Question::Answered { said, is_paused: !hall.is_moving() },
+        _ => QuizView::Answered { said, is_paused: !hall.is_moving() },
     })
 }
 
-impl Answers {
-    fn of(player: &Player, question: &QuizQuestion) -> Answers {
+impl Choices {
+    fn of(player: &Player, question: &QuizQuestion) -> Choices {
         let servers = || player.world().hosts().iter().map(Host::id);
         let most = player.most_servers(question);
         let mut answers: Vec<QuizAnswer> = match question.kind {
@@ -85,7 +85,7 @@ impl Answers {
         }
         let is_several = question.kind == AnswerKind::Servers;
         let chosen = |id: ServerId| (id, player.reading.chosen_servers().contains(id));
-        Answers {
+        Choices {
             buttons: answers.into_iter().map(|answer| (answer, words(question, answer))).collect(),
             servers: servers().filter(|_| is_several).map(chosen).collect(),
             typed: typed.then(|| player.reading.typed_answer().to_owned()),
@@ -143,10 +143,10 @@ fn words(question: &QuizQuestion, answer: QuizAnswer) -> String {
 const CHANGE: &str = "Change something in the cluster, or choose Next to see what happens.";
 
 /// What the reader has said, and what the run has decided.
-pub(crate) fn answered(question: &Question, on: &Callback<Command>) -> Html {
+pub(crate) fn answered(question: &QuizView, on: &Callback<Command>) -> Html {
     match question {
-        Question::Open(_) => Html::default(),
-        Question::Answered { said, is_paused } => html! {
+        QuizView::Open(_) => Html::default(),
+        QuizView::Answered { said, is_paused } => html! {
             <div class="answered">
                 { you_said(said, None) }
                 if *is_paused {
@@ -154,7 +154,7 @@ pub(crate) fn answered(question: &Question, on: &Callback<Command>) -> Html {
                 }
             </div>
         },
-        Question::Decided { said, answer, reply, reason, can_try } => html! {
+        QuizView::Decided { said, answer, reply, reason, can_try } => html! {
             <div class="answered">
                 <p><b>{ "The answer: " }{ answer }</b></p>
                 { you_said(said, reply.as_deref()) }
@@ -170,11 +170,11 @@ pub(crate) fn answered(question: &Question, on: &Callback<Command>) -> Html {
 }
 
 /// The same below the cluster, with the question. Beginners don't read the rule, because it has technical words.
-pub(crate) fn explained(text: &str, question: &Question, has_rules: bool) -> Html {
+pub(crate) fn explained(text: &str, question: &QuizView, has_rules: bool) -> Html {
     let (answer, said, reply, reason) = match question {
-        Question::Open(_) => (None, &None, None, None),
-        Question::Answered { said, .. } => (None, said, None, None),
-        Question::Decided { said, answer, reply, reason, .. } => {
+        QuizView::Open(_) => (None, &None, None, None),
+        QuizView::Answered { said, .. } => (None, said, None, None),
+        QuizView::Decided { said, answer, reply, reason, .. } => {
             (Some(answer), said, reply.as_deref(), reason.as_ref().filter(|_| has_rules))
         }
     };
@@ -191,7 +191,7 @@ pub(crate) fn explained(text: &str, question: &Question, has_rules: bool) -> Htm
             } else if said.is_some() {
                 <div class="said-reply">{ you_said(said, reply) }</div>
             }
-            if has_rules && matches!(question, Question::Answered { is_paused: true, .. }) {
+            if has_rules && matches!(question, QuizView::Answered { is_paused: true, .. }) {
                 <p class="said-reply">{ CHANGE }</p>
             }
             { reason.map(rule) }
@@ -213,7 +213,7 @@ fn you_said(said: &Option<String>, reply: Option<&str>) -> Html {
 
 /// The answers to choose from, and another button after them.
 pub(crate) fn answers(
-    Answers { buttons, servers, typed, missing }: &Answers,
+    Choices { buttons, servers, typed, missing }: &Choices,
     other: Html,
     on: &Callback<Command>,
 ) -> Html {
@@ -260,7 +260,7 @@ mod tests {
         let (options, _) = Options::parse(&format!("scenario={lesson}"));
         let mut page = Page::new(&options, 1, Vec::new());
         loop {
-            if let Some(Question::Open(answers)) = view(&page.hall()) {
+            if let Some(QuizView::Open(answers)) = view(&page.hall()) {
                 return answers.buttons.into_iter().map(|(_, words)| words).collect();
             }
             page.update(Command::Lesson(lesson::Command::Next), &mut Vec::new());
@@ -278,12 +278,12 @@ mod tests {
             let mut buttons: Vec<String> = Vec::new();
             for _ in 0..5_000 {
                 match view(&page.hall()) {
-                    Some(Question::Open(answers)) => {
+                    Some(QuizView::Open(answers)) => {
                         assert_eq!(answers.typed, None, "{}", lesson.name);
                         buttons = answers.buttons.into_iter().map(|(_, words)| words).collect();
                         page.update(Command::Lesson(lesson::Command::ShowMe), &mut Vec::new());
                     }
-                    Some(Question::Decided { answer, .. }) if !buttons.is_empty() => {
+                    Some(QuizView::Decided { answer, .. }) if !buttons.is_empty() => {
                         assert!(buttons.contains(&answer), "{}: {answer} of {buttons:?}", lesson.name);
                         tried += 1;
                         buttons.clear();

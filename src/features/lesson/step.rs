@@ -4,7 +4,7 @@ use check::Verdict;
 use player::{Say, broken};
 use scenario::{Statement, flaw_does};
 
-use super::question::Question;
+use super::question::QuizView;
 use super::{State, class, code as completion, question};
 use crate::features::prelude::*;
 use crate::features::shared::draw::{choice, worded};
@@ -17,7 +17,7 @@ pub(crate) const OFF_COURSE: &str =
     "You have changed the cluster, so the lesson can't go on. Next continues without your changes.";
 
 /// A result, with its sign: ✓ for success, ✕ for failure, ⚠ for a warning. The number is the line that it is about, or 0.
-type Ending = (char, String, u32);
+type Conclusion = (char, String, u32);
 
 /// Whether the scenario has anything to read. One that has ended without a step, as on some host pages,
 /// leaves the space to the caption.
@@ -29,7 +29,7 @@ pub(crate) fn has_words(player: &Player) -> bool {
 /// The current step, with the buttons.
 pub(crate) fn lesson(room: &Room<State>, on: &Callback<Command>) -> Html {
     let question = question::view(room);
-    let is_open = matches!(question, Some(Question::Open(_)));
+    let is_open = matches!(question, Some(QuizView::Open(_)));
     let is_over = room.offered(lesson::Command::Next).1.is_some() && !is_open;
     let is_last = !room.has_next_sentence() || room.is_off_course();
     let endings = if is_last { endings(room) } else { Vec::new() };
@@ -42,7 +42,7 @@ pub(crate) fn lesson(room: &Room<State>, on: &Callback<Command>) -> Html {
             </p>
             { steps(room, on) }
             <div class="said" aria-live={live}>
-                { memo(sentence, Sentence {
+                { memo(sentence, StepText {
                     text: said(room, 0),
                     is_past: room.sentence().is_some() && !room.is_at_sentence() && !room.is_readers_turn(),
                     is_told: is_told(room),
@@ -68,7 +68,7 @@ pub(crate) fn lesson(room: &Room<State>, on: &Callback<Command>) -> Html {
                 }
             </div>
             { completion::code(room, on) }
-            if let Some(Question::Open(answers)) = &question {
+            if let Some(QuizView::Open(answers)) = &question {
                 { question::answers(answers, class::show_answer(room, on), on) }
             }
             if endings.is_empty() && question.is_none() {
@@ -123,12 +123,12 @@ fn first_words(player: &Player) -> String {
 
 /// The results of a finished scenario: failures, or success with the guarantees that it broke on purpose;
 /// then warnings and goals.
-fn endings(player: &Player) -> Vec<Ending> {
+fn endings(player: &Player) -> Vec<Conclusion> {
     let (experiment, line) = (&player.run, |line| player.line_in_text(line));
     let (director, violations) = (experiment.director(), experiment.judges().violations());
     let failures = experiment.failures().into_iter();
     let failures = failures.map(|failure| ('✕', text::capital(&failure.message), line(failure.line)));
-    let mut endings: Vec<Ending> = failures.collect();
+    let mut endings: Vec<Conclusion> = failures.collect();
     let is_missed = director.goals().iter().any(|goal| !goal.reached);
     if endings.is_empty() && !is_missed && (expects(experiment) || !violations.is_empty()) {
         endings.push(match player.predicted() {
@@ -162,7 +162,7 @@ fn success(violations: &[Verdict]) -> String {
 }
 
 #[derive(PartialEq)]
-pub(crate) struct Sentence {
+pub(crate) struct StepText {
     pub(crate) text: String,
     /// Whether the picture has moved on.
     pub(crate) is_past: bool,
@@ -170,7 +170,7 @@ pub(crate) struct Sentence {
 }
 
 /// The sentence of the step. A screen reader reads all of it, even if a part has not changed.
-pub(crate) fn sentence(Sentence { text, is_past, is_told }: &Sentence) -> Html {
+pub(crate) fn sentence(StepText { text, is_past, is_told }: &StepText) -> Html {
     html! {
         <Explained>
             <p class={classes!("sentence", is_past.then_some("past"))} data-sentence="" aria-atomic="true"
@@ -214,7 +214,7 @@ fn steps(hall: &Hall, on: &Callback<Command>) -> Html {
     }
 }
 
-fn draw_ending(hall: &Hall, (sign, words, line): &Ending, on: &Callback<Command>) -> Html {
+fn draw_ending(hall: &Hall, (sign, words, line): &Conclusion, on: &Callback<Command>) -> Html {
     let control = Command::Scenarios(scenarios::Command::ToLine(*line));
     html! {
         <p class={match sign { '✓' => "safe", '✕' => "broken", _ => "" }}>

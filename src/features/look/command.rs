@@ -133,7 +133,7 @@ impl Does<State> for Command {
             }
             Command::Present | Command::EndPresenting => {
                 (player.presents, screen.has_filled) = (self == Command::Present, true);
-                screen.effects.push(Effect::FullScreen(player.presents));
+                screen.effects.push(SideEffect::FullScreen(player.presents));
             }
             Command::Show(scene) => {
                 player.show_scene(scene);

@@ -6,7 +6,7 @@ use sim::{Answer, Ask, Flight, MessageId, Packet};
 
 use crate::features::prelude::*;
 use crate::features::shared::card::{card, section};
-use crate::ui::Fact;
+use crate::ui::Detail;
 
 /// A field of a message and its value.
 type Field = (&'static str, String);
@@ -20,9 +20,9 @@ pub(crate) fn message_card(hall: &Hall, id: MessageId, flight: &Flight, on: &Cal
         Packet::Raft(message) => message.term,
         Packet::Request { .. } | Packet::Answer { .. } => Term::ZERO,
     };
-    let mut facts: Vec<Fact> =
-        fields(packet).into_iter().map(|(name, value)| Fact::new(name, value)).collect();
-    facts.push(Fact::new("sent", format!("{} s", text::seconds(flight.sent))));
+    let mut facts: Vec<Detail> =
+        fields(packet).into_iter().map(|(name, value)| Detail::new(name, value)).collect();
+    facts.push(Detail::new("sent", format!("{} s", text::seconds(flight.sent))));
     facts.push(arrival(hall, flight, &to));
     let hold = if flight.held.is_some() { Release } else { Hold };
     let acts =
@@ -32,11 +32,11 @@ pub(crate) fn message_card(hall: &Hall, id: MessageId, flight: &Flight, on: &Cal
     card(text::kind(packet), &format!("{from} → {to}"), term, acts, Html::default(), details, on)
 }
 
-fn arrival(player: &Player, flight: &Flight, to: &str) -> Fact {
+fn arrival(player: &Player, flight: &Flight, to: &str) -> Detail {
     match flight.held {
-        Some(since) => Fact::new("held", format!("since {} s", text::seconds(since))),
-        None if flight.waits => Fact::new("waits", format!("until {to} resumes")),
-        None => Fact::new("arrives in", text::millis(flight.arrives.since(player.world().now()))),
+        Some(since) => Detail::new("held", format!("since {} s", text::seconds(since))),
+        None if flight.waits => Detail::new("waits", format!("until {to} resumes")),
+        None => Detail::new("arrives in", text::millis(flight.arrives.since(player.world().now()))),
     }
 }
 

@@ -42,7 +42,7 @@ impl Command {
     pub const DELAY: Command = Command::Do(MessageAction::Delay(LATER));
 
     /// What it does to the world.
-    fn deed(&self, player: &Player) -> Result<sim::Action, Refusal> {
+    fn deed(&self, player: &Player) -> Result<sim::Action, Unavailable> {
         let Some(Selected::Message(id)) = player.selection else {
             return Err(NO_MESSAGE.into());
         };

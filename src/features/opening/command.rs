@@ -1,6 +1,6 @@
 //! Opening links and files.
 
-use player::{FilePart, Source};
+use player::{FilePart, SessionSource};
 
 use super::State;
 use super::session::{open_file, open_link, open_saved};
@@ -29,9 +29,9 @@ commands! {
         /// A file is dragged over the page, or has left it.
         Drag(bool) = IDLE;
         /// Open the fragment of an address, if it is a link. Its content is checked after it is unpacked.
-        OpenLink(Source, String) = IDLE;
+        OpenLink(SessionSource, String) = IDLE;
         /// Open a session, or report why it could not be read.
-        OpenText(Source, Result<String, String>);
+        OpenText(SessionSource, Result<String, String>);
     }
 }
 
@@ -43,7 +43,7 @@ impl Does<State> for Command {
             Command::OpenFiles(files) => own.open_files(files, player, screen),
             Command::SayField(place, known) => own.say_field(place, known),
             Command::OpenWithNames => own.open_with_names(player, screen),
-            Command::CopyNames => screen.effects.extend(own.names_line().map(Effect::Copy)),
+            Command::CopyNames => screen.effects.extend(own.names_line().map(SideEffect::Copy)),
             Command::CloseFields => screen.close_dialog(player),
             Command::ShowRun(place) => player.choose_run(place),
             Command::Drag(is_dragged) => own.is_dragged = is_dragged,

@@ -233,9 +233,9 @@ mod tests {
             Some(r#"{"fields":{"server":"who","currentTerm":"epoch"}}"#)
         );
         let out = update(&mut page, opening::Command::OpenWithNames);
-        let habits = out
-            .iter()
-            .find_map(|effect| if let Effect::Remember(text) = effect { Some(text.clone()) } else { None });
+        let habits = out.iter().find_map(|effect| {
+            if let SideEffect::Remember(text) = effect { Some(text.clone()) } else { None }
+        });
         arrive(&mut page);
         assert!(page.world().is_replaying() && !page.screen.has_any_dialog());
 

@@ -1,7 +1,7 @@
 //! Opening links and files.
 
 use experiment::Session;
-use player::{Arriving, FilePart, Progress, Source};
+use player::{Arriving, FilePart, LearningProgress, SessionSource};
 use scenario::Scenario;
 
 use super::State;
@@ -46,11 +46,11 @@ impl State {
 }
 
 /// Opens the fragment of an address, if it is a link.
-pub(super) fn open_link(source: Source, fragment: &str, player: &mut Player, screen: &mut Screen) {
+pub(super) fn open_link(source: SessionSource, fragment: &str, player: &mut Player, screen: &mut Screen) {
     match SessionLink::read(fragment) {
         Some(Ok(link)) => {
             screen.is_unpacking = true;
-            screen.effects.push(Effect::Unpack(source, link));
+            screen.effects.push(SideEffect::Unpack(source, link));
         }
         Some(Err(error)) => player.refuse_to_open(source, &error.to_string()),
         None => {}
@@ -59,7 +59,7 @@ pub(super) fn open_link(source: Source, fragment: &str, player: &mut Player, scr
 
 /// Opens a session, or reports why it could not be read.
 pub(super) fn open_saved(
-    source: Source,
+    source: SessionSource,
     text: Result<String, String>,
     player: &mut Player,
     screen: &mut Screen,
@@ -76,13 +76,13 @@ pub(super) fn open_file(name: &str, text: Result<String, String>, player: &mut P
     screen.close_dialog(player);
     let readable = text.map_err(|why| format!("{why}. {OPENABLE}"));
     let opened = readable.and_then(|text| match &*text {
-        text if Progress::is_meant(text) => {
+        text if LearningProgress::is_meant(text) => {
             player.progress.add(text);
             screen.remember_progress(player);
             player.inform("Your progress was added");
             Ok(())
         }
-        text if Session::is_meant(text) => open_text(Source::File, text, player, screen),
+        text if Session::is_meant(text) => open_text(SessionSource::File, text, player, screen),
         // It would start a default cluster, which would surprise the visitor.
         text if text::says_nothing(text) => Err(format!("it is empty. {OPENABLE}")),
         text => open_scenario(name, text, player, screen),
@@ -92,9 +92,9 @@ pub(super) fn open_file(name: &str, text: Result<String, String>, player: &mut P
     }
 }
 
-fn open_text(source: Source, text: &str, player: &mut Player, screen: &Screen) -> Result<(), String> {
+fn open_text(source: SessionSource, text: &str, player: &mut Player, screen: &Screen) -> Result<(), String> {
     let session = Session::parse(text).map_err(|error| error.to_string())?;
-    if !matches!(source, Source::Page | Source::Return)
+    if !matches!(source, SessionSource::Page | SessionSource::Return)
         && let Some(right) = screen.allowed.missing_for_session(&session, player)
     {
         return Err(locked_content(right));

@@ -1,5 +1,5 @@
 use experiment::Landmark;
-use player::Source;
+use player::SessionSource;
 use raft::{Duration, LogIndex, Time};
 use sim::{MessageAction, MessageId, ServerAction};
 
@@ -12,7 +12,7 @@ use crate::features::{
 
 const S1: ServerId = ServerId::new(1);
 
-fn press(page: &mut Page, key: &str) -> Vec<Effect> {
+fn press(page: &mut Page, key: &str) -> Vec<SideEffect> {
     let action = page.key(key).expect("the key does something");
     update(page, action)
 }
@@ -184,7 +184,7 @@ fn a_card_that_was_opened_while_paused_does_not_start_playback() {
     update(&mut page, Command::Look(look::Command::NextMessage));
     let effects = update(&mut page, Command::Look(look::Command::Close));
     assert!(!page.is_playing());
-    assert_eq!(effects, [Effect::Focus(Focus::Back)]);
+    assert_eq!(effects, [SideEffect::Focus(Focus::Back)]);
 }
 
 #[test]
@@ -222,7 +222,7 @@ fn escape_closes_the_help_before_the_card() {
     assert_eq!((page.screen.has_dialog(help::DIALOG), page.selection), (false, Some(Selected::Server(S1))));
     let effects = update(&mut page, Command::Look(look::Command::Close));
     assert_eq!(page.selection, None);
-    assert_eq!(effects, [Effect::Focus(Focus::Back)]);
+    assert_eq!(effects, [SideEffect::Focus(Focus::Back)]);
 }
 
 #[test]
@@ -573,11 +573,11 @@ fn the_latest_changes_are_highlighted_until_playback_starts() {
 
 #[test]
 fn a_shared_lesson_opens_without_the_list_of_lessons() {
-    use crate::features::scenarios::Part;
+    use crate::features::scenarios::ScenarioTab;
     let mut sent = page("scenario=election-first");
-    update(&mut sent, Command::Scenarios(scenarios::Command::Show(Part::Library)));
+    update(&mut sent, Command::Scenarios(scenarios::Command::Show(ScenarioTab::Library)));
     let text = sent.session().expect("it can be told");
-    for (source, expected) in [(Source::Link, Tab::Why), (Source::Reload, Tab::Scenario)] {
+    for (source, expected) in [(SessionSource::Link, Tab::Why), (SessionSource::Reload, Tab::Scenario)] {
         let mut other = page("");
         update(&mut other, Command::Opening(opening::Command::OpenText(source, Ok(text.clone()))));
         assert_eq!(other.screen.tab, expected, "{source:?}");
@@ -592,7 +592,7 @@ fn no_shortcut_works_behind_an_open_dialog() {
     for key in ["c", "4", " ", "ArrowRight"] {
         assert_eq!(page.key(key), None, "{key}");
     }
-    assert_eq!(press(&mut page, "Escape"), [Effect::Focus(Focus::Back)]);
+    assert_eq!(press(&mut page, "Escape"), [SideEffect::Focus(Focus::Back)]);
     assert!(!page.screen.has_dialog(help::DIALOG) && page.selection.is_some(), "only the dialog is closed");
 }
 

@@ -2,16 +2,16 @@
 
 use player::lesson_given;
 
-use super::{Part, State};
+use super::{ScenarioTab, State};
 use crate::control::{Control, button};
-use crate::effect::File;
+use crate::effect::Download;
 use crate::features::look;
 use crate::features::prelude::*;
 
 commands! {
     "scenario", "Lessons" {
         /// Open the panel with this tab.
-        Show(Part) => PARTS;
+        Show(ScenarioTab) => PARTS;
         /// Close the lesson and return to the setup from before.
         Leave = button("free-play", "Close lesson", "Close the lesson")
             .help("Close the lesson and return to free play");
@@ -49,11 +49,11 @@ commands! {
     }
 }
 
-const PARTS: &[(Part, Control)] = &[
-    (Part::Library, button("show-library", "Lessons", "Show all lessons").leads_to("scenario")),
-    (Part::Text, button("show-text", "Text", "Show the scenario text").leads_to("scenario")),
+const PARTS: &[(ScenarioTab, Control)] = &[
+    (ScenarioTab::Library, button("show-library", "Lessons", "Show all lessons").leads_to("scenario")),
+    (ScenarioTab::Text, button("show-text", "Text", "Show the scenario text").leads_to("scenario")),
     (
-        Part::Catch,
+        ScenarioTab::Catch,
         button("catch", "Catch the bug", "Write a test that a broken Raft fails").leads_to("scenario"),
     ),
 ];
@@ -97,11 +97,11 @@ impl Does<State> for Command {
             }
             Command::Leave => player.leave_scenario(),
             Command::Run => own.run_text(player, screen),
-            Command::Copy => screen.effects.push(Effect::Copy(own.text(player).to_string())),
+            Command::Copy => screen.effects.push(SideEffect::Copy(own.text(player).to_string())),
             Command::CopyCode => {
                 screen
                     .effects
-                    .extend(player.completion_code().map(|(_, code)| Effect::Copy(code.to_owned())));
+                    .extend(player.completion_code().map(|(_, code)| SideEffect::Copy(code.to_owned())));
             }
             Command::Revert => own.revert_text(player),
             Command::BringBack => own.bring_back_text(player),
@@ -118,7 +118,7 @@ impl Does<State> for Command {
             }
             Command::SaveProgress => {
                 let name = "raft-progress.txt".to_owned();
-                screen.effects.push(Effect::Save(File {
+                screen.effects.push(SideEffect::Save(Download {
                     name,
                     kind: "text/plain",
                     text: player.progress.text(),
@@ -126,7 +126,7 @@ impl Does<State> for Command {
             }
             Command::ForgetProgress => {
                 player.progress = Default::default();
-                screen.effects.push(Effect::RememberProgress(String::new()));
+                screen.effects.push(SideEffect::RememberProgress(String::new()));
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use scenario::{Scenario, ScenarioError};
 
-use super::{Part, State};
+use super::{ScenarioTab, State};
 use crate::features::prelude::*;
 use crate::features::shared::locks::locked_content;
 
@@ -96,11 +96,11 @@ impl State {
         if let Some(text) = self.kept.take() {
             self.keep();
             self.set_text(Some(text), player);
-            self.part = Part::Text;
+            self.part = ScenarioTab::Text;
         }
     }
 
-    pub(super) fn show_part(&mut self, part: Part, screen: &mut Screen) {
+    pub(super) fn show_part(&mut self, part: ScenarioTab, screen: &mut Screen) {
         self.part = part;
         screen.open_tab(Tab::Scenario);
     }
@@ -109,7 +109,7 @@ impl State {
     pub(super) fn write(&mut self, text: String, player: &Player, screen: &mut Screen) {
         self.keep();
         self.set_text(Some(text.into()), player);
-        self.show_part(Part::Text, screen);
+        self.show_part(ScenarioTab::Text, screen);
     }
 
     pub(super) fn run_text(&mut self, player: &mut Player, screen: &mut Screen) {
@@ -147,7 +147,7 @@ impl State {
     }
 
     fn put_caret(&mut self, line: u32, from: u32, until: u32, screen: &mut Screen) {
-        self.show_part(Part::Text, screen);
+        self.show_part(ScenarioTab::Text, screen);
         screen.focus(Focus::Text { line, from, until });
     }
 }

@@ -47,7 +47,7 @@ fn also(on: &Callback<Command>) -> Html {
     html! {
         <div class="also">
             <p>{ "Do you know Raft already?" }</p>
-            { worded(scenarios::Command::Show(scenarios::Part::Catch), "Catch the bug", on) }
+            { worded(scenarios::Command::Show(scenarios::ScenarioTab::Catch), "Catch the bug", on) }
             { worded(share::Command::PickFile, "Open your own log", on) }
         </div>
     }

@@ -1,6 +1,6 @@
 //! The Scenario panel: lessons, text and console.
 
-use super::{Part, State, library, text};
+use super::{ScenarioTab, State, library, text};
 use crate::features::prelude::*;
 use crate::features::scenarios;
 use crate::features::shared::draw::choice;
@@ -13,7 +13,7 @@ pub(crate) fn scenario(room: &Room<State>, on: &Callback<Command>) -> Html {
         <div class="scenario">
             <h2 class="unseen">{ "Lessons and scenarios" }</h2>
             <div class="words" role="group" aria-label="Lessons, text or tests">
-                for part in [Part::Library, Part::Text, Part::Catch] {
+                for part in [ScenarioTab::Library, ScenarioTab::Text, ScenarioTab::Catch] {
                     { choice(scenarios::Command::Show(part), part == chosen, on) }
                 }
             </div>
@@ -24,9 +24,9 @@ pub(crate) fn scenario(room: &Room<State>, on: &Callback<Command>) -> Html {
                 </p>
             }
             { match chosen {
-                Part::Library => html! { <div key="library">{ library::library(room, on) }</div> },
-                Part::Text => html! { <div key="text">{ text::text(room, on) }</div> },
-                Part::Catch => html! { <div key="catch">{ room.inset(Inset::Catch, on) }</div> },
+                ScenarioTab::Library => html! { <div key="library">{ library::library(room, on) }</div> },
+                ScenarioTab::Text => html! { <div key="text">{ text::text(room, on) }</div> },
+                ScenarioTab::Catch => html! { <div key="catch">{ room.inset(Inset::Catch, on) }</div> },
             } }
             { room.inset(Inset::Console, on) }
         </div>

@@ -3,10 +3,10 @@
 use super::State;
 use crate::features::prelude::*;
 use crate::features::scenarios;
-use crate::features::shared::editor::{Editor, Wrong};
+use crate::features::shared::editor::{Editor, TextError};
 
 /// The errors in the text, or the failures of the scenario that runs.
-fn errors(room: &Room<State>) -> Vec<Wrong> {
+fn errors(room: &Room<State>) -> Vec<TextError> {
     if room.own.edited.is_some() {
         let errors = room.own.errors().iter();
         return errors.map(|error| (error.line, error.column, error.message())).collect();

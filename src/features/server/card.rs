@@ -14,12 +14,12 @@ use crate::features::shared::dial::Dial;
 use crate::features::shared::draw::{field, icon};
 use crate::features::shared::request;
 use crate::features::{look, server};
-use crate::ui::Fact;
+use crate::ui::Detail;
 
 /// The card of a server.
 pub(crate) fn server_card(room: &Room<State>, host: &Host, on: &Callback<Command>) -> Html {
     let (world, id) = (room.world(), host.id());
-    let marked = |title, facts: fn(&Host, &World) -> Vec<Fact>| {
+    let marked = |title, facts: fn(&Host, &World) -> Vec<Detail>| {
         section(title, &mark(facts(host, world), room.changed.before(id).map(|before| facts(before, world))))
     };
     let details = match host.server() {
@@ -45,7 +45,7 @@ pub(crate) fn server_card(room: &Room<State>, host: &Host, on: &Callback<Command
 }
 
 /// Highlights what has changed.
-fn mark(mut facts: Vec<Fact>, before: Option<Vec<Fact>>) -> Vec<Fact> {
+fn mark(mut facts: Vec<Detail>, before: Option<Vec<Detail>>) -> Vec<Detail> {
     if let Some(before) = before {
         for fact in &mut facts {
             fact.changed = !before.contains(fact);
@@ -91,7 +91,7 @@ fn more(room: &Room<State>, server: ServerId, on: &Callback<Command>) -> Html {
     let all: Vec<Command> = first.into_iter().chain(others.map(Command::from)).collect();
     let values = [Own::Clock, Own::Disk];
     let mut locked = all.iter().cloned().chain(values.map(|own| Set(own).into()));
-    if locked.all(|command| room.offered(command).1 == Some(Refusal::Locked)) {
+    if locked.all(|command| room.offered(command).1 == Some(Unavailable::Locked)) {
         return Html::default();
     }
     html! {
@@ -115,51 +115,51 @@ fn value(room: &Room<State>, server: ServerId, own: Own, on: &Callback<Command>)
 
 // ── raft::State ──
 
-fn memory(host: &Host, _: &World) -> Vec<Fact> {
+fn memory(host: &Host, _: &World) -> Vec<Detail> {
     let Some(server) = host.server() else {
-        return vec![Fact::new("everything", "lost")];
+        return vec![Detail::new("everything", "lost")];
     };
     let state = server.state();
     let mut facts = vec![
-        Fact::new("voted for", text::server(host.vote())),
-        Fact::new("last entry", last_entry(host.log().last_index(), host.log().last_term().0)),
-        Fact::new("commit · applied", format!("{} · {}", state.commit_index(), state.last_applied())),
+        Detail::new("voted for", text::server(host.vote())),
+        Detail::new("last entry", last_entry(host.log().last_index(), host.log().last_term().0)),
+        Detail::new("commit · applied", format!("{} · {}", state.commit_index(), state.last_applied())),
     ];
     facts.extend(host.snapshot().map(snapshot));
     match server.role() {
-        Role::Follower(_) => facts.push(Fact::new("leader", text::server(server.leader()))),
+        Role::Follower(_) => facts.push(Detail::new("leader", text::server(server.leader()))),
         Role::Candidate(candidate) => {
             let name = if candidate.is_pre_vote() { "pre-votes" } else { "votes" };
-            facts.push(Fact::new(name, votes(state, candidate)));
+            facts.push(Detail::new(name, votes(state, candidate)));
         }
         Role::Leader(leader) => {
-            facts.extend(leader.transferring_to().map(|to| Fact::new("transfers to", to.to_string())));
+            facts.extend(leader.transferring_to().map(|to| Detail::new("transfers to", to.to_string())));
         }
     }
-    facts.push(Fact::new("members", text::configuration(state.membership())));
+    facts.push(Detail::new("members", text::configuration(state.membership())));
     if state.config().sessions {
-        facts.push(Fact::new("sessions", state.sessions().len().to_string()));
+        facts.push(Detail::new("sessions", state.sessions().len().to_string()));
     }
     facts
 }
 
-fn disk(host: &Host, world: &World) -> Vec<Fact> {
+fn disk(host: &Host, world: &World) -> Vec<Detail> {
     let (disk, held) = (host.disk(), host.disk().held());
     let base = held.snapshot.as_ref().map(|snapshot| &snapshot.meta);
     let last = held.entries.last().map(|entry| (entry.index, entry.term));
     let covered = base.map(|meta| (meta.last_included_index, meta.last_included_term));
     let (index, term) = last.or(covered).unwrap_or_default();
     let mut facts = vec![
-        Fact::new("term · vote", format!("{} · {}", held.current_term, text::server(held.voted_for))),
-        Fact::new("last entry", last_entry(index, term.0)),
+        Detail::new("term · vote", format!("{} · {}", held.current_term, text::server(held.voted_for))),
+        Detail::new("last entry", last_entry(index, term.0)),
     ];
     facts.extend(held.snapshot.as_ref().map(snapshot));
     let writes: Vec<String> = disk.under_way().map(write).collect();
     if !writes.is_empty() {
         let left = text::millis(disk.busy_until().since(world.now()));
-        facts.push(Fact::new("being written", format!("{}; done in {left}", writes.join(", "))));
+        facts.push(Detail::new("being written", format!("{}; done in {left}", writes.join(", "))));
     }
-    facts.extend(disk.torn().map(|torn| Fact::new("torn", write(torn))));
+    facts.extend(disk.torn().map(|torn| Detail::new("torn", write(torn))));
     facts
 }
 
@@ -167,8 +167,8 @@ fn last_entry(index: LogIndex, term: u64) -> String {
     if index == LogIndex::ZERO { "none".to_owned() } else { format!("{index}, term {term}") }
 }
 
-fn snapshot(snapshot: &Snapshot) -> Fact {
-    Fact::new("snapshot", format!("up to {}", snapshot.index()))
+fn snapshot(snapshot: &Snapshot) -> Detail {
+    Detail::new("snapshot", format!("up to {}", snapshot.index()))
 }
 
 /// A write that has not reached the disk yet.
@@ -207,43 +207,43 @@ fn votes(state: &raft::State, candidate: &Candidate) -> String {
 // ── Timers ──
 
 /// The running timers, with the time that is left by the server's own clock.
-fn timers(world: &World, host: &Host, server: &raft::Server) -> Vec<Fact> {
+fn timers(world: &World, host: &Host, server: &raft::Server) -> Vec<Detail> {
     let local = host.local_time(world.now());
     let mut facts = Vec::new();
     if world.is_replaying() {
         return facts;
     }
     if host.is_paused() {
-        facts.push(Fact::new("paused", "timers stopped"));
+        facts.push(Detail::new("paused", "timers stopped"));
     }
     facts.push(match server.timer() {
-        None => Fact::new("times out", "never, because it has no vote"),
+        None => Detail::new("times out", "never, because it has no vote"),
         Some((Timer::Election, at)) => {
             let all = text::millis(at.since(server.timer_set()));
-            Fact::new("times out in", format!("{} of {all}", text::millis(at.since(local))))
+            Detail::new("times out in", format!("{} of {all}", text::millis(at.since(local))))
         }
-        Some((Timer::Heartbeat, at)) => Fact::new("next heartbeat in", text::millis(at.since(local))),
-        Some((Timer::Transfer, at)) => Fact::new("transfer ends in", text::millis(at.since(local))),
+        Some((Timer::Heartbeat, at)) => Detail::new("next heartbeat in", text::millis(at.since(local))),
+        Some((Timer::Transfer, at)) => Detail::new("transfer ends in", text::millis(at.since(local))),
     });
     match server.role() {
         Role::Leader(leader) => facts.extend(lease(leader, server.state(), local)),
         _ => facts.extend(server.state().leader_heard().map(|heard| {
-            Fact::new("heard from leader", format!("{} ago", text::millis(local.since(heard))))
+            Detail::new("heard from leader", format!("{} ago", text::millis(local.since(heard))))
         })),
     }
     if host.clock_rate() != ClockRate::TRUE {
         let dial = Dial::Clock(host.id());
-        facts.push(Fact::new("clock", dial.write(dial.read(world).value)));
+        facts.push(Detail::new("clock", dial.write(dial.read(world).value)));
     }
     facts
 }
 
-fn lease(leader: &Leader, state: &raft::State, local: raft::Time) -> Option<Fact> {
+fn lease(leader: &Leader, state: &raft::State, local: raft::Time) -> Option<Detail> {
     let text = match leader.lease(state, local) {
         Some(until) => format!("for {}", text::millis(until.since(local))),
         None => "none".to_owned(),
     };
-    state.config().lease_reads.then(|| Fact::new("lease", text))
+    state.config().lease_reads.then(|| Detail::new("lease", text))
 }
 
 #[derive(PartialEq, Properties)]

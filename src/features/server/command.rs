@@ -91,8 +91,8 @@ const VALUES: &[(Own, Control)] = &[
 
 impl Command {
     /// What it does to the world.
-    fn deed(&self, player: &Player) -> Result<sim::Action, Refusal> {
-        let server = || player.selected_server().ok_or(Refusal::Said(NO_SERVER));
+    fn deed(&self, player: &Player) -> Result<sim::Action, Unavailable> {
+        let server = || player.selected_server().ok_or(Unavailable::Said(NO_SERVER));
         let on_links = |deed| {
             let from = ServerSet::from_iter([server()?]);
             Ok(sim::Action::Links(Links { from, to: Links::ALL.to, both_ways: true }, deed))

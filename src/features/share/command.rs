@@ -1,7 +1,7 @@
 //! Sharing and saving the current moment.
 
 use super::{DIALOG, Dialog, State};
-use crate::effect::{File, Picture, PictureForm};
+use crate::effect::{Download, Picture, PictureForm};
 use crate::features::embed;
 use crate::features::prelude::*;
 
@@ -49,7 +49,7 @@ impl Does<State> for Command {
         match self {
             Command::Open => {
                 let session = screen.session(player);
-                screen.effects.extend(session.clone().ok().map(Effect::Pack));
+                screen.effects.extend(session.clone().ok().map(SideEffect::Pack));
                 screen.open_dialog(DIALOG, player);
                 own.dialog = Some(Dialog { session, link: None });
             }
@@ -59,17 +59,21 @@ impl Does<State> for Command {
                 Some(dialog) => dialog.link = Some(link),
                 None => screen.then(embed::Command::Packed(link)),
             },
-            Command::CopyLink => screen.effects.extend(link.map(Effect::Copy)),
-            Command::PutAddress => screen.effects.extend(link.map(Effect::PutAddress)),
+            Command::CopyLink => screen.effects.extend(link.map(SideEffect::Copy)),
+            Command::PutAddress => screen.effects.extend(link.map(SideEffect::PutAddress)),
             Command::SaveFile => {
                 if let Some(Dialog { session: Ok(text), .. }) = &own.dialog {
                     let name = "raft-playground.raft-session".to_owned();
-                    screen.effects.push(Effect::Save(File { name, kind: "text/plain", text: text.clone() }));
+                    screen.effects.push(SideEffect::Save(Download {
+                        name,
+                        kind: "text/plain",
+                        text: text.clone(),
+                    }));
                 }
             }
-            Command::PickFile => screen.effects.push(Effect::PickFile),
-            Command::SaveSvg => screen.effects.push(Effect::SavePicture(stage(PictureForm::Svg))),
-            Command::SavePng => screen.effects.push(Effect::SavePicture(stage(PictureForm::Png))),
+            Command::PickFile => screen.effects.push(SideEffect::PickFile),
+            Command::SaveSvg => screen.effects.push(SideEffect::SavePicture(stage(PictureForm::Svg))),
+            Command::SavePng => screen.effects.push(SideEffect::SavePicture(stage(PictureForm::Png))),
         }
     }
 }

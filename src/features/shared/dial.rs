@@ -7,7 +7,7 @@ use sim::{
     World,
 };
 
-use super::quantity::{Unit, Value};
+use super::quantity::{DialUnit, Value};
 
 /// A setting of the World panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -44,7 +44,7 @@ pub enum Ways {
 
 /// The value that is shown of a setting.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Shown {
+pub struct DialValue {
     /// The value; `None` if it is switched off. If servers or links differ, it spans all their values.
     pub value: Option<Value>,
     /// Whether servers or links differ.
@@ -57,13 +57,7 @@ const SPAN: &str = "enter a duration or a range, such as 20 ms, 10–20 ms or 1.
 const LOAD: &str = "enter the interval between two requests, such as 250 ms, or off";
 const CLOCK: &str = "enter a percentage from 10 to 1000 %, where 100 % is normal speed";
 
-#[expect(non_upper_case_globals, reason = "they read like variants")]
 impl Dial {
-    /// The election timeout.
-    pub const ElectionTimeout: Dial = Dial::Of(SettingKind::ElectionTimeout);
-    /// The heartbeat interval.
-    pub const Heartbeat: Dial = Dial::Of(SettingKind::HeartbeatInterval);
-
     fn unit(self) -> SettingUnit {
         match self {
             Dial::Latency(_) | Dial::Disk(_) => SettingUnit::Span,
@@ -81,22 +75,24 @@ impl Dial {
     }
 
     /// How its values are written, and what to enter.
-    fn form(self) -> (Unit, &'static str) {
+    fn form(self) -> (DialUnit, &'static str) {
         match (self.unit(), self.off()) {
-            (SettingUnit::Span, _) => (Unit::Time, SPAN),
-            (SettingUnit::Duration, None) => (Unit::Time, "enter a duration, such as 50 ms or 1.5 s"),
-            (SettingUnit::Duration, _) => (Unit::Time, LOAD),
-            _ if matches!(self, Dial::Clock(_)) => (Unit::Percent, CLOCK),
-            (SettingUnit::Percent, _) => (Unit::Percent, "enter a percentage from 0 to 100 %, such as 2.5 %"),
-            (_, None) => (Unit::Number, "enter a whole number, 1 or more"),
-            (_, Some(_)) => (Unit::Number, "enter a whole number, 1 or more, or never"),
+            (SettingUnit::Span, _) => (DialUnit::Time, SPAN),
+            (SettingUnit::Duration, None) => (DialUnit::Time, "enter a duration, such as 50 ms or 1.5 s"),
+            (SettingUnit::Duration, _) => (DialUnit::Time, LOAD),
+            _ if matches!(self, Dial::Clock(_)) => (DialUnit::Percent, CLOCK),
+            (SettingUnit::Percent, _) => {
+                (DialUnit::Percent, "enter a percentage from 0 to 100 %, such as 2.5 %")
+            }
+            (_, None) => (DialUnit::Number, "enter a whole number, 1 or more"),
+            (_, Some(_)) => (DialUnit::Number, "enter a whole number, 1 or more, or never"),
         }
     }
 
     /// Its value in a world.
-    pub fn read(self, world: &World) -> Shown {
+    pub fn read(self, world: &World) -> DialValue {
         let setup = world.setup();
-        let of_hosts = |read: &dyn Fn(&Host) -> Value| Shown::hull(world.hosts().iter().map(read));
+        let of_hosts = |read: &dyn Fn(&Host) -> Value| DialValue::hull(world.hosts().iter().map(read));
         match self {
             Dial::Latency(ways) => {
                 ways.read(world, |from, to| world.link(from, to).latency.unwrap_or(setup.latency).into())
@@ -109,17 +105,17 @@ impl Dial {
             Dial::Disk(whose) => {
                 let disk = |host: &Host| host.disk_latency().unwrap_or(setup.disk_latency).into();
                 match whose.and_then(|server| world.host(server)) {
-                    Some(host) => Shown::of(Some(disk(host))),
-                    None => of_hosts(&disk).unwrap_or(Shown::of(None)),
+                    Some(host) => DialValue::of(Some(disk(host))),
+                    None => of_hosts(&disk).unwrap_or(DialValue::of(None)),
                 }
             }
             Dial::Clock(server) => {
                 let rate = world.host(server).map_or(ClockRate::TRUE, Host::clock_rate);
-                Shown::of(Some(Value::one(rate.get().into())))
+                DialValue::of(Some(Value::one(rate.get().into())))
             }
             Dial::Of(kind) => {
                 let own = |usual| of_hosts(&|host| setup.of(host.id()).value(kind).unwrap_or(usual));
-                setup.value(kind).and_then(own).unwrap_or(Shown::of(None))
+                setup.value(kind).and_then(own).unwrap_or(DialValue::of(None))
             }
         }
     }
@@ -190,7 +186,7 @@ impl Dial {
     }
 
     /// The stop closest to the current value.
-    pub fn stop(self, reading: Shown) -> usize {
+    pub fn stop(self, reading: DialValue) -> usize {
         let stops = self.stops();
         let far = |stop: &Option<u64>| match (*stop, reading.value) {
             (Some(stop), Some(value)) => stop.abs_diff(value.max),
@@ -201,7 +197,7 @@ impl Dial {
     }
 
     /// The value at a stop. The stop is the maximum of the range, and the minimum keeps its proportion.
-    pub fn at_stop(self, place: usize, reading: Shown) -> Option<Value> {
+    pub fn at_stop(self, place: usize, reading: DialValue) -> Option<Value> {
         let max = self.stops().get(place).copied().flatten()?;
         if self.unit() != SettingUnit::Span {
             return Some(Value::one(max));
@@ -216,31 +212,33 @@ impl Dial {
 /// The faults of a link in words: *20 % lost, 30–40 ms*. Defaults are left out.
 pub fn faults(link: &Link, usual: Span) -> String {
     let rate = |rate: Permille, what: &str| {
-        (rate != Permille::ZERO).then(|| format!("{} {what}", Unit::Percent.write(permille(rate))))
+        (rate != Permille::ZERO).then(|| format!("{} {what}", DialUnit::Percent.write(permille(rate))))
     };
     let slow = link.latency.filter(|latency| *latency != usual);
     let faults = [
         rate(link.loss, "lost"),
-        slow.map(|latency| Unit::Time.write(latency.into())),
+        slow.map(|latency| DialUnit::Time.write(latency.into())),
         rate(link.duplication, "duplicated"),
         rate(link.reordering, "reordered"),
     ];
     faults.into_iter().flatten().collect::<Vec<_>>().join(", ")
 }
 
-impl Shown {
-    const fn of(value: Option<Value>) -> Shown {
-        Shown { value, differs: false }
+impl DialValue {
+    const fn of(value: Option<Value>) -> DialValue {
+        DialValue { value, differs: false }
     }
 
     /// The range of several values.
-    pub(crate) fn hull(values: impl Iterator<Item = Value>) -> Option<Shown> {
-        let join = |known: Shown, next: Shown| {
+    pub(crate) fn hull(values: impl Iterator<Item = Value>) -> Option<DialValue> {
+        let join = |known: DialValue, next: DialValue| {
             let (one, other) = (known.value?, next.value?);
             let value = Value { min: one.min.min(other.min), max: one.max.max(other.max) };
-            Some(Shown { value: Some(value), differs: known.differs || one != other })
+            Some(DialValue { value: Some(value), differs: known.differs || one != other })
         };
-        values.map(|value| Shown::of(Some(value))).reduce(|known, next| join(known, next).unwrap_or(known))
+        values
+            .map(|value| DialValue::of(Some(value)))
+            .reduce(|known, next| join(known, next).unwrap_or(known))
     }
 }
 
@@ -272,12 +270,13 @@ impl Ways {
         }
     }
 
-    fn read(self, world: &World, read: impl Fn(ServerId, ServerId) -> Value) -> Shown {
+    fn read(self, world: &World, read: impl Fn(ServerId, ServerId) -> Value) -> DialValue {
         let all = all_of(world);
         let there = Links { from: all, to: all, both_ways: false };
         let meant = there.iter().filter(|&(from, to)| self.has(from, to));
         let usual = || read(ServerId::new(1), ServerId::new(2));
-        Shown::hull(meant.map(|(from, to)| read(from, to))).unwrap_or_else(|| Shown::of(Some(usual())))
+        DialValue::hull(meant.map(|(from, to)| read(from, to)))
+            .unwrap_or_else(|| DialValue::of(Some(usual())))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Buttons, menus, inputs, switches and tabs for commands. If a command is not available, a click tells the visitor why.
 
-use player::Refusal;
+use player::Unavailable;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -37,8 +37,12 @@ impl Hall<'_> {
 }
 
 /// A button for a command, with the reason if it is not available.
-pub(crate) fn button(command: impl Into<Command>, refusal: Option<Refusal>, on: &Callback<Command>) -> Html {
-    if refusal == Some(Refusal::Locked) {
+pub(crate) fn button(
+    command: impl Into<Command>,
+    refusal: Option<Unavailable>,
+    on: &Callback<Command>,
+) -> Html {
+    if refusal == Some(Unavailable::Locked) {
         return Html::default();
     }
     let command = command.into();
@@ -117,12 +121,12 @@ pub(crate) fn field(
     text: &str,
     error: Option<&str>,
     command: impl Into<Command>,
-    refusal: Option<Refusal>,
+    refusal: Option<Unavailable>,
     typed: Callback<String>,
     on: &Callback<Command>,
 ) -> Html {
     let command = command.into();
-    if refusal == Some(Refusal::Locked) {
+    if refusal == Some(Unavailable::Locked) {
         return Html::default();
     }
     let oninput = typed.reform(typed_in);
@@ -148,7 +152,7 @@ pub(crate) fn field(
 pub(crate) fn switch(
     command: impl Into<Command>,
     is_on: bool,
-    refusal: Option<Refusal>,
+    refusal: Option<Unavailable>,
     words: Html,
     on: &Callback<Command>,
 ) -> Html {

@@ -7,7 +7,7 @@ use crate::features::{catch, scenarios};
 use crate::platform::focus;
 
 /// An error: its line, the column where it starts, from 1, and the message.
-pub(crate) type Wrong = (u32, u32, String);
+pub(crate) type TextError = (u32, u32, String);
 
 /// What the visitor writes.
 #[derive(Clone, Copy, PartialEq, Default)]
@@ -42,7 +42,7 @@ pub(crate) struct EditorProps {
     /// The current line, if this is the text of the open scenario.
     #[prop_or_default]
     pub(crate) under_way: Option<u32>,
-    pub(crate) errors: Vec<Wrong>,
+    pub(crate) errors: Vec<TextError>,
     pub(crate) on: Callback<Command>,
 }
 
@@ -86,7 +86,7 @@ pub(crate) fn Editor(EditorProps { of, text, under_way, errors, on }: &EditorPro
     }
 }
 
-fn draw(line: &str, wrong: Option<&Wrong>, is_under_way: bool) -> Html {
+fn draw(line: &str, wrong: Option<&TextError>, is_under_way: bool) -> Html {
     let class = classes!(wrong.map(|_| "wrong"), is_under_way.then_some("under-way"));
     let (before, marked, after) = wrong.map_or((line, "", ""), |(_, column, _)| word_at(line, *column));
     html! { <div {class}>{ before }<u>{ marked }</u>{ after }</div> }

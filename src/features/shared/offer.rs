@@ -1,6 +1,6 @@
 //! Whether a command is available.
 
-use player::Refusal;
+use player::Unavailable;
 
 use crate::features::Command;
 
@@ -10,7 +10,7 @@ pub enum Offer {
     /// It is.
     Yes,
     /// It is not, for this reason.
-    No(Refusal),
+    No(Unavailable),
     /// It is not on the page, and its key is left to the host page.
     Absent,
 }
@@ -24,10 +24,10 @@ impl Offer {
         if refused { Offer::No(why.into()) } else { Offer::Yes }
     }
 
-    pub(in crate::features) fn of(check: Result<(), Refusal>) -> Offer {
+    pub(in crate::features) fn of(check: Result<(), Unavailable>) -> Offer {
         check.map_or_else(Offer::No, |()| Offer::Yes)
     }
 }
 
 /// A command, with the reason if it is not available.
-pub(crate) type Offered = (Command, Option<Refusal>);
+pub(crate) type Offered = (Command, Option<Unavailable>);

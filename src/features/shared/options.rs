@@ -97,11 +97,11 @@ pub struct Attribute {
     pub allowed: &'static str,
     /// A description of one line.
     pub help: &'static str,
-    set: fn(&mut Options, &str) -> Result<(), Wrong>,
+    set: fn(&mut Options, &str) -> Result<(), Complaint>,
 }
 
 /// Why a value is invalid; `None` for the general message, which lists the valid values.
-type Wrong = Option<String>;
+type Complaint = Option<String>;
 
 /// All settings, in the order of the reference.
 pub const ATTRIBUTES: [Attribute; 17] = [
@@ -378,24 +378,24 @@ impl Theme {
     }
 }
 
-fn set<T>(place: &mut T, value: Result<T, Wrong>) -> Result<(), Wrong> {
+fn set<T>(place: &mut T, value: Result<T, Complaint>) -> Result<(), Complaint> {
     *place = value?;
     Ok(())
 }
 
 /// Uses the valid part of a list, whatever else is in it.
-fn keep<T>(place: &mut T, (list, result): (T, Result<(), Wrong>)) -> Result<(), Wrong> {
+fn keep<T>(place: &mut T, (list, result): (T, Result<(), Complaint>)) -> Result<(), Complaint> {
     *place = list;
     result
 }
 
-fn read_scenario(value: &str) -> Result<&'static Lesson, Wrong> {
+fn read_scenario(value: &str) -> Result<&'static Lesson, Complaint> {
     Lesson::named(value)
         .or_else(|| Lesson::cut_short(value))
         .ok_or_else(|| Some(lessons::no_such(&short(value))))
 }
 
-fn read_link(value: &str) -> Result<String, Wrong> {
+fn read_link(value: &str) -> Result<String, Complaint> {
     let fragment = value.rsplit('#').next().unwrap_or_default();
     match SessionLink::read(fragment) {
         Some(Ok(_)) => Ok(fragment.to_owned()),
@@ -405,7 +405,7 @@ fn read_link(value: &str) -> Result<String, Wrong> {
 }
 
 /// In HTML, the name of an attribute alone, or repeated as its value, means true.
-fn read_switch(value: &str, name: &str) -> Result<bool, Wrong> {
+fn read_switch(value: &str, name: &str) -> Result<bool, Complaint> {
     match value {
         "" | "1" | "true" | "yes" => Ok(true),
         "0" | "false" | "no" => Ok(false),

@@ -9,33 +9,33 @@ const SHORTEST_REST_US: u64 = 25_000;
 
 /// Steady playback: each virtual time belongs to a moment of the page's timeline.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) struct Pace {
+pub(crate) struct SteadyPace {
     /// When virtual time 0 was, or would have been, in milliseconds of that timeline.
     zero_ms: f64,
     speed: Speed,
 }
 
-impl Pace {
+impl SteadyPace {
     /// The moment of the page's timeline that belongs to a virtual time.
     pub(crate) fn moment_ms(self, virtual_us: u64) -> f64 {
         self.zero_ms + self.speed.wall_us(virtual_us) as f64 / 1_000.0
     }
 
     /// Finds out how time passes. The current state belongs to `now_ms` of the page's timeline, unless no frames are drawn.
-    pub(crate) fn of(player: &Player, now_ms: Option<f64>, before: Option<Pace>) -> Option<Pace> {
+    pub(crate) fn of(player: &Player, now_ms: Option<f64>, before: Option<SteadyPace>) -> Option<SteadyPace> {
         /// A smaller difference is only rounded. It is invisible, but everything that moves would start again.
         const ROUNDED_MS: f64 = 2.0;
         let speed = player.speed();
         let now_ms = now_ms.filter(|_| player.is_steady() && player.time_passes() == Some(true));
         now_ms.map(|now_ms| {
             let zero_ms = now_ms - speed.wall_us(player.world().now().as_micros()) as f64 / 1_000.0;
-            let same = |pace: &Pace| pace.speed == speed && (pace.zero_ms - zero_ms).abs() < ROUNDED_MS;
-            before.filter(same).unwrap_or(Pace { zero_ms, speed })
+            let same = |pace: &SteadyPace| pace.speed == speed && (pace.zero_ms - zero_ms).abs() < ROUNDED_MS;
+            before.filter(same).unwrap_or(SteadyPace { zero_ms, speed })
         })
     }
 
     /// For how long the program can rest, in wall-clock time: until the next event. None if the next frame may be different.
-    pub(crate) fn rest_us(player: &Player, pace: Option<Pace>) -> Option<u64> {
+    pub(crate) fn rest_us(player: &Player, pace: Option<SteadyPace>) -> Option<u64> {
         // Until the pace is known, the browser moves nothing.
         let is_known = |passes: &bool| pace.is_some() || !passes;
         let passes = player.time_passes().filter(is_known).filter(|_| player.is_steady())?;

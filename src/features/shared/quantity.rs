@@ -6,7 +6,7 @@ use crate::text::{decimal, parse_decimal};
 
 /// The unit of a value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Unit {
+pub(crate) enum DialUnit {
     /// Microseconds, written as milliseconds or seconds.
     Time,
     /// Thousandths, written as percent.
@@ -15,14 +15,14 @@ pub(crate) enum Unit {
     Number,
 }
 
-impl Unit {
+impl DialUnit {
     /// The value as people write it.
     pub(crate) fn write(self, Value { min, max }: Value) -> String {
         let (name, number): (&str, fn(u64) -> String) = match self {
-            Unit::Time if min < 1_000_000 => (" ms", decimal),
-            Unit::Time => (" s", |micros| decimal(micros / 1_000)),
-            Unit::Percent => (" %", |permille| decimal(permille * 100)),
-            Unit::Number => ("", |number| number.to_string()),
+            DialUnit::Time if min < 1_000_000 => (" ms", decimal),
+            DialUnit::Time => (" s", |micros| decimal(micros / 1_000)),
+            DialUnit::Percent => (" %", |permille| decimal(permille * 100)),
+            DialUnit::Number => ("", |number| number.to_string()),
         };
         if min == max {
             format!("{}{name}", number(min))
@@ -46,11 +46,11 @@ impl Unit {
     fn scaled(self, number: &str, unit: &str) -> Option<u64> {
         let value = parse_decimal(number)?;
         match (self, unit) {
-            (Unit::Time, "" | "ms") => Some(value),
-            (Unit::Time, "s") => Some(value * 1_000),
-            (Unit::Time, "us" | "µs" | "μs") => whole(value, 1_000),
-            (Unit::Percent, "" | "%") => whole(value, 100),
-            (Unit::Number, "") => whole(value, 1_000),
+            (DialUnit::Time, "" | "ms") => Some(value),
+            (DialUnit::Time, "s") => Some(value * 1_000),
+            (DialUnit::Time, "us" | "µs" | "μs") => whole(value, 1_000),
+            (DialUnit::Percent, "" | "%") => whole(value, 100),
+            (DialUnit::Number, "") => whole(value, 1_000),
             _ => None,
         }
     }
@@ -83,7 +83,7 @@ fn parts(text: &str) -> (&str, &str) {
 mod tests {
     use super::*;
 
-    fn check(unit: Unit, text: &str, expected: Option<(u64, u64)>) {
+    fn check(unit: DialUnit, text: &str, expected: Option<(u64, u64)>) {
         assert_eq!(unit.read(text), expected.map(|(min, max)| Value { min, max }), "{text}");
     }
 
@@ -104,7 +104,7 @@ mod tests {
             ("20..10", (20_000, 10_000)),
             ("0", (0, 0)),
         ] {
-            check(Unit::Time, text, Some(expected));
+            check(DialUnit::Time, text, Some(expected));
         }
         for text in [
             "",
@@ -132,35 +132,35 @@ mod tests {
             "∞",
             "<b>",
         ] {
-            check(Unit::Time, text, None);
+            check(DialUnit::Time, text, None);
         }
     }
 
     #[test]
     fn percentages_and_numbers_are_parsed_as_people_write_them() {
         for (text, expected) in [("5", 50), ("2.5 %", 25), ("0.1%", 1), ("100 %", 1_000), ("0", 0)] {
-            check(Unit::Percent, text, Some((expected, expected)));
+            check(DialUnit::Percent, text, Some((expected, expected)));
         }
         for text in ["0.05", "5 ms", "%", "five"] {
-            check(Unit::Percent, text, None);
+            check(DialUnit::Percent, text, None);
         }
-        check(Unit::Number, "64", Some((64, 64)));
+        check(DialUnit::Number, "64", Some((64, 64)));
         for text in ["6.5", "64 x", "", "-1"] {
-            check(Unit::Number, text, None);
+            check(DialUnit::Number, text, None);
         }
     }
 
     #[test]
     fn a_value_survives_printing_and_parsing() {
         for (unit, text) in [
-            (Unit::Time, "0 ms"),
-            (Unit::Time, "0.5 ms"),
-            (Unit::Time, "10–20 ms"),
-            (Unit::Time, "150–1500 ms"),
-            (Unit::Time, "1.5–2 s"),
-            (Unit::Percent, "2.5 %"),
-            (Unit::Percent, "0–20 %"),
-            (Unit::Number, "64"),
+            (DialUnit::Time, "0 ms"),
+            (DialUnit::Time, "0.5 ms"),
+            (DialUnit::Time, "10–20 ms"),
+            (DialUnit::Time, "150–1500 ms"),
+            (DialUnit::Time, "1.5–2 s"),
+            (DialUnit::Percent, "2.5 %"),
+            (DialUnit::Percent, "0–20 %"),
+            (DialUnit::Number, "64"),
         ] {
             assert_eq!(unit.read(text).map(|value| unit.write(value)).as_deref(), Some(text));
         }

@@ -7,9 +7,9 @@ use player::{Cue, Notice, Player, Scene};
 
 use super::allowed::Allowed;
 use super::filter::Filter;
-use super::pace::Pace;
+use super::pace::SteadyPace;
 use super::panels::{Panel, Panels};
-use crate::effect::{Effect, Focus};
+use crate::effect::{Focus, SideEffect};
 use crate::features::{Command, Tab};
 
 /// What several features must know, and the player doesn't: it has no panels and no browser.
@@ -36,11 +36,11 @@ pub struct Screen {
     /// Which events are listed.
     pub(crate) filter: Filter,
     /// Steady playback, which the browser can continue by itself.
-    pub(crate) pace: Option<Pace>,
+    pub(crate) pace: Option<SteadyPace>,
     /// The name of the open dialog, and the number of notices before it.
     dialog: Option<(&'static str, u64)>,
     /// The side effects that the app is to carry out.
-    pub(crate) effects: Vec<Effect>,
+    pub(crate) effects: Vec<SideEffect>,
     /// What the latest command may have changed.
     pub(crate) redraw: Redraw,
     /// Whether a preference has changed.
@@ -71,7 +71,7 @@ impl Screen {
 
     /// Moves the focus after the next rendering.
     pub(crate) fn focus(&mut self, focus: Focus) {
-        self.effects.push(Effect::Focus(focus));
+        self.effects.push(SideEffect::Focus(focus));
     }
 
     pub(in crate::features) fn hear(&mut self, cue: &Cue, player: &Player) {
@@ -79,14 +79,14 @@ impl Screen {
             Cue::RunBegan => (self.filter.rule, self.is_unpacking) = (None, false),
             Cue::Chose if self.tab == Tab::Scenario => self.tab = self.panels.first_tab(),
             Cue::Reopened(source, view) => self.view_as(view, source.is_again()),
-            Cue::Answered(order, answer) => self.effects.push(Effect::Answer(*order, answer.clone())),
+            Cue::Answered(order, answer) => self.effects.push(SideEffect::Answer(*order, answer.clone())),
             Cue::Learned => self.remember_progress(player),
             _ => {}
         }
     }
 
     pub(crate) fn remember_progress(&mut self, player: &Player) {
-        self.effects.push(Effect::RememberProgress(player.progress.text()));
+        self.effects.push(SideEffect::RememberProgress(player.progress.text()));
     }
 
     // ── Panels ──

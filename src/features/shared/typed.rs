@@ -57,7 +57,7 @@ impl Typed {
         let is_so = !shown.differs && value == Ok(shown.value);
         let done = match value.and_then(|value| dial.deeds(value, player.world())) {
             _ if is_so => Ok(()),
-            Ok(deeds) => player.act_all(deeds).map_err(|refused| Refusal::World(refused).sentence()),
+            Ok(deeds) => player.act_all(deeds).map_err(|refused| Unavailable::World(refused).sentence()),
             Err(expected) => Err(cannot_be(text, expected)),
         };
         self.wrong = done.err().map(|why| (dial, why));
@@ -77,7 +77,7 @@ fn fault(dial: Dial, text: &str, player: &Player) -> Option<String> {
     match dial.parse(text).and_then(|value| dial.deeds(value, player.world())) {
         Ok(deeds) => {
             let refused = deeds.iter().find_map(|deed| player.world().check(deed).err())?;
-            Some(Refusal::World(refused).sentence())
+            Some(Unavailable::World(refused).sentence())
         }
         Err(expected) => Some(cannot_be(text, expected)),
     }

@@ -1,7 +1,7 @@
 //! The space–time diagram.
 
 use super::State;
-use super::state::Spot;
+use super::state::Pixel;
 use crate::effect::{Picture, PictureForm};
 use crate::features::prelude::*;
 use crate::features::shared::screen::Redraw;
@@ -30,9 +30,9 @@ commands! {
         /// The visitor has stopped dragging.
         Rest = IDLE;
         /// The pointer is here, in pixels, or has left.
-        Hover(Option<Spot>) = IDLE;
+        Hover(Option<Pixel>) = IDLE;
         /// The visitor clicked here: explain the message, or go to the time.
-        Press(Spot) = GOING;
+        Press(Pixel) = GOING;
         /// Select the next message in the order of sending, or the previous one.
         Walk(bool);
         /// Select the message closest in time that was sent from the next lane, or from the previous one.
@@ -74,7 +74,11 @@ impl Does<State> for Command {
             }
             Command::Save => {
                 let (selector, name) = (".drawing", "raft-space-time".to_owned());
-                screen.effects.push(Effect::SavePicture(Picture { selector, name, form: PictureForm::Svg }));
+                screen.effects.push(SideEffect::SavePicture(Picture {
+                    selector,
+                    name,
+                    form: PictureForm::Svg,
+                }));
             }
             Command::Measure(width, height) => own.size = (width.max(1), height),
             Command::BeginAt(time) => own.pan_to(time, player),

@@ -5,7 +5,7 @@ use web_sys::Element;
 
 use super::State;
 use super::drawing::{Plot, alone, flying};
-use super::state::{Sheet, Spot};
+use super::state::{Pixel, Sheet};
 use crate::features::prelude::*;
 use crate::features::space_time;
 use crate::platform::size::SizeWatch;
@@ -125,9 +125,9 @@ pub(super) fn Diagram(DiagramProps { drawing, gaze, on }: &DiagramProps) -> Html
     }
 }
 
-fn spot(node: &NodeRef, event: &PointerEvent) -> Option<Spot> {
+fn spot(node: &NodeRef, event: &PointerEvent) -> Option<Pixel> {
     let place = node.cast::<Element>()?.get_bounding_client_rect();
-    Some(Spot { x: event.client_x() - place.left() as i32, y: event.client_y() - place.top() as i32 })
+    Some(Pixel { x: event.client_x() - place.left() as i32, y: event.client_y() - place.top() as i32 })
 }
 
 fn moved(x: f64) -> JsValue {

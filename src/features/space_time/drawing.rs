@@ -12,7 +12,7 @@ use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::text::thousandths as px;
 use crate::ui::Drawn;
-use crate::ui::point::{Point, draw_arrow};
+use crate::ui::point::{Vector, draw_arrow};
 
 /// The static part of the diagram.
 #[derive(PartialEq)]
@@ -38,7 +38,7 @@ struct Arrows {
 }
 
 /// A period in which a server did not change.
-struct Bar {
+struct LaneBar {
     x: f64,
     width: f64,
     lane: usize,
@@ -56,7 +56,7 @@ struct Sign {
 }
 
 /// An action or a violation.
-struct Deed {
+struct LaneMark {
     x: f64,
     /// A label, if there is room for it.
     words: String,
@@ -110,7 +110,7 @@ pub(super) fn drawing(room: &Room<State>, diagram: &SpaceTime) -> Plot {
             for (class, path) in CLASSES.iter().zip(&arrows.paths) {
                 <path class={classes!("arrows", *class)} d={path.clone()} />
             }
-            for Deed { x, words, class } in deeds {
+            for LaneMark { x, words, class } in deeds {
                 <g {class}>
                     <path d={format!("M{} 20V{height}", px(x))} />
                     if !words.is_empty() {
@@ -158,7 +158,13 @@ fn arrows(room: &Room<State>, diagram: &SpaceTime) -> Arrows {
 }
 
 /// The lines for actions and violations, and the symbols.
-fn marks(sheet: Sheet, diagram: &SpaceTime, bars: &[Bar], from: Time, until: Time) -> (Vec<Deed>, Vec<Sign>) {
+fn marks(
+    sheet: Sheet,
+    diagram: &SpaceTime,
+    bars: &[LaneBar],
+    from: Time,
+    until: Time,
+) -> (Vec<LaneMark>, Vec<Sign>) {
     let (mut deeds, mut signs) = (Vec::new(), Vec::new());
     for mark in diagram.marks().filter(|mark| from <= mark.moment.at && mark.moment.at <= until) {
         let x = sheet.x(mark.moment.at, from);
@@ -182,11 +188,11 @@ fn marks(sheet: Sheet, diagram: &SpaceTime, bars: &[Bar], from: Time, until: Tim
 }
 
 /// Adds a line for an action. Its label is left out if it would overlap another one; the list has it.
-fn place_deed(deeds: &mut Vec<Deed>, x: f64, words: &str, class: &'static str) {
+fn place_deed(deeds: &mut Vec<LaneMark>, x: f64, words: &str, class: &'static str) {
     let last = deeds.iter().rfind(|deed| !deed.words.is_empty());
     let has_room = last.is_none_or(|last| WORDS_WIDTH <= x - last.x);
     let words = if has_room { shortened(words) } else { String::new() };
-    deeds.push(Deed { x, words, class });
+    deeds.push(LaneMark { x, words, class });
 }
 
 fn shortened(words: &str) -> String {
@@ -226,7 +232,7 @@ fn sort(message: &Passage) -> usize {
 }
 
 /// A symbol where a server has crashed, restarted, paused or resumed.
-fn status(pair: &[Bar]) -> Option<Sign> {
+fn status(pair: &[LaneBar]) -> Option<Sign> {
     let [before, bar] = pair else { return None };
     let (sign, _) = change(&before.stretch, &bar.stretch).filter(|_| before.lane == bar.lane)?;
     Some(Sign { x: bar.x, lane: bar.lane, class: "status", words: sign.to_owned(), term: Term::ZERO })
@@ -248,8 +254,8 @@ fn apart(signs: Vec<Sign>) -> Vec<Sign> {
     kept
 }
 
-fn bars(sheet: Sheet, diagram: &SpaceTime, from: Time, until: Time) -> Vec<Bar> {
-    let mut bars: Vec<Bar> = Vec::new();
+fn bars(sheet: Sheet, diagram: &SpaceTime, from: Time, until: Time) -> Vec<LaneBar> {
+    let mut bars: Vec<LaneBar> = Vec::new();
     for (lane, stretches) in diagram.lanes().iter().enumerate() {
         let first = stretches.partition_point(|stretch| stretch.since <= from).saturating_sub(1);
         for (place, stretch) in stretches.iter().enumerate().skip(first) {
@@ -261,14 +267,14 @@ fn bars(sheet: Sheet, diagram: &SpaceTime, from: Time, until: Time) -> Vec<Bar> 
             let width = sheet.x(end, from) - x;
             // A period that is too short to see is left out, and the next one starts in its place.
             if 0.4 <= width || place + 1 == stretches.len() {
-                bars.push(Bar { x, width, lane, stretch: *stretch });
+                bars.push(LaneBar { x, width, lane, stretch: *stretch });
             }
         }
     }
     bars
 }
 
-fn draw_bar(sheet: Sheet, Bar { x, width, lane, stretch }: &Bar) -> Html {
+fn draw_bar(sheet: Sheet, LaneBar { x, width, lane, stretch }: &LaneBar) -> Html {
     let half = if stretch.status == Status::Leader { 6.5 } else { 3.5 };
     let (x, width, y) = (px(*x), px(*width), sheet.y(*lane));
     if stretch.status == Status::Crashed {
@@ -370,19 +376,19 @@ pub(super) fn flying(room: &Room<State>) -> [String; 2] {
         // A held message stays where it was.
         let x_here = flight.held.map_or(x_now, x).min(x1);
         let part = if x1 <= x0 { 1.0 } else { ((x_here - x0) / (x1 - x0)).clamp(0.0, 1.0) };
-        let here = Point { x: x_here, y: y0 + (y1 - y0) * part };
-        draw_arrow(&mut come, [Point { x: x0, y: y0 }, here], None);
+        let here = Vector { x: x_here, y: y0 + (y1 - y0) * part };
+        draw_arrow(&mut come, [Vector { x: x0, y: y0 }, here], None);
         let is_late = flight.held.is_some() || x1 < x_now;
-        let bound = if is_late { Point { x: x_now, y: here.y } } else { Point { x: x1, y: y1 } };
+        let bound = if is_late { Vector { x: x_now, y: here.y } } else { Vector { x: x1, y: y1 } };
         draw_arrow(&mut to_go, [here, bound], None);
     }
     [come, to_go]
 }
 
-fn cross(path: &mut String, Point { x, y }: Point) {
+fn cross(path: &mut String, Vector { x, y }: Vector) {
     const ARM: f64 = 4.0;
-    draw_arrow(path, [Point { x: x - ARM, y: y - ARM }, Point { x: x + ARM, y: y + ARM }], None);
-    draw_arrow(path, [Point { x: x - ARM, y: y + ARM }, Point { x: x + ARM, y: y - ARM }], None);
+    draw_arrow(path, [Vector { x: x - ARM, y: y - ARM }, Vector { x: x + ARM, y: y + ARM }], None);
+    draw_arrow(path, [Vector { x: x - ARM, y: y + ARM }, Vector { x: x + ARM, y: y - ARM }], None);
 }
 
 #[cfg(test)]

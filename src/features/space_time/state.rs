@@ -5,7 +5,7 @@ use sim::{Endpoint, MessageId};
 
 use crate::features::look;
 use crate::features::prelude::*;
-use crate::ui::point::Point;
+use crate::ui::point::Vector;
 
 /// The state of the space–time diagram.
 pub struct State {
@@ -39,7 +39,7 @@ const NEAR: f64 = 8.0;
 
 /// A position in the diagram, in pixels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Spot {
+pub struct Pixel {
     /// From the left edge of the visible part.
     pub x: i32,
     /// From the top.
@@ -227,9 +227,9 @@ impl Sheet {
     }
 
     /// The arrow of a message, from its sending to its arrival, its loss or its planned arrival.
-    pub(crate) fn arrow(self, message: &Passage, from: Time, diagram: &SpaceTime) -> [Point; 2] {
+    pub(crate) fn arrow(self, message: &Passage, from: Time, diagram: &SpaceTime) -> [Vector; 2] {
         let [y0, y1] = [message.from, message.to].map(|end| self.y(self.lane(end)));
-        let start = Point { x: self.x(message.sent, from), y: y0 };
+        let start = Vector { x: self.x(message.sent, from), y: y0 };
         let at = match message.end {
             Some(end) => end.moment.at,
             None => message.due.max(diagram.until().at),
@@ -238,14 +238,14 @@ impl Sheet {
         let at = diagram.waits_since(message).unwrap_or(at);
         let x = self.x(at, from);
         let end = match message.end.and_then(|end| end.lost) {
-            None => Point { x, y: y1 },
+            None => Vector { x, y: y1 },
             // A message that was never sent ends next to its sender.
-            Some(_) if at <= message.sent => Point { x: x + 9.0, y: y0 + (y1 - y0).signum() * 12.0 },
+            Some(_) if at <= message.sent => Vector { x: x + 9.0, y: y0 + (y1 - y0).signum() * 12.0 },
             Some(_) => {
                 let way = message.due.max(at).since(message.sent).as_micros() as f64;
                 let part = at.since(message.sent).as_micros() as f64 / way;
                 // The arrow ends a little before the receiver, to show that the message did not arrive.
-                Point { x, y: y0 + (y1 - y0) * part.min(0.8) }
+                Vector { x, y: y0 + (y1 - y0) * part.min(0.8) }
             }
         };
         [start, end]
@@ -262,7 +262,7 @@ impl State {
     }
 
     /// Explains the message at a position, or goes to the time there.
-    pub(super) fn press_diagram(&mut self, spot: Spot, player: &mut Player, screen: &mut Screen) {
+    pub(super) fn press_diagram(&mut self, spot: Pixel, player: &mut Player, screen: &mut Screen) {
         if let Some(id) = self.message_at(spot, player) {
             return self.tell_message(id, player, screen);
         }
@@ -296,10 +296,10 @@ impl State {
     }
 
     /// The message with the arrow closest to a position, if one is close enough.
-    pub(super) fn message_at(&self, spot: Spot, player: &Player) -> Option<MessageId> {
+    pub(super) fn message_at(&self, spot: Pixel, player: &Player) -> Option<MessageId> {
         let diagram = self.diagram()?;
         let (sheet, from) = (self.sheet(player.world()), self.from);
-        let at = Point { x: spot.x.into(), y: spot.y.into() };
+        let at = Vector { x: spot.x.into(), y: spot.y.into() };
         let [first, last] = [-NEAR, NEAR].map(|near| sheet.time(from, at.x + near));
         let far = |message: &Passage| {
             let [start, end] = sheet.arrow(message, from, diagram);
@@ -469,7 +469,7 @@ mod tests {
         let seen = diagram.messages().rfind(|message| message.end.is_some() && from <= message.sent);
         let arrived = seen.expect("a heartbeat comes every 50 ms").clone();
         let [a, b] = sheet.arrow(&arrived, from, diagram);
-        let spot = Spot { x: ((a.x + b.x) / 2.0) as i32, y: ((a.y + b.y) / 2.0) as i32 };
+        let spot = Pixel { x: ((a.x + b.x) / 2.0) as i32, y: ((a.y + b.y) / 2.0) as i32 };
         look(&mut page, space_time::Command::Hover(Some(spot)));
         let pointed = page.features.space_time.pointed.expect("an arrow is there");
         look(&mut page, space_time::Command::Press(spot));

@@ -4,8 +4,8 @@ use raft::Timer;
 
 use super::ring::translate;
 use crate::features::prelude::*;
-use crate::features::shared::pace::Pace;
-use crate::ui::point::{Point, px};
+use crate::features::shared::pace::SteadyPace;
+use crate::ui::point::{Vector, px};
 use crate::ui::{Movement, moving};
 
 /// The remaining part of a time.
@@ -33,7 +33,7 @@ impl Remaining {
     }
 
     /// The same, for the browser if time passes steadily.
-    pub(super) fn on(self, host: &Host, now: Time, pace: Option<Pace>) -> Left {
+    pub(super) fn on(self, host: &Host, now: Time, pace: Option<SteadyPace>) -> Left {
         let Some(pace) = pace else {
             return Left::Part(self.part());
         };
@@ -56,7 +56,7 @@ pub(super) fn timeout(world: &World, host: &Host) -> Option<Remaining> {
 
 /// The remaining part of a time, as an arc around a server that starts at the top. A browser can't shorten a line by itself,
 /// but it can turn one. So both halves of the arc turn, each until it has disappeared behind the edge of its own side.
-pub(super) fn arc(class: &'static str, at: Point, r: f64, left: Left, key: u8) -> Html {
+pub(super) fn arc(class: &'static str, at: Vector, r: f64, left: Left, key: u8) -> Html {
     // Each half starts a little before its side and ends before the other one. So no gap is seen between them, and nothing
     // of a half that has disappeared.
     let way = format!("M-.6 -{r}A{r} {r} 0 0 1 .6 {r}", r = px(r));

@@ -5,7 +5,7 @@ use sim::{Answer, Operation};
 
 use super::ring::{Ring, translate};
 use crate::features::prelude::*;
-use crate::ui::point::{Point, px};
+use crate::ui::point::{Vector, px};
 
 /// The latest request of each client, but only one for each server: there is no room for more.
 pub(super) fn draw_clients(operations: &Operations, ring: Ring) -> Html {
@@ -57,18 +57,18 @@ fn client(asked: &Asked, server: ServerId, ring: Ring) -> Html {
 }
 
 /// Half the size of a client.
-const HALF: Point = Point { x: 52.0, y: 21.0 };
+const HALF: Vector = Vector { x: 52.0, y: 21.0 };
 
 /// Where there is room for a client: beside its server, or else on the side away from the server's name.
-fn place(ring: Ring, server: ServerId) -> Point {
+fn place(ring: Ring, server: ServerId) -> Vector {
     let at = ring.place(server);
     let [left, _, width, _] = ring.view_box();
     let edge = left + width - HALF.x;
     let side = if at.x < -1.0 { -1.0 } else { 1.0 };
     let beside = at.x + side * (ring.body + 14.0 + HALF.x);
     if beside.abs() <= edge {
-        return Point { x: beside, y: at.y };
+        return Vector { x: beside, y: at.y };
     }
     let away = if ring.label_above(server) { 1.0 } else { -1.0 };
-    Point { x: at.x.clamp(-edge, edge), y: at.y + away * (ring.body + 14.0 + HALF.y) }
+    Vector { x: at.x.clamp(-edge, edge), y: at.y + away * (ring.body + 14.0 + HALF.y) }
 }

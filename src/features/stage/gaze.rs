@@ -7,7 +7,7 @@ use sim::{Flight, MessageId};
 use super::traffic::Traffic;
 use super::{State, Tool};
 use crate::features::prelude::*;
-use crate::features::shared::pace::Pace;
+use crate::features::shared::pace::SteadyPace;
 use crate::platform::keyboard;
 
 /// How far a message travels that will be lost, in thousandths of its path.
@@ -18,7 +18,7 @@ pub(super) const LOST_AFTER: u64 = 600;
 pub(crate) struct Gaze<'a> {
     /// What applies to all pictures: the time, and the open lesson.
     pub(crate) player: &'a Player,
-    pub(crate) pace: Option<Pace>,
+    pub(crate) pace: Option<SteadyPace>,
     pub(crate) reduced_motion: bool,
     pub(crate) selection: Option<Selected>,
     pub(crate) lit: &'a Lit,

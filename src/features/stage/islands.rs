@@ -7,13 +7,13 @@ use sim::{Host, Status, World};
 use yew::prelude::*;
 
 use super::gaze::pressed;
-use super::ring::{Ring, Way, translate};
+use super::ring::{Ring, Trajectory, translate};
 use crate::features::{Command, stage};
-use crate::ui::point::{Point, px};
+use crate::ui::point::{Vector, px};
 
 /// A group of servers that can only reach each other.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Group {
+pub(crate) struct Side {
     pub(crate) servers: ServerSet,
     /// The number of running voters in the group, and of all voters.
     votes: (u32, u32),
@@ -35,7 +35,7 @@ enum Standing {
 
 /// What can be seen of a group.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Seen {
+pub(super) enum Labels {
     /// Its servers, because the rest would answer a question.
     Servers,
     /// The number of voters as well.
@@ -45,11 +45,11 @@ pub(super) enum Seen {
 }
 
 /// The groups, if there are several.
-pub(crate) fn groups(world: &World) -> Vec<Group> {
+pub(crate) fn groups(world: &World) -> Vec<Side> {
     sides(world).into_iter().map(|servers| group(world, servers)).collect()
 }
 
-fn group(world: &World, servers: ServerSet) -> Group {
+fn group(world: &World, servers: ServerSet) -> Side {
     let hosts = || world.hosts().iter().filter(move |host| servers.contains(host.id()));
     let able = able(world, servers);
     let leads = hosts().find(|host| host.status() == Status::Leader);
@@ -61,10 +61,10 @@ fn group(world: &World, servers: ServerSet) -> Group {
         Some(leader) => Standing::LeadsInVain(leader.id()),
         None => Standing::NoLeader,
     };
-    Group { servers, votes: (able.intersection(voters).len(), voters.len()), standing }
+    Side { servers, votes: (able.intersection(voters).len(), voters.len()), standing }
 }
 
-impl Group {
+impl Side {
     /// The number of voters in the group: *2 of 5*.
     fn share(&self) -> String {
         let cut_off = if self.servers.len() == 1 { "cut off: " } else { "" };
@@ -81,12 +81,12 @@ impl Group {
     }
 
     /// A description of the group for screen readers, with what can be seen of it.
-    pub(super) fn label(&self, seen: Seen) -> String {
+    pub(super) fn label(&self, seen: Labels) -> String {
         let servers = crate::text::servers(self.servers);
         match seen {
-            Seen::Servers => format!("{servers} can reach each other"),
-            Seen::Share => format!("{servers}: {}", self.share()),
-            Seen::Everything => format!("{servers}: {}, {}", self.share(), self.standing()),
+            Labels::Servers => format!("{servers} can reach each other"),
+            Labels::Share => format!("{servers}: {}", self.share()),
+            Labels::Everything => format!("{servers}: {}, {}", self.share(), self.standing()),
         }
     }
 }
@@ -97,16 +97,16 @@ impl Group {
 /// islands allow.
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Island {
-    pub(super) discs: Vec<Point>,
-    pub(super) bands: Vec<Band>,
+    pub(super) discs: Vec<Vector>,
+    pub(super) bands: Vec<Bridge>,
     /// Whether the area between the bands belongs to it.
     pub(super) filled: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub(super) struct Band {
-    pub(super) from: Point,
-    pub(super) to: Point,
+pub(super) struct Bridge {
+    pub(super) from: Vector,
+    pub(super) to: Vector,
     pub(super) half_width: f64,
 }
 
@@ -115,30 +115,30 @@ pub(super) struct Band {
 pub(super) struct Tear {
     group: ServerSet,
     path: String,
-    heal: Point,
+    heal: Vector,
 }
 
-const ORIGIN: Point = Point { x: 0.0, y: 0.0 };
+const ORIGIN: Vector = Vector { x: 0.0, y: 0.0 };
 /// How far an island extends beyond its servers.
 const SHORE: f64 = 26.0;
 /// Half the width of a band that crosses another island.
 const PATH: f64 = 12.0;
 /// Half the width and height of a label or a button.
-const NAME: Point = Point { x: 46.0, y: 15.0 };
-const BUTTON: Point = Point { x: 31.0, y: 14.0 };
+const NAME: Vector = Vector { x: 46.0, y: 15.0 };
+const BUTTON: Vector = Vector { x: 31.0, y: 14.0 };
 /// The space around a server for the arc of its timer.
 const ARC: f64 = 10.0;
 
-pub(super) fn island(ring: Ring, group: ServerSet, groups: &[Group]) -> Island {
+pub(super) fn island(ring: Ring, group: ServerSet, groups: &[Side]) -> Island {
     let members: Vec<ServerId> = group.iter().collect();
-    let discs: Vec<Point> = members.iter().map(|server| ring.place(*server)).collect();
+    let discs: Vec<Vector> = members.iter().map(|server| ring.place(*server)).collect();
     let edges = if discs.len() == 2 { 1 } else { discs.len() };
     let is_alone = groups.iter().all(|other| other.servers == group || !cross(ring, group, other.servers));
     let band = |place: usize| {
         let (from, to) = (discs[place], discs[(place + 1) % discs.len()]);
         let half_width = half_width(ring, from, to, group);
         // Where islands cross, they are only connected by narrow bands.
-        Band { from, to, half_width: if is_alone { half_width } else { half_width.min(PATH) } }
+        Bridge { from, to, half_width: if is_alone { half_width } else { half_width.min(PATH) } }
     };
     let bands = if discs.len() < 2 { Vec::new() } else { (0..edges).map(band).collect() };
     let filled = 2 < discs.len() && is_alone;
@@ -146,7 +146,7 @@ pub(super) fn island(ring: Ring, group: ServerSet, groups: &[Group]) -> Island {
 }
 
 /// The largest width of a band that does not touch other servers.
-fn half_width(ring: Ring, from: Point, to: Point, group: ServerSet) -> f64 {
+fn half_width(ring: Ring, from: Vector, to: Vector, group: ServerSet) -> f64 {
     let others = ring.servers.difference(group);
     let room =
         others.iter().map(|other| ring.place(other).distance_to_line(from, to) - ring.body - SHORE - 4.0);
@@ -162,12 +162,12 @@ fn cross(ring: Ring, one: ServerSet, other: ServerSet) -> bool {
 }
 
 /// The positions of the labels, as close to the centre of each island as possible.
-pub(super) fn names(ring: Ring, groups: &[Group]) -> Vec<Point> {
-    let mut names: Vec<Point> = Vec::new();
+pub(super) fn names(ring: Ring, groups: &[Side]) -> Vec<Vector> {
+    let mut names: Vec<Vector> = Vec::new();
     for group in groups {
         let share = 1.0 / f64::from(group.servers.len());
         let middle = group.servers.iter().fold(ORIGIN, |sum, server| sum.plus(ring.place(server), share));
-        let is_free = |at: Point| {
+        let is_free = |at: Vector| {
             is_clear(ring, at, NAME) && names.iter().all(|other| are_apart(at, *other, NAME, NAME))
         };
         names.push(nearest(middle, is_free));
@@ -176,10 +176,10 @@ pub(super) fn names(ring: Ring, groups: &[Group]) -> Vec<Point> {
 }
 
 /// The free position closest to a point.
-fn nearest(to: Point, is_free: impl Fn(Point) -> bool) -> Point {
+fn nearest(to: Vector, is_free: impl Fn(Vector) -> bool) -> Vector {
     const STEP: f64 = 9.0;
     let offsets = || (-24..=24).map(|steps| f64::from(steps) * STEP);
-    let around = offsets().flat_map(|x| offsets().map(move |y| Point { x, y }));
+    let around = offsets().flat_map(|x| offsets().map(move |y| Vector { x, y }));
     let mut best = None;
     for at in [to].into_iter().chain(around) {
         let away = at.distance(to);
@@ -191,45 +191,45 @@ fn nearest(to: Point, is_free: impl Fn(Point) -> bool) -> Point {
 }
 
 /// Whether a rectangle of this size covers no server and no label.
-fn is_clear(ring: Ring, at: Point, half: Point) -> bool {
+fn is_clear(ring: Ring, at: Vector, half: Vector) -> bool {
     ring.servers.iter().all(|server| {
         let away = ring.place(server).minus(at);
-        let beyond = Point { x: (away.x.abs() - half.x).max(0.0), y: (away.y.abs() - half.y).max(0.0) };
+        let beyond = Vector { x: (away.x.abs() - half.x).max(0.0), y: (away.y.abs() - half.y).max(0.0) };
         let (label, label_half) = ring.label(server);
         ring.body + ARC <= beyond.distance(ORIGIN) && are_apart(at, label, half, label_half)
     })
 }
 
 /// Whether two rectangles of these sizes do not overlap.
-fn are_apart(one: Point, other: Point, half: Point, other_half: Point) -> bool {
+fn are_apart(one: Vector, other: Vector, half: Vector, other_half: Vector) -> bool {
     let away = one.minus(other);
     half.x + other_half.x <= away.x.abs() || half.y + other_half.y <= away.y.abs()
 }
 
 /// The labels and buttons of the islands: the centre of each, and half its size.
-pub(super) fn labels(ring: Ring, groups: &[Group]) -> Vec<(Point, Point)> {
+pub(super) fn labels(ring: Ring, groups: &[Side]) -> Vec<(Vector, Vector)> {
     let names = names(ring, groups).into_iter().map(|at| (at, NAME));
     names.chain(tears(ring, groups).into_iter().map(|tear| (tear.heal, BUTTON))).collect()
 }
 
 /// The position on a path that is closest to this part of it, in thousandths, and where an ✕ covers no
 /// label.
-pub(super) fn clear_of(labels: &[(Point, Point)], way: Way, thousandths: u64) -> Point {
-    const CROSS: Point = Point { x: 9.0, y: 9.0 };
-    let is_clear = |at: &Point| labels.iter().all(|(label, half)| are_apart(*at, *label, CROSS, *half));
+pub(super) fn clear_of(labels: &[(Vector, Vector)], way: Trajectory, thousandths: u64) -> Vector {
+    const CROSS: Vector = Vector { x: 9.0, y: 9.0 };
+    let is_clear = |at: &Vector| labels.iter().all(|(label, half)| are_apart(*at, *label, CROSS, *half));
     let around = (0..20).flat_map(|step| [thousandths.saturating_sub(step * 25), thousandths + step * 25]);
     let mut places = around.map(|place| way.at(place.min(1_000)));
     places.find(is_clear).unwrap_or(way.at(thousandths))
 }
 
 /// The gaps between the groups: one around each group except the largest, if its servers are neighbours.
-pub(super) fn tears(ring: Ring, groups: &[Group]) -> Vec<Tear> {
+pub(super) fn tears(ring: Ring, groups: &[Side]) -> Vec<Tear> {
     let Some(main) = groups.iter().max_by_key(|group| group.servers.len()) else {
         return Vec::new();
     };
     let others = groups.iter().filter(|group| group.servers != main.servers);
     let mut taken = names(ring, groups);
-    let tear = |group: &Group| {
+    let tear = |group: &Side| {
         let tear = tear(ring, group.servers, &taken)?;
         taken.push(tear.heal);
         Some(tear)
@@ -238,7 +238,7 @@ pub(super) fn tears(ring: Ring, groups: &[Group]) -> Vec<Tear> {
 }
 
 /// The gap around a group, with a free position for its button.
-fn tear(ring: Ring, group: ServerSet, taken: &[Point]) -> Option<Tear> {
+fn tear(ring: Ring, group: ServerSet, taken: &[Vector]) -> Option<Tear> {
     let all: Vec<ServerId> = ring.servers.iter().collect();
     let size = all.len();
     let member = |place: usize| group.contains(all[place % size]);
@@ -259,7 +259,7 @@ fn tear(ring: Ring, group: ServerSet, taken: &[Point]) -> Option<Tear> {
     let (inner, outer) = (before.dot(middle) + theirs, place(first).dot(middle) - own);
     let bend = ORIGIN.plus(middle, (inner + outer) / 2.0);
     // Through the gaps on both sides.
-    let gap = |one: Point, other: Point| {
+    let gap = |one: Vector, other: Vector| {
         let between = ORIGIN.plus(one, 0.5).plus(other, 0.5);
         let outward = if between.distance(ORIGIN) < 1.0 { one.turned() } else { between.unit() };
         (between, ORIGIN.plus(outward, place(0).distance(ORIGIN) + ring.body + 14.0))
@@ -270,7 +270,7 @@ fn tear(ring: Ring, group: ServerSet, taken: &[Point]) -> Option<Tear> {
     let [start, near, control, far, end_at] =
         [start, near, control, far, end].map(|point| format!("{} {}", px(point.x), px(point.y)));
     let path = format!("M{start}L{near}Q{control} {far}L{end_at}");
-    let is_free = |at: Point| {
+    let is_free = |at: Vector| {
         is_clear(ring, at, BUTTON) && taken.iter().all(|other| are_apart(at, *other, BUTTON, NAME))
     };
     Some(Tear { group, path, heal: nearest(bend, is_free) })
@@ -279,7 +279,7 @@ fn tear(ring: Ring, group: ServerSet, taken: &[Point]) -> Option<Tear> {
 // ── Drawing ──
 
 /// The islands, below everything else.
-pub(super) fn draw_islands((groups, seen, ring): &(Vec<Group>, Seen, Ring)) -> Html {
+pub(super) fn draw_islands((groups, seen, ring): &(Vec<Side>, Labels, Ring)) -> Html {
     html! {
         <g>
             for group in groups.iter() {
@@ -289,7 +289,7 @@ pub(super) fn draw_islands((groups, seen, ring): &(Vec<Group>, Seen, Ring)) -> H
     }
 }
 
-fn draw(group: &Group, seen: Seen, island: &Island, ring: Ring) -> Html {
+fn draw(group: &Side, seen: Labels, island: &Island, ring: Ring) -> Html {
     let class = if group.standing == Standing::Decides { "island decides" } else { "island" };
     html! {
         <g {class} role="img" aria-label={group.label(seen)} data-group={crate::text::servers(group.servers)}>
@@ -319,7 +319,7 @@ fn ground(class: &'static str, island: &Island, ring: Ring, more: f64) -> Html {
 }
 
 /// The gaps between the islands, and the labels. Beginners reconnect the network below the stage.
-pub(super) fn draw_tears((groups, ring, is_plain, on): &(Vec<Group>, Ring, bool, Callback<Command>)) -> Html {
+pub(super) fn draw_tears((groups, ring, is_plain, on): &(Vec<Side>, Ring, bool, Callback<Command>)) -> Html {
     html! {
         <g>
             for (group, name) in groups.iter().zip(names(*ring, groups)) {

@@ -11,7 +11,7 @@ use super::ring::Ring;
 use super::server::draw_server;
 use super::{server, shape};
 use crate::features::prelude::*;
-use crate::ui::point::{Point, px};
+use crate::ui::point::{Vector, px};
 
 /// The meaning of a symbol, and how to find it in a cluster.
 type Symbol = (&'static str, fn(&Player) -> Option<Html>);
@@ -84,7 +84,7 @@ fn draw_host(player: &Player, status: Status) -> Option<Html> {
         html! {
             <>
                 { draw_server(&(view, Callback::noop())) }
-                { left.map(|left| arc("deadline", Point { x: 0.0, y: 0.0 }, ring.body + 7.0, left, 0)) }
+                { left.map(|left| arc("deadline", Vector { x: 0.0, y: 0.0 }, ring.body + 7.0, left, 0)) }
             </>
         },
     ))

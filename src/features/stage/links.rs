@@ -5,11 +5,11 @@ use sim::{Host, Status, World};
 use yew::prelude::*;
 
 use super::gaze::{Gaze, pressed};
-use super::islands::Group;
-use super::ring::{Ring, Way, translate, turn};
+use super::islands::Side;
+use super::ring::{Ring, Trajectory, translate, turn};
 use crate::features::shared::dial;
 use crate::features::{Command, stage};
-use crate::ui::point::{Point, px};
+use crate::ui::point::{Vector, px};
 
 /// All links.
 #[derive(Clone, PartialEq, Default, Debug)]
@@ -48,7 +48,7 @@ struct WayView {
 }
 
 /// The links of a world.
-pub(super) fn view(world: &World, groups: &[Group], gaze: Gaze<'_>) -> LinksView {
+pub(super) fn view(world: &World, groups: &[Side], gaze: Gaze<'_>) -> LinksView {
     let hosts = world.hosts();
     let pairs = hosts.iter().enumerate().flat_map(|(i, a)| hosts[i + 1..].iter().map(move |b| (a, b)));
     let mut links: Vec<LinkView> = pairs.map(|(a, b)| link(world, groups, gaze, a, b)).collect();
@@ -64,7 +64,7 @@ pub(super) fn view(world: &World, groups: &[Group], gaze: Gaze<'_>) -> LinksView
     LinksView { links, everywhere, reachable: gaze.cuts(), is_plain: gaze.is_plain }
 }
 
-fn link(world: &World, groups: &[Group], gaze: Gaze<'_>, a: &Host, b: &Host) -> LinkView {
+fn link(world: &World, groups: &[Side], gaze: Gaze<'_>, a: &Host, b: &Host) -> LinkView {
     let ends = (a.id(), b.id());
     let runs = |host: &Host| host.status() != Status::Crashed;
     let together =
@@ -192,8 +192,10 @@ fn faults(link: &LinkView, ring: Ring) -> Html {
     let margin = ring.body + 14.0;
     let [forth, back] = &link.ways;
     let crosses = !link.parts && (forth.cut || back.cut);
-    let directions =
-        [(forth, Way::new(from, to, margin, margin)), (back, Way::new(to, from, margin, margin))];
+    let directions = [
+        (forth, Trajectory::new(from, to, margin, margin)),
+        (back, Trajectory::new(to, from, margin, margin)),
+    ];
     html! {
         <>
             if crosses && forth.cut && back.cut {
@@ -232,7 +234,7 @@ fn arrowed(faults: &str, to: ServerId) -> String {
 }
 
 /// An arrow for the direction that is cut, with an ✕ on it.
-fn one_way(way: Way) -> Html {
+fn one_way(way: Trajectory) -> Html {
     html! {
         <g class="one-way" transform={translate(way.at(400))}>
             <path transform={turn(way.heading)} d="M-30 0H26M18 -6L28 0L18 6" />
@@ -241,7 +243,7 @@ fn one_way(way: Way) -> Html {
     }
 }
 
-fn words(class: &'static str, at: Point, words: &str) -> Html {
+fn words(class: &'static str, at: Vector, words: &str) -> Html {
     let half = words.chars().count() as f64 * 3.3 + 8.0;
     html! {
         if !words.is_empty() {

@@ -7,14 +7,14 @@ use super::ring::{translate, turn};
 use super::shape;
 use crate::features::look;
 use crate::features::prelude::*;
-use crate::ui::point::{Point, px};
+use crate::ui::point::{Vector, px};
 
 /// A message in flight, except where it is.
 #[derive(Clone, PartialEq)]
 pub(super) struct MessageView {
     pub(super) id: MessageId,
     pub(super) flight: Flight,
-    pub(super) heading: Point,
+    pub(super) heading: Vector,
     pub(super) is_selected: bool,
     /// Whether a copy of the message is in flight, too.
     pub(super) is_twice: bool,
@@ -51,7 +51,7 @@ pub(super) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
             if *is_twice {
                 <text class="times" x={px(shape.half.0 + 3.0)} y={px(shape.half.1 + 7.0)}>{ "×2" }</text>
             }
-            { number.map(|number| badge(Point { x: 0.0, y: -shape.half.1 - 10.0 }, number)) }
+            { number.map(|number| badge(Vector { x: 0.0, y: -shape.half.1 - 10.0 }, number)) }
         </g>
     }
 }
@@ -67,6 +67,6 @@ fn label(flight: &Flight, is_twice: bool) -> String {
 }
 
 /// A number in the highlighted chain of causes.
-pub(super) fn badge(at: Point, number: u32) -> Html {
+pub(super) fn badge(at: Vector, number: u32) -> Html {
     html! { <g class="lit" transform={translate(at)}><circle r="10" /><text y="4.5">{ number }</text></g> }
 }

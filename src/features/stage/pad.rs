@@ -5,7 +5,7 @@ use web_sys::Element;
 use super::ring::Ring;
 use crate::features::prelude::*;
 use crate::features::stage;
-use crate::ui::point::{Point, px};
+use crate::ui::point::{Vector, px};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct PadProps {
@@ -16,7 +16,7 @@ pub(super) struct PadProps {
 /// The area that receives the lines: everything below servers and messages.
 #[component]
 pub(super) fn Pad(PadProps { ring, on }: &PadProps) -> Html {
-    let stroke = use_state(Vec::<Point>::new);
+    let stroke = use_state(Vec::<Vector>::new);
     let ring = *ring;
     let [left, top, width, height] = ring.pad();
     let [down, moved, up, cancelled] = [(); 4].map(|()| stroke.clone());
@@ -60,17 +60,17 @@ const STEP: f64 = 5.0;
 const LONGEST: usize = 1_000;
 
 /// The area, and the position of an event.
-fn place(event: &PointerEvent, ring: Ring) -> Option<(Element, Point)> {
+fn place(event: &PointerEvent, ring: Ring) -> Option<(Element, Vector)> {
     let pad: Element = event.target_dyn_into()?;
     let on_screen = pad.get_bounding_client_rect();
     let [left, top, width, height] = ring.pad();
     let x = left + (f64::from(event.client_x()) - on_screen.left()) * width / on_screen.width().max(1.0);
     let y = top + (f64::from(event.client_y()) - on_screen.top()) * height / on_screen.height().max(1.0);
-    Some((pad, Point { x, y }))
+    Some((pad, Vector { x, y }))
 }
 
 /// The action for a line. A click is meant for the link below it.
-fn meaning(stroke: &[Point], ring: Ring) -> Option<stage::Command> {
+fn meaning(stroke: &[Vector], ring: Ring) -> Option<stage::Command> {
     let at = *stroke.first()?;
     if stroke.len() == 1 {
         let reach =
@@ -89,7 +89,7 @@ const CLOSED: f64 = 70.0;
 
 /// The links that a line crosses an odd number of times. A loop around servers therefore cuts exactly the
 /// links between inside and outside.
-pub(super) fn crossed(stroke: &[Point], ring: Ring) -> Vec<(ServerId, ServerId)> {
+pub(super) fn crossed(stroke: &[Vector], ring: Ring) -> Vec<(ServerId, ServerId)> {
     let length: f64 = stroke.windows(2).map(|pair| pair[0].distance(pair[1])).sum();
     let (Some(first), Some(last)) = (stroke.first(), stroke.last()) else {
         return Vec::new();
@@ -98,7 +98,7 @@ pub(super) fn crossed(stroke: &[Point], ring: Ring) -> Vec<(ServerId, ServerId)>
     let closing = (gap <= CLOSED && 4.0 * gap < length).then_some([*last, *first]);
     let is_crossed = |&(one, other): &(ServerId, ServerId)| {
         let link = (ring.place(one), ring.place(other));
-        let cuts = |from: Point, to: Point| intersect(link, (from, to));
+        let cuts = |from: Vector, to: Vector| intersect(link, (from, to));
         let times = stroke.windows(2).filter(|pair| cuts(pair[0], pair[1])).count();
         let closes = closing.is_some_and(|[from, to]| cuts(from, to));
         (times + usize::from(closes)) % 2 == 1
@@ -113,8 +113,8 @@ fn pairs(servers: ServerSet) -> impl Iterator<Item = (ServerId, ServerId)> {
 
 /// Whether two lines cross. An end point on the other line belongs to only one side, so that no crossing
 /// counts twice.
-fn intersect((a, b): (Point, Point), (c, d): (Point, Point)) -> bool {
-    let is_right = |from: Point, to: Point, at: Point| 0.0 < to.minus(from).turned().dot(at.minus(from));
+fn intersect((a, b): (Vector, Vector), (c, d): (Vector, Vector)) -> bool {
+    let is_right = |from: Vector, to: Vector, at: Vector| 0.0 < to.minus(from).turned().dot(at.minus(from));
     is_right(a, b, c) != is_right(a, b, d) && is_right(c, d, a) != is_right(c, d, b)
 }
 
@@ -122,7 +122,7 @@ fn intersect((a, b): (Point, Point), (c, d): (Point, Point)) -> bool {
 mod tests {
     use super::*;
 
-    const ORIGIN: Point = Point { x: 0.0, y: 0.0 };
+    const ORIGIN: Vector = Vector { x: 0.0, y: 0.0 };
 
     fn ring(servers: u8) -> Ring {
         Ring::new(ServerSet::first(servers))
@@ -134,12 +134,12 @@ mod tests {
     }
 
     /// A stroke through these points, with points in between as a hand draws it.
-    fn drawn(corners: &[Point]) -> Vec<Point> {
-        let steps = |pair: &[Point]| {
+    fn drawn(corners: &[Vector]) -> Vec<Vector> {
+        let steps = |pair: &[Vector]| {
             let (from, way) = (pair[0], pair[1].minus(pair[0]));
             (0..20).map(move |step| from.plus(way, f64::from(step) / 20.0)).collect::<Vec<_>>()
         };
-        let mut stroke: Vec<Point> = corners.windows(2).flat_map(steps).collect();
+        let mut stroke: Vec<Vector> = corners.windows(2).flat_map(steps).collect();
         stroke.extend(corners.last());
         stroke
     }
@@ -151,7 +151,7 @@ mod tests {
             for server in ring.servers.iter() {
                 let (middle, r) = (ring.place(server), ring.body + 20.0);
                 let corners = [(1.0, 1.0), (-1.0, 1.0), (-1.0, -1.0), (1.0, -1.0), (1.0, 0.6)];
-                let corners = corners.map(|(x, y)| middle.plus(Point { x, y }, r));
+                let corners = corners.map(|(x, y)| middle.plus(Vector { x, y }, r));
                 let alone = [server].into_iter().collect();
                 // The loop is open at its end, as most hand-drawn ones are.
                 assert_eq!(crossed(&drawn(&corners), ring), between(ring, alone), "{server} of {servers}");
@@ -171,7 +171,7 @@ mod tests {
                     let gap = |one, other| ORIGIN.plus(ring.place(one), 0.8).plus(ring.place(other), 0.8);
                     let enters = gap(at(first + all.len() - 1), at(first));
                     let leaves = gap(at(first + count - 1), at(first + count));
-                    let stroke = drawn(&[enters, Point { x: 7.0, y: 5.0 }, leaves]);
+                    let stroke = drawn(&[enters, Vector { x: 7.0, y: 5.0 }, leaves]);
                     assert_eq!(crossed(&stroke, ring), between(ring, side), "{first} {count} of {servers}");
                 }
             }

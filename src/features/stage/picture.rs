@@ -6,18 +6,18 @@ use super::arc::{Left, Remaining, arc, timeout};
 use super::bar::tools;
 use super::clients::draw_clients;
 use super::gaze::{Gaze, LOST_AFTER, progress};
-use super::islands::{Group, Seen};
+use super::islands::{Labels, Side};
 use super::links::LinksView;
 use super::message::{MessageView, draw_message};
 use super::pad::Pad;
-use super::ring::{Ring, Way, translate};
+use super::ring::{Ring, Trajectory, translate};
 use super::server::ServerView;
 use super::traces::LossView;
 use super::{islands, links, plain, server, shape, traces};
 use crate::features::prelude::*;
-use crate::features::shared::pace::Pace;
+use crate::features::shared::pace::SteadyPace;
 use crate::features::shared::pane::{Backdrop, Drawing};
-use crate::ui::point::{Point, px};
+use crate::ui::point::{Vector, px};
 use crate::ui::{Movement, keyed, memo, moving};
 
 pub(crate) use super::bar::{Bar, bar};
@@ -27,11 +27,11 @@ pub(crate) use super::bar::{Bar, bar};
 pub(crate) struct Ground {
     ring: Ring,
     /// The sides of a partition, if there is one.
-    groups: Vec<Group>,
+    groups: Vec<Side>,
     links: LinksView,
     servers: Vec<ServerView>,
     /// What can be seen of these.
-    seen: Seen,
+    seen: Labels,
     /// Whether drawn lines cut links.
     cuts: bool,
     /// Whether beginners see it: only the servers react to clicks.
@@ -72,9 +72,9 @@ pub(crate) fn ground(world: &World, gaze: Gaze<'_>) -> Ground {
         links: links::view(world, &groups, gaze),
         servers: hosts.iter().map(|host| server::view(world, host, ring, gaze)).collect(),
         seen: match gaze.is_plain {
-            _ if gaze.player.waits_for_answer() => Seen::Servers,
-            true => Seen::Share,
-            false => Seen::Everything,
+            _ if gaze.player.waits_for_answer() => Labels::Servers,
+            true => Labels::Share,
+            false => Labels::Everything,
         },
         cuts: gaze.cuts(),
         is_plain: gaze.is_plain,
@@ -117,12 +117,19 @@ pub(crate) fn view_on(ground: Rc<Ground>, world: &World, gaze: Gaze<'_>) -> Pict
 /// Where a message is, or where it comes from if the browser moves it.
 #[derive(Clone, PartialEq)]
 pub(super) struct Course {
-    place: Point,
+    place: Vector,
     movement: Option<Movement>,
 }
 
 impl Course {
-    fn of(way: Way, id: MessageId, flight: &Flight, now: Time, gaze: Gaze<'_>, pace: Option<Pace>) -> Course {
+    fn of(
+        way: Trajectory,
+        id: MessageId,
+        flight: &Flight,
+        now: Time,
+        gaze: Gaze<'_>,
+        pace: Option<SteadyPace>,
+    ) -> Course {
         let stands = flight.waits || flight.held.is_some() || gaze.reduced_motion;
         let Some(pace) = pace.filter(|_| !stands) else {
             return Course { place: way.at(progress(now, gaze, id, flight)), movement: None };
@@ -144,7 +151,12 @@ impl Course {
 const LONGEST_ROW: usize = 4;
 
 /// The visible messages: all of them, or at high speeds only those that do not move.
-fn messages(world: &World, ring: Ring, gaze: Gaze<'_>, pace: Option<Pace>) -> Vec<(MessageView, Course)> {
+fn messages(
+    world: &World,
+    ring: Ring,
+    gaze: Gaze<'_>,
+    pace: Option<SteadyPace>,
+) -> Vec<(MessageView, Course)> {
     let stands = |id, flight: &Flight| {
         flight.held.is_some() || flight.waits || gaze.selection == Some(Selected::Message(id))
     };

@@ -13,7 +13,7 @@ use crate::ui::point::px;
 
 /// A value in the log of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Value {
+pub(crate) struct StoredValue {
     /// As in *x=7*.
     pub(crate) text: String,
     term: Term,
@@ -21,7 +21,7 @@ pub(crate) struct Value {
     safe: Option<bool>,
 }
 
-impl Value {
+impl StoredValue {
     /// Its classes: colour by term, and solid if it is safe.
     pub(crate) fn class(&self) -> Classes {
         classes!("value", term_class(self.term), committed_class(self.safe))
@@ -33,13 +33,13 @@ const SHOWN: usize = 2;
 
 /// The values in the log of a server, oldest first, without those that were replaced for good. A value is safe when more
 /// than half of the servers have stored it; crashed ones keep it.
-pub(crate) fn values(world: &World, host: &Host, hides_commits: bool) -> Vec<Value> {
+pub(crate) fn values(world: &World, host: &Host, hides_commits: bool) -> Vec<StoredValue> {
     let has = |host: &Host, entry: &Entry| host.log().term_at(entry.index) == Some(entry.term);
     let is_safe = |entry: &Entry| {
         let holders = world.hosts().iter().filter(|host| has(host, entry)).count();
         world.hosts().len() < 2 * holders
     };
-    let mut values: Vec<(Key, Value)> = Vec::new();
+    let mut values: Vec<(Key, StoredValue)> = Vec::new();
     for entry in host.log().iter() {
         let Command::Client(command) = &entry.command else {
             continue;
@@ -55,7 +55,7 @@ pub(crate) fn values(world: &World, host: &Host, hides_commits: bool) -> Vec<Val
         if safe == Some(true) && matches!(operation, Operation::Set { .. }) {
             values.retain(|(key, _)| *key != operation.key());
         }
-        values.push((operation.key(), Value { text, term: entry.term, safe }));
+        values.push((operation.key(), StoredValue { text, term: entry.term, safe }));
     }
     values.into_iter().map(|(_, value)| value).collect()
 }
@@ -67,14 +67,19 @@ pub(super) fn timers(world: &World) -> impl Iterator<Item = (&Host, Remaining)> 
 }
 
 /// A description of the server for screen readers.
-pub(super) fn label(server: ServerId, status: Status, values: &[Value], touch: Option<&Touch>) -> String {
+pub(super) fn label(
+    server: ServerId,
+    status: Status,
+    values: &[StoredValue],
+    touch: Option<&Touch>,
+) -> String {
     let role = match status {
         Status::Leader => ", leader",
         Status::Candidate => ", asks for votes",
         Status::Crashed => ", crashed",
         Status::Follower => "",
     };
-    let told = |value: &Value| match value.safe {
+    let told = |value: &StoredValue| match value.safe {
         Some(false) => format!("{} (not safe yet)", value.text),
         _ => value.text.clone(),
     };
@@ -105,7 +110,7 @@ pub(crate) fn drawn(player: &Player) -> String {
 }
 
 /// The name of the server, in its disc below a sign if it has one, and its latest values above or below it.
-pub(super) fn name(server: ServerId, has_sign: bool, values: &[Value], ring: Ring) -> Html {
+pub(super) fn name(server: ServerId, has_sign: bool, values: &[StoredValue], ring: Ring) -> Html {
     const LETTER: f64 = 9.6;
     const GAP: f64 = 5.0;
     let shown = &values[values.len().saturating_sub(SHOWN)..];
@@ -113,7 +118,7 @@ pub(super) fn name(server: ServerId, has_sign: bool, values: &[Value], ring: Rin
     let all = shown.iter().map(|value| width(&value.text) + GAP).sum::<f64>() - GAP;
     let y = if ring.label_above(server) { -ring.body - 35.0 } else { ring.body + 35.0 };
     let mut left = -all / 2.0;
-    let cell = |value: &Value| {
+    let cell = |value: &StoredValue| {
         let (at, width) = (left, width(&value.text));
         left += width + GAP;
         html! {

@@ -3,7 +3,7 @@
 use raft::{ServerId, ServerSet};
 
 use crate::text::thousandths;
-use crate::ui::point::{Point, px};
+use crate::ui::point::{Vector, px};
 
 /// Cosine and sine of the angle between neighbours on a ring of 1 to 9.
 ///
@@ -48,13 +48,13 @@ impl Ring {
     }
 
     /// The position of a server.
-    pub(crate) fn place(self, server: ServerId) -> Point {
+    pub(crate) fn place(self, server: ServerId) -> Vector {
         let (cos, sin) = TURNS[(self.servers.len().clamp(1, 9) - 1) as usize];
-        let mut unit = Point { x: 0.0, y: -1.0 };
+        let mut unit = Vector { x: 0.0, y: -1.0 };
         for _ in self.servers.iter().take_while(|other| *other < server) {
-            unit = Point { x: unit.x * cos - unit.y * sin, y: unit.x * sin + unit.y * cos };
+            unit = Vector { x: unit.x * cos - unit.y * sin, y: unit.x * sin + unit.y * cos };
         }
-        Point { x: self.radius * unit.x, y: self.radius * unit.y }
+        Vector { x: self.radius * unit.x, y: self.radius * unit.y }
     }
 
     /// Whether the label of a server is above it, away from the centre.
@@ -63,17 +63,17 @@ impl Ring {
     }
 
     /// The centre of a server's label, with half its width and height.
-    pub(super) fn label(self, server: ServerId) -> (Point, Point) {
+    pub(super) fn label(self, server: ServerId) -> (Vector, Vector) {
         let away = if self.label_above(server) { -self.body - 33.0 } else { self.body + 33.0 };
-        (self.place(server).plus(Point { x: 0.0, y: away }, 1.0), Point { x: 50.0, y: 17.0 })
+        (self.place(server).plus(Vector { x: 0.0, y: away }, 1.0), Vector { x: 50.0, y: 17.0 })
     }
 
     /// Where messages between clients and this server start and end: beside it, because its label is above
     /// or below.
-    pub(crate) fn client(self, server: ServerId) -> Point {
+    pub(crate) fn client(self, server: ServerId) -> Vector {
         let place = self.place(server);
         let side = if place.x < -1.0 { -1.0 } else { 1.0 };
-        place.plus(Point { x: side, y: 0.0 }, self.body + 92.0)
+        place.plus(Vector { x: side, y: 0.0 }, self.body + 92.0)
     }
 
     /// The visible area: left, top, width, height.
@@ -100,26 +100,26 @@ impl Ring {
 
 /// The path of a message between two points.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) struct Way {
-    pub(super) start: Point,
-    pub(super) end: Point,
+pub(crate) struct Trajectory {
+    pub(super) start: Vector,
+    pub(super) end: Vector,
     /// The direction as a unit vector.
-    pub(crate) heading: Point,
+    pub(crate) heading: Vector,
 }
 
-impl Way {
+impl Trajectory {
     /// The path between two points, shortened at both ends, and a little to the right so that messages in
     /// both directions can pass.
-    pub(crate) fn new(from: Point, to: Point, leave_from: f64, leave_to: f64) -> Way {
+    pub(crate) fn new(from: Vector, to: Vector, leave_from: f64, leave_to: f64) -> Trajectory {
         let heading = to.minus(from).unit();
         let aside = heading.turned();
         let start = from.plus(heading, leave_from).plus(aside, ASIDE);
         let end = to.plus(heading, -leave_to).plus(aside, ASIDE);
-        Way { start, end, heading }
+        Trajectory { start, end, heading }
     }
 
     /// The point after this part of the path, in thousandths.
-    pub(crate) fn at(self, thousandths: u64) -> Point {
+    pub(crate) fn at(self, thousandths: u64) -> Vector {
         self.start.plus(self.end.minus(self.start), thousandths as f64 / 1_000.0)
     }
 }
@@ -127,12 +127,12 @@ impl Way {
 const ASIDE: f64 = 11.0;
 
 /// Moves a drawing from the origin to a point.
-pub(crate) fn translate(point: Point) -> String {
+pub(crate) fn translate(point: Vector) -> String {
     format!("translate({} {})", px(point.x), px(point.y))
 }
 
 /// Turns a drawing that points to the right towards a direction of length 1.
-pub(crate) fn turn(heading: Point) -> String {
+pub(crate) fn turn(heading: Vector) -> String {
     let (cos, sin) = (thousandths(heading.x), thousandths(heading.y));
     format!("matrix({cos} {sin} {} {cos} 0 0)", thousandths(-heading.y))
 }
@@ -145,7 +145,7 @@ mod tests {
         Ring::new(ServerSet::first(servers))
     }
 
-    fn distance(a: Point, b: Point) -> f64 {
+    fn distance(a: Vector, b: Vector) -> f64 {
         a.distance(b)
     }
 
@@ -153,7 +153,7 @@ mod tests {
     fn coordinates_have_one_decimal() {
         let texts = [0.0, 1.0, -0.04, -0.06, 12.34, -200.96].map(|value| px(value).to_string());
         assert_eq!(texts, ["0", "1", "0", "-0.1", "12.3", "-201"]);
-        assert_eq!(turn(Point { x: 0.0, y: -1.0 }), "matrix(0.000 -1.000 1.000 0.000 0 0)");
+        assert_eq!(turn(Vector { x: 0.0, y: -1.0 }), "matrix(0.000 -1.000 1.000 0.000 0 0)");
     }
 
     #[test]
@@ -205,9 +205,9 @@ mod tests {
 
     #[test]
     fn messages_in_opposite_directions_do_not_overlap() {
-        let (a, b) = (Point { x: 0.0, y: 0.0 }, Point { x: 100.0, y: 0.0 });
-        let there = Way::new(a, b, 40.0, 40.0).at(500);
-        let back = Way::new(b, a, 40.0, 40.0).at(500);
-        assert_eq!((there, back), (Point { x: 50.0, y: ASIDE }, Point { x: 50.0, y: -ASIDE }));
+        let (a, b) = (Vector { x: 0.0, y: 0.0 }, Vector { x: 100.0, y: 0.0 });
+        let there = Trajectory::new(a, b, 40.0, 40.0).at(500);
+        let back = Trajectory::new(b, a, 40.0, 40.0).at(500);
+        assert_eq!((there, back), (Vector { x: 50.0, y: ASIDE }, Vector { x: 50.0, y: -ASIDE }));
     }
 }

@@ -12,7 +12,7 @@ use super::ring::{Ring, translate};
 use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
-use crate::ui::point::{Point, px};
+use crate::ui::point::{Vector, px};
 
 /// A server, except what moves.
 #[derive(Clone, PartialEq)]
@@ -26,7 +26,7 @@ pub(super) struct ServerView {
     /// A description for screen readers.
     pub(super) label: AttrValue,
     class: Classes,
-    place: Point,
+    place: Vector,
     drawing: Html,
 }
 
@@ -240,7 +240,7 @@ pub(super) fn draw_server((view, on): &(ServerView, Callback<Command>)) -> Html 
 fn badge(numbers: &str, x: f64, ring: Ring) -> Html {
     let width = 14.0 + 8.0 * numbers.len() as f64;
     html! {
-        <g class="witness" transform={translate(Point { x, y: -ring.body * 0.75 })}>
+        <g class="witness" transform={translate(Vector { x, y: -ring.body * 0.75 })}>
             <rect x={px(-width / 2.0)} y="-11" width={px(width)} height="22" rx="11" />
             <text y="5">{ numbers }</text>
         </g>

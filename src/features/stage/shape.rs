@@ -5,10 +5,10 @@ use raft::{AppendEntries, AppendOutcome, Body, InstallOutcome};
 use sim::{Answer, Endpoint, Packet};
 use yew::prelude::*;
 
-use super::ring::{Ring, Way};
+use super::ring::{Ring, Trajectory};
 use crate::features::shared::classes::term_class;
 use crate::text;
-use crate::ui::point::{Point, px};
+use crate::ui::point::{Vector, px};
 
 /// The shape of a message.
 pub(super) struct Shape {
@@ -106,7 +106,7 @@ fn answered(answer: Answer) -> String {
 
 impl Shape {
     /// An arrowhead just outside the shape.
-    pub(super) fn arrow(&self, heading: Point) -> String {
+    pub(super) fn arrow(&self, heading: Vector) -> String {
         let (width, height) = self.half;
         let distance = (width / heading.x.abs().max(0.001)).min(height / heading.y.abs().max(0.001)) + 4.0;
         format!("M{} -5l9 5l-9 5z", px(distance))
@@ -114,7 +114,7 @@ impl Shape {
 }
 
 /// The path of a message, from edge to edge.
-pub(super) fn way(packet: &Packet, ring: Ring) -> Way {
+pub(super) fn way(packet: &Packet, ring: Ring) -> Trajectory {
     let half = match (packet.from(), packet.to()) {
         (Endpoint::Server(_), Endpoint::Server(_)) => 0.0,
         _ => of(packet).half.0,
@@ -123,23 +123,23 @@ pub(super) fn way(packet: &Packet, ring: Ring) -> Way {
 }
 
 /// The path between two ends, for something of this width.
-pub(super) fn between(from: Endpoint, to: Endpoint, ring: Ring, half: f64) -> Way {
+pub(super) fn between(from: Endpoint, to: Endpoint, ring: Ring, half: f64) -> Trajectory {
     let margin = ring.body + 14.0;
     let beside = ring.body + 10.0 + half;
     match (from, to) {
         (Endpoint::Server(from), Endpoint::Server(to)) => {
-            Way::new(ring.place(from), ring.place(to), margin, margin)
+            Trajectory::new(ring.place(from), ring.place(to), margin, margin)
         }
         (Endpoint::Server(server), Endpoint::Client(_)) => {
-            Way::new(ring.place(server), ring.client(server), beside, 0.0)
+            Trajectory::new(ring.place(server), ring.client(server), beside, 0.0)
         }
         (Endpoint::Client(_), Endpoint::Server(server)) => {
-            Way::new(ring.client(server), ring.place(server), 0.0, beside)
+            Trajectory::new(ring.client(server), ring.place(server), 0.0, beside)
         }
         // Clients do not send messages to each other.
         (Endpoint::Client(_), Endpoint::Client(_)) => {
-            let middle = Point { x: 0.0, y: 0.0 };
-            Way::new(middle, middle, 0.0, 0.0)
+            let middle = Vector { x: 0.0, y: 0.0 };
+            Trajectory::new(middle, middle, 0.0, 0.0)
         }
     }
 }

@@ -8,20 +8,20 @@ use player::Dropped;
 use sim::{Endpoint, EventKind, LossCause, MessageId, Packet};
 
 use super::gaze::{Gaze, LOST_AFTER, progress};
-use super::islands::Group;
+use super::islands::Side;
 use super::links::CROSS;
 use super::message::badge;
-use super::ring::{Ring, Way, translate};
+use super::ring::{Ring, Trajectory, translate};
 use super::traffic::Traffic;
 use super::{islands, shape};
 use crate::features::prelude::*;
-use crate::ui::point::{Point, draw_arrow, px};
+use crate::ui::point::{Vector, draw_arrow, px};
 
 /// An ✕ where a message was lost.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(super) struct LossView {
     pub(super) id: MessageId,
-    pub(super) at: Point,
+    pub(super) at: Vector,
     /// Its age, in tenths of the time that it is visible.
     pub(super) age: u64,
 }
@@ -30,7 +30,7 @@ pub(super) struct LossView {
 const FADE_US: u64 = 20_000;
 
 /// The messages that were lost recently, or by the latest step.
-pub(super) fn losses(world: &World, gaze: Gaze<'_>, ring: Ring, groups: &[Group]) -> Vec<LossView> {
+pub(super) fn losses(world: &World, gaze: Gaze<'_>, ring: Ring, groups: &[Side]) -> Vec<LossView> {
     let labels = LazyCell::new(|| islands::labels(ring, groups));
     let age = |at: raft::Time| world.now().since(at).as_micros();
     let is_fresh = |moment: sim::Moment| age(moment.at) < FADE_US || moment.events == world.events();
@@ -80,7 +80,7 @@ pub(super) fn flows(traffic: &Traffic, ring: Ring) -> String {
     ways.map(wedge).collect()
 }
 
-fn wedge(way: Way, breadth: u8) -> String {
+fn wedge(way: Trajectory, breadth: u8) -> String {
     let half = [0.0, 2.2, 4.0, 6.5, 9.0][usize::from(breadth).min(4)];
     let aside = way.heading.turned();
     let corners = [

@@ -8,7 +8,7 @@ use crate::features::{Command, help};
 fn single_key_shortcuts_stay_off_on_the_next_visit() {
     let mut first = page("");
     let out = update(&mut first, Command::Help(help::Command::Shortcuts));
-    let [Effect::Remember(habits)] = &out[..] else { panic!("{out:?}") };
+    let [SideEffect::Remember(habits)] = &out[..] else { panic!("{out:?}") };
     let mut next = page("");
     next.resume(habits);
     for page in [&first, &next] {
@@ -20,14 +20,14 @@ fn single_key_shortcuts_stay_off_on_the_next_visit() {
         }
     }
     let out = update(&mut next, Command::Help(help::Command::Shortcuts));
-    assert_eq!(out, [Effect::Remember(String::new())]);
+    assert_eq!(out, [SideEffect::Remember(String::new())]);
     assert!(next.key("3").is_some());
 }
 
 #[test]
 fn the_amount_of_announcements_is_remembered_too() {
     let out = update(&mut page(""), Command::Help(help::Command::Say(Say::Nothing)));
-    let [Effect::Remember(habits)] = &out[..] else { panic!("{out:?}") };
+    let [SideEffect::Remember(habits)] = &out[..] else { panic!("{out:?}") };
     let mut next = page("");
     next.resume(habits);
     assert_eq!(next.caption.say, Say::Nothing);

@@ -1,6 +1,6 @@
 //! Locked controls cannot be used in any way.
 
-use player::{FilePart, LOCKED, Order, Outcome, Source, Speed};
+use player::{FilePart, LOCKED, Order, SessionSource, Speed, StatementResult};
 use raft::{ClientId, Flaw, ServerId, Time};
 use sim::{BranchId, MessagePattern, Moment, Setting, SettingKind};
 
@@ -115,13 +115,13 @@ fn carry_out(page: &mut Page, statement: &str, is_author: bool) -> Result<Vec<St
     );
     frames(page, &mut out);
     let answer = |effect| match effect {
-        Effect::Answer(_, answer) => Some(answer),
+        SideEffect::Answer(_, answer) => Some(answer),
         _ => None,
     };
     out.into_iter().find_map(answer).expect("it is answered")
 }
 
-fn frames(page: &mut Page, out: &mut Vec<Effect>) {
+fn frames(page: &mut Page, out: &mut Vec<SideEffect>) {
     while page.is_under_way() || page.percent_opened().is_some() {
         page.update(Command::Time(time::Command::Pass(16_667)), out);
     }
@@ -148,7 +148,7 @@ fn is_refused(page: &mut Page, action: impl Into<Command>) -> bool {
     is_refused
 }
 
-fn type_into_console(page: &mut Page, line: &str) -> Outcome {
+fn type_into_console(page: &mut Page, line: &str) -> StatementResult {
     let cursor = line.len();
     page.update(Command::Console(console::Command::Type(line.to_owned(), cursor)), &mut Vec::new());
     page.update(Command::Console(console::Command::CloseWords), &mut Vec::new());
@@ -165,7 +165,7 @@ fn a_locked_statement_is_rejected_except_from_the_host_page() {
         let why = format!("{LOCKED}: “{}” is locked", ids[0]);
         assert_eq!(carry_out(&mut page, statement, false), Err(why.clone()), "{statement}: a message");
         let typed = type_into_console(&mut page, statement);
-        assert_eq!(typed, Outcome::Refused(why.clone()), "{statement}: typed");
+        assert_eq!(typed, StatementResult::Refused(why.clone()), "{statement}: typed");
         assert_eq!(seen(&page), before, "{statement}: nothing is done");
         assert_ne!(carry_out(&mut page, statement, true), Err(why.clone()), "{statement}: the author");
 
@@ -215,15 +215,15 @@ fn a_locked_action_is_rejected_in_links_files_reloads_and_scenarios() {
             continue;
         }
         let session = seen(&free);
-        for source in [Source::Link, Source::File, Source::Reload] {
+        for source in [SessionSource::Link, SessionSource::File, SessionSource::Reload] {
             let open = |source| match source {
-                Source::File => opening::Command::OpenFile(Ok(session.clone())),
+                SessionSource::File => opening::Command::OpenFile(Ok(session.clone())),
                 source => opening::Command::OpenText(source, Ok(session.clone())),
             };
             assert!(is_refused(&mut locked(ids), open(source)), "{statement}: {source:?}");
             assert!(!is_refused(&mut led("all"), open(source)), "{statement}: {source:?}, not locked");
         }
-        for source in [Source::Page, Source::Return] {
+        for source in [SessionSource::Page, SessionSource::Return] {
             let own = Command::Opening(opening::Command::OpenText(source, Ok(session.clone())));
             assert!(!is_refused(&mut locked(ids), own), "{statement}: {source:?}");
         }
@@ -350,7 +350,7 @@ fn lessons_and_the_host_page_may_use_locked_controls() {
     assert!(page.is_over() && page.run.failures().is_empty());
     // A session of a lesson can be opened even if its actions are locked.
     let session = seen(&page);
-    let open = Command::Opening(opening::Command::OpenText(Source::Link, Ok(session)));
+    let open = Command::Opening(opening::Command::OpenText(SessionSource::Link, Ok(session)));
     assert!(!is_refused(&mut led("-crash"), open));
 }
 

@@ -251,7 +251,7 @@ fn a_text_with_errors_is_not_run_and_not_lost() {
     );
     let mut out = Vec::new();
     page.update(Command::Scenarios(scenarios::Command::Run), &mut out);
-    assert_eq!(out, [Effect::Focus(Focus::Text { line: 3, from: 21, until: 21 })]);
+    assert_eq!(out, [SideEffect::Focus(Focus::Text { line: 3, from: 21, until: 21 })]);
     assert!(page.notices.list()[0].text.contains("line 3"));
     assert_eq!((page.world().digest(), &*page.features.scenarios.text(&page)), (digest, broken));
     act(&mut page, scenarios::Command::Type(broken.replace("crahs", "crash")));
@@ -573,7 +573,9 @@ fn a_code_has_the_first_answers_and_the_solution_of_the_reader() {
     check_accepted(&page, "solved");
     let mut out = Vec::new();
     page.update(Command::Scenarios(scenarios::Command::CopyCode), &mut out);
-    assert!(matches!(&out[..], [Effect::Copy(code)] if code.starts_with("raft1.basics-8-your-turn.4711.")));
+    assert!(
+        matches!(&out[..], [SideEffect::Copy(code)] if code.starts_with("raft1.basics-8-your-turn.4711."))
+    );
 }
 
 #[test]

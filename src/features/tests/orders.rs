@@ -1,4 +1,4 @@
-use player::{Order, Source};
+use player::{Order, SessionSource};
 
 use super::*;
 use crate::features::tests::{page, update};
@@ -8,9 +8,9 @@ type Answer = (u64, Result<Vec<String>, String>);
 
 const FRAME: Command = Command::Time(time::Command::Pass(16_667));
 
-fn answers(out: Vec<Effect>) -> Vec<Answer> {
+fn answers(out: Vec<SideEffect>) -> Vec<Answer> {
     let answer = |effect| match effect {
-        Effect::Answer(id, answer) => Some((id, answer)),
+        SideEffect::Answer(id, answer) => Some((id, answer)),
         _ => None,
     };
     out.into_iter().filter_map(answer).collect()
@@ -108,9 +108,9 @@ fn an_order_waits_for_jumps_and_links() {
     order(&mut page, 1, "wait 60s");
     frames(&mut page);
     let far = page.session().expect("it can be told");
-    update(&mut page, Command::Opening(opening::Command::OpenText(Source::Link, Ok(sent))));
+    update(&mut page, Command::Opening(opening::Command::OpenText(SessionSource::Link, Ok(sent))));
     frames(&mut page);
-    update(&mut page, Command::Opening(opening::Command::OpenText(Source::Link, Ok(far))));
+    update(&mut page, Command::Opening(opening::Command::OpenText(SessionSource::Link, Ok(far))));
     let mut told = order(&mut page, 2, "wait 1s\nexpect S1 is running");
     while page.is_moving() {
         told.extend(answers(update(&mut page, FRAME)));

@@ -4,7 +4,7 @@ use crate::features::{lesson, look, scenarios, time, world};
 
 const S2: ServerId = ServerId::new(2);
 
-fn show(page: &mut Page, scene: Scene) -> Vec<Effect> {
+fn show(page: &mut Page, scene: Scene) -> Vec<SideEffect> {
     update(page, Command::Look(look::Command::Show(scene)))
 }
 
@@ -52,7 +52,7 @@ fn the_next_visit_begins_where_the_last_one_ended() {
     let mut first = first_visit();
     for (scene, moves) in [(Scene::Simple, true), (Scene::Lessons, false), (Scene::Full, true)] {
         let out = show(&mut first, scene);
-        let Some(Effect::Remember(habits)) = out.first() else { panic!("{out:?}") };
+        let Some(SideEffect::Remember(habits)) = out.first() else { panic!("{out:?}") };
         let mut next = page("");
         next.resume(habits);
         next.welcome();

@@ -1,4 +1,4 @@
-use player::{FilePart, Source};
+use player::{FilePart, SessionSource};
 use sim::ServerAction;
 
 use super::*;
@@ -10,11 +10,11 @@ use crate::link::{Packing, SessionLink};
 
 const FRAME: Command = Command::Time(time::Command::Pass(16_667));
 
-fn open(page: &mut Page, source: Source, text: &str) {
+fn open(page: &mut Page, source: SessionSource, text: &str) {
     update(
         page,
         match source {
-            Source::File => opening::Command::OpenFile(Ok(text.to_owned())),
+            SessionSource::File => opening::Command::OpenFile(Ok(text.to_owned())),
             source => opening::Command::OpenText(source, Ok(text.to_owned())),
         },
     );
@@ -50,7 +50,7 @@ fn an_opened_session_shows_the_same_moment_and_panel() {
     let sent = played();
     let text = sent.session().expect("it can be told");
     let mut other = page("servers=3");
-    open(&mut other, Source::Link, &text);
+    open(&mut other, SessionSource::Link, &text);
     assert_eq!(place(&other), place(&sent));
     assert_eq!(
         (other.screen.tab, other.selection, other.speed()),
@@ -69,7 +69,7 @@ fn a_reload_continues_playback_without_a_notice() {
     let mut sent = played();
     update(&mut sent, Command::Time(time::Command::Play));
     let mut other = page("servers=3&paused");
-    open(&mut other, Source::Reload, &sent.session().expect("it can be told"));
+    open(&mut other, SessionSource::Reload, &sent.session().expect("it can be told"));
     assert_eq!(place(&other), place(&sent));
     assert!(other.is_playing() && other.notices.list().is_empty());
 }
@@ -98,23 +98,23 @@ fn a_session_from_an_older_version_opens_with_one_notice() {
     let digest = format!("{:016x}", sent.world().digest());
     let updated = changed(&text, &digest, "0123456789abcdef");
     check(
-        Source::Link,
+        SessionSource::Link,
         &updated,
         "Raft Playground has changed since this link was made, so this run may differ",
     );
     check(
-        Source::File,
+        SessionSource::File,
         &updated,
         "Raft Playground has changed since this file was saved, so this run may differ",
     );
     check(
-        Source::Reload,
+        SessionSource::Reload,
         &updated,
         "Raft Playground has changed since this page was last loaded, so this run may differ",
     );
     let twice = changed(&text, "crash    S2\n", "crash    S2\ncrash    S2\n");
     let mut other = page("");
-    open(&mut other, Source::Link, &twice);
+    open(&mut other, SessionSource::Link, &twice);
     let told = &other.notices.list().last().expect("it is said").text;
     assert!(told.contains("may differ. Skipped, because it no longer applies: crash S2 at "), "{told}");
 }
@@ -129,29 +129,39 @@ fn an_invalid_session_is_reported_and_changes_nothing() {
         let told = &page.notices.list().last().expect("it is said").text;
         assert!(told.starts_with(expected), "{told}");
     };
-    check(Source::Link, &text[..200], "Can't open this link: it is damaged");
-    check(Source::File, &text[..200], "Can't open this file: it is damaged");
-    check(Source::Link, "servers 3", "Can't open this link: it is not a Raft Playground session");
+    check(SessionSource::Link, &text[..200], "Can't open this link: it is damaged");
+    check(SessionSource::File, &text[..200], "Can't open this file: it is damaged");
+    check(SessionSource::Link, "servers 3", "Can't open this link: it is not a Raft Playground session");
     check(
-        Source::File,
+        SessionSource::File,
         "buy milk",
         "Can't open this file: the playground doesn't know what it is. You can open a scenario, ",
     );
     let mailed = format!("Hi, this is my session:\n{text}");
-    check(Source::File, &mailed, "Can't open this file: it is not a Raft Playground session: the first line");
-    check(Source::File, "\n# nothing\n", "Can't open this file: it is empty");
-    check(Source::Reload, "", "Can't open your session from before the reload: ");
-    update(&mut page, Command::Opening(opening::Command::OpenLink(Source::Link, "#r2z.AAAA".to_owned())));
+    check(
+        SessionSource::File,
+        &mailed,
+        "Can't open this file: it is not a Raft Playground session: the first line",
+    );
+    check(SessionSource::File, "\n# nothing\n", "Can't open this file: it is empty");
+    check(SessionSource::Reload, "", "Can't open your session from before the reload: ");
+    update(
+        &mut page,
+        Command::Opening(opening::Command::OpenLink(SessionSource::Link, "#r2z.AAAA".to_owned())),
+    );
     assert!(page.notices.list().last().expect("it is said").text.contains("its format is 2"));
     let notices = page.notices.list().len();
     assert_eq!(
-        update(&mut page, Command::Opening(opening::Command::OpenLink(Source::Link, "#main".to_owned()))),
+        update(
+            &mut page,
+            Command::Opening(opening::Command::OpenLink(SessionSource::Link, "#main".to_owned()))
+        ),
         []
     );
     assert_eq!(page.notices.list().len(), notices, "other fragments are ignored");
 }
 
-fn bring(page: &mut Page, name: &str, bytes: &[u8]) -> Vec<Effect> {
+fn bring(page: &mut Page, name: &str, bytes: &[u8]) -> Vec<SideEffect> {
     let (name, size, bytes) = (name.to_owned(), bytes.len() as u64, bytes.to_vec());
     update(page, Command::Opening(opening::Command::OpenPart(FilePart { name, size, from: 0, bytes })))
 }
@@ -169,7 +179,10 @@ fn a_scenario_with_errors_opens_in_the_editor_with_all_of_them() {
         let lines: Vec<u32> = page.features.scenarios.errors().iter().map(|error| error.line).collect();
         assert_eq!((&*page.features.scenarios.text(&page), lines), (text, vec![2, 4, 6]), "{name}");
         assert!(page.screen.is_open(Tab::Scenario) && page.scene == Scene::Full, "{name}");
-        assert!(matches!(out.last(), Some(Effect::Focus(Focus::Text { line: 2, .. }))), "{name}: {out:?}");
+        assert!(
+            matches!(out.last(), Some(SideEffect::Focus(Focus::Text { line: 2, .. }))),
+            "{name}: {out:?}"
+        );
         let told = &page.notices.list().last().expect("it is said").text;
         assert!(told.ends_with("did you mean “servers”? (the first of 3 errors)"), "{told}");
         assert_eq!(place(&page), before, "the cluster goes on");
@@ -212,7 +225,7 @@ fn other_files_are_answered_with_what_can_be_opened() {
 #[test]
 fn a_file_can_be_a_scenario() {
     let mut page = page("");
-    open(&mut page, Source::File, "title Three\nservers 3\nwait 1s\n");
+    open(&mut page, SessionSource::File, "title Three\nservers 3\nwait 1s\n");
     assert_eq!(page.world().hosts().len(), 3);
     assert!(page.notices.list().is_empty() && page.has_scenario());
 }
@@ -221,11 +234,11 @@ fn a_file_can_be_a_scenario() {
 fn playback_waits_until_a_link_is_open() {
     let (sent, mut page) = (played(), page("seed=1&speed=1"));
     let link = SessionLink { packing: Packing::Text, bytes: Vec::new() }.write();
-    update(&mut page, Command::Opening(opening::Command::OpenLink(Source::Link, link)));
+    update(&mut page, Command::Opening(opening::Command::OpenLink(SessionSource::Link, link)));
     let before = page.run.moment();
     update(&mut page, FRAME);
     assert_eq!((page.screen.is_unpacking, page.run.moment()), (true, before));
-    open(&mut page, Source::Link, &sent.session().expect("it can be told"));
+    open(&mut page, SessionSource::Link, &sent.session().expect("it can be told"));
     assert_eq!((page.screen.is_unpacking, place(&page)), (false, place(&sent)));
 }
 
@@ -252,7 +265,7 @@ fn playback_pauses_while_the_dialog_is_open() {
     update(&mut page, Command::Time(time::Command::Play));
     let text = page.session().expect("it can be told");
     let out = update(&mut page, Command::Share(share::Command::Open));
-    assert_eq!(out, [Effect::Pack(text.clone()), Effect::Focus(Focus::Dialog)]);
+    assert_eq!(out, [SideEffect::Pack(text.clone()), SideEffect::Focus(Focus::Dialog)]);
     assert!(!page.is_moving());
     update(&mut page, FRAME);
     assert_eq!(page.session(), Ok(text.clone()));
@@ -262,11 +275,11 @@ fn playback_pauses_while_the_dialog_is_open() {
     assert_eq!(update(&mut page, Command::Share(share::Command::CopyLink)), [], "it is too long");
     update(&mut page, Command::Share(share::Command::Packed("#r1z.A".to_owned())));
     let out = update(&mut page, Command::Share(share::Command::CopyLink));
-    assert_eq!(out, [Effect::Copy("#r1z.A".to_owned())]);
+    assert_eq!(out, [SideEffect::Copy("#r1z.A".to_owned())]);
     let out = update(&mut page, Command::Share(share::Command::SaveFile));
-    assert!(matches!(&out[..], [Effect::Save(file)] if file.text == text));
+    assert!(matches!(&out[..], [SideEffect::Save(file)] if file.text == text));
     let out = update(&mut page, Command::Share(share::Command::Close));
-    assert_eq!(out, [Effect::Focus(Focus::Back)]);
+    assert_eq!(out, [SideEffect::Focus(Focus::Back)]);
     assert!(page.is_moving(), "and goes on when it is closed");
 }
 

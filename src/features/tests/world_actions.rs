@@ -66,7 +66,7 @@ impl Situation {
     }
 
     fn why_not(&self, command: impl Into<Command>) -> Option<String> {
-        self.0.hall().offered(command).1.map(Refusal::sentence)
+        self.0.hall().offered(command).1.map(Unavailable::sentence)
     }
 
     fn world(&self) -> &World {

@@ -15,7 +15,7 @@ use crate::text::thousandths;
 use crate::ui::{memo, style, use_width};
 
 use label::Label;
-use rows::{Band, Row};
+use rows::{Band, TapeRow};
 
 pub(crate) use rows::Tape;
 
@@ -238,7 +238,7 @@ fn chances(tape: &Tape) -> Html {
 
 /// The other branches.
 fn lanes((tape, width, on): &(Rc<Tape>, u64, Callback<Command>)) -> Html {
-    let lane = |row: &Row| {
+    let lane = |row: &TapeRow| {
         html! {
             <div class="row lane" key={row.branch.0} data-branch={row.branch.0.to_string()}>
                 <Label branch={row.branch} name={row.name.clone()} is_shown={false} {on} />
@@ -260,7 +260,7 @@ fn lanes((tape, width, on): &(Rc<Tape>, u64, Callback<Command>)) -> Html {
 }
 
 /// A thin timeline, connected to the branch that it splits off from.
-fn lane(tape: &Tape, row: &Row, width: u64, on: &Callback<Command>) -> Html {
+fn lane(tape: &Tape, row: &TapeRow, width: u64, on: &Callback<Command>) -> Html {
     let (scale, branch) = (tape.scale, row.branch);
     let (from, end) = (scale.place(row.from), scale.place(row.end));
     let clip = format!("clip-path: inset(0 {}% 0 {}%)", thousandths(100.0 - end), thousandths(from));
@@ -280,7 +280,7 @@ fn lane(tape: &Tape, row: &Row, width: u64, on: &Callback<Command>) -> Html {
     }
 }
 
-fn bands(tape: &Tape, row: &Row, width: u64, clip: String) -> Html {
+fn bands(tape: &Tape, row: &TapeRow, width: u64, clip: String) -> Html {
     html! {
         <div class="bands" ~style={style(clip)}>
             for band in row.bands.iter() {

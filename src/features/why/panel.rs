@@ -29,19 +29,19 @@ struct Listed {
     told: Option<u64>,
     /// The number of the event in the caption, which is highlighted so that both agree.
     headline: Option<u64>,
-    items: Vec<Line>,
+    items: Vec<EventRow>,
 }
 
 /// An item of the feed, not yet in words.
 #[derive(Clone)]
-struct Line {
+struct EventRow {
     /// The run and the branch, within which numbers are unique.
     run: (u64, BranchId),
     item: Item,
 }
 
-impl PartialEq for Line {
-    fn eq(&self, other: &Line) -> bool {
+impl PartialEq for EventRow {
+    fn eq(&self, other: &EventRow) -> bool {
         self.run == other.run && self.item.number == other.item.number
     }
 }
@@ -54,12 +54,12 @@ const IN_SIGHT: usize = 12;
 /// The current content of the list.
 fn view(room: &Room<State>, extent: Extent) -> Rc<Listed> {
     let (run, filter) = ((room.runs, room.run.branch().id()), room.screen.filter);
-    let told = |item: &Item| Line { run, item: item.clone() };
+    let told = |item: &Item| EventRow { run, item: item.clone() };
     let items = room.run.feed().latest(filter.has_routine());
     let items = items.filter(|item| filter.admits(item) && has_words(item) && !room.is_unread(item));
     let most = if extent == Extent::Whole { MOST } else { IN_SIGHT };
-    let items: Vec<Line> = items.take(most).map(told).collect();
-    let is_headline = |line: &&Line| text::sentence(&line.item).as_ref() == room.headline();
+    let items: Vec<EventRow> = items.take(most).map(told).collect();
+    let is_headline = |line: &&EventRow| text::sentence(&line.item).as_ref() == room.headline();
     Rc::new(Listed {
         filter,
         drags: room.own.drags,
@@ -292,7 +292,7 @@ fn walk(event: KeyboardEvent) {
 
 #[derive(PartialEq)]
 struct EntryProps {
-    told: Line,
+    told: EventRow,
     /// Whether it is later than the current moment.
     is_later: bool,
     /// Whether its causes are open.

@@ -5,10 +5,10 @@ use web_sys::Element;
 
 use super::State;
 use super::slider::field;
-use super::timing::{Handle, Timing, Verdict};
+use super::timing::{Handle, Timing, TimingVerdict};
 use crate::features::prelude::*;
 use crate::features::shared::dial::{Dial, Ways, decades};
-use crate::features::shared::quantity::{Unit, Value};
+use crate::features::shared::quantity::{DialUnit, Value};
 use crate::features::world;
 use crate::text::thousandths;
 
@@ -104,42 +104,42 @@ struct Said {
     why: &'static str,
 }
 
-const fn said(verdict: Verdict) -> Said {
+const fn said(verdict: TimingVerdict) -> Said {
     match verdict {
-        Verdict::Steady => Said {
+        TimingVerdict::Steady => Said {
             class: "steady",
             sign: "✓",
             word: "steady",
             why: "An election timeout is at least ten broadcasts long, so a leader stays until it crashes.",
         },
-        Verdict::Tight => Said {
+        TimingVerdict::Tight => Said {
             class: "tight",
             sign: "!",
             word: "tight",
             why: "An election timeout should be at least ten broadcasts long. Votes may split, or heartbeats \
                  may arrive too late.",
         },
-        Verdict::OnlyThisOne => Said {
+        TimingVerdict::OnlyThisOne => Said {
             class: "tight",
             sign: "!",
             word: "no second leader",
             why: "The leader stays while its heartbeats arrive in time. If it crashes, messages or disks are too slow \
                  to elect another one that stays.",
         },
-        Verdict::Disturbed => Said {
+        TimingVerdict::Disturbed => Said {
             class: "cannot-hold",
             sign: "✕",
             word: "no stable leader",
             why: "A message from the leader to one server takes longer than its election timeout, so this server \
                  starts elections again and again. Pre-Vote prevents that.",
         },
-        Verdict::NoMajority => Said {
+        TimingVerdict::NoMajority => Said {
             class: "cannot-hold",
             sign: "✕",
             word: "no majority",
             why: "Too few voters run and reach each other, so no leader can be elected.",
         },
-        Verdict::CannotHold => Said {
+        TimingVerdict::CannotHold => Said {
             class: "cannot-hold",
             sign: "✕",
             word: "no stable leader",
@@ -189,7 +189,7 @@ fn band(row: usize, name: &str, length: Value) -> Html {
     html! {
         <g class={classes!("band", format!("row-{row}"))} aria-hidden="true">
             <rect x={percent(from)} y={y.to_string()} width={percent(to - from)} height={BAND.to_string()} />
-            <text x={percent(x)} y={(y - 6).to_string()} {class}>{ name }{ " " }<tspan>{ Unit::Time.write(length) }</tspan></text>
+            <text x={percent(x)} y={(y - 6).to_string()} {class}>{ name }{ " " }<tspan>{ DialUnit::Time.write(length) }</tspan></text>
         </g>
     }
 }
@@ -278,7 +278,7 @@ fn about(handle: Handle) -> (&'static str, &'static str, usize, [&'static str; 2
 
 /// The value of a handle and its effect, for screen readers.
 fn told(handle: Handle, timing: Timing) -> String {
-    let length = |micros| Unit::Time.write(Value::one(micros));
+    let length = |micros| DialUnit::Time.write(Value::one(micros));
     let parts = |travels, writes| format!(": {} each way and {} to write", length(travels), length(writes));
     let made_of = match handle {
         Handle::BroadcastMin => parts(timing.latency.min, timing.disk.min),

@@ -13,7 +13,7 @@ const OPTIONS: [SettingKind; 7] =
 
 /// The section.
 pub(super) fn options(hall: &Hall, on: &Callback<Command>) -> Html {
-    let is_locked = |command| hall.offered(command).1 == Some(Refusal::Locked);
+    let is_locked = |command| hall.offered(command).1 == Some(Unavailable::Locked);
     // Either all of them are locked or none.
     let are_locked = is_locked(world::Command::Switch(Setting::NoOp(true)));
     if are_locked && is_locked(world::Command::Complete) {
@@ -37,12 +37,12 @@ fn row(hall: &Hall, kind: SettingKind, on: &Callback<Command>) -> Html {
     let is_on = hall.world().setup().value(kind).is_some();
     let setting = kind.switched(!is_on);
     let (control, refusal) = hall.offered(world::Command::Switch(setting));
-    let about = refusal.map_or_else(|| format!("{sentence} · {source}"), Refusal::sentence);
+    let about = refusal.map_or_else(|| format!("{sentence} · {source}"), Unavailable::sentence);
     let words = html! { <><b>{ name }</b><small>{ about }</small></> };
     html! {
         <li data-option={name}>
             { switch(control, is_on, refusal, words, on) }
-            if refusal == Some(Refusal::World(Refused::TooLate)) {
+            if refusal == Some(Unavailable::World(Refused::TooLate)) {
                 { button(world::Command::StartWith(setting), None, on) }
             }
         </li>
@@ -57,7 +57,7 @@ mod tests {
     use crate::features::shared::options::Options;
     use crate::features::{Page, stage, time};
 
-    fn refusal(page: &Page, kind: SettingKind) -> Option<Refusal> {
+    fn refusal(page: &Page, kind: SettingKind) -> Option<Unavailable> {
         page.hall()
             .offered(world::Command::Switch(kind.switched(page.world().setup().value(kind).is_none())))
             .1
@@ -88,7 +88,7 @@ mod tests {
                 page.update(Command::Stage(stage::Command::Send), &mut Vec::new());
             }
         }
-        assert_eq!(refusal(&page, Sessions), Some(Refusal::World(Refused::TooLate)));
+        assert_eq!(refusal(&page, Sessions), Some(Unavailable::World(Refused::TooLate)));
         press(&mut page, world::Command::StartWith(Setting::Sessions(true)));
         assert!(page.world().setup().config.sessions && page.world().events() == 0);
         assert_eq!(page.seed(), 7);

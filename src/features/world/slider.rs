@@ -8,7 +8,7 @@ use crate::features::shared::dial::Dial;
 use crate::features::shared::room::Room;
 use crate::features::{Command, world};
 use crate::ui;
-use crate::ui::{Dialed, Entry, Slider};
+use crate::ui::{Dialed, InputView, Slider};
 
 /// A slider and an input, with an id, a name, and what the setting applies to. The accessible name includes that: *loss, all
 /// links*.
@@ -26,12 +26,12 @@ pub(super) fn field(room: &Room<State>, dial: Dial, words: [&str; 3], on: &Callb
     ui::entry(&entry(room, dial, words), &dialed(room, dial, on))
 }
 
-fn entry(room: &Room<State>, dial: Dial, [id, name, of]: [&str; 3]) -> Entry {
+fn entry(room: &Room<State>, dial: Dial, [id, name, of]: [&str; 3]) -> InputView {
     let varies = if dial.read(room.world()).differs { " · varies" } else { "" };
     let name = format!("{name}{varies}");
     let label = if of.is_empty() { name.clone() } else { format!("{name}, {of}") };
     let error = room.own.typed.wrong(dial).map(str::to_owned);
-    Entry { id: id.to_owned(), name, label, text: room.own.typed.value_of(dial, room), error }
+    InputView { id: id.to_owned(), name, label, text: room.own.typed.value_of(dial, room), error }
 }
 
 fn dialed(player: &Player, dial: Dial, on: &Callback<Command>) -> Callback<Dialed> {

@@ -12,10 +12,10 @@ use crate::servers::VERBS;
 use crate::{Instruction, MemberChange, Party, Pick, Route, Selection, Servers, names};
 
 /// Reads what follows a verb.
-type Read = fn(&mut Words<'_>) -> Parsed<Instruction>;
+type ReadRest = fn(&mut Words<'_>) -> Parsed<Instruction>;
 
 /// The instructions that need more than servers. The others are in [`VERBS`].
-static OTHERS: &[(&str, Read)] = &[
+static OTHERS: &[(&str, ReadRest)] = &[
     ("option", |words| words.setting(Words::option)),
     ("flaw", |words| words.setting(Words::flaw)),
     ("disk", |words| words.on_servers("disk", |words| words.span().map(ServerAction::SetDiskLatency))),

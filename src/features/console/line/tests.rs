@@ -11,7 +11,7 @@ fn page() -> Page {
     Page::new(&options, 8, Vec::new())
 }
 
-fn update(page: &mut Page, action: console::Command) -> Vec<Effect> {
+fn update(page: &mut Page, action: console::Command) -> Vec<SideEffect> {
     let mut out = Vec::new();
     page.update(action, &mut out);
     out
@@ -22,7 +22,7 @@ fn write(page: &mut Page, line: &str) {
 }
 
 /// Types a line and runs it to its end.
-fn say(page: &mut Page, line: &str) -> Outcome {
+fn say(page: &mut Page, line: &str) -> StatementResult {
     write(page, line);
     update(page, console::Command::CloseWords);
     update(page, console::Command::Enter);
@@ -35,7 +35,7 @@ fn say(page: &mut Page, line: &str) -> Outcome {
 #[track_caller]
 fn done(page: &mut Page, line: &str) -> String {
     match say(page, line) {
-        Outcome::Done(said) => said.join("\n"),
+        StatementResult::Done(said) => said.join("\n"),
         outcome => panic!("{line}: {outcome:?}"),
     }
 }
@@ -43,7 +43,7 @@ fn done(page: &mut Page, line: &str) -> String {
 #[track_caller]
 fn refused(page: &mut Page, line: &str) -> String {
     match say(page, line) {
-        Outcome::Refused(why) => why,
+        StatementResult::Refused(why) => why,
         outcome => panic!("{line}: {outcome:?}"),
     }
 }
@@ -90,14 +90,16 @@ fn scenario_only_statements_are_explained() {
 #[test]
 fn an_error_is_marked_and_the_line_can_be_corrected() {
     let mut page = page();
-    let Outcome::Wrong(from, to, why) = say(&mut page, "crahs S1") else { panic!("it is wrong") };
+    let StatementResult::Wrong(from, to, why) = say(&mut page, "crahs S1") else { panic!("it is wrong") };
     assert_eq!((from, to), (0, 5));
     assert!(why.contains("did you mean “crash”?"), "{why}");
     assert_eq!(page.features.console.line.text(), "crahs S1");
-    let Outcome::Wrong(from, to, why) = say(&mut page, "request sét x") else { panic!("it is wrong") };
+    let StatementResult::Wrong(from, to, why) = say(&mut page, "request sét x") else {
+        panic!("it is wrong")
+    };
     assert_eq!(&"request sét x"[from..to], "sét");
     assert!(why.contains("set, add, cas, get"), "{why}");
-    let Outcome::Wrong(from, to, _) = say(&mut page, "crash") else { panic!("it is wrong") };
+    let StatementResult::Wrong(from, to, _) = say(&mut page, "crash") else { panic!("it is wrong") };
     assert_eq!((from, to), (5, 5), "at the end of the line");
     assert_eq!(page.world().events(), 0);
 }
@@ -112,7 +114,7 @@ fn a_suggestion_is_offered_selected_and_inserted() {
     );
     let effects = update(&mut page, console::Command::Accept);
     assert_eq!(page.features.console.line.text(), "crash ");
-    assert_eq!(effects, [Effect::Focus(Focus::Console(6))]);
+    assert_eq!(effects, [SideEffect::Focus(Focus::Console(6))]);
     assert_eq!(page.features.console.line.chosen(), None, "nothing is chosen before anything is written");
     update(&mut page, console::Command::Down);
     update(&mut page, console::Command::Down);
@@ -120,7 +122,10 @@ fn a_suggestion_is_offered_selected_and_inserted() {
     update(&mut page, console::Command::Enter);
     assert_eq!(page.features.console.line.text(), "crash S2 ", "who has gone to a word writes it by Enter");
     update(&mut page, console::Command::Enter);
-    assert!(matches!(&page.features.console.line.answers().next_back().unwrap().outcome, Outcome::Done(_)));
+    assert!(matches!(
+        &page.features.console.line.answers().next_back().unwrap().outcome,
+        StatementResult::Done(_)
+    ));
     write(&mut page, "cra");
     update(&mut page, console::Command::CloseWords);
     assert_eq!((page.features.console.line.words().len(), page.features.console.line.chosen()), (0, None));
@@ -128,7 +133,7 @@ fn a_suggestion_is_offered_selected_and_inserted() {
     let effects = update(&mut page, console::Command::Accept);
     assert_eq!(
         (page.features.console.line.text(), effects),
-        ("crash S1", vec![Effect::Focus(Focus::Console(6))])
+        ("crash S1", vec![SideEffect::Focus(Focus::Console(6))])
     );
 }
 
@@ -159,10 +164,11 @@ fn a_long_wait_takes_several_frames_and_can_be_canceled() {
     write(&mut page, "wait 600s");
     update(&mut page, console::Command::Enter);
     assert!(page.is_under_way() && page.is_moving());
-    assert_eq!(page.features.console.line.answers().next_back().unwrap().outcome, Outcome::UnderWay);
+    assert_eq!(page.features.console.line.answers().next_back().unwrap().outcome, StatementResult::UnderWay);
     page.update(Command::Look(look::Command::Close), &mut Vec::new());
     assert!(!page.is_under_way());
-    let Outcome::Refused(why) = &page.features.console.line.answers().next_back().unwrap().outcome else {
+    let StatementResult::Refused(why) = &page.features.console.line.answers().next_back().unwrap().outcome
+    else {
         panic!()
     };
     assert!(why.starts_with("Canceled at "), "{why}");
@@ -310,16 +316,16 @@ fn a_thousand_random_lines_all_get_an_answer() {
         }
         assert_eq!(page.features.console.line.answered, told + 1, "{line}");
         match &page.features.console.line.answers().next_back().unwrap().outcome {
-            Outcome::UnderWay => panic!("{line}: nothing came of it"),
-            Outcome::Done(said) => {
+            StatementResult::UnderWay => panic!("{line}: nothing came of it"),
+            StatementResult::Done(said) => {
                 assert!(said.iter().all(|said| !said.is_empty()), "{line}");
                 seen[0] += 1;
             }
-            Outcome::Refused(why) => {
+            StatementResult::Refused(why) => {
                 assert!(!why.is_empty(), "{line}");
                 seen[1] += 1;
             }
-            Outcome::Wrong(from, to, why) => {
+            StatementResult::Wrong(from, to, why) => {
                 assert!(!why.is_empty() && from <= to, "{line}");
                 seen[2] += 1;
             }

@@ -3,7 +3,7 @@ use proptest::prelude::*;
 use super::*;
 use crate::features::shared::options::Options;
 
-fn snippet(way: Way) -> Snippet {
+fn snippet(way: Reproduction) -> Snippet {
     Snippet {
         page: "https://raft.example/play/".to_owned(),
         title: "A \"first\" [election] <of> S1 & S2, at 2.4 s".to_owned(),
@@ -15,7 +15,10 @@ fn snippet(way: Way) -> Snippet {
 
 #[test]
 fn each_format_looks_like_handwritten_code() {
-    let way = Way::Settings(vec![("scenario", "election-first".to_owned()), ("start", "line 12".to_owned())]);
+    let way = Reproduction::Settings(vec![
+        ("scenario", "election-first".to_owned()),
+        ("start", "line 12".to_owned()),
+    ]);
     let snippet = snippet(way);
     let check = |form, expected: &str| assert_eq!(snippet.write(form), expected);
     let query = "scenario=election-first&start=line+12&panels=why+transport&autoplay";
@@ -50,7 +53,8 @@ fn each_format_looks_like_handwritten_code() {
 #[test]
 fn a_text_is_part_of_the_tag_and_other_formats_use_a_link() {
     let text = "title Mine\nsay \"a < b\"\n".to_owned();
-    let way = Way::Text { text, settings: vec![("start", "1s".to_owned())], link: "r1z.AAAA".to_owned() };
+    let way =
+        Reproduction::Text { text, settings: vec![("start", "1s".to_owned())], link: "r1z.AAAA".to_owned() };
     let snippet = snippet(way);
     let tag = snippet.write(Form::Tag);
     assert!(tag.contains("<script type=\"text/raft\">\ntitle Mine\nsay \"a < b\"\n</script>\n"), "{tag}");
@@ -69,7 +73,7 @@ fn a_text_that_would_end_its_script_does_not_fit() {
 
 #[test]
 fn the_full_width_is_a_hundred_percent() {
-    let mut snippet = snippet(Way::Link("r1z.A".to_owned()));
+    let mut snippet = snippet(Reproduction::Link("r1z.A".to_owned()));
     snippet.size.width = None;
     assert_eq!(snippet.style(), "width:100%;max-width:100%;height:420px");
     assert!(snippet.write(Form::Frame).contains(" width=\"100%\" height=\"420\""));
@@ -159,8 +163,8 @@ proptest! {
     ) {
         let link = link.map(|digits| ("link", format!("r1z.{digits}")));
         let way = match link.clone() {
-            Some((_, link)) => Way::Link(link),
-            None => Way::Settings(more.clone()),
+            Some((_, link)) => Reproduction::Link(link),
+            None => Reproduction::Settings(more.clone()),
         };
         let first = link.map_or(more, |link| vec![link]);
         let all = first.iter().chain(&settings).map(|(name, value)| (*name, &**value));
@@ -180,7 +184,7 @@ proptest! {
     fn all_values_survive_html_and_addresses(value in any::<String>()) {
         prop_assume!(!value.is_empty());
         let settings = vec![("scenario", value.clone())];
-        let snippet = Snippet { settings, ..snippet(Way::Settings(Vec::new())) };
+        let snippet = Snippet { settings, ..snippet(Reproduction::Settings(Vec::new())) };
         for form in Form::ALL {
             let found = read_again(form, &snippet.write(form));
             let mut expected = String::from("scenario=");

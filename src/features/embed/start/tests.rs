@@ -1,5 +1,5 @@
 use super::*;
-use crate::features::embed::wish::{PANELS, Wish};
+use crate::features::embed::wish::{EmbedWish, PANELS};
 use crate::features::shared::options::Theme;
 use crate::features::tests::{page, update};
 use crate::features::{Command, Page, embed, notices, share, time};
@@ -7,11 +7,11 @@ use crate::features::{Command, Page, embed, notices, share, time};
 const S1: raft::ServerId = raft::ServerId::new(1);
 const FRAME: Command = Command::Time(time::Command::Pass(16_667));
 
-fn embed(page: &mut Page, action: impl Into<crate::features::Command>) -> Vec<Effect> {
+fn embed(page: &mut Page, action: impl Into<crate::features::Command>) -> Vec<SideEffect> {
     update(page, action)
 }
 
-fn wish(page: &mut Page, change: impl Fn(&mut Wish)) -> Vec<Effect> {
+fn wish(page: &mut Page, change: impl Fn(&mut EmbedWish)) -> Vec<SideEffect> {
     let mut wish = page.features.embed.wish.clone();
     change(&mut wish);
     embed(page, embed::Command::Wish(Box::new(wish)))
@@ -32,7 +32,7 @@ fn step_to_a_time(page: &mut Page, events: usize) {
 }
 
 /// Waits until the starting moment is found. Returns the side effects.
-fn arrive(page: &mut Page) -> Vec<Effect> {
+fn arrive(page: &mut Page) -> Vec<SideEffect> {
     let mut out = Vec::new();
     for _ in 0..10_000 {
         if !page.is_busy() {
@@ -44,9 +44,9 @@ fn arrive(page: &mut Page) -> Vec<Effect> {
 }
 
 /// Creates the requested link, as the page does, and returns its session.
-fn pack(page: &mut Page, out: &[Effect]) -> String {
+fn pack(page: &mut Page, out: &[SideEffect]) -> String {
     let session = out.iter().find_map(|effect| match effect {
-        Effect::Pack(session) => Some(session.clone()),
+        SideEffect::Pack(session) => Some(session.clone()),
         _ => None,
     });
     update(page, Command::Share(share::Command::Packed("https://raft.example/#r1z.AAAA".to_owned())));
@@ -59,7 +59,7 @@ fn opened(snippet: &Snippet) -> u64 {
     let (mut options, notices) = Options::parse(&snippet::query(settings));
     assert_eq!(notices, [""; 0]);
     options.autoplay = Some(false);
-    if let Way::Text { text, .. } = &snippet.way {
+    if let Reproduction::Text { text, .. } = &snippet.way {
         options.text = Some(text.clone());
     }
     let mut page = Page::new(&options, options.seed.unwrap_or(99), Vec::new());
@@ -82,7 +82,7 @@ fn a_lesson_is_embedded_by_its_name_and_moment() {
     let mut page = page("scenario=election-first");
     step_to_a_time(&mut page, 40);
     let out = embed(&mut page, embed::Command::Open);
-    assert_eq!(out, [Effect::Focus(Focus::Dialog)], "no link is needed");
+    assert_eq!(out, [SideEffect::Focus(Focus::Dialog)], "no link is needed");
     let snippet = page.features.embed.snippet(&page.screen).expect("all is known at once");
     assert_eq!(names(&snippet), ["scenario", "start", "autoplay", "speed", "pin"]);
     assert_eq!(opened(&snippet), page.world().digest());
@@ -109,7 +109,7 @@ fn manual_actions_are_embedded_as_a_link() {
     assert_eq!(page.features.embed.snippet(&page.screen), None, "the link is still being made");
     assert_eq!(Ok(pack(&mut page, &out)), page.screen.session_with(Vec::new(), &page));
     let snippet = page.features.embed.snippet(&page.screen).expect("now it is there");
-    assert_eq!(snippet.way, Way::Link("r1z.AAAA".to_owned()));
+    assert_eq!(snippet.way, Reproduction::Link("r1z.AAAA".to_owned()));
     assert!(names(&snippet).contains(&"pin"));
 }
 
@@ -123,7 +123,7 @@ fn a_scenario_text_is_part_of_the_tag_unless_it_would_end_it() {
         let out = embed(&mut page, embed::Command::Open);
         pack(&mut page, &out);
         let snippet = page.features.embed.snippet(&page.screen).expect("all is known");
-        assert_eq!(matches!(snippet.way, Way::Text { .. }), fits, "{say}");
+        assert_eq!(matches!(snippet.way, Reproduction::Text { .. }), fits, "{say}");
         if fits {
             assert_eq!(opened(&snippet), page.world().digest());
         }
@@ -138,7 +138,10 @@ fn a_moment_without_an_exact_time_is_embedded_as_a_link() {
     }
     let out = embed(&mut page, embed::Command::Open);
     pack(&mut page, &out);
-    assert!(matches!(page.features.embed.snippet(&page.screen).expect("all is known").way, Way::Link(_)));
+    assert!(matches!(
+        page.features.embed.snippet(&page.screen).expect("all is known").way,
+        Reproduction::Link(_)
+    ));
 }
 
 #[test]
@@ -147,13 +150,15 @@ fn it_can_start_at_the_beginning_at_a_time_or_at_a_line() {
     step(&mut page, 40);
     let here = page.world().digest();
     embed(&mut page, embed::Command::Open);
-    for start in [Start::Beginning, Start::At("1.5s".to_owned()), Start::At("line 6".to_owned())] {
+    for start in
+        [StartChoice::Beginning, StartChoice::At("1.5s".to_owned()), StartChoice::At("line 6".to_owned())]
+    {
         wish(&mut page, |wish| wish.start = start.clone());
         arrive(&mut page);
         let snippet = page.features.embed.snippet(&page.screen).expect("it is there");
         let words = match &start {
-            Start::At(words) => Some(&**words),
-            Start::Here | Start::Beginning => None,
+            StartChoice::At(words) => Some(&**words),
+            StartChoice::Here | StartChoice::Beginning => None,
         };
         assert_eq!(snippet.attributes().find(|(name, _)| *name == "start").map(|(_, value)| value), words);
         let (_, pin) = snippet.settings.last().expect("it is pinned");
@@ -170,7 +175,7 @@ fn a_run_with_manual_actions_can_start_at_other_moments() {
     step(&mut page, 60);
     let here = page.session();
     embed(&mut page, embed::Command::Open);
-    wish(&mut page, |wish| wish.start = Start::Beginning);
+    wish(&mut page, |wish| wish.start = StartChoice::Beginning);
     let out = arrive(&mut page);
     let session = pack(&mut page, &out);
     assert!(session.contains("event 0\n") && session.contains("crash"), "{session}");
@@ -181,17 +186,17 @@ fn a_run_with_manual_actions_can_start_at_other_moments() {
 fn an_invalid_start_or_size_is_reported_and_nothing_can_be_copied() {
     let mut page = page("scenario=election-first");
     embed(&mut page, embed::Command::Open);
-    let mut check = |change: &dyn Fn(&mut Wish), expected: &str| {
+    let mut check = |change: &dyn Fn(&mut EmbedWish), expected: &str| {
         wish(&mut page, change);
         arrive(&mut page);
         let error = page.features.embed.embed_error().expect(expected);
         assert!(error.contains(expected), "{error}");
         assert_eq!(page.features.embed.snippet(&page.screen), None);
         assert_eq!(embed(&mut page, embed::Command::Copy(Form::Tag)), []);
-        wish(&mut page, |wish| *wish = Wish::default());
+        wish(&mut page, |wish| *wish = EmbedWish::default());
     };
-    check(&|wish| wish.start = Start::At("yesterday".to_owned()), "“yesterday” is not a moment");
-    check(&|wish| wish.start = Start::At("line 999".to_owned()), "no statement at or after line 999");
+    check(&|wish| wish.start = StartChoice::At("yesterday".to_owned()), "“yesterday” is not a moment");
+    check(&|wish| wish.start = StartChoice::At("line 999".to_owned()), "no statement at or after line 999");
     check(
         &|wish| wish.height = "tall".to_owned(),
         "The height must be a whole number of pixels from 160 to 4000",
@@ -250,7 +255,7 @@ fn playback_pauses_for_the_dialog_and_its_notices_close_with_it() {
     update(&mut page, Command::Notices(notices::Command::Notify("copied")));
     assert_eq!(page.screen.told_in_dialog(&page).map(|notice| &*notice.text), Some("copied"));
     let out = embed(&mut page, embed::Command::Close);
-    assert_eq!(out, [Effect::Focus(Focus::Back)]);
+    assert_eq!(out, [SideEffect::Focus(Focus::Back)]);
     assert!(page.is_moving() && page.notices.list().is_empty());
 }
 

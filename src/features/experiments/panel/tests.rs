@@ -16,7 +16,7 @@ fn act(page: &mut Page, action: impl Into<crate::features::Command>) {
 fn act_within(page: &mut Page, action: impl Into<crate::features::Command>, ms: u64) {
     let mut effects = Vec::new();
     page.update(action, &mut effects);
-    while let Some(Effect::Request(request, text)) = effects.pop() {
+    while let Some(SideEffect::Request(request, text)) = effects.pop() {
         let answer = work(&text, || true);
         page.update(Command::Experiments(experiments::Command::Answered(request, answer, ms)), &mut effects);
     }
@@ -124,7 +124,7 @@ fn everything_that_can_happen_from_here_is_visited() {
     act(&mut page, experiments::Command::Explore);
     let broken = explored(&page.hall().enter());
     assert!(broken.starts_with("Election Safety can be broken in "), "{broken}");
-    let Some((Explored { end: Some(Ending::Broken(_, story)), .. }, _)) =
+    let Some((Explored { end: Some(ExploreEnd::Broken(_, story)), .. }, _)) =
         page.features.experiments.explored(&page)
     else {
         panic!("{broken}")
@@ -202,7 +202,7 @@ fn a_screen_reader_hears_the_start_the_end_and_little_in_between() {
     hear(&page);
     // Correct Raft breaks no guarantee, so the search goes on until the visitor stops it.
     for _ in 0..240 {
-        let Some(Effect::Request(request, _)) = effects.pop() else { panic!("it goes on") };
+        let Some(SideEffect::Request(request, _)) = effects.pop() else { panic!("it goes on") };
         let answer = "nothing 10 5000".to_owned();
         page.update(Command::Experiments(experiments::Command::Answered(request, answer, 125)), &mut effects);
         hear(&page);

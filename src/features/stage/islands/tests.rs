@@ -11,12 +11,12 @@ fn ring(servers: u8) -> Ring {
     Ring::new(ServerSet::first(servers))
 }
 
-fn group(servers: ServerSet) -> Group {
-    Group { servers, votes: (servers.len(), 9), standing: Standing::NoLeader }
+fn group(servers: ServerSet) -> Side {
+    Side { servers, votes: (servers.len(), 9), standing: Standing::NoLeader }
 }
 
 /// All partitions of this many servers into at most this many groups.
-fn partitions(servers: u8, most: usize) -> Vec<Vec<Group>> {
+fn partitions(servers: u8, most: usize) -> Vec<Vec<Side>> {
     let mut all: Vec<Vec<ServerSet>> = vec![Vec::new()];
     for id in ServerSet::first(servers).iter() {
         let joined = |groups: &Vec<ServerSet>| {
@@ -38,9 +38,9 @@ fn partitions(servers: u8, most: usize) -> Vec<Vec<Group>> {
 }
 
 /// Whether a point lies within a polygon: a ray from it crosses the edges an odd number of times.
-fn is_inside(corners: &[Point], at: Point) -> bool {
+fn is_inside(corners: &[Vector], at: Vector) -> bool {
     let edges = (0..corners.len()).map(|place| (corners[place], corners[(place + 1) % corners.len()]));
-    let crosses = |(a, b): &(Point, Point)| {
+    let crosses = |(a, b): &(Vector, Vector)| {
         (a.y <= at.y) != (b.y <= at.y) && at.x < a.x + (at.y - a.y) / (b.y - a.y) * (b.x - a.x)
     };
     edges.filter(crosses).count() % 2 == 1
@@ -53,11 +53,11 @@ fn an_island_contains_its_servers_and_touches_no_other() {
         for groups in partitions(servers, groups_of(servers)) {
             for own in &groups {
                 let island = island(ring, own.servers, &groups);
-                let places: Vec<Point> = own.servers.iter().map(|server| ring.place(server)).collect();
+                let places: Vec<Vector> = own.servers.iter().map(|server| ring.place(server)).collect();
                 assert_eq!(island.discs, places);
                 for other in ring.servers.difference(own.servers).iter() {
                     let place = ring.place(other);
-                    let shore = |band: &Band| place.distance_to_line(band.from, band.to) - band.half_width;
+                    let shore = |band: &Bridge| place.distance_to_line(band.from, band.to) - band.half_width;
                     let near = island.bands.iter().map(shore).fold(f64::MAX, f64::min);
                     // The band touches neither the server nor the arc around it.
                     assert!(ring.body + 10.0 < near, "{other} of {servers}: {near} from {:?}", own.servers);
@@ -116,9 +116,9 @@ fn the_cross_of_a_lost_message_covers_no_label() {
         {
             for (from, to) in [(from, to), (to, from)] {
                 let margin = ring.body + 14.0;
-                let way = Way::new(ring.place(from), ring.place(to), margin, margin);
+                let way = Trajectory::new(ring.place(from), ring.place(to), margin, margin);
                 let at = clear_of(&labels, way, 420);
-                let covers = |(label, half): &(Point, Point)| {
+                let covers = |(label, half): &(Vector, Vector)| {
                     (at.x - label.x).abs() < half.x + 7.0 && (at.y - label.y).abs() < half.y + 7.0
                 };
                 assert!(!labels.iter().any(covers), "{from} to {to}: {groups:?}");

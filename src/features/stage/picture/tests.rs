@@ -125,7 +125,7 @@ fn both_sides_of_a_partition_are_labelled() {
     let parted = vec![[leader].into_iter().collect()];
     page.act(sim::Action::Cluster(sim::ClusterAction::Partition(parted)));
     let labels: Vec<String> =
-        view(&page).ground.groups.iter().map(|group| group.label(Seen::Everything)).collect();
+        view(&page).ground.groups.iter().map(|group| group.label(Labels::Everything)).collect();
     assert_eq!(labels.len(), 2, "{labels:?}");
     let alone = format!("{leader}: cut off: 1 of 5, {leader} can't commit");
     assert!(labels.contains(&alone), "{labels:?}");

@@ -15,7 +15,7 @@ pub(crate) struct Tape {
     /// How likely the outcome that the visitor traces back was at earlier moments, in thousandths.
     pub(crate) chances: Vec<(Time, u64)>,
     /// The current branch, then the others, oldest first.
-    pub(crate) rows: Vec<Row>,
+    pub(crate) rows: Vec<TapeRow>,
     /// A summary for screen readers.
     pub(crate) summary: String,
     /// The latest actions and violations in words.
@@ -27,7 +27,7 @@ const MOST_NAMED: usize = 12;
 
 /// A branch.
 #[derive(PartialEq, Eq, Debug)]
-pub(crate) struct Row {
+pub(crate) struct TapeRow {
     pub(crate) branch: BranchId,
     pub(crate) name: String,
     /// Where it splits off from another row; for the current branch, the beginning of the timeline.
@@ -37,7 +37,7 @@ pub(crate) struct Row {
     /// The number of rows up to the one that it splits off from.
     pub(crate) rise: usize,
     pub(crate) bands: Vec<Band>,
-    pub(crate) marks: Vec<Mark>,
+    pub(crate) marks: Vec<TapeMark>,
 }
 
 /// A period with a leader.
@@ -54,7 +54,7 @@ pub(crate) struct Band {
 
 /// A mark, or several that would overlap.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Mark {
+pub(crate) struct TapeMark {
     pub(crate) sort: Sort,
     pub(crate) at: Time,
     pub(crate) until: Time,
@@ -111,9 +111,10 @@ impl Tape {
             branches.iter().filter(|branch| branch.id() == shown).chain(others).collect();
         let path = path(branches, shown);
         let scale = Scale::new(from, until);
-        let rows: Vec<Row> = (0..order.len()).map(|place| row(player, &order, place, &path, scale)).collect();
+        let rows: Vec<TapeRow> =
+            (0..order.len()).map(|place| row(player, &order, place, &path, scale)).collect();
         let chances = chances.iter().map(|chance| (chance.moment.at, chance.permille)).collect();
-        let named = rows.first().map_or_else(Vec::new, Row::named);
+        let named = rows.first().map_or_else(Vec::new, TapeRow::named);
         Tape { scale, chances, rows, summary: summary(run.timeline()), named }
     }
 
@@ -124,16 +125,16 @@ impl Tape {
             return parts.remove(0);
         };
         parts.push(row.leader(at));
-        let mut there: Vec<Mark> = Vec::new();
+        let mut there: Vec<TapeMark> = Vec::new();
         for mark in row.marks.iter().filter(|mark| mark.at - near <= at && at <= mark.until + near) {
-            Mark::join(&mut there, mark, |_| true);
+            TapeMark::join(&mut there, mark, |_| true);
         }
-        parts.extend(there.iter().map(Mark::tell));
+        parts.extend(there.iter().map(TapeMark::tell));
         parts.join(" · ")
     }
 }
 
-impl Row {
+impl TapeRow {
     /// The leader at a time.
     fn leader(&self, at: Time) -> String {
         let holds = |band: &&Band| band.from <= at && band.until.is_none_or(|until| at < until);
@@ -146,19 +147,19 @@ impl Row {
 
     /// The marks for a timeline of this width. Marks that would overlap are merged, and the most important
     /// ones come last.
-    pub(crate) fn merged(&self, scale: Scale, width: u64) -> Vec<Mark> {
-        let mut merged: Vec<Mark> = Vec::new();
+    pub(crate) fn merged(&self, scale: Scale, width: u64) -> Vec<TapeMark> {
+        let mut merged: Vec<TapeMark> = Vec::new();
         for mark in &self.marks {
             let (_, pixels, ..) = mark.sort.about();
             let apart = scale.pixels(pixels, width);
-            Mark::join(&mut merged, mark, |last| mark.at < last.at + apart);
+            TapeMark::join(&mut merged, mark, |last| mark.at < last.at + apart);
         }
         merged
     }
 
     /// The visitor's actions and the violations, each with its time.
     fn named(&self) -> Vec<String> {
-        let mut marks: Vec<&Mark> = Vec::new();
+        let mut marks: Vec<&TapeMark> = Vec::new();
         for mark in self.marks.iter().filter(|mark| mark.sort.is_numbered()) {
             let place = marks.partition_point(|known| known.at <= mark.at);
             marks.insert(place, mark);
@@ -168,9 +169,9 @@ impl Row {
     }
 }
 
-impl Mark {
+impl TapeMark {
     /// Adds a mark, or merges it with the previous one if that is of the same kind and close.
-    fn join(marks: &mut Vec<Mark>, mark: &Mark, is_near: impl Fn(&Mark) -> bool) {
+    fn join(marks: &mut Vec<TapeMark>, mark: &TapeMark, is_near: impl Fn(&TapeMark) -> bool) {
         match marks.last_mut().filter(|last| last.sort == mark.sort && is_near(last)) {
             Some(last) => {
                 last.count += mark.count;
@@ -207,7 +208,7 @@ fn row(
     place: usize,
     way: &[(&Branch, Option<Time>)],
     scale: Scale,
-) -> Row {
+) -> TapeRow {
     let branch = order[place];
     let is_shown = place == 0;
     let leaves = way.iter().find(|(along, _)| along.id() == branch.id()).and_then(|(_, left)| *left);
@@ -232,7 +233,7 @@ fn row(
     // All actions up to the end of the branch, latest part first.
     let own_way = path(player.run.history().branches(), branch.id()).into_iter();
     let actions: Vec<&[TimedAction]> = own_way.map(|(along, _)| along.actions()).collect();
-    let mut row = Row {
+    let mut row = TapeRow {
         branch: branch.id(),
         name: branch.name().to_owned(),
         from,
@@ -247,7 +248,7 @@ fn row(
     row
 }
 
-impl Row {
+impl TapeRow {
     fn take_in(&mut self, mark: &TimelineMark, actions: &[&[TimedAction]]) {
         let (at, count) = (mark.from.at.max(self.from), mark.count);
         let (sort, what) = match mark.kind {
@@ -267,7 +268,7 @@ impl Row {
         let what = if count == 1 { what } else { String::new() };
         // The last ones are drawn on top.
         let place = self.marks.partition_point(|known| known.sort <= sort);
-        self.marks.insert(place, Mark { sort, at, until: mark.until.unwrap_or(at).max(at), count, what });
+        self.marks.insert(place, TapeMark { sort, at, until: mark.until.unwrap_or(at).max(at), count, what });
     }
 }
 

@@ -3,7 +3,7 @@ use sim::BranchId;
 
 use super::*;
 use crate::features::shared::options::Options;
-use crate::features::time::tape::rows::{Mark, Sort};
+use crate::features::time::tape::rows::{Sort, TapeMark};
 use crate::features::{Command, Page, branches, time};
 use crate::text::letter;
 
@@ -87,7 +87,7 @@ fn marks_that_would_overlap_are_merged_with_a_number() {
     assert_eq!(actions(1_000), [one(2, "2 manual actions"), one(1, "you: crash S4")]);
     assert_eq!(actions(10), [one(3, "3 manual actions")]);
     for width in [10, 300, 1_000, 10_000] {
-        let count = |marks: &[Mark]| marks.iter().map(|mark| mark.count).sum::<u32>();
+        let count = |marks: &[TapeMark]| marks.iter().map(|mark| mark.count).sum::<u32>();
         assert_eq!(count(&row.merged(tape.scale, width)), count(&row.marks), "{width}");
     }
     assert!(row.merged(tape.scale, 10_000).is_sorted_by_key(|mark| mark.sort), "what matters comes last");

@@ -1,7 +1,7 @@
 use sim::{SettingKind, Setup};
 
 use super::*;
-use crate::features::shared::dial::{Dial, Shown, Ways};
+use crate::features::shared::dial::{Dial, DialValue, Ways};
 use crate::features::tests::page;
 use crate::features::world::preset::Preset;
 use crate::features::{Page, time, world};
@@ -20,7 +20,7 @@ fn enter(page: &mut Page, dial: Dial, text: &str) {
 
 /// The displayed value of a setting.
 fn shown(page: &Page, dial: Dial) -> String {
-    let Shown { value, differs } = dial.read(page.world());
+    let DialValue { value, differs } = dial.read(page.world());
     let text = dial.write(value);
     if differs { format!("{text}, differs") } else { text }
 }
@@ -178,7 +178,7 @@ fn a_slider_keeps_the_proportions_of_a_range() {
     let at = |text: &str, max| {
         let value = dial.parse(text).expect("it is one");
         let place = dial.stops().iter().position(|stop| *stop == Some(max)).expect("there is such a stop");
-        dial.write(dial.at_stop(place, Shown { value, differs: false }))
+        dial.write(dial.at_stop(place, DialValue { value, differs: false }))
     };
     assert_eq!(at("10–20 ms", 40_000), "20–40 ms");
     assert_eq!(at("3–9 ms", 10_000), "3.3–10 ms");

@@ -25,9 +25,9 @@ fn ten_times_the_slowest_broadcast_is_steady_and_less_is_tight() {
         let timing = Timing { latency: ms(3, max), ..USUAL };
         assert_eq!((timing.verdict(), timing.tenfold()), expected, "{max} ms each way");
     };
-    check(6, (Verdict::Steady, 100));
-    check(7, (Verdict::Tight, 88));
-    check(20, (Verdict::Tight, 34));
+    check(6, (TimingVerdict::Steady, 100));
+    check(7, (TimingVerdict::Tight, 88));
+    check(20, (TimingVerdict::Tight, 34));
     assert_eq!(USUAL.broadcast(), ms(7, 15));
 }
 
@@ -36,21 +36,21 @@ fn a_heartbeat_that_may_come_too_late_is_not_steady() {
     let check = |heartbeat, expected| {
         assert_eq!(Timing { heartbeat, ..USUAL }.verdict(), expected, "{heartbeat:?}");
     };
-    check(146_000, Verdict::Steady);
-    check(147_000, Verdict::Tight);
-    check(149_000, Verdict::Tight);
+    check(146_000, TimingVerdict::Steady);
+    check(147_000, TimingVerdict::Tight);
+    check(149_000, TimingVerdict::Tight);
 }
 
 #[test]
 fn wrong_clocks_are_taken_into_account() {
     let check = |clocks, expected| assert_eq!(Timing { clocks, ..USUAL }.verdict(), expected, "{clocks:?}");
-    check((1_000, 900), Verdict::Steady);
-    check((1_010, 1_000), Verdict::Tight);
+    check((1_000, 900), TimingVerdict::Steady);
+    check((1_010, 1_000), TimingVerdict::Tight);
     // The leader's clock is so slow that its heartbeats arrive after the others have timed out.
-    check((3_000, 300), Verdict::Tight);
-    check((10_000, 1_000), Verdict::Tight);
+    check((3_000, 300), TimingVerdict::Tight);
+    check((10_000, 1_000), TimingVerdict::Tight);
     let slow = Timing { heartbeat: 140_000, timeout: ms(150, 160), ..USUAL };
-    assert_eq!(Timing { clocks: (10_000, 800), ..slow }.verdict(), Verdict::CannotHold);
+    assert_eq!(Timing { clocks: (10_000, 800), ..slow }.verdict(), TimingVerdict::CannotHold);
 }
 
 #[test]
@@ -58,10 +58,10 @@ fn a_broadcast_as_long_as_a_timeout_gives_no_stable_leader() {
     let check = |latency, expected| {
         assert_eq!(Timing { latency, ..USUAL }.verdict(), expected, "{latency:?}");
     };
-    check(ms(10, 150), Verdict::Tight);
-    check(ms(100, 100), Verdict::Tight);
-    check(ms(100, 123), Verdict::CannotHold);
-    check(ms(1_000, 1_000), Verdict::CannotHold);
+    check(ms(10, 150), TimingVerdict::Tight);
+    check(ms(100, 100), TimingVerdict::Tight);
+    check(ms(100, 123), TimingVerdict::CannotHold);
+    check(ms(1_000, 1_000), TimingVerdict::CannotHold);
 }
 
 /// Runs a cluster for half a minute. Returns how much of that time a majority had a leader, in thousandths,
@@ -81,11 +81,11 @@ fn led(mut world: World) -> (u64, u64) {
 #[test]
 fn the_verdicts_match_simulated_runs() {
     for (latency, timeout, verdict) in [
-        (Span::millis(3, 6), Span::millis(150, 300), Verdict::Steady),
-        (Span::millis(10, 20), Span::millis(430, 860), Verdict::Steady),
-        (Span::millis(100, 150), Span::millis(150, 300), Verdict::CannotHold),
-        (Span::millis(10, 20), Span::millis(51, 55), Verdict::Tight),
-        (Span::millis(30, 40), Span::millis(51, 90), Verdict::CannotHold),
+        (Span::millis(3, 6), Span::millis(150, 300), TimingVerdict::Steady),
+        (Span::millis(10, 20), Span::millis(430, 860), TimingVerdict::Steady),
+        (Span::millis(100, 150), Span::millis(150, 300), TimingVerdict::CannotHold),
+        (Span::millis(10, 20), Span::millis(51, 55), TimingVerdict::Tight),
+        (Span::millis(30, 40), Span::millis(51, 90), TimingVerdict::CannotHold),
     ] {
         for seed in 1..4 {
             let mut setup = Setup { seed, latency, ..Setup::default() };
@@ -94,8 +94,8 @@ fn the_verdicts_match_simulated_runs() {
             assert_eq!(Timing::of(&world).verdict(), verdict, "{latency:?} {timeout:?}");
             let (led, terms) = led(world);
             let holds = match verdict {
-                Verdict::Steady => led == 1_000 && terms <= 2,
-                Verdict::Tight => 0 < led,
+                TimingVerdict::Steady => led == 1_000 && terms <= 2,
+                TimingVerdict::Tight => 0 < led,
                 _ => led < 300 && 30 < terms,
             };
             assert!(holds, "{verdict:?}: {latency:?} {timeout:?}, seed {seed}: {led} {terms}");
@@ -140,21 +140,21 @@ fn far(server: u8, millis: u64) -> Action {
 #[test]
 fn a_majority_decides_whether_a_leader_can_stay() {
     for (pre_vote, actions, verdict) in [
-        (false, vec![slow_disk(2)], Verdict::Steady),
-        (false, vec![slow_disk(1)], Verdict::Steady),
-        (false, vec![slow_disk(2), slow_disk(3)], Verdict::CannotHold),
-        (false, vec![far(3, 100)], Verdict::Steady),
-        (false, vec![far(1, 100)], Verdict::Steady),
+        (false, vec![slow_disk(2)], TimingVerdict::Steady),
+        (false, vec![slow_disk(1)], TimingVerdict::Steady),
+        (false, vec![slow_disk(2), slow_disk(3)], TimingVerdict::CannotHold),
+        (false, vec![far(3, 100)], TimingVerdict::Steady),
+        (false, vec![far(1, 100)], TimingVerdict::Steady),
         // It doesn't hear from a leader in time, so it starts elections in ever higher terms.
-        (false, vec![far(3, 500)], Verdict::Disturbed),
-        (true, vec![far(3, 500)], Verdict::Steady),
+        (false, vec![far(3, 500)], TimingVerdict::Disturbed),
+        (true, vec![far(3, 500)], TimingVerdict::Steady),
     ] {
         for seed in 1..4 {
             let world = three(seed, pre_vote, &actions);
             assert_eq!(Timing::of(&world).verdict(), verdict, "{actions:?}");
             let (led, terms) = led(world);
             let stays = led == 1_000 && terms <= 2;
-            assert_eq!(stays, verdict == Verdict::Steady, "{verdict:?}: {actions:?}, {led} {terms}");
+            assert_eq!(stays, verdict == TimingVerdict::Steady, "{verdict:?}: {actions:?}, {led} {terms}");
         }
     }
 }
@@ -166,13 +166,13 @@ fn a_leader_stays_where_no_other_could_be_elected() {
     for action in [slow_disk(1), slow_disk(2), slow_disk(3)] {
         world.act(action, &mut Vec::new()).expect("it is possible");
     }
-    assert_eq!(Timing::of(&world).verdict(), Verdict::OnlyThisOne);
+    assert_eq!(Timing::of(&world).verdict(), TimingVerdict::OnlyThisOne);
     let leader = world.leader();
     world.run_until(Time::from_micros(20_000_000), &mut Vec::new());
     assert!(leader.is_some() && world.leader() == leader);
     world.act(Action::Server(leader.unwrap(), ServerAction::Crash), &mut Vec::new()).expect("it runs");
-    assert_eq!(Timing::of(&world).verdict(), Verdict::CannotHold);
+    assert_eq!(Timing::of(&world).verdict(), TimingVerdict::CannotHold);
     let another = world.hosts().iter().find(|host| host.server().is_some()).map(Host::id).unwrap();
     world.act(Action::Server(another, ServerAction::Crash), &mut Vec::new()).expect("it runs");
-    assert_eq!(Timing::of(&world).verdict(), Verdict::NoMajority);
+    assert_eq!(Timing::of(&world).verdict(), TimingVerdict::NoMajority);
 }
