@@ -29,7 +29,7 @@
     root.early = live(root, picture);
   };
 
-  /** How much of the page the visitor saw last (src/features/look/habits.rs); undefined on the first visit. */
+  /** How much of the page the visitor saw last (src/features/look.rs); undefined on the first visit. */
   const lastScene = () => {
     try {
       return localStorage.getItem("raft-playground habits")?.match(/^scene (\w+)$/m)?.[1];

@@ -12,6 +12,7 @@ import { Reader, SECTION, functionNames, sections } from "./wasm.mjs";
 const GROUPS = [
   ["page components, compiled into Yew's functions", (crates) => isPage(crates) && crates[0] === "yew"],
   ["the page", isPage],
+  ["player", has("player")],
   ["homework", has("homework")],
   ["catch", has("catch")],
   ["trials", has("trials")],

@@ -36,7 +36,6 @@ impl Page {
             screen.then(scenarios::Command::Correct(text.clone()));
         }
         page.change(|_| {});
-        page.screen.tab = if is_open { options.panels.first_tab() } else { page.screen.tab };
         page
     }
 

@@ -68,7 +68,8 @@ struct Sketch {
 
 /// What a pane has seen once it is drawn. There is always more to see of the time.
 fn seen(follows: Follows, player: &Player) -> Option<[u64; 3]> {
-    let last = |landmark| player.run.last(landmark).map_or(0, |moment| moment.events + 1);
+    let last =
+        |landmark| player.run.last(landmark).map_or(0, |moment| moment.events + moment.at.as_micros() + 1);
     let has_entry = || player.world().hosts().iter().any(|host| host.log().last_index() != LogIndex::ZERO);
     match follows {
         Follows::Time => None,

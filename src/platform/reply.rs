@@ -12,7 +12,7 @@ const GONE: &str = "the playground was removed before it could reply";
 
 impl Promised {
     /// A promise, and the reply that settles it.
-    pub(crate) fn promised() -> (Promise, Promised) {
+    pub(crate) fn new() -> (Promise, Promised) {
         let mut reply = Promised(None);
         let promise = Promise::new(&mut |resolve, reject| reply.0 = Some((resolve, reject)));
         (promise, reply)

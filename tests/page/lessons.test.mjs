@@ -1,5 +1,5 @@
 // Lessons, read to their end with the keyboard alone, as beginners see them. That every lesson can be read to its end,
-// whatever the reader does, is tested natively (src/features/lesson/scenario/tests.rs).
+// whatever the reader does, is tested natively (src/features/tests/open_lessons.rs).
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { after, test } from "node:test";

@@ -2,7 +2,7 @@
 
 use player::Player;
 
-use crate::control::{Control, Lock};
+use crate::control::Control;
 use crate::features::Command;
 use crate::features::shared::offer::Offer;
 use crate::features::shared::room::Room;
@@ -56,14 +56,10 @@ macro_rules! commands {
                 }
             }
 
-            /// What host pages can lock of them.
-            pub(in crate::features) const LOCKS: &'static [&'static [$crate::control::Lock]] =
-                &[$($crate::features::shared::command::locks_of!([$($control)?] [$($table)?])),+];
-
             /// All that visitors can reach, one of each kind.
+            #[allow(unused_mut, clippy::vec_init_then_push, reason = "a command adds any number of controls")]
             pub(in crate::features) fn all() -> Vec<(Option<Command>, &'static $crate::control::Control)> {
                 use $crate::features::shared::command::add;
-                #[allow(unused_mut, reason = "some features have only commands that nothing can lock")]
                 let mut all = Vec::new();
                 $(add!(all $name [$($($of)+)?] [$($control)?] [$($table)?]);)+
                 all
@@ -93,48 +89,16 @@ macro_rules! control_of {
 }
 pub(in crate::features) use control_of;
 
-macro_rules! locks_of {
-    ([] []) => {
-        &[]
-    };
-    ([$control:expr] []) => {{
-        #[allow(unused_imports, reason = "some controls are named constants")]
-        use $crate::control::*;
-        &[$control.lock()]
-    }};
-    ([] [$table:expr]) => {
-        &$crate::features::shared::command::locks::<{ $table.len() }, _>($table)
-    };
-}
-pub(in crate::features) use locks_of;
-
-/// The same for a table.
-pub(in crate::features) const fn locks<const LENGTH: usize, T>(table: &[(T, Control)]) -> [Lock; LENGTH] {
-    let mut locks = [crate::control::FREE.lock(); LENGTH];
-    let mut place = 0;
-    while place < LENGTH {
-        locks[place] = table[place].1.lock();
-        place += 1;
-    }
-    locks
-}
-
 macro_rules! add {
     ($all:ident $name:ident [$($of:ty)*] [] []) => {};
-    ($all:ident $name:ident [] [$control:expr] []) => {{
-        #[allow(unused_imports, reason = "some controls are named constants")]
-        use $crate::control::*;
-        const CONTROL: Control = $control;
-        $all.push((Some(Command::$name), &CONTROL));
-    }};
-    ($all:ident $name:ident [$($of:ty)+] [$control:expr] []) => {{
-        #[allow(unused_imports, reason = "some controls are named constants")]
-        use $crate::control::*;
-        const CONTROL: Control = $control;
-        $all.push((None, &CONTROL));
-    }};
+    ($all:ident $name:ident [] [$control:expr] []) => {
+        $all.push((Some(Command::$name), Command::$name.control()))
+    };
+    ($all:ident $name:ident [$($of:ty)+] [$control:expr] []) => {
+        $all.push((None, $crate::features::shared::command::control_of!(_ $name [$control] [])))
+    };
     ($all:ident $name:ident [$($of:ty)+] [] [$table:expr]) => {
-        $all.extend($table.iter().map(|(value, control)| (Some(Command::$name(value.clone())), control)));
+        $all.extend($table.iter().map(|(value, control)| (Some(Command::$name(value.clone())), control)))
     };
 }
 pub(in crate::features) use add;

@@ -10,25 +10,31 @@ use player::{LOCKED, Player};
 use raft::{Config, Flaw, ServerId};
 use scenario::{Instruction, MemberChange, Route, Scenario, Servers, Statement};
 use sim::{
-    Interception, LinkAction, MessageAction, MessagePattern, Operation, ServerAction, Setting, Setup, World,
+    Interception, LinkAction, MessageAction, MessagePattern, Operation, ServerAction, Setting, SettingUnit,
+    Setup, World,
 };
 
 use crate::features::shared::allowed::Allowed;
 use crate::features::shared::dial::Dial;
 use crate::features::{Command, clients, cluster, evidence, message, scenarios, server, stage, time, world};
 
-/// The same, with the id of the missing right.
+/// Why a locked action does nothing, with the id of the missing right.
 pub(crate) fn locked(right: &'static str) -> String {
-    format!("{LOCKED}: “{}” is locked", right)
+    format!("{LOCKED}: “{right}” is locked")
 }
 
 /// Why something is not opened or run.
 pub(crate) fn locked_content(right: &'static str) -> String {
-    format!("it uses “{}”, which this page has locked", right)
+    format!("it uses “{right}”, which this page has locked")
 }
 
 /// What an action needs: one right of each inner list.
 type Needs = Vec<Vec<&'static str>>;
+
+/// The ids of commands that do the same.
+macro_rules! any {
+    ($($command:expr),+) => { vec![$(Command::from($command).id()),+] };
+}
 
 impl Allowed {
     /// The first missing control for the request.
@@ -43,7 +49,7 @@ impl Allowed {
 
     /// What a run needs that an experiment opens: it is a text with options, flaws and faults.
     pub(crate) fn missing_for_any_text(&self) -> Option<&'static str> {
-        self.lacks(&vec![any([scenarios::Command::Run])])
+        self.lacks(&vec![any![scenarios::Command::Run]])
     }
 
     /// The first right that the visitor does not have.
@@ -102,20 +108,15 @@ fn of_setup(setup: &Setup, known: [&Setup; 3]) -> Needs {
     differs(&|known| known.config.flaws == flaws, of_setting(Setting::Flaw(Flaw::VoteTwice, true)));
     differs(&|known| Config { flaws, ..known.config } == setup.config, of_setting(Setting::PreVote(true)));
     let world = |setup: &Setup| (setup.latency, setup.disk_latency);
-    differs(&|known| world(known) == world(setup), any([dial()]));
+    differs(&|known| world(known) == world(setup), any![dial()]);
     let clients = |setup: &Setup| (setup.client_patience, setup.client_attempts);
-    differs(&|known| clients(known) == clients(setup), any([dial()]));
-    differs(&|known| known.compact_after == setup.compact_after, any([dial()]));
+    differs(&|known| clients(known) == clients(setup), any![dial()]);
+    differs(&|known| known.compact_after == setup.compact_after, any![dial()]);
     let load = Setting::LoadInterval(setup.load_interval);
     differs(&|known| known.load_interval == setup.load_interval, of_setting(load));
     let own = setup.own.iter().filter(|own| !known.into_iter().any(|known| known.own.contains(own)));
     needs.extend(own.map(|(_, setting)| of_setting(*setting)));
     needs
-}
-
-/// The ids of commands that do the same.
-fn any<C: Into<Command>, const N: usize>(commands: [C; N]) -> Vec<&'static str> {
-    commands.map(|command| command.into().id()).into()
 }
 
 /// Any setting of *World*.
@@ -130,12 +131,8 @@ const S1: ServerId = ServerId::new(1);
 
 fn of_operation(operation: Operation) -> Vec<&'static str> {
     match operation {
-        Operation::Get { .. } => any([server::Command::Read]),
-        _ => any::<Command, 3>([
-            server::Command::Request.into(),
-            stage::Command::Send.into(),
-            clients::Command::Ask.into(),
-        ]),
+        Operation::Get { .. } => any![server::Command::Read],
+        _ => any![server::Command::Request, stage::Command::Send, clients::Command::Ask],
     }
 }
 
@@ -143,49 +140,45 @@ fn of_server(action: &ServerAction) -> Vec<&'static str> {
     use server::Command::{Do, Set};
     match action {
         // An election timeout makes a server a candidate.
-        ServerAction::Campaign => any([Do(ServerAction::TimeOut)]),
-        ServerAction::SetDiskLatency(_) => any([Set(server::Own::Disk).into(), dial()]),
-        ServerAction::SetClock(_) => any([Set(server::Own::Clock).into(), dial()]),
+        ServerAction::Campaign => any![Do(ServerAction::TimeOut)],
+        ServerAction::SetDiskLatency(_) => any![Set(server::Own::Disk), dial()],
+        ServerAction::SetClock(_) => any![Set(server::Own::Clock), dial()],
         ServerAction::Set(setting) => of_setting(*setting),
         // What has no button, such as another state on its disk, is as drastic as the most drastic one.
-        action if Do(action.clone()).control().is_always => any([Do(ServerAction::WipeDisk)]),
-        action => any([Do(action.clone())]),
+        action if Do(action.clone()).control().is_always => any![Do(ServerAction::WipeDisk)],
+        action => any![Do(action.clone())],
     }
 }
 
 fn of_links(action: LinkAction, route: Route) -> Vec<&'static str> {
     match action {
-        LinkAction::Cut if route_is_of_one(route) => any([server::Command::CutOff]),
-        LinkAction::Cut => any::<Command, 2>([stage::Command::Cut.into(), world::Command::Cut.into()]),
-        LinkAction::Heal if route_is_all(route) => any([stage::Command::HealAll]),
-        LinkAction::Heal if route_is_of_one(route) => any([server::Command::Reconnect]),
-        LinkAction::Heal => any::<Command, 2>([stage::Command::Cut.into(), world::Command::Heal.into()]),
-        _ => any([dial()]),
+        LinkAction::Cut if route_is_of_one(route) => any![server::Command::CutOff],
+        LinkAction::Cut => any![stage::Command::Cut, world::Command::Cut],
+        LinkAction::Heal if route_is_all(route) => any![stage::Command::HealAll],
+        LinkAction::Heal if route_is_of_one(route) => any![server::Command::Reconnect],
+        LinkAction::Heal => any![stage::Command::Cut, world::Command::Heal],
+        _ => any![dial()],
     }
 }
 
 fn of_message(action: MessageAction) -> Vec<&'static str> {
-    any([match action {
+    any![match action {
         MessageAction::Delay(_) => message::Command::DELAY,
         action => message::Command::Do(action),
-    }])
+    }]
 }
 
 fn of_setting(setting: Setting) -> Vec<&'static str> {
     match setting {
-        Setting::Backtracking(_)
-        | Setting::NoOp(_)
-        | Setting::PreVote(_)
-        | Setting::CheckQuorum(_)
-        | Setting::LeaderStickiness(_)
-        | Setting::Sessions(_)
-        | Setting::MaxSessions(_)
-        | Setting::LeaseReads(_)
-        | Setting::ClockDriftBound(_) => any([world::Command::Switch(setting)]),
-        Setting::Flaw(flaw, is_on) => any([evidence::Command::Switch(flaw, is_on)]),
-        Setting::LoadInterval(Some(_)) => any([world::Command::LoadOn.into(), dial()]),
-        Setting::LoadInterval(None) => any([world::Command::LoadOff.into(), dial()]),
-        _ => any([dial()]),
+        // They belong to the switches of sessions and leases.
+        Setting::MaxSessions(_) | Setting::ClockDriftBound(_) => any![world::Command::Switch(setting)],
+        _ if setting.parts().is_some_and(|(kind, _)| kind.description().unit == SettingUnit::Switch) => {
+            any![world::Command::Switch(setting)]
+        }
+        Setting::Flaw(flaw, is_on) => any![evidence::Command::Switch(flaw, is_on)],
+        Setting::LoadInterval(Some(_)) => any![world::Command::LoadOn, dial()],
+        Setting::LoadInterval(None) => any![world::Command::LoadOff, dial()],
+        _ => any![dial()],
     }
 }
 
@@ -197,7 +190,7 @@ fn of_statement(statement: &Statement) -> Needs {
         // The server becomes a candidate, and messages to servers that must not vote are dropped.
         Statement::Elect { .. } => vec![of_server(&ServerAction::Campaign), of_message(MessageAction::Drop)],
         Statement::Wait(_) | Statement::Until { .. } | Statement::At { .. } => {
-            vec![any([time::Command::Play])]
+            vec![any![time::Command::Play]]
         }
         Statement::Say(_)
         | Statement::Expect(_)
@@ -215,26 +208,26 @@ fn of_instruction(instruction: &Instruction) -> Vec<&'static str> {
     use cluster::Command::*;
     match instruction {
         Instruction::Servers(action, _) => of_server(action),
-        Instruction::SpreadTimers => any([SpreadTimers]),
-        Instruction::LineUpTimers => any([LineUpTimers]),
+        Instruction::SpreadTimers => any![SpreadTimers],
+        Instruction::LineUpTimers => any![LineUpTimers],
         Instruction::Links(action, route) => of_links(*action, *route),
-        Instruction::Partition(_) => any([stage::Command::Part]),
+        Instruction::Partition(_) => any![stage::Command::Part],
         Instruction::Message(action, _) => of_message(*action),
         Instruction::Intercept(_, Interception::Drop) => of_message(MessageAction::Drop),
         Instruction::Intercept(_, Interception::Hold) => of_message(MessageAction::Hold),
         Instruction::Intercept(_, Interception::Delay(length)) => of_message(MessageAction::Delay(*length)),
-        Instruction::StopIntercepting(_) => any([EndRule(MessagePattern::default())]),
+        Instruction::StopIntercepting(_) => any![EndRule(MessagePattern::default())],
         Instruction::Request { operation, .. } => of_operation(*operation),
-        Instruction::GiveUp(_) => any([GiveUp(World::VISITOR)]),
-        Instruction::Change { change: MemberChange::Add(_), .. } => any([AddVoter(S1), Promote(S1)]),
-        Instruction::Change { change: MemberChange::AddLearner(_), .. } => any([AddLearner(S1)]),
-        Instruction::Change { change: MemberChange::Remove(_), .. } => any([Remove(S1)]),
-        Instruction::Change { change: MemberChange::Demote(_), .. } => any([Demote(S1)]),
-        Instruction::Change { .. } => any([ReplaceVoters]),
+        Instruction::GiveUp(_) => any![GiveUp(World::VISITOR)],
+        Instruction::Change { change: MemberChange::Add(_), .. } => any![AddVoter(S1), Promote(S1)],
+        Instruction::Change { change: MemberChange::AddLearner(_), .. } => any![AddLearner(S1)],
+        Instruction::Change { change: MemberChange::Remove(_), .. } => any![Remove(S1)],
+        Instruction::Change { change: MemberChange::Demote(_), .. } => any![Demote(S1)],
+        Instruction::Change { .. } => any![ReplaceVoters],
         Instruction::Transfer { .. } => {
-            any::<Command, 2>([server::Command::HandOver.into(), HandOver(S1).into()])
+            any![server::Command::HandOver, HandOver(S1)]
         }
-        Instruction::FollowRaft => any([FollowRaft]),
+        Instruction::FollowRaft => any![FollowRaft],
         Instruction::Set(setting) => of_setting(*setting),
     }
 }

@@ -28,6 +28,8 @@ const STATEMENTS: &[(&str, &[&str])] = &[
     ("wipe S3", &["wipe"]),
     ("state S3 term 4 vote S2 log 1 1 4", &["wipe"]),
     ("compact S1", &["compact"]),
+    ("disk S1 full", &["fill-disk"]),
+    ("disk S1 free", &["free-disk"]),
     ("timeout S2", &["time-out"]),
     ("campaign S2", &["time-out"]),
     ("elect S2", &["time-out"]),
