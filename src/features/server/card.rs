@@ -34,14 +34,14 @@ pub(crate) fn server_card(room: &Room<State>, host: &Host, on: &Callback<Command
         },
         None => html! { <>{ marked("disk", disk) }{ marked("memory", memory) }</> },
     };
+    let conditions = [
+        (host.is_paused(), " · paused"),
+        (is_cut_off(world, id), " · cut off"),
+        (host.is_disk_full(), " · disk full"),
+    ];
     let mut what = format!("{} · term {}", host.status().name(), host.term());
-    if host.is_paused() {
-        what += " · paused";
-    }
-    if is_cut_off(world, id) {
-        what += " · cut off";
-    }
-    card(&id.to_string(), &what, host.term(), acts(room, host, on), more(room, id, on), details, on)
+    what.extend(conditions.into_iter().filter_map(|(holds, words)| holds.then_some(words)));
+    card(&id.to_string(), &what, host.term(), acts(room, host, on), more(room, host, on), details, on)
 }
 
 /// Highlights what has changed.
@@ -83,10 +83,12 @@ fn acts(hall: &Hall, host: &Host, on: &Callback<Command>) -> Html {
 }
 
 /// The other actions.
-fn more(room: &Room<State>, server: ServerId, on: &Callback<Command>) -> Html {
+fn more(room: &Room<State>, host: &Host, on: &Callback<Command>) -> Html {
     use server::Command::{CutOff, Do, HandOver, Read, Reconnect, Set};
     let first = [look::Command::Open(Tab::WhyNot).into(), either(room, CutOff.into(), Reconnect.into())];
-    let rare = DEEDS.iter().filter(|(deed, _)| !COMMON.contains(deed)).map(|(deed, _)| Do(deed.clone()));
+    let in_vain = if host.is_disk_full() { ServerAction::FillDisk } else { ServerAction::FreeDisk };
+    let deeds = DEEDS.iter().map(|(deed, _)| deed.clone());
+    let rare = deeds.filter(|deed| !COMMON.contains(deed) && *deed != in_vain).map(Do);
     let others = [Read, HandOver].into_iter().chain(rare);
     let all: Vec<Command> = first.into_iter().chain(others.map(Command::from)).collect();
     let values = [Own::Clock, Own::Disk];
@@ -98,7 +100,7 @@ fn more(room: &Room<State>, server: ServerId, on: &Callback<Command>) -> Html {
         <More>
             { room.buttons(all, on) }
             for own in values {
-                { value(room, server, own, on) }
+                { value(room, host.id(), own, on) }
             }
         </More>
     }
@@ -266,3 +268,6 @@ fn More(MoreProps { children }: &MoreProps) -> Html {
         </details>
     }
 }
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
