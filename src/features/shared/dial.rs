@@ -7,7 +7,7 @@ use sim::{
     World,
 };
 
-use super::quantity::{DialUnit, Value};
+use super::quantity::{Value, read, write};
 
 /// A setting of the World panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -43,7 +43,7 @@ pub enum Ways {
 }
 
 /// The value that is shown of a setting.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct DialValue {
     /// The value; `None` if it is switched off. If servers or links differ, it spans all their values.
     pub value: Option<Value>,
@@ -53,8 +53,6 @@ pub struct DialValue {
 
 const RATES: &[u64] =
     &[0, 1, 2, 5, 10, 20, 30, 50, 70, 100, 150, 200, 250, 300, 400, 500, 600, 700, 800, 900, 1_000];
-const SPAN: &str = "enter a duration or a range, such as 20 ms, 10–20 ms or 1.5 s";
-const LOAD: &str = "enter the interval between two requests, such as 250 ms, or off";
 const CLOCK: &str = "enter a percentage from 10 to 1000 %, where 100 % is normal speed";
 
 impl Dial {
@@ -74,48 +72,39 @@ impl Dial {
         can_be.then_some(if self.unit() == SettingUnit::Count { "never" } else { "off" })
     }
 
-    /// How its values are written, and what to enter.
-    fn form(self) -> (DialUnit, &'static str) {
+    /// What to enter.
+    fn expected(self) -> &'static str {
         match (self.unit(), self.off()) {
-            (SettingUnit::Span, _) => (DialUnit::Time, SPAN),
-            (SettingUnit::Duration, None) => (DialUnit::Time, "enter a duration, such as 50 ms or 1.5 s"),
-            (SettingUnit::Duration, _) => (DialUnit::Time, LOAD),
-            _ if matches!(self, Dial::Clock(_)) => (DialUnit::Percent, CLOCK),
-            (SettingUnit::Percent, _) => {
-                (DialUnit::Percent, "enter a percentage from 0 to 100 %, such as 2.5 %")
-            }
-            (_, None) => (DialUnit::Number, "enter a whole number, 1 or more"),
-            (_, Some(_)) => (DialUnit::Number, "enter a whole number, 1 or more, or never"),
+            (SettingUnit::Span, _) => "enter a duration or a range, such as 20 ms, 10–20 ms or 1.5 s",
+            (SettingUnit::Duration, None) => "enter a duration, such as 50 ms or 1.5 s",
+            (SettingUnit::Duration, _) => "enter the interval between two requests, such as 250 ms, or off",
+            _ if matches!(self, Dial::Clock(_)) => CLOCK,
+            (SettingUnit::Percent, _) => "enter a percentage from 0 to 100 %, such as 2.5 %",
+            (_, None) => "enter a whole number, 1 or more",
+            (_, Some(_)) => "enter a whole number, 1 or more, or never",
         }
     }
 
     /// Its value in a world.
     pub fn read(self, world: &World) -> DialValue {
-        let setup = world.setup();
-        let of_hosts = |read: &dyn Fn(&Host) -> Value| DialValue::hull(world.hosts().iter().map(read));
+        let (setup, usual_disk) = (world.setup(), world.setup().disk_latency);
         match self {
-            Dial::Latency(ways) => {
-                ways.read(world, |from, to| world.link(from, to).latency.unwrap_or(setup.latency).into())
-            }
-            Dial::Loss(ways) => ways.read(world, |from, to| permille(world.link(from, to).loss)),
-            Dial::Duplication(ways) => {
-                ways.read(world, |from, to| permille(world.link(from, to).duplication))
-            }
-            Dial::Reordering(ways) => ways.read(world, |from, to| permille(world.link(from, to).reordering)),
+            Dial::Latency(ways) => ways.read(world, |link| latency(link, world).into()),
+            Dial::Loss(ways) => ways.read(world, |link| permille(link.loss)),
+            Dial::Duplication(ways) => ways.read(world, |link| permille(link.duplication)),
+            Dial::Reordering(ways) => ways.read(world, |link| permille(link.reordering)),
             Dial::Disk(whose) => {
-                let disk = |host: &Host| host.disk_latency().unwrap_or(setup.disk_latency).into();
-                match whose.and_then(|server| world.host(server)) {
-                    Some(host) => DialValue::of(Some(disk(host))),
-                    None => of_hosts(&disk).unwrap_or(DialValue::of(None)),
-                }
+                let hosts = whose.and_then(|id| world.host(id)).map_or(world.hosts(), std::slice::from_ref);
+                DialValue::of(hosts.iter().map(|host| host.disk_latency().unwrap_or(usual_disk).into()))
             }
             Dial::Clock(server) => {
                 let rate = world.host(server).map_or(ClockRate::TRUE, Host::clock_rate);
-                DialValue::of(Some(Value::one(rate.get().into())))
+                DialValue::of([Value::one(rate.get().into())])
             }
             Dial::Of(kind) => {
-                let own = |usual| of_hosts(&|host| setup.of(host.id()).value(kind).unwrap_or(usual));
-                setup.value(kind).and_then(own).unwrap_or(DialValue::of(None))
+                let own = |host: &Host| setup.of(host.id()).value(kind);
+                let each = |usual| DialValue::of(world.hosts().iter().map(|host| own(host).unwrap_or(usual)));
+                setup.value(kind).map(each).unwrap_or_default()
             }
         }
     }
@@ -126,7 +115,7 @@ impl Dial {
     ///
     /// If the value is invalid.
     pub fn deeds(self, value: Option<Value>, world: &World) -> Result<Vec<Action>, &'static str> {
-        let (_, expected) = self.form();
+        let expected = self.expected();
         if !value.map_or(self.off().is_some(), |value| self.unit().allows(value)) {
             return Err(expected);
         }
@@ -153,7 +142,7 @@ impl Dial {
 
     /// A value as people write it.
     pub fn write(self, value: Option<Value>) -> String {
-        value.map_or_else(|| self.off().unwrap_or_default().to_owned(), |value| self.form().0.write(value))
+        value.map_or_else(|| self.off().unwrap_or_default().to_owned(), |value| write(self.unit(), value))
     }
 
     /// Parses what the visitor has typed.
@@ -162,11 +151,10 @@ impl Dial {
     ///
     /// What to enter instead.
     pub fn parse(self, text: &str) -> Result<Option<Value>, &'static str> {
-        let (unit, expected) = self.form();
         if self.off().is_some_and(|off| off.eq_ignore_ascii_case(text.trim())) {
             return Ok(None);
         }
-        unit.read(text).map(Some).ok_or(expected)
+        read(self.unit(), text).map(Some).ok_or(self.expected())
     }
 
     /// The stops of its slider. *Off* comes first, and *never* comes last because it is the maximum.
@@ -212,12 +200,12 @@ impl Dial {
 /// The faults of a link in words: *20 % lost, 30–40 ms*. Defaults are left out.
 pub fn faults(link: &Link, usual: Span) -> String {
     let rate = |rate: Permille, what: &str| {
-        (rate != Permille::ZERO).then(|| format!("{} {what}", DialUnit::Percent.write(permille(rate))))
+        (rate != Permille::ZERO).then(|| format!("{} {what}", write(SettingUnit::Percent, permille(rate))))
     };
     let slow = link.latency.filter(|latency| *latency != usual);
     let faults = [
         rate(link.loss, "lost"),
-        slow.map(|latency| DialUnit::Time.write(latency.into())),
+        slow.map(|latency| write(SettingUnit::Span, latency.into())),
         rate(link.duplication, "duplicated"),
         rate(link.reordering, "reordered"),
     ];
@@ -225,20 +213,13 @@ pub fn faults(link: &Link, usual: Span) -> String {
 }
 
 impl DialValue {
-    const fn of(value: Option<Value>) -> DialValue {
-        DialValue { value, differs: false }
-    }
-
     /// The range of several values.
-    pub(crate) fn hull(values: impl Iterator<Item = Value>) -> Option<DialValue> {
-        let join = |known: DialValue, next: DialValue| {
-            let (one, other) = (known.value?, next.value?);
-            let value = Value { min: one.min.min(other.min), max: one.max.max(other.max) };
-            Some(DialValue { value: Some(value), differs: known.differs || one != other })
-        };
-        values
-            .map(|value| DialValue::of(Some(value)))
-            .reduce(|known, next| join(known, next).unwrap_or(known))
+    pub(crate) fn of(values: impl IntoIterator<Item = Value>) -> DialValue {
+        values.into_iter().fold(DialValue::default(), |all, next| {
+            let known = all.value.unwrap_or(next);
+            let value = Value { min: known.min.min(next.min), max: known.max.max(next.max) };
+            DialValue { value: Some(value), differs: all.differs || known != next }
+        })
     }
 }
 
@@ -270,14 +251,19 @@ impl Ways {
         }
     }
 
-    fn read(self, world: &World, read: impl Fn(ServerId, ServerId) -> Value) -> DialValue {
+    fn read(self, world: &World, read: impl Fn(&Link) -> Value) -> DialValue {
         let all = all_of(world);
         let there = Links { from: all, to: all, both_ways: false };
-        let meant = there.iter().filter(|&(from, to)| self.has(from, to));
-        let usual = || read(ServerId::new(1), ServerId::new(2));
-        DialValue::hull(meant.map(|(from, to)| read(from, to)))
-            .unwrap_or_else(|| DialValue::of(Some(usual())))
+        let mut meant = there.iter().filter(|&(from, to)| self.has(from, to));
+        // A single server has no links yet.
+        let first = meant.next().unwrap_or((ServerId::new(1), ServerId::new(2)));
+        DialValue::of([first].into_iter().chain(meant).map(|(from, to)| read(world.link(from, to))))
     }
+}
+
+/// The latency of a link: its own, or the default.
+pub(crate) fn latency(link: &Link, world: &World) -> Span {
+    link.latency.unwrap_or(world.setup().latency)
 }
 
 /// Round numbers at about equal distances on a logarithmic scale.

@@ -1,58 +1,40 @@
 //! Values as people write them: *20 ms*, *10–20 ms*, *2.5 %*, *64*.
 
+use sim::SettingUnit::{self, Count, Duration, Percent, Span, Switch};
 pub(crate) use sim::SettingValue as Value;
 
 use crate::text::{decimal, parse_decimal};
 
-/// The unit of a value.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum DialUnit {
-    /// Microseconds, written as milliseconds or seconds.
-    Time,
-    /// Thousandths, written as percent.
-    Percent,
-    /// A number of items.
-    Number,
+/// A value as people write it.
+pub(crate) fn write(unit: SettingUnit, Value { min, max }: Value) -> String {
+    let (name, number): (&str, fn(u64) -> String) = match unit {
+        Span | Duration if min < 1_000_000 => (" ms", decimal),
+        Span | Duration => (" s", |micros| decimal(micros / 1_000)),
+        Percent => (" %", |permille| decimal(permille * 100)),
+        Count | Switch => ("", |number| number.to_string()),
+    };
+    let both = if min == max { number(min) } else { format!("{}–{}", number(min), number(max)) };
+    both + name
 }
 
-impl DialUnit {
-    /// The value as people write it.
-    pub(crate) fn write(self, Value { min, max }: Value) -> String {
-        let (name, number): (&str, fn(u64) -> String) = match self {
-            DialUnit::Time if min < 1_000_000 => (" ms", decimal),
-            DialUnit::Time => (" s", |micros| decimal(micros / 1_000)),
-            DialUnit::Percent => (" %", |permille| decimal(permille * 100)),
-            DialUnit::Number => ("", |number| number.to_string()),
-        };
-        if min == max {
-            format!("{}{name}", number(min))
-        } else {
-            format!("{}–{}{name}", number(min), number(max))
-        }
-    }
+/// Parses a value or a range. The default unit applies if none is written. A unit after the second end
+/// applies to both.
+pub(crate) fn read(unit: SettingUnit, text: &str) -> Option<Value> {
+    let (first, second) = ends(text).unwrap_or((text, text));
+    let ((min, own), (max, name)) = (parts(first), parts(second));
+    let own = if own.is_empty() { name } else { own };
+    Some(Value { min: scaled(unit, min, own)?, max: scaled(unit, max, name)? })
+}
 
-    /// Parses a value or a range. The default unit applies if none is written. A unit after the second end
-    /// applies to both.
-    pub(crate) fn read(self, text: &str) -> Option<Value> {
-        let Some((first, second)) = ends(text) else {
-            let (number, unit) = parts(text);
-            return self.scaled(number, unit).map(Value::one);
-        };
-        let ((min, own), (max, unit)) = (parts(first), parts(second));
-        let own = if own.is_empty() { unit } else { own };
-        Some(Value { min: self.scaled(min, own)?, max: self.scaled(max, unit)? })
-    }
-
-    fn scaled(self, number: &str, unit: &str) -> Option<u64> {
-        let value = parse_decimal(number)?;
-        match (self, unit) {
-            (DialUnit::Time, "" | "ms") => Some(value),
-            (DialUnit::Time, "s") => Some(value * 1_000),
-            (DialUnit::Time, "us" | "µs" | "μs") => whole(value, 1_000),
-            (DialUnit::Percent, "" | "%") => whole(value, 100),
-            (DialUnit::Number, "") => whole(value, 1_000),
-            _ => None,
-        }
+fn scaled(unit: SettingUnit, number: &str, name: &str) -> Option<u64> {
+    let value = parse_decimal(number)?;
+    match (unit, name) {
+        (Span | Duration, "" | "ms") => Some(value),
+        (Span | Duration, "s") => Some(value * 1_000),
+        (Span | Duration, "us" | "µs" | "μs") => whole(value, 1_000),
+        (Percent, "" | "%") => whole(value, 100),
+        (Count | Switch, "") => whole(value, 1_000),
+        _ => None,
     }
 }
 
@@ -83,8 +65,8 @@ fn parts(text: &str) -> (&str, &str) {
 mod tests {
     use super::*;
 
-    fn check(unit: DialUnit, text: &str, expected: Option<(u64, u64)>) {
-        assert_eq!(unit.read(text), expected.map(|(min, max)| Value { min, max }), "{text}");
+    fn check(unit: SettingUnit, text: &str, expected: Option<(u64, u64)>) {
+        assert_eq!(read(unit, text), expected.map(|(min, max)| Value { min, max }), "{text}");
     }
 
     #[test]
@@ -104,7 +86,7 @@ mod tests {
             ("20..10", (20_000, 10_000)),
             ("0", (0, 0)),
         ] {
-            check(DialUnit::Time, text, Some(expected));
+            check(Span, text, Some(expected));
         }
         for text in [
             "",
@@ -132,37 +114,37 @@ mod tests {
             "∞",
             "<b>",
         ] {
-            check(DialUnit::Time, text, None);
+            check(Span, text, None);
         }
     }
 
     #[test]
     fn percentages_and_numbers_are_parsed_as_people_write_them() {
         for (text, expected) in [("5", 50), ("2.5 %", 25), ("0.1%", 1), ("100 %", 1_000), ("0", 0)] {
-            check(DialUnit::Percent, text, Some((expected, expected)));
+            check(Percent, text, Some((expected, expected)));
         }
         for text in ["0.05", "5 ms", "%", "five"] {
-            check(DialUnit::Percent, text, None);
+            check(Percent, text, None);
         }
-        check(DialUnit::Number, "64", Some((64, 64)));
+        check(Count, "64", Some((64, 64)));
         for text in ["6.5", "64 x", "", "-1"] {
-            check(DialUnit::Number, text, None);
+            check(Count, text, None);
         }
     }
 
     #[test]
     fn a_value_survives_printing_and_parsing() {
         for (unit, text) in [
-            (DialUnit::Time, "0 ms"),
-            (DialUnit::Time, "0.5 ms"),
-            (DialUnit::Time, "10–20 ms"),
-            (DialUnit::Time, "150–1500 ms"),
-            (DialUnit::Time, "1.5–2 s"),
-            (DialUnit::Percent, "2.5 %"),
-            (DialUnit::Percent, "0–20 %"),
-            (DialUnit::Number, "64"),
+            (Span, "0 ms"),
+            (Span, "0.5 ms"),
+            (Span, "10–20 ms"),
+            (Span, "150–1500 ms"),
+            (Span, "1.5–2 s"),
+            (Percent, "2.5 %"),
+            (Percent, "0–20 %"),
+            (Count, "64"),
         ] {
-            assert_eq!(unit.read(text).map(|value| unit.write(value)).as_deref(), Some(text));
+            assert_eq!(read(unit, text).map(|value| write(unit, value)).as_deref(), Some(text));
         }
     }
 }

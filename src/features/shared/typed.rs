@@ -1,5 +1,7 @@
 //! Typing and setting the value of a dial.
 
+use sim::{Action, Refused};
+
 use super::quantity::Value;
 use crate::features::prelude::*;
 use crate::features::shared::dial::Dial;
@@ -29,9 +31,9 @@ impl Typed {
 
     pub(crate) fn type_in(&mut self, dial: Dial, text: String, player: &Player) {
         // An error stays until it is corrected.
-        let was_wrong = self.wrong(dial).is_some();
-        let why = if was_wrong { fault(dial, &text, player) } else { None };
-        self.wrong = why.map(|why| (dial, why));
+        let check = |deed: &Action| player.world().check(deed).map_err(refusal);
+        let checked = || deeds(dial, dial.parse(&text), &text, player)?.iter().try_for_each(check);
+        self.wrong = self.wrong(dial).and_then(|_| checked().err()).map(|why| (dial, why));
         self.typed = Some((dial, text));
     }
 
@@ -52,33 +54,28 @@ impl Typed {
         }
     }
 
-    fn set(&mut self, dial: Dial, value: Result<Option<Value>, &str>, text: &str, player: &mut Player) {
+    fn set(&mut self, dial: Dial, value: TypedValue, text: &str, player: &mut Player) {
         let shown = dial.read(player.world());
         let is_so = !shown.differs && value == Ok(shown.value);
-        let done = match value.and_then(|value| dial.deeds(value, player.world())) {
+        let done = match deeds(dial, value, text, player) {
             _ if is_so => Ok(()),
-            Ok(deeds) => player.act_all(deeds).map_err(|refused| Unavailable::World(refused).sentence()),
-            Err(expected) => Err(cannot_be(text, expected)),
+            deeds => deeds.and_then(|deeds| player.act_all(deeds).map_err(refusal)),
         };
         self.wrong = done.err().map(|why| (dial, why));
     }
 }
 
-/// What is wrong with a value, and what to do.
-fn cannot_be(text: &str, expected: &str) -> String {
-    match text.trim() {
+/// A value, or what to enter instead.
+type TypedValue = Result<Option<Value>, &'static str>;
+
+/// The actions that set a value, or what is wrong with it and what to do.
+fn deeds(dial: Dial, value: TypedValue, text: &str, player: &Player) -> Result<Vec<Action>, String> {
+    value.and_then(|value| dial.deeds(value, player.world())).map_err(|expected| match text.trim() {
         "" => text::capital(expected),
         text => format!("“{text}” is not valid: {expected}"),
-    }
+    })
 }
 
-/// What is wrong with a value, if anything.
-fn fault(dial: Dial, text: &str, player: &Player) -> Option<String> {
-    match dial.parse(text).and_then(|value| dial.deeds(value, player.world())) {
-        Ok(deeds) => {
-            let refused = deeds.iter().find_map(|deed| player.world().check(deed).err())?;
-            Some(Unavailable::World(refused).sentence())
-        }
-        Err(expected) => Some(cannot_be(text, expected)),
-    }
+fn refusal(refused: Refused) -> String {
+    Unavailable::World(refused).sentence()
 }

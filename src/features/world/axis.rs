@@ -1,6 +1,7 @@
 //! The timing diagram: durations on a logarithmic axis, with handles.
 
-use sim::SettingKind;
+use sim::SettingKind::{ElectionTimeout, HeartbeatInterval};
+use sim::SettingUnit;
 use web_sys::Element;
 
 use super::State;
@@ -8,7 +9,7 @@ use super::slider::field;
 use super::timing::{Handle, Timing, TimingVerdict};
 use crate::features::prelude::*;
 use crate::features::shared::dial::{Dial, Ways, decades};
-use crate::features::shared::quantity::{DialUnit, Value};
+use crate::features::shared::quantity::{Value, write};
 use crate::features::world;
 use crate::text::thousandths;
 
@@ -21,8 +22,8 @@ pub(super) fn timing(room: &Room<State>, on: &Callback<Command>) -> Html {
             <Axis {timing} on={moved} />
             <div class="exactly">
                 { field(room, Dial::Latency(Ways::All), ["each-way", "message latency", "all links"], on) }
-                { field(room, Dial::Of(SettingKind::HeartbeatInterval), ["heartbeat", "heartbeat", ""], on) }
-                { field(room, Dial::Of(SettingKind::ElectionTimeout), ["election-timeout", "election timeout", ""], on) }
+                { field(room, Dial::Of(HeartbeatInterval), ["heartbeat", "heartbeat", ""], on) }
+                { field(room, Dial::Of(ElectionTimeout), ["election-timeout", "election timeout", ""], on) }
             </div>
         </section>
     }
@@ -32,8 +33,8 @@ pub(super) fn timing(room: &Room<State>, on: &Callback<Command>) -> Html {
 fn set(timing: Timing, handle: Handle) -> Command {
     let (dial, value) = match handle {
         Handle::BroadcastMin | Handle::BroadcastMax => (Dial::Latency(Ways::All), timing.latency),
-        Handle::Heartbeat => (Dial::Of(SettingKind::HeartbeatInterval), Value::one(timing.heartbeat)),
-        Handle::TimeoutMin | Handle::TimeoutMax => (Dial::Of(SettingKind::ElectionTimeout), timing.timeout),
+        Handle::Heartbeat => (Dial::Of(HeartbeatInterval), Value::one(timing.heartbeat)),
+        Handle::TimeoutMin | Handle::TimeoutMax => (Dial::Of(ElectionTimeout), timing.timeout),
     };
     Command::World(world::Command::Set(dial, Some(value)))
 }
@@ -42,7 +43,7 @@ fn set(timing: Timing, handle: Handle) -> Command {
 struct AxisProps {
     timing: Timing,
     /// A handle was released here.
-    on: Callback<(Handle, u64)>,
+    on: Callback<Dragged>,
 }
 
 /// From one millisecond to a hundred seconds.
@@ -57,20 +58,11 @@ const HEIGHT: u32 = 172;
 /// The diagram. Dragging a handle only previews the change; releasing it applies the change.
 #[component]
 fn Axis(AxisProps { timing, on }: &AxisProps) -> Html {
-    let draft = use_state_eq(|| None::<(Handle, u64)>);
+    let draft = use_state_eq(|| None::<Dragged>);
     let node = use_node_ref();
     let shown = draft.map_or(*timing, |(handle, to)| timing.moved(handle, to));
-    let let_go = {
-        let (draft, on) = (draft.clone(), on.clone());
-        Callback::from(move |()| {
-            if let Some(moved) = *draft {
-                draft.set(None);
-                on.emit(moved);
-            }
-        })
-    };
-    let handle = |handle: Handle| draw_handle(handle, shown, &draft, &node, &let_go);
-    let Said { class, sign, word, why } = said(shown.verdict());
+    let handle = |about| draw_handle(about, shown, &draft, &node, on);
+    let ([class, sign], word, why) = said(shown.verdict());
     html! {
         <>
             <div class="heading">
@@ -85,7 +77,7 @@ fn Axis(AxisProps { timing, on }: &AxisProps) -> Html {
                     { band(0, "broadcast", shown.broadcast()) }
                     { band(1, "heartbeat", Value::one(shown.heartbeat)) }
                     { band(2, "election timeout", shown.timeout) }
-                    { for Handle::ALL.map(handle) }
+                    { for HANDLES.map(handle) }
                 </svg>
             </div>
             <p class="note">
@@ -96,56 +88,42 @@ fn Axis(AxisProps { timing, on }: &AxisProps) -> Html {
     }
 }
 
-/// The verdict of §5.6 in words.
-struct Said {
-    class: &'static str,
-    sign: &'static str,
-    word: &'static str,
-    why: &'static str,
-}
-
-const fn said(verdict: TimingVerdict) -> Said {
+/// The verdict of §5.6: its class and sign, its name, and the reason.
+const fn said(verdict: TimingVerdict) -> ([&'static str; 2], &'static str, &'static str) {
+    let (steady, tight, broken) = (["steady", "✓"], ["tight", "!"], ["cannot-hold", "✕"]);
     match verdict {
-        TimingVerdict::Steady => Said {
-            class: "steady",
-            sign: "✓",
-            word: "steady",
-            why: "An election timeout is at least ten broadcasts long, so a leader stays until it crashes.",
-        },
-        TimingVerdict::Tight => Said {
-            class: "tight",
-            sign: "!",
-            word: "tight",
-            why: "An election timeout should be at least ten broadcasts long. Votes may split, or heartbeats \
-                 may arrive too late.",
-        },
-        TimingVerdict::OnlyThisOne => Said {
-            class: "tight",
-            sign: "!",
-            word: "no second leader",
-            why: "The leader stays while its heartbeats arrive in time. If it crashes, messages or disks are too slow \
-                 to elect another one that stays.",
-        },
-        TimingVerdict::Disturbed => Said {
-            class: "cannot-hold",
-            sign: "✕",
-            word: "no stable leader",
-            why: "A message from the leader to one server takes longer than its election timeout, so this server \
-                 starts elections again and again. Pre-Vote prevents that.",
-        },
-        TimingVerdict::NoMajority => Said {
-            class: "cannot-hold",
-            sign: "✕",
-            word: "no majority",
-            why: "Too few voters run and reach each other, so no leader can be elected.",
-        },
-        TimingVerdict::CannotHold => Said {
-            class: "cannot-hold",
-            sign: "✕",
-            word: "no stable leader",
-            why: "An average broadcast takes as long as an average timeout, so most candidates give up before \
-                 their votes arrive.",
-        },
+        TimingVerdict::Steady => (
+            steady,
+            "steady",
+            "An election timeout is at least ten broadcasts long, so a leader stays until it crashes.",
+        ),
+        TimingVerdict::Tight => (
+            tight,
+            "tight",
+            "An election timeout should be at least ten broadcasts long. Votes may split, or heartbeats \
+             may arrive too late.",
+        ),
+        TimingVerdict::OnlyThisOne => (
+            tight,
+            "no second leader",
+            "The leader stays while its heartbeats arrive in time. If it crashes, messages or disks are too slow \
+             to elect another one that stays.",
+        ),
+        TimingVerdict::Disturbed => (
+            broken,
+            "no stable leader",
+            "A message from the leader to one server takes longer than its election timeout, so this server \
+             starts elections again and again. Pre-Vote prevents that.",
+        ),
+        TimingVerdict::NoMajority => {
+            (broken, "no majority", "Too few voters run and reach each other, so no leader can be elected.")
+        }
+        TimingVerdict::CannotHold => (
+            broken,
+            "no stable leader",
+            "An average broadcast takes as long as an average timeout, so most candidates give up before \
+             their votes arrive.",
+        ),
     }
 }
 
@@ -189,63 +167,59 @@ fn band(row: usize, name: &str, length: Value) -> Html {
     html! {
         <g class={classes!("band", format!("row-{row}"))} aria-hidden="true">
             <rect x={percent(from)} y={y.to_string()} width={percent(to - from)} height={BAND.to_string()} />
-            <text x={percent(x)} y={(y - 6).to_string()} {class}>{ name }{ " " }<tspan>{ DialUnit::Time.write(length) }</tspan></text>
+            <text x={percent(x)} y={(y - 6).to_string()} {class}>{ name }{ " " }<tspan>{ write(SettingUnit::Span, length) }</tspan></text>
         </g>
     }
 }
 
-fn draw_handle(
-    handle: Handle,
-    shown: Timing,
-    draft: &UseStateHandle<Option<(Handle, u64)>>,
-    node: &NodeRef,
-    let_go: &Callback<()>,
-) -> Html {
-    let at = shown.place(handle);
-    let onpointerdown = {
-        let draft = draft.setter();
-        move |event: PointerEvent| {
-            if event.button() == 0 {
-                // If this fails, the drag ends at the edge of the handle.
-                let _ = event
-                    .target_dyn_into::<Element>()
-                    .map(|grip| grip.set_pointer_capture(event.pointer_id()));
-                draft.set(Some((handle, at)));
-            }
+/// The handle that is being moved, and where it is.
+type Dragged = (Handle, u64);
+type DragState = UseStateHandle<Option<Dragged>>;
+
+/// A listener that reads or changes the draft.
+fn listen<E>(draft: &DragState, hear: impl Fn(E, &DragState) + 'static) -> Callback<E> {
+    let draft = draft.clone();
+    Callback::from(move |event| hear(event, &draft))
+}
+
+fn draw_handle(about: Grip, shown: Timing, draft: &DragState, svg: &NodeRef, on: &Callback<Dragged>) -> Html {
+    let (handle, id, name, row, [grip, hit]) = about;
+    let (at, svg, on) = (shown.place(handle), svg.clone(), on.clone());
+    let onpointerdown = listen(draft, move |event: PointerEvent, draft| {
+        if event.button() == 0 {
+            // If this fails, the drag ends at the edge of the handle.
+            let _ = event.target_unchecked_into::<Element>().set_pointer_capture(event.pointer_id());
+            draft.set(Some((handle, at)));
         }
-    };
-    let onpointermove = {
-        let (draft, node) = (draft.clone(), node.clone());
-        move |event: PointerEvent| {
-            if draft.is_some_and(|(moved, _)| moved == handle)
-                && let Some(to) = pointed_at(&node, event.client_x())
-            {
-                draft.set(Some((handle, to)));
-            }
+    });
+    let onpointermove = listen(draft, move |event: PointerEvent, draft| {
+        if draft.is_some_and(|(moved, _)| moved == handle)
+            && let Some(to) = pointed_at(&svg, event.client_x())
+        {
+            draft.set(Some((handle, to)));
         }
-    };
-    let onpointercancel = {
-        let draft = draft.setter();
-        move |_: PointerEvent| draft.set(None)
-    };
-    let onkeydown = {
-        let draft = draft.clone();
-        move |event: KeyboardEvent| {
-            if event.key() == "Escape" && draft.is_some() {
-                event.prevent_default();
-                draft.set(None);
-            } else if !(event.ctrl_key() || event.alt_key() || event.meta_key())
-                && let Some(to) = moved(&event.key(), at)
-            {
-                event.prevent_default();
-                draft.set(Some((handle, to)));
-            }
+    });
+    let onpointercancel = listen(draft, |_: PointerEvent, draft| draft.set(None));
+    let onkeydown = listen(draft, move |event: KeyboardEvent, draft| {
+        if event.key() == "Escape" && draft.is_some() {
+            event.prevent_default();
+            draft.set(None);
+        } else if !(event.ctrl_key() || event.alt_key() || event.meta_key())
+            && let Some(to) = moved(&event.key(), at)
+        {
+            event.prevent_default();
+            draft.set(Some((handle, to)));
         }
-    };
+    });
+    let let_go = listen(draft, move |(), draft| {
+        if let Some(dragged) = **draft {
+            draft.set(None);
+            on.emit(dragged);
+        }
+    });
     let onpointerup = let_go.reform(|_: PointerEvent| ());
     let onkeyup = let_go.reform(|_: KeyboardEvent| ());
     let onfocusout = let_go.reform(|_: FocusEvent| ());
-    let (id, name, row, [grip, hit]) = about(handle);
     html! {
         <svg class="handle" x={percent(place(at))} y={(ROWS[row] + BAND / 2).to_string()} overflow="visible">
             <g role="slider" tabindex="0" data-handle={id} aria-label={name} aria-valuemin={millis(FROM)}
@@ -265,27 +239,29 @@ const BEFORE: [&str; 2] = ["-9", "-30"];
 const CENTERED: [&str; 2] = ["-4.5", "-15"];
 const AFTER: [&str; 2] = ["0", "0"];
 
-/// The id and the name of a handle, its row, and its place beside the value.
-fn about(handle: Handle) -> (&'static str, &'static str, usize, [&'static str; 2]) {
-    match handle {
-        Handle::BroadcastMin => ("broadcast-min", "Fastest broadcast", 0, BEFORE),
-        Handle::BroadcastMax => ("broadcast-max", "Slowest broadcast", 0, AFTER),
-        Handle::Heartbeat => ("heartbeat", "Heartbeat", 1, CENTERED),
-        Handle::TimeoutMin => ("timeout-min", "Shortest election timeout", 2, BEFORE),
-        Handle::TimeoutMax => ("timeout-max", "Longest election timeout", 2, AFTER),
-    }
-}
+/// A handle with its id, its name, its row, and its place beside the value.
+type Grip = (Handle, &'static str, &'static str, usize, [&'static str; 2]);
+
+/// All of them, from left to right.
+pub(super) const HANDLES: [Grip; 5] = [
+    (Handle::BroadcastMin, "broadcast-min", "Fastest broadcast", 0, BEFORE),
+    (Handle::BroadcastMax, "broadcast-max", "Slowest broadcast", 0, AFTER),
+    (Handle::Heartbeat, "heartbeat", "Heartbeat", 1, CENTERED),
+    (Handle::TimeoutMin, "timeout-min", "Shortest election timeout", 2, BEFORE),
+    (Handle::TimeoutMax, "timeout-max", "Longest election timeout", 2, AFTER),
+];
 
 /// The value of a handle and its effect, for screen readers.
 fn told(handle: Handle, timing: Timing) -> String {
-    let length = |micros| DialUnit::Time.write(Value::one(micros));
+    let length = |micros| write(SettingUnit::Span, Value::one(micros));
     let parts = |travels, writes| format!(": {} each way and {} to write", length(travels), length(writes));
     let made_of = match handle {
         Handle::BroadcastMin => parts(timing.latency.min, timing.disk.min),
         Handle::BroadcastMax => parts(timing.latency.max, timing.disk.max),
         _ => String::new(),
     };
-    format!("{}{made_of}; {}", length(timing.place(handle)), said(timing.verdict()).word)
+    let (_, verdict, _) = said(timing.verdict());
+    format!("{}{made_of}; {verdict}", length(timing.place(handle)))
 }
 
 /// The value that a key moves a handle to: the next round number, or five further.

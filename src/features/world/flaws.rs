@@ -49,7 +49,7 @@ const GROUPS: [(&str, &[Flaw]); 5] = [
 /// The section.
 pub(super) fn flaws(hall: &Hall, on: &Callback<Command>) -> Html {
     // Either all of them are locked or none.
-    if hall.offered(evidence::Command::Switch(Flaw::VoteTwice, true)).1 == Some(Unavailable::Locked) {
+    if hall.is_locked(evidence::Command::Switch(Flaw::VoteTwice, true)) {
         return Html::default();
     }
     html! {

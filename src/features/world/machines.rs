@@ -1,6 +1,7 @@
 //! Disks, clocks and automatic requests.
 
-use sim::SettingKind;
+use player::servers::all_of;
+use sim::SettingKind::{self, *};
 
 use super::State;
 use super::slider::slider;
@@ -11,20 +12,17 @@ use crate::features::world;
 
 /// Settings that are rarely changed.
 const MORE: [(SettingKind, [&str; 3]); 5] = [
-    (SettingKind::ClientPatience, ["patience", "client timeout", "before it asks another server"]),
-    (SettingKind::ClientAttempts, ["attempts", "client attempts", "before it gives up"]),
-    (SettingKind::CompactAfter, ["compact-after", "snapshot after", "applied entries"]),
-    (SettingKind::MaxBatch, ["max-batch", "entries per message", "at most"]),
-    (
-        SettingKind::MaxInFlight,
-        ["max-in-flight", "messages in flight", "AppendEntries to one follower, at most"],
-    ),
+    (ClientPatience, ["patience", "client timeout", "before it asks another server"]),
+    (ClientAttempts, ["attempts", "client attempts", "before it gives up"]),
+    (CompactAfter, ["compact-after", "snapshot after", "applied entries"]),
+    (MaxBatch, ["max-batch", "entries per message", "at most"]),
+    (MaxInFlight, ["max-in-flight", "messages in flight", "AppendEntries to one follower, at most"]),
 ];
 
 /// The sections.
 pub(super) fn machines(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let servers: Vec<ServerId> = room.world().hosts().iter().map(Host::id).collect();
-    let whose = room.own.disk.filter(|server| servers.contains(server));
+    let servers = all_of(room.world());
+    let whose = room.own.disk.filter(|server| servers.contains(*server));
     let of_disk = whose.map_or("all disks".to_owned(), |server| format!("disk of {server}"));
     let is_loaded = room.world().setup().load_interval.is_some();
     let turn_load = if is_loaded { world::Command::LoadOff } else { world::Command::LoadOn };
@@ -33,15 +31,15 @@ pub(super) fn machines(room: &Room<State>, on: &Callback<Command>) -> Html {
             <section class="disks">
                 <div class="heading">
                     <h3>{ "Disks" }</h3>
-                    { disks(&servers, whose, on) }
+                    { disks(servers, whose, on) }
                 </div>
                 { slider(room, Dial::Disk(whose), ["disk", "write latency", &of_disk], on) }
             </section>
             <section class="clocks">
                 <h3>{ "Clocks" }<small>{ "100 % is normal speed" }</small></h3>
                 <div>
-                    for server in &servers {
-                        { slider(room, Dial::Clock(*server), [&format!("clock-{}", server.number()), &server.to_string(), "clock speed"], on) }
+                    for server in servers.iter() {
+                        { slider(room, Dial::Clock(server), [&format!("clock-{}", server.number()), &server.to_string(), "clock speed"], on) }
                     }
                 </div>
             </section>
@@ -50,7 +48,7 @@ pub(super) fn machines(room: &Room<State>, on: &Callback<Command>) -> Html {
                     <h3>{ "Automatic requests" }</h3>
                     { button(turn_load, None, on) }
                 </div>
-                { slider(room, Dial::Of(SettingKind::LoadInterval), ["load", "interval", "automatic requests"], on) }
+                { slider(room, Dial::Of(LoadInterval), ["load", "interval", "automatic requests"], on) }
                 <details>
                     <summary>{ "More: clients, snapshots, messages" }</summary>
                     for (kind, words) in MORE {
@@ -63,8 +61,8 @@ pub(super) fn machines(room: &Room<State>, on: &Callback<Command>) -> Html {
 }
 
 /// A menu of the disks.
-fn disks(servers: &[ServerId], whose: Option<ServerId>, on: &Callback<Command>) -> Html {
-    let all = [None].into_iter().chain(servers.iter().copied().map(Some));
+fn disks(servers: ServerSet, whose: Option<ServerId>, on: &Callback<Command>) -> Html {
+    let all = [None].into_iter().chain(servers.iter().map(Some));
     let name = |whose: Option<ServerId>| whose.map_or("all".to_owned(), |server| server.to_string());
     let items = all.map(|whose| (name(whose), world::Command::ChooseDisk(whose).into()));
     menu("disk-of", "Disk to change", items.collect(), world::Command::ChooseDisk(whose), on)

@@ -1,6 +1,7 @@
 //! The Network section: a table of links, and the settings of the chosen links.
 
-use wasm_bindgen::JsCast;
+use player::servers::all_of;
+use sim::Permille;
 use web_sys::{Element, HtmlElement};
 
 use super::State;
@@ -9,20 +10,21 @@ use crate::features::prelude::*;
 use crate::features::shared::dial::{Dial, Ways, faults};
 use crate::features::shared::draw::menu;
 use crate::features::world;
+use crate::platform::find;
 
 /// The cell of a link: a short label, a description and a class.
 fn cell(player: &Player, from: ServerId, to: ServerId) -> (String, String, &'static str) {
     let link = player.world().link(from, to);
     let usual = player.world().setup().latency;
     let faults = faults(link, usual);
-    let percent = |rate: sim::Permille| format!("{}%", (rate.get() + 5) / 10);
+    let percent = |rate: Permille| format!("{}%", (rate.get() + 5) / 10);
     let slow = link.latency.filter(|latency| *latency != usual);
     // The most important fault comes first, and a plus stands for the others.
     let signs = [
-        (link.loss != sim::Permille::ZERO).then(|| percent(link.loss)),
+        (link.loss != Permille::ZERO).then(|| percent(link.loss)),
         slow.map(|latency| latency.max.as_millis().to_string()),
-        (link.duplication != sim::Permille::ZERO).then(|| "2×".to_owned()),
-        (link.reordering != sim::Permille::ZERO).then(|| "⇄".to_owned()),
+        (link.duplication != Permille::ZERO).then(|| "2×".to_owned()),
+        (link.reordering != Permille::ZERO).then(|| "⇄".to_owned()),
     ];
     let mut signs = signs.into_iter().flatten();
     let (sign, told, class) = match (link.cut, signs.next()) {
@@ -66,10 +68,9 @@ pub(super) fn network(room: &Room<State>, on: &Callback<Command>) -> Html {
 
 /// A menu of the links, as an alternative to the table.
 fn links(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let (servers, chosen) = (|| room.world().hosts().iter().map(Host::id), room.own.ways);
-    let mut ways: Vec<Ways> = vec![Ways::All];
-    ways.extend(servers().map(Ways::From));
-    ways.extend(servers().map(Ways::To));
+    let (servers, chosen) = (all_of(room.world()), room.own.ways);
+    let mut ways = vec![Ways::All];
+    ways.extend(servers.iter().map(Ways::From).chain(servers.iter().map(Ways::To)));
     if !ways.contains(&chosen) {
         ways.push(chosen);
     }
@@ -79,11 +80,9 @@ fn links(room: &Room<State>, on: &Callback<Command>) -> Html {
 
 /// The table of all links.
 fn table(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let (servers, chosen): (Vec<ServerId>, _) =
-        (room.world().hosts().iter().map(Host::id).collect(), room.own.ways);
-    let count = servers.len();
+    let (servers, chosen) = (all_of(room.world()), room.own.ways);
     let onkeydown = move |event: KeyboardEvent| {
-        if let Some(cell) = next_cell(&event, count) {
+        if let Some(cell) = next_cell(&event, servers.len() as usize) {
             event.prevent_default();
             // This only fails for elements that cannot have the focus.
             let _ = cell.focus();
@@ -115,20 +114,20 @@ fn table(room: &Room<State>, on: &Callback<Command>) -> Html {
             <thead>
                 <tr>
                     <td>{ "from ↓ to →" }</td>
-                    for to in &servers {
-                        <th scope="col">{ name(Ways::To(*to), *to) }</th>
+                    for to in servers.iter() {
+                        <th scope="col">{ name(Ways::To(to), to) }</th>
                     }
                 </tr>
             </thead>
             <tbody>
-                for from in &servers {
+                for from in servers.iter() {
                     <tr key={from.number()}>
-                        <th scope="row">{ name(Ways::From(*from), *from) }</th>
-                        for to in &servers {
+                        <th scope="row">{ name(Ways::From(from), from) }</th>
+                        for to in servers.iter() {
                             if from == to {
                                 <td class="itself"></td>
                             } else {
-                                <td>{ link(*from, *to) }</td>
+                                <td>{ link(from, to) }</td>
                             }
                         }
                     </tr>
@@ -155,8 +154,7 @@ fn next_cell(event: &KeyboardEvent, count: usize) -> Option<HtmlElement> {
     let known = cell.get_attribute("data-cell")?;
     let (row, column) = known.split_once('-')?;
     let (row, column) = neighbour(&event.key(), (row.parse().ok()?, column.parse().ok()?), count)?;
-    let table = cell.closest("table").ok()??;
-    table.query_selector(&format!("[data-cell='{row}-{column}']")).ok()??.dyn_into().ok()
+    find(&cell.closest("table").ok()??, &format!("[data-cell='{row}-{column}']"))
 }
 
 /// The next position in the direction of a key. The corner and the diagonal are empty.

@@ -13,10 +13,9 @@ const OPTIONS: [SettingKind; 7] =
 
 /// The section.
 pub(super) fn options(hall: &Hall, on: &Callback<Command>) -> Html {
-    let is_locked = |command| hall.offered(command).1 == Some(Unavailable::Locked);
     // Either all of them are locked or none.
-    let are_locked = is_locked(world::Command::Switch(Setting::NoOp(true)));
-    if are_locked && is_locked(world::Command::Complete) {
+    let are_locked = hall.is_locked(world::Command::Switch(Setting::NoOp(true)));
+    if are_locked && hall.is_locked(world::Command::Complete) {
         return Html::default();
     }
     html! {

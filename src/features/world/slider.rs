@@ -1,14 +1,10 @@
 //! A setting with a slider and an input, or only an input.
 
-use player::Player;
-use yew::prelude::*;
-
 use super::State;
-use crate::features::shared::dial::Dial;
-use crate::features::shared::room::Room;
-use crate::features::{Command, world};
-use crate::ui;
-use crate::ui::{Dialed, InputView, Slider};
+use crate::features::prelude::*;
+use crate::features::shared::dial::{Dial, DialValue};
+use crate::features::world;
+use crate::ui::{self, Dialed, InputView, Slider};
 
 /// A slider and an input, with an id, a name, and what the setting applies to. The accessible name includes that: *loss, all
 /// links*.
@@ -17,13 +13,13 @@ pub(super) fn slider(room: &Room<State>, dial: Dial, words: [&str; 3], on: &Call
     let tell = Callback::from(move |place| dial.write(dial.at_stop(place, reading)));
     html! {
         <Slider key={words[0]} entry={entry(room, dial, words)} at={dial.stop(reading)}
-            last={dial.stops().len() - 1} {tell} on={dialed(room, dial, on)} />
+            last={dial.stops().len() - 1} {tell} on={dialed(dial, reading, on)} />
     }
 }
 
 /// Only an input.
 pub(super) fn field(room: &Room<State>, dial: Dial, words: [&str; 3], on: &Callback<Command>) -> Html {
-    ui::entry(&entry(room, dial, words), &dialed(room, dial, on))
+    ui::entry(&entry(room, dial, words), &dialed(dial, dial.read(room.world()), on))
 }
 
 fn entry(room: &Room<State>, dial: Dial, [id, name, of]: [&str; 3]) -> InputView {
@@ -34,14 +30,11 @@ fn entry(room: &Room<State>, dial: Dial, [id, name, of]: [&str; 3]) -> InputView
     InputView { id: id.to_owned(), name, label, text: room.own.typed.value_of(dial, room), error }
 }
 
-fn dialed(player: &Player, dial: Dial, on: &Callback<Command>) -> Callback<Dialed> {
-    let reading = dial.read(player.world());
-    on.reform(move |dialed| {
-        Command::World(match dialed {
-            Dialed::Stop(place) => world::Command::Set(dial, dial.at_stop(place, reading)),
-            Dialed::Typed(text) => world::Command::Type(dial, text),
-            Dialed::Entered => world::Command::Enter(dial),
-            Dialed::Forgotten => world::Command::Forget,
-        })
+fn dialed(dial: Dial, reading: DialValue, on: &Callback<Command>) -> Callback<Dialed> {
+    on.reform(move |dialed| match dialed {
+        Dialed::Stop(place) => world::Command::Set(dial, dial.at_stop(place, reading)).into(),
+        Dialed::Typed(text) => world::Command::Type(dial, text).into(),
+        Dialed::Entered => world::Command::Enter(dial).into(),
+        Dialed::Forgotten => world::Command::Forget.into(),
     })
 }

@@ -2,6 +2,7 @@ use raft::Time;
 use sim::{Action, LinkAction, Links, ServerAction, Setting, Setup, Span};
 
 use super::*;
+use crate::features::world::axis::HANDLES;
 
 const fn ms(min: u64, max: u64) -> Value {
     Value { min: 1_000 * min, max: 1_000 * max }
@@ -112,7 +113,7 @@ fn a_handle_pushes_the_other_end_along() {
     assert_eq!(moved(Handle::BroadcastMax, 43).latency, ms(3, 20));
     assert_eq!(moved(Handle::BroadcastMin, 21).latency, ms(10, 10));
     assert_eq!(moved(Handle::BroadcastMin, 0).latency, ms(0, 6));
-    for handle in Handle::ALL {
+    for (handle, ..) in HANDLES {
         assert_eq!(USUAL.moved(handle, 99_000).place(handle), 99_000, "{handle:?}");
     }
 }

@@ -1,10 +1,9 @@
-use sim::{SettingKind, Setup};
+use sim::SettingKind;
 
 use super::*;
-use crate::features::shared::dial::{Dial, DialValue, Ways};
+use crate::features::shared::dial::DialValue;
 use crate::features::tests::page;
-use crate::features::world::preset::Preset;
-use crate::features::{Page, time, world};
+use crate::features::{Command, Page, time, world};
 
 const S1: ServerId = ServerId::new(1);
 const S3: ServerId = ServerId::new(3);
@@ -200,7 +199,7 @@ fn links_are_set_one_by_one_or_for_a_whole_server() {
     act(&mut page, world::Command::Cut);
     let cut: Vec<_> = player::servers::cut(page.world()).collect();
     assert!(cut.len() == 4 && cut.iter().all(|(from, _)| *from == S1), "{cut:?}");
-    assert!(page.check(Ok(page.features.world.turn(LinkAction::Cut))).is_err());
+    assert!(page.hall().offered(world::Command::Cut).1.is_some());
     act(&mut page, world::Command::Heal);
     assert!(!player::servers::is_any_cut(page.world()));
 }
