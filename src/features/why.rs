@@ -1,7 +1,7 @@
 //! The list of events, and the causes and effects of one of them.
 
 mod command;
-pub(crate) mod panel;
+mod panel;
 
 use crate::features::prelude::*;
 

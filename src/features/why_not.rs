@@ -1,10 +1,12 @@
 //! The question about what has not happened.
 
 mod command;
-pub(crate) mod panel;
+mod panel;
 mod question;
 
 use scenario::Question;
+
+use crate::features::prelude::*;
 
 pub use command::Command;
 
@@ -34,5 +36,3 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::new(Follows::Events, |hall, on| panel::why_not(&hall.enter(), on).into())
         .unless(Player::waits_for_answer),
 };
-
-use crate::features::prelude::*;

@@ -1,8 +1,9 @@
 //! The causes and effects of an event, as a numbered list with a link to each moment.
 
+use player::Cause;
+
 use crate::features::prelude::*;
 use crate::features::{look, time, why};
-use player::Cause;
 
 /// The list, if it is open.
 pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
@@ -15,7 +16,7 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
     let mut all = moments.chain(effects.iter().map(|step| step.moment));
     // The number of the current moment.
     let now = all.position(|moment| moment == Some(player.run.moment())).map(|place| place + 1);
-    let go_to = |step: &Cause| step.moment.map(|moment| Command::Time(time::Command::GoTo(moment)));
+    let go_to = |step: &Cause| step.moment.map(|moment| click(time::Command::GoTo(moment), on));
     html! {
         <div role="group" class="story" aria-label="Causes and effects">
             <div class="card-top">
@@ -25,14 +26,14 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
             <ol class="follows">
                 for (step, number) in causes.iter().zip(1..) {
                     // The list stays open, so that the other events remain visible.
-                    { line(step, number, now, go_to(step), on) }
+                    { line(step, number, now, go_to(step)) }
                 }
                 <li class="here" aria-current={(now == Some(here)).then_some("step")}>
                     <i>{ here }</i>
                     <b>{ story.told.as_ref().map_or("technical event".to_owned(), |told| told.headline.clone()) }</b>
                 </li>
                 for (step, number) in effects.iter().zip(here + 1..) {
-                    { line(step, number, now, follow(step), on) }
+                    { line(step, number, now, follow(step, on)) }
                 }
                 if effects.is_empty() {
                     <li class="nothing">{ "No effects so far." }</li>
@@ -43,25 +44,14 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
 }
 
 /// Opens the causes and effects of an effect, or the card of a message in flight.
-fn follow(step: &Cause) -> Option<Command> {
-    let look = match (step.moment, step.message) {
-        (Some(moment), _) => Command::from(why::Command::Tell(moment, None)),
-        (None, Some(message)) => look::Command::SelectMessage(message).into(),
-        (None, None) => return None,
-    };
-    Some(look)
+fn follow(step: &Cause, on: &Callback<Command>) -> Option<Callback<MouseEvent>> {
+    let tell = step.moment.map(|moment| click(why::Command::Tell(moment, None), on));
+    tell.or_else(|| Some(click(look::Command::SelectMessage(step.message?), on)))
 }
 
-fn line(
-    step: &Cause,
-    number: usize,
-    now: Option<usize>,
-    action: Option<Command>,
-    on: &Callback<Command>,
-) -> Html {
+fn line(step: &Cause, number: usize, now: Option<usize>, onclick: Option<Callback<MouseEvent>>) -> Html {
     let title =
         step.moment.map_or("in flight".to_owned(), |moment| format!("{} s", text::seconds(moment.at)));
-    let onclick = action.map(|action| click(action, on));
     let class = step.moment.is_none().then_some("flying");
     html! {
         <li {class} aria-current={(now == Some(number)).then_some("step")}>

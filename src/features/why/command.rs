@@ -25,7 +25,6 @@ impl Does<State> for Command {
             Command::Routine => screen.filter.routine = !screen.filter.routine,
             Command::Filter(filter) => screen.filter = filter,
             Command::Tell(moment, number) => player.tell(moment, number),
-
             Command::EndStory => player.spotlight = Spotlight::Off,
         }
     }

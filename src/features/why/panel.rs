@@ -1,20 +1,21 @@
 //! The list of events with their reasons, newest first.
 
 use experiment::{Item, News};
+use player::servers::all_of;
 use scenario::Topic;
 use sim::BranchId;
-use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
 use super::State;
 use crate::features::prelude::*;
 use crate::features::shared::causes::causes;
 use crate::features::shared::classes::{Extent, term_class};
+use crate::features::shared::draw::menu;
 use crate::features::shared::filter::Filter;
 use crate::features::why;
+use crate::platform::find;
 use crate::platform::listener::Listener;
-use crate::ui;
-use crate::ui::{Select, keyed, use_kept};
+use crate::ui::{self, keyed, use_kept};
 use crate::words::{Explained, marked};
 
 /// The content of the list.
@@ -23,8 +24,6 @@ struct Listed {
     filter: Filter,
     /// How many times the timeline was clicked or dragged.
     drags: u32,
-    /// The servers to filter by.
-    servers: Vec<ServerId>,
     /// The number of the event whose causes are open.
     told: Option<u64>,
     /// The number of the event in the caption, which is highlighted so that both agree.
@@ -63,7 +62,6 @@ fn view(room: &Room<State>, extent: Extent) -> Rc<Listed> {
     Rc::new(Listed {
         filter,
         drags: room.own.drags,
-        servers: room.world().hosts().iter().map(Host::id).collect(),
         told: room.spotlight.story().and_then(|story| story.number),
         headline: items.iter().take(IN_SIGHT).find(is_headline).map(|line| line.item.number),
         items,
@@ -97,40 +95,35 @@ impl Listed {
 }
 
 /// The panel.
-pub(crate) fn why(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let listed = view(room, room.extent);
+pub(super) fn why(room: &Room<State>, on: &Callback<Command>) -> Html {
     html! {
         <div role="group" class="why" aria-label="What happened, and why">
-            { filters(&listed, on) }
+            { filters(room, on) }
             { causes(room, on) }
-            <Sentences {listed} {on} />
+            <Sentences listed={view(room, room.extent)} {on} />
         </div>
     }
 }
 
 /// The filters.
-fn filters(listed: &Listed, on: &Callback<Command>) -> Html {
-    let description = Command::Why(why::Command::Routine).control();
-    let onchange = on.reform(|_| Command::Why(why::Command::Routine));
-    let filter = listed.filter;
-    let names = std::iter::once("everything").chain(Topic::ALL.map(Topic::name));
-    let chosen = filter.topic.and_then(|topic| Topic::ALL.iter().position(|known| *known == topic));
-    let choose = on.reform(move |place: usize| {
-        let topic = place.checked_sub(1).and_then(|place| Topic::ALL.get(place).copied());
-        Command::Why(why::Command::Filter(Filter { topic, ..filter }))
-    });
-    let servers = std::iter::once(None).chain(listed.servers.iter().copied().map(Some));
+fn filters(hall: &Hall, on: &Callback<Command>) -> Html {
+    let (filter, description) = (hall.screen.filter, why::Command::Routine.control());
+    let onchange = on.reform(|_| why::Command::Routine.into());
+    let about = |topic| why::Command::Filter(Filter { topic, ..filter });
+    let topics = [None].into_iter().chain(Topic::ALL.map(Some));
+    let topics =
+        topics.map(|topic| (topic.map_or("everything", Topic::name).to_owned(), about(topic).into()));
+    let servers = [None].into_iter().chain(all_of(hall.world()).iter().map(Some));
     html! {
         <div class="heading filters" role="group" aria-label="Filters">
-            <Select id="topic" label="Topic" names={names.map(str::to_owned).collect::<Vec<_>>()}
-                chosen={chosen.map_or(0, |place| place + 1)} on={choose} />
+            { menu("topic", "Topic", topics.collect(), about(filter.topic), on) }
             <div class="chips" role="group" aria-label="Servers">
                 for server in servers {
                     { chip(filter, server, on) }
                 }
                 if let Some(rule) = filter.rule {
                     <button type="button" class="chip" data-chip="rule" title="Show decisions by all rules"
-                        onclick={click(Command::Why(why::Command::Filter(Filter { rule: None, ..filter })), on)}>
+                        onclick={click(why::Command::Filter(Filter { rule: None, ..filter }), on)}>
                         { "only " }{ rule.name() }{ " ✕" }
                     </button>
                 }
@@ -144,7 +137,7 @@ fn filters(listed: &Listed, on: &Callback<Command>) -> Html {
 }
 
 fn chip(filter: Filter, server: Option<ServerId>, on: &Callback<Command>) -> Html {
-    let onclick = click(Command::Why(why::Command::Filter(Filter { server, ..filter })), on);
+    let onclick = click(why::Command::Filter(Filter { server, ..filter }), on);
     let name = server.map_or("all".to_owned(), |server| server.to_string());
     html! {
         <button type="button" class="chip" data-chip={name.clone()} aria-pressed={(filter.server == server).to_string()} {onclick}>
@@ -171,23 +164,18 @@ fn Sentences(SentencesProps { listed, on }: &SentencesProps) -> Html {
     // Recorded when it is scrolled, because measuring during rendering would be slow.
     let is_down = use_kept(|| false);
     let (scrolled, noted) = (node.clone(), is_down.clone());
-    let note_place = move || {
-        if let Some(list) = scrolled.cast() {
-            noted.set(is_scrolled_down(&list));
-        }
-    };
+    let note_place = move || noted.set(is_scrolled_down(&scrolled));
     let note = note_place.clone();
     let onscroll = move |_: Event| note();
     use_effect_with(node.clone(), |list| {
-        let panel = list.cast::<Element>().and_then(|list| list.closest(".why").ok()?);
-        let listener = panel.map(|panel| Listener::new(panel, "scroll", note_place));
+        let listener = panel_of(list).map(|panel| Listener::new(panel, "scroll", note_place));
         move || drop(listener)
     });
     let has_jumped = dragged.replace(listed.drags) != listed.drags;
     let was_down = has_jumped && is_down.replace(false);
     use_effect_with((node.clone(), listed.drags), move |(list, _)| {
-        if was_down && let Some(list) = list.cast() {
-            go_up(&list);
+        if was_down {
+            go_up(list);
         }
     });
     let is_read = is_down.get() || node.cast().is_some_and(|list| is_in(&list));
@@ -198,9 +186,7 @@ fn Sentences(SentencesProps { listed, on }: &SentencesProps) -> Html {
 
     let (list, all) = (node.clone(), Rc::clone(listed));
     let show_new = move |_: MouseEvent| {
-        if let Some(list) = list.cast() {
-            go_up(&list);
-        }
+        go_up(&list);
         kept.set(Rc::clone(&all));
         redraw.force_update();
     };
@@ -252,24 +238,23 @@ fn nothing(filter: &Filter) -> &'static str {
 
 /// Whether the pointer or the focus is in the list.
 fn is_in(list: &Element) -> bool {
-    let has = |selector| list.query_selector(selector).is_ok_and(|found| found.is_some());
-    list.matches(":hover").unwrap_or(false) || has(":focus-visible")
+    list.matches(":hover").unwrap_or(false) || find::<Element>(list, ":focus-visible").is_some()
 }
 
-/// Whether the list is scrolled down. On a phone the whole panel scrolls.
-fn is_scrolled_down(list: &Element) -> bool {
+/// The panel around the list. On a phone, it scrolls instead of the list.
+fn panel_of(list: &NodeRef) -> Option<Element> {
+    list.cast::<Element>()?.closest(".why").ok()?
+}
+
+fn is_scrolled_down(list: &NodeRef) -> bool {
     /// The distance from the top that counts as scrolled, in pixels.
     const DOWN: i32 = 8;
-    let panel = list.closest(".why").ok().flatten().map_or(0, |panel| panel.scroll_top());
-    DOWN < list.scroll_top().max(panel)
+    [list.cast(), panel_of(list)].iter().flatten().any(|part| DOWN < part.scroll_top())
 }
 
 /// Scrolls to the newest event.
-fn go_up(list: &Element) {
-    list.set_scroll_top(0);
-    if let Ok(Some(panel)) = list.closest(".why") {
-        panel.set_scroll_top(0);
-    }
+fn go_up(list: &NodeRef) {
+    [list.cast(), panel_of(list)].iter().flatten().for_each(|part| part.set_scroll_top(0));
 }
 
 /// The arrow keys move between events.
@@ -282,8 +267,7 @@ fn walk(event: KeyboardEvent) {
         "End" => item.parent_element()?.last_element_child(),
         _ => None,
     });
-    let button = next.and_then(|next| next.query_selector("button").ok()?);
-    if let Some(button) = button.and_then(|button| button.dyn_into::<HtmlElement>().ok()) {
+    if let Some(button) = next.and_then(|next| find::<HtmlElement>(&next, "button")) {
         event.prevent_default();
         // A button can always have the focus.
         let _ = button.focus();
@@ -320,7 +304,7 @@ fn entry(EntryProps { told, is_later, is_told, is_walked, is_headline, on }: &En
     );
     let (moment, number) = (told.item.moment(), told.item.number);
     let is_read = *is_told || *is_walked || *is_headline;
-    let onclick = click(Command::Why(why::Command::Tell(moment, Some(number))), on);
+    let onclick = click(why::Command::Tell(moment, Some(number)), on);
     html! {
         <li {class} aria-current={is("true", *is_told)} {onclick}>
             <time>{ text::seconds(moment.at) }</time>

@@ -3,11 +3,11 @@
 use scenario::{Question, Sentence};
 
 use super::State;
-use super::question::{alike, subjects};
+use super::question::{alike, subject, subjects};
 use crate::features::prelude::*;
+use crate::features::shared::draw::menu;
 use crate::features::why_not;
 use crate::ui;
-use crate::ui::Select;
 
 /// The answer to the question.
 fn answer(room: &Room<State>) -> Vec<Sentence> {
@@ -15,28 +15,22 @@ fn answer(room: &Room<State>) -> Vec<Sentence> {
 }
 
 /// The panel.
-pub(crate) fn why_not(room: &Room<State>, on: &Callback<Command>) -> Html {
+pub(super) fn why_not(room: &Room<State>, on: &Callback<Command>) -> Html {
+    use why_not::Command::{Ask, AskOfChoice};
     let (question, is_asked) = (room.own.question(room), room.own.asked.is_some());
-    let (subjects, alike) = (subjects(room.world()), alike(room.world(), question));
-    let who = subjects.iter().position(|known| subject(*known) == subject(question));
-    let what = alike.iter().position(|known| *known == question);
-    let ask = |questions: Vec<Question>| {
-        on.reform(move |place: usize| {
-            let question = questions.get(place).copied();
-            Command::WhyNot(question.map_or(why_not::Command::AskOfChoice, why_not::Command::Ask))
-        })
-    };
+    let subjects = subjects(room.world());
+    let chosen = subjects.iter().copied().find(|known| subject(*known) == subject(question));
+    let who = subjects.into_iter().map(|known| (text::endpoint(subject(known)), Ask(known).into()));
+    let what = alike(room.world(), question).into_iter().map(|known| (predicate(known), Ask(known).into()));
     html! {
         <div role="group" class="why-not" aria-label={question.to_string()}>
             <div class="heading filters">
                 <h2>{ "Why" }</h2>
-                <Select id="who" label="Server or client" names={subjects.iter().map(|known| subject(*known)).collect::<Vec<_>>()}
-                    chosen={who.unwrap_or(0)} on={ask(subjects)} />
-                <Select id="what" label="Question" names={alike.iter().map(|known| predicate(*known)).collect::<Vec<_>>()}
-                    chosen={what.unwrap_or(0)} on={ask(alike)} />
+                { menu("who", "Server or client", who.collect(), Ask(chosen.unwrap_or(question)), on) }
+                { menu("what", "Question", what.collect(), Ask(question), on) }
                 <span class="grow" />
                 if is_asked {
-                    { button(why_not::Command::AskOfChoice, None, on) }
+                    { button(AskOfChoice, None, on) }
                 }
             </div>
             <ol class="answer">
@@ -57,15 +51,6 @@ pub(crate) fn why_not(room: &Room<State>, on: &Callback<Command>) -> Html {
                 </p>
             }
         </div>
-    }
-}
-
-fn subject(question: Question) -> String {
-    match question {
-        Question::Leads(server) | Question::Stands(server) | Question::Commits(server, _) => {
-            server.to_string()
-        }
-        Question::Answers(client) => scenario::client_name(client),
     }
 }
 

@@ -12,19 +12,15 @@ impl State {
     /// The question under *Why not?*: the one that the visitor asked, or one about the selected server,
     /// entry or message.
     pub(super) fn question(&self, player: &Player) -> Question {
-        if let Some(asked) = self.asked {
-            return asked;
-        }
-        if let Some(LogCell { server, index: Some(index) }) = player.cell {
-            return Question::Commits(server, index);
-        }
         let world = player.world();
-        let of_choice = match player.selection {
-            Some(Selected::Server(server)) => Some(of_server(world, server)),
-            Some(Selected::Message(id)) => world.flight(id).map(|flight| of_message(world, &flight.packet)),
-            None => None,
+        let question = match (self.asked, player.cell, player.selection) {
+            (Some(asked), ..) => Some(asked),
+            (_, Some(LogCell { server, index: Some(index) }), _) => Some(Question::Commits(server, index)),
+            (.., Some(Selected::Server(server))) => Some(of_server(world, server)),
+            (.., Some(Selected::Message(id))) => world.flight(id).map(|sent| of_message(world, &sent.packet)),
+            (.., None) => None,
         };
-        of_choice.unwrap_or_else(|| first(world))
+        question.unwrap_or_else(|| first(world))
     }
 }
 
@@ -39,7 +35,7 @@ pub(crate) fn subjects(world: &World) -> Vec<Question> {
 pub(crate) fn alike(world: &World, question: Question) -> Vec<Question> {
     /// The most entries to choose from.
     const MOST: u64 = 4;
-    let Some(server) = server_of(question) else {
+    let Endpoint::Server(server) = subject(question) else {
         return vec![question];
     };
     let mut questions = vec![Question::Leads(server), Question::Stands(server)];
@@ -55,11 +51,11 @@ pub(crate) fn alike(world: &World, question: Question) -> Vec<Question> {
     questions
 }
 
-/// The server that a question is about.
-pub(crate) fn server_of(question: Question) -> Option<ServerId> {
+/// The server or client that a question is about.
+pub(super) fn subject(question: Question) -> Endpoint {
     match question {
-        Question::Leads(server) | Question::Stands(server) | Question::Commits(server, _) => Some(server),
-        Question::Answers(_) => None,
+        Question::Leads(id) | Question::Stands(id) | Question::Commits(id, _) => Endpoint::Server(id),
+        Question::Answers(client) => Endpoint::Client(client),
     }
 }
 
@@ -78,14 +74,9 @@ fn of_message(world: &World, packet: &Packet) -> Question {
 
 /// For a leader the question is about its latest entry, because it is clear that it leads.
 fn of_server(world: &World, server: ServerId) -> Question {
-    let Some(host) = world.host(server) else {
-        return Question::Leads(server);
-    };
-    let last = host.log().last_index();
-    match host.leading() {
-        Some(_) if LogIndex::ZERO < last => Question::Commits(server, last),
-        _ => Question::Leads(server),
-    }
+    let leader = world.host(server).filter(|host| host.leading().is_some());
+    let last = leader.map(|host| host.log().last_index()).filter(|last| LogIndex::ZERO < *last);
+    last.map_or(Question::Leads(server), |last| Question::Commits(server, last))
 }
 
 #[cfg(test)]
