@@ -24,12 +24,10 @@ fn headline(found: &Evidence, now: Moment) -> String {
 fn deciding(found: &Evidence) -> evidence::Command {
     let shared = found.shared();
     let is_shared = |witness: &&Witness| witness.server.is_some_and(|server| shared.contains(server));
-    match (found.witnesses.iter().rfind(is_shared), found.witnesses.last()) {
-        (Some(vote), _) => evidence::Command::GoToVote(vote.moment),
-        (None, last) => {
-            evidence::Command::GoToBreak(last.map_or_else(|| moment_of(&found.verdict), |last| last.moment))
-        }
+    if let Some(vote) = found.witnesses.iter().rfind(is_shared) {
+        return evidence::Command::GoToVote(vote.moment);
     }
+    evidence::Command::GoToBreak(found.witnesses.last().map_or(moment_of(&found.verdict), |last| last.moment))
 }
 
 /// The card, if it is open.

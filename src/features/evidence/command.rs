@@ -48,12 +48,10 @@ fn look_at(broken: Option<(Moment, Option<usize>)>, player: &mut Player, screen:
 
 impl Does<State> for Command {
     fn offer(&self, room: &Room<State>) -> Offer {
+        let run = &room.run;
         match self {
             Command::LookInto => Offer::unless(room.broken_at(None).is_none(), NOTHING_BROKEN),
-            Command::WithoutFlaws => {
-                let run = &room.run;
-                Offer::unless(!run.has_flaws() && !run.has_surroundings(), NO_FLAW)
-            }
+            Command::WithoutFlaws => Offer::unless(!run.has_flaws() && !run.has_surroundings(), NO_FLAW),
             Command::Switch(flaw, is_on) => {
                 Offer::of(room.check(Ok(sim::Action::Set(Setting::Flaw(*flaw, *is_on)))))
             }

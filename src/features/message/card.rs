@@ -1,15 +1,12 @@
 //! The card of a message: its fields as named in the paper, and what would happen if it arrived now.
 
-use raft::{AppendEntries, AppendOutcome, Body, InstallOutcome, LogIndex, Term, VotePurpose};
+use raft::{AppendEntries, AppendOutcome, Body, InstallOutcome, Term, VotePurpose};
 use scenario::Sentence;
 use sim::{Answer, Ask, Flight, MessageId, Packet};
 
 use crate::features::prelude::*;
 use crate::features::shared::card::{card, section};
 use crate::ui::Detail;
-
-/// A field of a message and its value.
-type Field = (&'static str, String);
 
 /// The card of a message.
 pub(crate) fn message_card(hall: &Hall, id: MessageId, flight: &Flight, on: &Callback<Command>) -> Html {
@@ -20,8 +17,7 @@ pub(crate) fn message_card(hall: &Hall, id: MessageId, flight: &Flight, on: &Cal
         Packet::Raft(message) => message.term,
         Packet::Request { .. } | Packet::Answer { .. } => Term::ZERO,
     };
-    let mut facts: Vec<Detail> =
-        fields(packet).into_iter().map(|(name, value)| Detail::new(name, value)).collect();
+    let mut facts = fields(packet);
     facts.push(Detail::new("sent", format!("{} s", text::seconds(flight.sent))));
     facts.push(arrival(hall, flight, &to));
     let hold = if flight.held.is_some() { Release } else { Hold };
@@ -53,97 +49,83 @@ fn draw_foreseen(sentence: &Sentence) -> Html {
     }
 }
 
-fn fields(packet: &Packet) -> Vec<Field> {
+fn field(name: &'static str, value: impl ToString) -> Detail {
+    Detail::new(name, value.to_string())
+}
+
+fn fields(packet: &Packet) -> Vec<Detail> {
     match packet {
-        Packet::Raft(message) => {
-            let mut fields = vec![("term", message.term.to_string())];
-            fields.extend(body_fields(&message.body));
-            fields
-        }
+        Packet::Raft(message) => [vec![field("term", message.term)], body_fields(&message.body)].concat(),
         Packet::Request { ask, serial, session, .. } => {
-            let mut fields = vec![("request", text::asked(*ask))];
-            if *ask != Ask::Session {
-                fields.push(("serial number", serial.to_string()));
-            }
-            fields.extend(session.map(|session| ("session", session.0.to_string())));
+            let mut fields = vec![field("request", text::asked(*ask))];
+            fields.extend((*ask != Ask::Session).then(|| field("serial number", serial)));
+            fields.extend(session.map(|session| field("session", session.0)));
             fields
         }
         Packet::Answer { serial, answer, .. } => {
-            vec![("serial number", serial.to_string()), ("answer", answer_words(answer))]
+            vec![field("serial number", serial), field("answer", answer_words(answer))]
         }
     }
 }
 
-fn body_fields(body: &Body) -> Vec<Field> {
+fn body_fields(body: &Body) -> Vec<Detail> {
+    let matched = |index| vec![field("success", true), field("matchIndex", index)];
     match body {
         Body::RequestVote(request) => {
-            let mut fields = vec![
-                ("lastLogIndex", request.last_log_index.to_string()),
-                ("lastLogTerm", request.last_log_term.to_string()),
-            ];
+            let (index, term) = (request.last_log_index, request.last_log_term);
+            let mut fields = vec![field("lastLogIndex", index), field("lastLogTerm", term)];
             match request.purpose {
                 VotePurpose::Elect => {}
-                VotePurpose::PreVote => fields.push(("purpose", "pre-vote".to_owned())),
-                VotePurpose::Transfer => fields.push(("purpose", "leadership transfer".to_owned())),
+                VotePurpose::PreVote => fields.push(field("purpose", "pre-vote")),
+                VotePurpose::Transfer => fields.push(field("purpose", "leadership transfer")),
             }
             fields
         }
         Body::RequestVoteReply(reply) => {
-            let name = if reply.pre_vote { "preVoteGranted" } else { "voteGranted" };
-            vec![(name, reply.vote_granted.to_string())]
+            vec![field(if reply.pre_vote { "preVoteGranted" } else { "voteGranted" }, reply.vote_granted)]
         }
         Body::AppendEntries(request) => vec![
-            ("prevLogIndex", request.prev_log_index.to_string()),
-            ("prevLogTerm", request.prev_log_term.to_string()),
-            ("entries", entries(request)),
-            ("leaderCommit", request.leader_commit.to_string()),
-            ("round", request.round.0.to_string()),
+            field("prevLogIndex", request.prev_log_index),
+            field("prevLogTerm", request.prev_log_term),
+            field("entries", entries(request)),
+            field("leaderCommit", request.leader_commit),
+            field("round", request.round.0),
         ],
         Body::AppendEntriesReply(reply) => {
             let mut fields = match reply.outcome {
                 AppendOutcome::Matches { match_index } => matched(match_index),
                 AppendOutcome::Mismatch { prev_log_index, conflict_term, conflict_index } => {
-                    let mut fields = refused();
-                    fields.push(("no match at", prev_log_index.to_string()));
-                    fields.extend(conflict_term.map(|term| ("conflictTerm", term.to_string())));
-                    fields.push(("conflictIndex", conflict_index.to_string()));
+                    let mut fields = vec![field("success", false), field("no match at", prev_log_index)];
+                    fields.extend(conflict_term.map(|term| field("conflictTerm", term)));
+                    fields.push(field("conflictIndex", conflict_index));
                     fields
                 }
-                AppendOutcome::StaleTerm => refused(),
+                AppendOutcome::StaleTerm => vec![field("success", false)],
             };
-            fields.push(("round", reply.round.0.to_string()));
+            fields.push(field("round", reply.round.0));
             fields
         }
         Body::InstallSnapshot(request) => vec![
-            ("lastIncludedIndex", request.meta.last_included_index.to_string()),
-            ("lastIncludedTerm", request.meta.last_included_term.to_string()),
-            ("offset", request.offset.to_string()),
-            ("data", text::count(request.data.len() as u64, "byte", "bytes")),
-            ("done", request.done.to_string()),
-            ("round", request.round.0.to_string()),
+            field("lastIncludedIndex", request.meta.last_included_index),
+            field("lastIncludedTerm", request.meta.last_included_term),
+            field("offset", request.offset),
+            field("data", text::count(request.data.len() as u64, "byte", "bytes")),
+            field("done", request.done),
+            field("round", request.round.0),
         ],
         Body::InstallSnapshotReply(reply) => {
             let mut fields = match reply.outcome {
                 InstallOutcome::Covers { match_index } => matched(match_index),
-                InstallOutcome::Wants { last_included_index, next_offset } => vec![
-                    ("lastIncludedIndex", last_included_index.to_string()),
-                    ("bytes received", next_offset.to_string()),
-                ],
-                InstallOutcome::StaleTerm => refused(),
+                InstallOutcome::Wants { last_included_index: index, next_offset } => {
+                    vec![field("lastIncludedIndex", index), field("bytes received", next_offset)]
+                }
+                InstallOutcome::StaleTerm => vec![field("success", false)],
             };
-            fields.push(("round", reply.round.0.to_string()));
+            fields.push(field("round", reply.round.0));
             fields
         }
         Body::TimeoutNow => Vec::new(),
     }
-}
-
-fn matched(match_index: LogIndex) -> Vec<Field> {
-    vec![("success", "true".to_owned()), ("matchIndex", match_index.to_string())]
-}
-
-fn refused() -> Vec<Field> {
-    vec![("success", "false".to_owned())]
 }
 
 fn entries(request: &AppendEntries) -> String {

@@ -2,7 +2,8 @@
 
 use player::servers::is_cut_off;
 use raft::{Candidate, DiskWrite, Entries, Leader, LogIndex, Role, Snapshot, Timer};
-use sim::{ClockRate, ServerAction};
+use sim::ClockRate;
+use sim::ServerAction::{self, Crash, FillDisk, FreeDisk, Pause, Restart, Resume, TimeOut};
 use web_sys::Element;
 
 use super::command::DEEDS;
@@ -19,8 +20,13 @@ use crate::ui::Detail;
 /// The card of a server.
 pub(crate) fn server_card(room: &Room<State>, host: &Host, on: &Callback<Command>) -> Html {
     let (world, id) = (room.world(), host.id());
+    // What the latest step has changed is highlighted.
     let marked = |title, facts: fn(&Host, &World) -> Vec<Detail>| {
-        section(title, &mark(facts(host, world), room.changed.before(id).map(|before| facts(before, world))))
+        let (mut now, before) = (facts(host, world), room.changed.before(id).map(|then| facts(then, world)));
+        for fact in &mut now {
+            fact.changed = before.as_ref().is_some_and(|before| !before.contains(fact));
+        }
+        section(title, &now)
     };
     let details = match host.server() {
         Some(server) => html! {
@@ -44,16 +50,6 @@ pub(crate) fn server_card(room: &Room<State>, host: &Host, on: &Callback<Command
     card(&id.to_string(), &what, host.term(), acts(room, host, on), more(room, host, on), details, on)
 }
 
-/// Highlights what has changed.
-fn mark(mut facts: Vec<Detail>, before: Option<Vec<Detail>>) -> Vec<Detail> {
-    if let Some(before) = before {
-        for fact in &mut facts {
-            fact.changed = !before.contains(fact);
-        }
-    }
-    facts
-}
-
 /// Of two opposite actions, only the available one is shown.
 fn either(hall: &Hall, one: Command, other: Command) -> Command {
     let makes_sense = |command: &Command| hall.offered(command).1.is_none();
@@ -61,18 +57,11 @@ fn either(hall: &Hall, one: Command, other: Command) -> Command {
 }
 
 /// The other ones are behind *More*.
-const COMMON: [ServerAction; 5] = [
-    ServerAction::TimeOut,
-    ServerAction::Crash,
-    ServerAction::Restart,
-    ServerAction::Pause,
-    ServerAction::Resume,
-];
+const COMMON: [ServerAction; 5] = [TimeOut, Crash, Restart, Pause, Resume];
 
 /// The common actions.
 fn acts(hall: &Hall, host: &Host, on: &Callback<Command>) -> Html {
-    let [time_out, crash, restart, pause, resume] =
-        COMMON.map(|deed| Command::from(server::Command::Do(deed)));
+    let [time_out, crash, restart, pause, resume] = COMMON.map(|deed| server::Command::Do(deed).into());
     let runs = if host.server().is_some() { either(hall, pause, resume) } else { restart };
     html! {
         <>
@@ -86,14 +75,14 @@ fn acts(hall: &Hall, host: &Host, on: &Callback<Command>) -> Html {
 fn more(room: &Room<State>, host: &Host, on: &Callback<Command>) -> Html {
     use server::Command::{CutOff, Do, HandOver, Read, Reconnect, Set};
     let first = [look::Command::Open(Tab::WhyNot).into(), either(room, CutOff.into(), Reconnect.into())];
-    let in_vain = if host.is_disk_full() { ServerAction::FillDisk } else { ServerAction::FreeDisk };
+    let in_vain = if host.is_disk_full() { FillDisk } else { FreeDisk };
     let deeds = DEEDS.iter().map(|(deed, _)| deed.clone());
     let rare = deeds.filter(|deed| !COMMON.contains(deed) && *deed != in_vain).map(Do);
     let others = [Read, HandOver].into_iter().chain(rare);
     let all: Vec<Command> = first.into_iter().chain(others.map(Command::from)).collect();
     let values = [Own::Clock, Own::Disk];
     let mut locked = all.iter().cloned().chain(values.map(|own| Set(own).into()));
-    if locked.all(|command| room.offered(command).1 == Some(Unavailable::Locked)) {
+    if locked.all(|command| room.is_locked(command)) {
         return Html::default();
     }
     html! {
@@ -115,7 +104,7 @@ fn value(room: &Room<State>, server: ServerId, own: Own, on: &Callback<Command>)
     field(label, &room.own.0.value_of(dial, room), room.own.0.wrong(dial), set, refusal, typed, on)
 }
 
-// ── raft::State ──
+// ── State ──
 
 fn memory(host: &Host, _: &World) -> Vec<Detail> {
     let Some(server) = host.server() else {
@@ -211,13 +200,10 @@ fn votes(state: &raft::State, candidate: &Candidate) -> String {
 /// The running timers, with the time that is left by the server's own clock.
 fn timers(world: &World, host: &Host, server: &raft::Server) -> Vec<Detail> {
     let local = host.local_time(world.now());
-    let mut facts = Vec::new();
     if world.is_replaying() {
-        return facts;
+        return Vec::new();
     }
-    if host.is_paused() {
-        facts.push(Detail::new("paused", "timers stopped"));
-    }
+    let mut facts = Vec::from_iter(host.is_paused().then(|| Detail::new("paused", "timers stopped")));
     facts.push(match server.timer() {
         None => Detail::new("times out", "never, because it has no vote"),
         Some((Timer::Election, at)) => {
@@ -240,11 +226,9 @@ fn timers(world: &World, host: &Host, server: &raft::Server) -> Vec<Detail> {
     facts
 }
 
-fn lease(leader: &Leader, state: &raft::State, local: raft::Time) -> Option<Detail> {
-    let text = match leader.lease(state, local) {
-        Some(until) => format!("for {}", text::millis(until.since(local))),
-        None => "none".to_owned(),
-    };
+fn lease(leader: &Leader, state: &raft::State, local: Time) -> Option<Detail> {
+    let left = |until: Time| format!("for {}", text::millis(until.since(local)));
+    let text = leader.lease(state, local).map_or("none".to_owned(), left);
     state.config().lease_reads.then(|| Detail::new("lease", text))
 }
 

@@ -37,28 +37,32 @@ commands! {
 }
 
 /// What can be done to a server itself. A row is all that a fault needs for its button, its key and its lock.
+#[rustfmt::skip]
 pub(super) const DEEDS: &[(ServerAction, Control)] = &[
-(ServerAction::TimeOut, button("time-out", "Time out", "Trigger an election timeout").icon(icon::TIMEOUT)
-            .help("Make its election timer expire now").keys(&["t"])),
-(ServerAction::Crash, button("crash", "Crash", "Crash").icon(icon::CRASH)
-            .help("Crash it. Everything that is not on disk is lost").keys(&["c"])),
-(ServerAction::Restart, button("restart", "Restart", "Restart").icon(icon::RESTART).help("Restart it with the data on its disk").keys(&["c"])),
-(ServerAction::Pause, button("pause-server", "Pause", "Pause")
-            .help("Freeze it. It keeps its memory, but doesn't handle messages").keys(&["p"])),
-(ServerAction::Resume, button("resume-server", "Resume", "Resume")
-            .help("Resume it. It handles the messages that arrived in the meantime").keys(&["p"])),
-(ServerAction::Compact, button("compact", "Compact", "Compact the log")
-            .help("Replace the entries that it has applied with a snapshot (§7)").keys(&["o"])),
-(ServerAction::CrashSynced, button("crash-synced", "Crash, keep writes", "Crash after pending writes")
-            .help("Crash it, but let pending disk writes finish")),
-(ServerAction::CrashTorn, button("crash-torn", "Crash, torn write", "Crash during a write")
-            .help("Crash it in the middle of a write. Half of the pending writes reach the disk, and the next one is torn")),
-(ServerAction::CrashLossy, button("crash-lossy", "Crash, lossy disk", "Crash and lose the last write")
-            .help("Crash it, and lose the last write that its disk confirmed. Raft does not protect against this")),
-(ServerAction::WipeDisk, button("wipe", "Wipe disk", "Wipe the disk")
-            .help("Erase its disk. Raft does not protect against this")),
-    (ServerAction::FillDisk, button("fill-disk", "Fill disk", "Fill the disk").help("Leave no room on its disk. Its next write fails, and it stops")),
-    (ServerAction::FreeDisk, button("free-disk", "Free disk", "Make room on the disk").help("Make room on its full disk, so that it can write again")),
+    (ServerAction::TimeOut, button("time-out", "Time out", "Trigger an election timeout").icon(icon::TIMEOUT)
+        .help("Make its election timer expire now").keys(&["t"])),
+    (ServerAction::Crash, button("crash", "Crash", "Crash").icon(icon::CRASH)
+        .help("Crash it. Everything that is not on disk is lost").keys(&["c"])),
+    (ServerAction::Restart, button("restart", "Restart", "Restart").icon(icon::RESTART)
+        .help("Restart it with the data on its disk").keys(&["c"])),
+    (ServerAction::Pause, button("pause-server", "Pause", "Pause")
+        .help("Freeze it. It keeps its memory, but doesn't handle messages").keys(&["p"])),
+    (ServerAction::Resume, button("resume-server", "Resume", "Resume")
+        .help("Resume it. It handles the messages that arrived in the meantime").keys(&["p"])),
+    (ServerAction::Compact, button("compact", "Compact", "Compact the log")
+        .help("Replace the entries that it has applied with a snapshot (§7)").keys(&["o"])),
+    (ServerAction::CrashSynced, button("crash-synced", "Crash, keep writes", "Crash after pending writes")
+        .help("Crash it, but let pending disk writes finish")),
+    (ServerAction::CrashTorn, button("crash-torn", "Crash, torn write", "Crash during a write")
+        .help("Crash it in the middle of a write. Half of the pending writes reach the disk, and the next one is torn")),
+    (ServerAction::CrashLossy, button("crash-lossy", "Crash, lossy disk", "Crash and lose the last write")
+        .help("Crash it, and lose the last write that its disk confirmed. Raft does not protect against this")),
+    (ServerAction::WipeDisk, button("wipe", "Wipe disk", "Wipe the disk")
+        .help("Erase its disk. Raft does not protect against this")),
+    (ServerAction::FillDisk, button("fill-disk", "Fill disk", "Fill the disk")
+        .help("Leave no room on its disk. Its next write fails, and it stops")),
+    (ServerAction::FreeDisk, button("free-disk", "Free disk", "Make room on the disk")
+        .help("Make room on its full disk, so that it can write again")),
 ];
 
 /// A setting of a server itself, which *World* has for all of them.
@@ -118,15 +122,10 @@ impl Command {
 
 impl Does<State> for Command {
     fn offer(&self, room: &Room<State>) -> Offer {
+        let typed = |which: Own| room.selected_server().and_then(|id| room.own.0.typed(which.of(id)));
         match self {
             Command::Type(..) => Offer::Yes,
-            Command::Set(which)
-                if room
-                    .selected_server()
-                    .is_some_and(|server| room.own.0.typed(which.of(server)).is_some()) =>
-            {
-                Offer::Yes
-            }
+            Command::Set(which) if typed(*which).is_some() => Offer::Yes,
             _ => Offer::of(room.check(self.deed(room))),
         }
     }

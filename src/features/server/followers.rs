@@ -1,7 +1,8 @@
 //! What a leader knows about its followers, and how it sends to them.
 
-use crate::features::prelude::*;
 use raft::{Leader, Pace, Progress};
+
+use crate::features::prelude::*;
 
 /// The table of followers, at a time of the leader's own clock.
 pub(super) fn table(leader: &Leader, local: Time) -> Html {
