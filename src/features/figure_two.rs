@@ -3,16 +3,18 @@
 mod command;
 mod lines;
 mod numbers;
+mod state;
 
 use experiment::News;
-use player::ANSWER_FIRST;
 use raft::{Flaw, Rule};
 
 use crate::features::look;
 use crate::features::prelude::*;
+use crate::features::shared::pane::answer_first;
 use crate::platform::scroll;
 use crate::ui::facts;
 
+pub use command::Command;
 use lines::{FigureBox, RuleLine, RuleText};
 
 pub(super) const PANEL: PanelEntry = PanelEntry {
@@ -30,12 +32,6 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
 pub struct State;
 
 impl Feature for State {}
-
-#[cfg(test)]
-mod quotes;
-mod state;
-
-pub use command::Command;
 
 /// A line as it is now.
 #[derive(PartialEq, Debug)]
@@ -69,7 +65,7 @@ impl Fired {
 }
 
 /// The panel. Unless time passes, the lines that have just fired are visible.
-pub(crate) fn figure_two(hall: &Hall, on: &Callback<super::Command>) -> Html {
+fn figure_two(hall: &Hall, on: &Callback<super::Command>) -> Html {
     let look = Look::new(hall);
     let step = (!hall.is_playing()).then(|| hall.world().events());
     let parts = |parts: &'static [FigureBox]| parts.iter().map(|part| look.part(part, on)).collect::<Html>();
@@ -135,17 +131,16 @@ const GLOW_US: u64 = 600_000;
 impl<'a> Look<'a> {
     fn new(hall: &'a Hall) -> Look<'a> {
         let (world, server) = (hall.world(), Some(server(hall)).filter(|_| !hall.waits_for_answer()));
+        let stepped = server.filter(|_| !hall.is_playing());
         let glow = Duration::from_micros(hall.speed().virtual_us(GLOW_US, 0).0);
         let choose = Command::ChooseRule(ServerId::new(1), Rule::AllServers1);
         Look {
             hall,
             server,
-            now: server
-                .filter(|_| !hall.is_playing())
-                .map_or_else(Vec::new, |server| latest_step(hall, server)),
+            now: stepped.map_or_else(Vec::new, |server| latest_step(hall, server)),
             since: hall.is_playing().then(|| world.now() - glow),
             is_open: !hall.is_locked(choose),
-            has_why: hall.offer(super::Command::Look(look::Command::Open(Tab::Why))) == Offer::Yes,
+            has_why: hall.offer(look::Command::Open(Tab::Why)) == Offer::Yes,
         }
     }
 
@@ -168,7 +163,7 @@ impl<'a> Look<'a> {
                     }
                 </h3>
                 if self.server.is_none() {
-                    <p class="answer-first">{ ANSWER_FIRST }{ "." }</p>
+                    { answer_first() }
                 }
                 for (place, (name, values)) in self.values().iter().enumerate() {
                     <h4>{ *name }</h4>
@@ -204,15 +199,11 @@ impl<'a> Look<'a> {
     }
 
     fn group(&self, shown: RuleText, lines: &'static [RuleLine]) -> Vec<LineView> {
-        let matters = |line: &&RuleLine| line.rule.is_some_and(|rule| self.matters(rule));
+        let mut mattering = lines.iter().filter(|line| line.rule.is_some_and(|rule| self.matters(rule)));
         let name = |line: &RuleLine| line.rule.map_or("", Rule::name).to_owned();
         match shown {
-            RuleText::OneByOne => {
-                lines.iter().filter(matters).map(|line| self.line(line, name(line))).collect()
-            }
-            RuleText::With(rule) if !self.matters(rule) && !lines.iter().any(|line| matters(&line)) => {
-                Vec::new()
-            }
+            RuleText::OneByOne => mattering.map(|line| self.line(line, name(line))).collect(),
+            RuleText::With(rule) if !self.matters(rule) && mattering.next().is_none() => Vec::new(),
             _ => lines.iter().zip(1..).map(|(line, number)| self.line(line, number.to_string())).collect(),
         }
     }
@@ -232,16 +223,14 @@ impl<'a> Look<'a> {
     fn line(&self, line: &'static RuleLine, label: String) -> LineView {
         let place = self.now.iter().position(|(known, _)| Some(*known) == line.rule);
         let (rule, filter) = (line.rule, self.hall.screen.filter);
+        let chosen = filter.server.zip(filter.rule);
         LineView {
             line,
             label,
             fired: place.map(|place| Fired::InStep(place + 1)).or_else(|| self.fired(rule?)),
             numbers: place.map_or_else(Vec::new, |place| self.now[place].1.clone()),
             flaws: self.flaws(rule).collect(),
-            is_listed: self.has_why
-                && self.server.is_some()
-                && rule.is_some()
-                && (filter.server, filter.rule) == (self.server, rule),
+            is_listed: self.has_why && chosen.is_some() && chosen == self.server.zip(rule),
         }
     }
 
@@ -268,7 +257,7 @@ impl<'a> Look<'a> {
                 <div>
                     if let (Some(rule), Some(server), Some(fired), true) = (view.line.rule, self.server, view.fired, self.is_open) {
                         <button type="button" data-rule={rule.name()} title={format!("{}: go to where it last fired", rule.section())}
-                            onclick={click(crate::features::Command::FigureTwo(Command::ChooseRule(server, rule)), on)}>
+                            onclick={click(Command::ChooseRule(server, rule), on)}>
                             { words }
                             <span class="unseen">{ spoken(fired) }</span>
                         </button>
@@ -306,10 +295,9 @@ fn latest_step(player: &Player, server: ServerId) -> Vec<(Rule, Vec<String>)> {
         News::Explained(_, decided, reason) if *decided == server => Some(*reason),
         _ => None,
     });
-    let mut reasons: Vec<_> = reasons.collect();
-    reasons.reverse();
+    let reasons: Vec<_> = reasons.collect();
     let mut rules: Vec<(Rule, Vec<String>)> = Vec::new();
-    for (reason, rule) in reasons.iter().flat_map(|reason| reason.rules().map(move |rule| (reason, rule))) {
+    for (reason, rule) in reasons.iter().rev().flat_map(|why| why.rules().map(move |rule| (why, rule))) {
         let numbers = numbers::numbers(server, rule, reason);
         let numbers = numbers.lines().map(str::to_owned);
         match rules.iter_mut().find(|(known, _)| *known == rule) {

@@ -183,13 +183,6 @@ pub(super) fn is_on(rule: Rule, config: &Config) -> bool {
     }
 }
 
-/// The words of all lines.
-#[cfg(test)]
-pub(super) fn words() -> Vec<&'static str> {
-    let groups = [LEFT, RIGHT, MORE].into_iter().flatten().flat_map(FigureBox::groups);
-    [&ON_DISK].into_iter().chain(groups.flat_map(|(_, lines)| lines)).map(|line| line.words).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

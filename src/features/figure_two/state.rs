@@ -14,13 +14,11 @@ const NONE: &str = "–";
 /// The state of a server. What the latest step has changed is shown as *3 → 4*.
 pub(super) fn groups(host: &Host, before: Option<&Host>) -> Groups {
     let mut groups = state(host);
-    if let Some(before) = before {
-        let facts = groups.iter_mut().flat_map(|(_, facts)| facts);
-        for (fact, old) in facts.zip(state(before).into_iter().flat_map(|(_, facts)| facts)) {
-            fact.changed = fact.value != old.value;
-            if fact.changed && !fact.name.ends_with(']') {
-                fact.value = format!("{} → {}", old.value, fact.value);
-            }
+    let facts = groups.iter_mut().flat_map(|(_, facts)| facts);
+    for (fact, old) in facts.zip(before.into_iter().flat_map(state).flat_map(|(_, facts)| facts)) {
+        fact.changed = fact.value != old.value;
+        if fact.changed && !fact.name.ends_with(']') {
+            fact.value = format!("{} → {}", old.value, fact.value);
         }
     }
     groups
@@ -40,30 +38,20 @@ fn state(host: &Host) -> Groups {
         let each = leader.followers().map(|(server, progress)| format!("{server}\u{a0}{}", value(progress)));
         each.collect::<Vec<_>>().join("  ")
     };
-    [
-        (
-            "On disk",
-            vec![
-                Detail::new("currentTerm", host.term().to_string()),
-                Detail::new("votedFor", text::server(host.vote())),
-                Detail::new("log[ ]", log(host)),
-            ],
-        ),
-        (
-            "In memory",
-            vec![
-                Detail::new("commitIndex", memory(raft::State::commit_index)),
-                Detail::new("lastApplied", memory(raft::State::last_applied)),
-            ],
-        ),
-        (
-            "Leaders only",
-            vec![
-                Detail::new("nextIndex[ ]", followers(|progress| progress.next_index)),
-                Detail::new("matchIndex[ ]", followers(|progress| progress.match_index)),
-            ],
-        ),
-    ]
+    let on_disk = vec![
+        Detail::new("currentTerm", host.term().to_string()),
+        Detail::new("votedFor", text::server(host.vote())),
+        Detail::new("log[ ]", log(host)),
+    ];
+    let in_memory = vec![
+        Detail::new("commitIndex", memory(raft::State::commit_index)),
+        Detail::new("lastApplied", memory(raft::State::last_applied)),
+    ];
+    let of_leaders = vec![
+        Detail::new("nextIndex[ ]", followers(|progress| progress.next_index)),
+        Detail::new("matchIndex[ ]", followers(|progress| progress.match_index)),
+    ];
+    [("On disk", on_disk), ("In memory", in_memory), ("Leaders only", of_leaders)]
 }
 
 /// The terms of the last entries: *1 1 2 3 3*. If there are more entries, also their number: *… 3 3 3 (24)*.

@@ -1,3 +1,5 @@
+mod quotes;
+
 use sim::Setting;
 
 use super::*;

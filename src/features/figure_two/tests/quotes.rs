@@ -1,6 +1,6 @@
 //! Each line of the panel beside the words that it stands for, so that a change of one is a reason to read the other.
 
-use super::lines::words;
+use crate::features::figure_two::lines::{FigureBox, LEFT, MORE, ON_DISK, RIGHT};
 
 /// The line, and a quote from Figure 2, from another figure or section of the paper, or from the thesis.
 const QUOTES: &[(&str, &str)] = &[
@@ -200,6 +200,12 @@ const QUOTES: &[(&str, &str)] = &[
         "Agreement requires separate majorities from both the old and new configurations. (§6)",
     ),
 ];
+
+/// The words of all lines.
+fn words() -> Vec<&'static str> {
+    let groups = [LEFT, RIGHT, MORE].into_iter().flatten().flat_map(FigureBox::groups);
+    [&ON_DISK].into_iter().chain(groups.flat_map(|(_, lines)| lines)).map(|line| line.words).collect()
+}
 
 #[test]
 fn every_line_stands_beside_the_words_of_the_paper() {
