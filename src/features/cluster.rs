@@ -1,7 +1,7 @@
 //! The whole cluster, its members and its timers.
 
 mod command;
-pub(crate) mod panel;
+mod panel;
 
 use player::servers::membership;
 
@@ -30,10 +30,8 @@ impl State {
 
     fn choose_voter(&mut self, server: ServerId, player: &Player) {
         let mut voters = self.chosen_voters(player);
-        if !voters.insert(server) {
-            voters = voters.without(server);
-        }
-        self.voters = Some(voters);
+        let is_new = voters.insert(server);
+        self.voters = Some(if is_new { voters } else { voters.without(server) });
     }
 }
 

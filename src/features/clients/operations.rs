@@ -11,28 +11,11 @@ use crate::features::prelude::*;
 pub(crate) const MOST_SHOWN: usize = 36;
 
 impl State {
-    /// Goes to a moment of a contradiction.
-    pub(super) fn follow_contradiction(
-        &mut self,
-        contradiction: Arc<Contradiction>,
-        moment: Moment,
-        player: &mut Player,
-    ) {
-        self.until = None;
-        self.followed = Some((player.run.branch().id(), contradiction));
-        player.go_to_moment(moment);
-    }
-
     /// The operations in the chart.
     pub(super) fn shown_operations<'a>(&'a self, player: &'a Player) -> Vec<&'a Arc<Asked>> {
         let until = self.until.unwrap_or(u64::MAX);
         let all = player.run.operations().iter().rev();
         all.filter(|asked| asked.number <= until).take(MOST_SHOWN).collect()
-    }
-
-    /// Whether they are the newest.
-    pub(super) fn shows_newest_operations(&self) -> bool {
-        self.until.is_none()
     }
 
     /// The last operation before the ones in the chart.

@@ -12,7 +12,7 @@ use crate::features::shared::request;
 use crate::features::{clients, cluster};
 
 /// The panel.
-pub(crate) fn clients(room: &Room<State>, on: &Callback<Command>) -> Html {
+pub(super) fn clients(room: &Room<State>, on: &Callback<Command>) -> Html {
     html! {
         <div role="group" class="clients" aria-label="Clients" tabindex="0">
             { verdict::verdict(room, on) }

@@ -1,0 +1,24 @@
+//! The chart in words and numbers, for tests.
+
+use super::*;
+
+impl Chart<'_> {
+    pub(crate) fn told(&self) -> Vec<String> {
+        let bar = |asked: &&Asked| {
+            let witness = self.witness(asked).map_or(String::new(), |(place, _)| format!("({place}) "));
+            format!("{witness}{}", label(asked))
+        };
+        let lane = |(client, lane): &(ClientId, Vec<&Asked>)| {
+            let bars: Vec<String> = lane.iter().map(bar).collect();
+            format!("{}: {}", short(*client), bars.join(", "))
+        };
+        self.lanes.iter().map(lane).collect()
+    }
+
+    /// The columns of the calls, first effects and answers.
+    pub(crate) fn spans(&self) -> Vec<(usize, usize, usize)> {
+        let operations = self.lanes.iter().flat_map(|(_, lane)| lane);
+        let spans = operations.map(|asked| (self.span(asked), self.column(asked.effects[0].moment)));
+        spans.map(|((from, until), effect)| (from, effect, until)).collect()
+    }
+}
