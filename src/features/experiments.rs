@@ -4,8 +4,10 @@ mod command;
 mod curves;
 mod decision;
 pub mod job;
-pub(crate) mod panel;
+mod panel;
 mod task;
+
+use crate::features::prelude::*;
 
 pub use command::Command;
 pub use task::State;
@@ -32,5 +34,3 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     is_wide: true,
     pane: Pane::new(Follows::Events, |hall, on| panel::experiments(&hall.enter(), on).into()),
 };
-
-use crate::features::prelude::*;

@@ -3,6 +3,7 @@
 use raft::Flaw;
 use trials::Question;
 
+use super::task::open_trial;
 use super::{Job, State};
 use crate::control::{Control, button};
 use crate::features::prelude::*;
@@ -63,7 +64,7 @@ commands! {
 
 impl Does<State> for Command {
     fn offer(&self, room: &Room<State>) -> Offer {
-        let (task, survey) = (room.own.task(), &room.own.survey);
+        let (task, survey) = (room.own.task, &room.own.survey);
         Offer::present(match self {
             Command::Measure => task != Some(Job::Measure),
             Command::StopMeasuring => task == Some(Job::Measure),
@@ -104,7 +105,9 @@ impl Does<State> for Command {
             Command::Trouble => own.begin_trouble(player),
             Command::EndTrouble => own.trouble = None,
             Command::ToDecision => own.go_to_decision(player, screen),
-            Command::OpenTrial(curve, point, seed) => own.open_trial(curve, point, seed, player, screen),
+            Command::OpenTrial(curve, point, seed) => {
+                open_trial(own.trial(curve, point, seed), player, screen)
+            }
             Command::Ask(question) => own.choose_question(question, screen),
             Command::Suspect(flaw) => own.suspect(flaw, screen),
             Command::Bound(limit, most) => own.bound(limit, most, screen),

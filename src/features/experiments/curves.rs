@@ -34,7 +34,7 @@ struct Polyline {
 }
 
 /// A point that tells its value and leads to one of its runs.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(PartialEq, Debug)]
 struct Dot {
     at: (u64, u64),
     words: String,
@@ -58,7 +58,7 @@ impl Diagram {
         let dot = |chance: &Chance| Dot {
             at: (x(at(chance)), chance.permille * WHOLE / 1_000),
             words: format!("{} s: {}", text::seconds(chance.moment.at), Unit::Share.show(chance.permille)),
-            opens: Command::Time(time::Command::GoTo(chance.moment)),
+            opens: time::Command::GoTo(chance.moment).into(),
         };
         let dots: Vec<Dot> = known.iter().map(dot).collect();
         let tick = |part: u64| {
@@ -148,8 +148,7 @@ fn averages(survey: &Survey, varies: &str) -> Diagram {
 
 /// Opens the run whose value is at this share of all values.
 fn open(curve: usize, point: usize, of: &Point, permille: u64) -> Command {
-    let seed = of.run_at(permille).unwrap_or(1);
-    Command::Experiments(experiments::Command::OpenTrial(curve, point, seed))
+    experiments::Command::OpenTrial(curve, point, of.run_at(permille).unwrap_or(1)).into()
 }
 
 /// The place of a time on the logarithmic axis.
@@ -200,28 +199,19 @@ type ChosenPoint = UseStateHandle<Option<usize>>;
 pub(super) fn Curves(CurvesProps { diagram, on }: &CurvesProps) -> Html {
     let (node, chosen) = (use_node_ref(), use_state_eq(|| None::<usize>));
     let width = use_width(&node, 500);
-    let dots: Vec<Dot> = diagram.lines.iter().flat_map(|line| line.dots.clone()).collect();
-    let told = (*chosen).and_then(|place| dots.get(place)).cloned();
-    let onkeydown = {
-        let (chosen, count, told, on) = (chosen.clone(), dots.len(), told.clone(), on.clone());
-        move |event: KeyboardEvent| {
-            let next = match (&*event.key(), *chosen) {
-                ("ArrowRight" | "ArrowDown", place) => place.map_or(0, |place| (place + 1) % count.max(1)),
-                ("ArrowLeft" | "ArrowUp", place) => {
-                    place.map_or(0, |place| (place + count - 1) % count.max(1))
-                }
-                ("Enter", Some(place)) => {
-                    if let Some(dot) = &told {
-                        on.emit(dot.opens.clone());
-                    }
-                    place
-                }
-                _ => return,
-            };
-            event.prevent_default();
-            event.stop_propagation();
-            chosen.set(Some(next));
+    let dots: Vec<&Dot> = diagram.lines.iter().flat_map(|line| &line.dots).collect();
+    let told = (*chosen).and_then(|place| dots.get(place));
+    let (place, count, open) = (chosen.clone(), dots.len().max(1), on.clone());
+    let opens = told.map(|dot| dot.opens.clone());
+    let onkeydown = move |event: KeyboardEvent| {
+        match &*event.key() {
+            "ArrowRight" | "ArrowDown" => place.set(Some(place.map_or(0, |at| (at + 1) % count))),
+            "ArrowLeft" | "ArrowUp" => place.set(Some(place.map_or(0, |at| (at + count - 1) % count))),
+            "Enter" if place.is_some() => opens.iter().for_each(|opens| open.emit(opens.clone())),
+            _ => return,
         }
+        event.prevent_default();
+        event.stop_propagation();
     };
     let choose = chosen.setter();
     let onpointerleave = move |_: PointerEvent| choose.set(None);
@@ -230,7 +220,7 @@ pub(super) fn Curves(CurvesProps { diagram, on }: &CurvesProps) -> Html {
             {onkeydown} {onpointerleave}>
             { draw(diagram, width.saturating_sub(LEFT + RIGHT).max(100), &chosen, on) }
             <p class="reading" aria-live="polite">
-                { told.map_or(diagram.how.to_owned(), |dot| dot.words) }
+                { told.map_or(diagram.how, |dot| &dot.words) }
             </p>
         </div>
     }

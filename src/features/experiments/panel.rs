@@ -15,9 +15,9 @@ use crate::features::shared::draw::menu;
 use crate::ui::aloud;
 
 /// The panel.
-pub(crate) fn experiments(room: &Room<State>, on: &Callback<Command>) -> Html {
+pub(super) fn experiments(room: &Room<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::*;
-    let state = &room.own;
+    let state = room.own;
     let questions = Question::ALL.map(|question| (question.title().to_owned(), Ask(question).into()));
     let survey = state.survey.as_ref().filter(|survey| 0 < survey.done());
     let (words, due) = spoken(room);
@@ -31,9 +31,9 @@ pub(crate) fn experiments(room: &Room<State>, on: &Callback<Command>) -> Html {
             }
             <div class="acts">
                 { room.present([Measure, StopMeasuring, SaveCurves, SaveValues], on) }
-                if let Some(survey) = state.survey.as_ref().filter(|_| state.task() == Some(Job::Measure)) {
+                if let Some(survey) = state.survey.as_ref().filter(|_| state.task == Some(Job::Measure)) {
                     <progress value={survey.done().to_string()} max={survey.count().to_string()} aria-label="Runs" />
-                    <span>{ progress(room, survey) }</span>
+                    <span>{ progress(state) }</span>
                 }
             </div>
             { table(&survey.map_or(Vec::new(), Survey::table)) }
@@ -50,28 +50,26 @@ const QUIET_MS: u64 = 15_000;
 /// What a screen reader reads: the start of a task, its progress now and then, and its end. The visible numbers change
 /// several times a second. It is due again when the second part differs.
 fn spoken(room: &Room<State>) -> (String, (Option<Job>, u64)) {
-    let state = &room.own;
-    let survey = state.survey.as_ref();
+    let state = room.own;
     let (begun, result) = match state.latest {
         None => ("", String::new()),
-        Some(Job::Measure) => {
-            ("Measuring. ", survey.map_or_else(String::new, |survey| progress(room, survey)))
-        }
+        Some(Job::Measure) => ("Measuring. ", progress(state)),
         Some(Job::Search) => ("Searching. ", searched(room)),
         Some(Job::Decide) => ("Going back. ", decided(room)),
         Some(Job::Explore) => ("Trying every order. ", explored(room)),
     };
-    let begun = if state.task().is_some() { begun } else { "" };
-    (format!("{begun}{result}"), (state.task(), state.spent_ms / QUIET_MS))
+    let begun = if state.task.is_some() { begun } else { "" };
+    (format!("{begun}{result}"), (state.task, state.spent_ms / QUIET_MS))
 }
 
 /// How far a measurement got, and how long it will probably take; or how many runs there were.
-fn progress(room: &Room<State>, survey: &Survey) -> String {
+fn progress(state: &State) -> String {
+    let Some(survey) = &state.survey else { return String::new() };
     let (done, all) = (survey.done(), survey.count());
-    if room.own.task() != Some(Job::Measure) {
+    if state.task != Some(Job::Measure) {
         return format!("{} measured.", text::count(done, "run", "runs"));
     }
-    let left_ms = (room.own.spent_ms * (all - done)).checked_div(done);
+    let left_ms = (state.spent_ms * (all - done)).checked_div(done);
     let left = left_ms.map_or(String::new(), |ms| format!(", {} s left", ms.div_ceil(1_000)));
     format!("{} of {} runs{left}", text::thousands(done), text::thousands(all))
 }

@@ -35,7 +35,8 @@ pub struct State {
     explored: Option<(Explored, Limits)>,
     /// Where it began.
     origin: Option<Origin>,
-    task: Option<Job>,
+    /// What the helper does at the moment.
+    pub(super) task: Option<Job>,
     /// The task that began last. It may be over.
     pub(super) latest: Option<Job>,
     /// The number of requests to the helper. It may still answer one that is no longer wanted.
@@ -102,13 +103,6 @@ pub struct FoundRun {
     pub actions: u64,
 }
 
-impl State {
-    /// What the helper does at the moment.
-    pub fn task(&self) -> Option<Job> {
-        self.task
-    }
-}
-
 impl FoundRun {
     /// The actions that are needed.
     pub fn actions(&self) -> impl Iterator<Item = &Statement> {
@@ -135,8 +129,7 @@ impl State {
 
     pub(super) fn measure(&mut self, player: &Player, screen: &mut Screen) {
         let cluster = cluster_of(player.world());
-        let survey = Survey::starting_from(self.question, cluster, Survey::TRIALS);
-        self.survey = Some(survey);
+        self.survey = Some(Survey::starting_from(self.question, cluster, Survey::TRIALS));
         self.begin_task(Job::Measure, screen);
     }
 
@@ -186,12 +179,8 @@ impl State {
     }
 
     pub(super) fn save_curves(&self, screen: &mut Screen) {
-        let name = self.file_name();
-        screen.effects.push(SideEffect::SavePicture(Picture {
-            selector: ".curves svg",
-            name,
-            form: PictureForm::Svg,
-        }));
+        let picture = Picture { selector: ".curves svg", name: self.file_name(), form: PictureForm::Svg };
+        screen.effects.push(SideEffect::SavePicture(picture));
     }
 
     pub(super) fn save_values(&self, screen: &mut Screen) {
@@ -244,62 +233,28 @@ impl State {
         screen.effects.push(SideEffect::Request(self.requests, job));
     }
 
-    /// Opens a run of the experiment at its last action.
-    pub(super) fn open_trial(
-        &mut self,
-        curve: usize,
-        point: usize,
-        seed: u64,
-        player: &mut Player,
-        screen: &mut Screen,
-    ) {
-        let scenario = self.survey.as_ref().and_then(|survey| {
-            let point = survey.curves().get(curve)?.points.get(point)?;
-            Some(survey.trial_of(point, seed).scenario())
-        });
-        let Some(scenario) = scenario else {
-            return;
-        };
-        let does = |line: &&scenario::Line| matches!(line.statement, Statement::Do(_));
-        let last = scenario.lines.iter().rfind(does).map(|line| line.number);
-        open_run(scenario, last, player, screen);
+    /// A run of the experiment: on this curve, at this point, with this seed.
+    pub(super) fn trial(&self, curve: usize, point: usize, seed: u64) -> Option<Scenario> {
+        let survey = self.survey.as_ref()?;
+        Some(survey.trial_of(survey.curves().get(curve)?.points.get(point)?, seed).scenario())
     }
 
     /// Opens the run that breaks a guarantee, and the evidence.
-    pub(super) fn watch_found(&mut self, player: &mut Player, screen: &mut Screen) {
+    pub(super) fn watch_found(&self, player: &mut Player, screen: &mut Screen) {
         let Some(found) = &self.search.found else {
             return;
         };
-        let (scenario, end) = (found.scenario.clone(), found.end());
-        open_run(scenario, end.map(|(_, line)| line), player, screen);
+        let end = found.end();
+        open_run(&found.scenario, end.map(|(_, line)| line), player, screen);
         if let Some((events, _)) = end {
             player.spotlight = Spotlight::Awaited(Moment { events, at: Time::ZERO }, None);
             screen.focus(Focus::Evidence);
         }
     }
-}
 
-fn explorable(player: &Player) -> (u64, BranchId, Flaws) {
-    (player.runs, player.run.branch().id(), player.world().setup().flaws())
-}
-
-fn open_run(scenario: Scenario, line: Option<u32>, player: &mut Player, screen: &mut Screen) {
-    if let Err(errors) = player.begin_text(&scenario.to_string()) {
-        return player.notify(errors.to_string());
-    }
-    screen.tab = screen.panels.first_tab();
-    if let Some(line) = line {
-        player.seek(Place::Line(line));
-    }
-}
-
-impl State {
     /// Notes an answer, and returns what is left to do.
     fn note_answer(&mut self, answer: &str) -> Option<Job> {
-        if answer.is_empty() {
-            return None;
-        }
-        match self.task? {
+        match self.task.filter(|_| !answer.is_empty())? {
             Job::Measure => {
                 let survey = self.survey.as_mut()?;
                 job::values(answer).for_each(|value| survey.note(value));
@@ -311,10 +266,7 @@ impl State {
                 chances.note(Chance { moment: Moment { events, at: Time::from_micros(at) }, permille });
                 chances.next_events().map(|_| Job::Decide)
             }
-            Job::Explore => {
-                let explored = Explored::parse(answer)?;
-                self.hear_of_everything(explored).then_some(Job::Explore)
-            }
+            Job::Explore => self.hear_of_everything(Explored::parse(answer)?).then_some(Job::Explore),
             Job::Search => {
                 let (first, scenario) = job::first_line(answer);
                 let (word, numbers) = first.split_once(' ')?;
@@ -380,5 +332,26 @@ impl State {
     /// *raft-takeover*
     fn file_name(&self) -> String {
         format!("raft-{}", self.question.name())
+    }
+}
+
+fn explorable(player: &Player) -> (u64, BranchId, Flaws) {
+    (player.runs, player.run.branch().id(), player.world().setup().flaws())
+}
+
+/// Opens a run of the experiment at its last action.
+pub(super) fn open_trial(trial: Option<Scenario>, player: &mut Player, screen: &mut Screen) {
+    let Some(trial) = trial else { return };
+    let last = trial.lines.iter().rfind(|line| matches!(line.statement, Statement::Do(_)));
+    open_run(&trial, last.map(|line| line.number), player, screen);
+}
+
+fn open_run(scenario: &Scenario, line: Option<u32>, player: &mut Player, screen: &mut Screen) {
+    if let Err(errors) = player.begin_text(&scenario.to_string()) {
+        return player.notify(errors.to_string());
+    }
+    screen.tab = screen.panels.first_tab();
+    if let Some(line) = line {
+        player.seek(Place::Line(line));
     }
 }

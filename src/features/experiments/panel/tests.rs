@@ -171,7 +171,7 @@ fn a_search_of_a_large_cluster_ends_with_what_is_certain() {
     act_within(&mut page, experiments::Command::Explore, 1_000);
     let words = explored(&page.hall().enter());
     assert!(words.contains(" steps away. None of them breaks a property."), "{words}");
-    assert_eq!(page.features.experiments.task(), None);
+    assert_eq!(page.features.experiments.task, None);
 }
 
 #[test]
