@@ -4,195 +4,77 @@
 //! is only made for real changes.
 
 use check::Property;
+use homework::Task;
 use player::Speed;
 use raft::{LogIndex, Term};
-use serde::Serialize;
 use sim::BranchId;
 
-use crate::api::state;
-use crate::api::state::Violation;
+use super::json::{json, object};
+use super::state::{number, violation};
 use crate::features::Page;
 use crate::features::prelude::*;
 
 /// An event for the host page, with its detail as JSON.
 pub type Announcement = (HostEvent, String);
 
-/// An event for the host page.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum HostEvent {
-    /// The visible state has changed, apart from time passing.
-    Change,
-    /// There is a new leader, no leader, or a new term.
-    Leader,
-    /// The highest commit index has risen.
-    Commit,
-    /// A goal of the scenario was reached.
-    Goal,
-    /// A guarantee was broken.
-    Violation,
-    /// Another line of the scenario is running.
-    Line,
-    /// A student has answered a question for the first time.
-    Answer,
-    /// A lesson is over that was opened for a student.
-    Complete,
-    /// A presenter goes on after the last step.
-    Next,
-    /// Something failed.
-    Error,
-}
-
-impl HostEvent {
-    /// All of them.
-    pub const ALL: [HostEvent; 10] = [
-        HostEvent::Change,
-        HostEvent::Leader,
-        HostEvent::Commit,
-        HostEvent::Goal,
-        HostEvent::Violation,
-        HostEvent::Line,
-        HostEvent::Answer,
-        HostEvent::Complete,
-        HostEvent::Next,
-        HostEvent::Error,
-    ];
-
-    /// The event type.
-    pub const fn name(self) -> &'static str {
-        match self {
-            HostEvent::Change => "change",
-            HostEvent::Leader => "leader",
-            HostEvent::Commit => "commit",
-            HostEvent::Goal => "goal",
-            HostEvent::Violation => "violation",
-            HostEvent::Line => "line",
-            HostEvent::Answer => "answer",
-            HostEvent::Complete => "complete",
-            HostEvent::Next => "next",
-            HostEvent::Error => "error",
+/// Declares the events: the type of each, when it is sent, and the fields of its detail.
+macro_rules! events {
+    ($($event:ident = $name:literal, $about:literal, $detail:literal;)+) => {
+        /// An event for the host page.
+        #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+        pub enum HostEvent {
+            $(#[doc = concat!("Sent when ", $about, ".")] $event,)+
         }
-    }
 
-    /// When it is sent.
-    pub const fn about(self) -> &'static str {
-        match self {
-            HostEvent::Change => {
-                "playback starts or stops, or another moment, branch, scenario, speed, server or panel is \
-                 selected; not while time passes"
+        impl HostEvent {
+            /// All of them.
+            pub const ALL: [HostEvent; [$($name),+].len()] = [$(HostEvent::$event),+];
+
+            /// The event type.
+            pub const fn name(self) -> &'static str {
+                [$($name),+][self as usize]
             }
-            HostEvent::Leader => "there is a new leader, no leader, or a new term",
-            HostEvent::Commit => "the highest commit index rises",
-            HostEvent::Goal => "a goal of the scenario is reached",
-            HostEvent::Violation => "a guarantee of Raft is broken",
-            HostEvent::Line => "another line of the scenario starts to run",
-            HostEvent::Answer => {
-                "a question is answered for the first time, if the setting `for` is used; keep `answers` for the setting with \
-                 this name"
+
+            /// When it is sent.
+            pub const fn about(self) -> &'static str {
+                [$($about),+][self as usize]
             }
-            HostEvent::Complete => {
-                "a lesson is over, if the setting `for` is used; `right` counts first answers, and a `task` is `solved` or `shown`"
+
+            /// The fields of its detail, with their types.
+            pub const fn detail(self) -> &'static str {
+                [$($detail),+][self as usize]
             }
-            HostEvent::Next => "a presenter goes on after the last step of a lesson; see `present`",
-            HostEvent::Error => "something fails, such as a setting, a statement or a file",
         }
-    }
-
-    /// The fields of its detail, with their types.
-    pub const fn detail(self) -> &'static str {
-        match self {
-            HostEvent::Change => {
-                "seed: number, playing: boolean, speed: string, now_us: number, events: number, branch: number, is_at_end: boolean, scenario: string | null, selected: string | null, panel: string"
-            }
-            HostEvent::Leader => "leader: number | null, term: number, now_us: number",
-            HostEvent::Commit => "index: number, leader: number | null, term: number, now_us: number",
-            HostEvent::Goal => "line: number, condition: string, now_us: number, is_last: boolean",
-            HostEvent::Violation => {
-                "property: string, at_us: number, events: number[], servers: number[], term: number, index: number | null"
-            }
-            HostEvent::Line => "line: number, statement: string, says: string | null, now_us: number",
-            HostEvent::Answer => "answers: string",
-            HostEvent::Complete => "code: string, right: number, questions: number, task: string | null",
-            HostEvent::Next => "scenario: string | null",
-            HostEvent::Error => "message: string",
-        }
-    }
+    };
 }
 
-/// The detail of [`HostEvent::Change`].
-#[derive(Serialize)]
-struct ChangeDetail<'a> {
-    seed: u64,
-    playing: bool,
-    speed: String,
-    now_us: u64,
-    events: u64,
-    branch: u64,
-    is_at_end: bool,
-    scenario: Option<&'a str>,
-    selected: Option<String>,
-    panel: &'static str,
-}
-
-/// The detail of [`HostEvent::Leader`].
-#[derive(Serialize)]
-struct LeaderDetail {
-    leader: Option<u64>,
-    term: u64,
-    now_us: u64,
-}
-
-/// The detail of [`HostEvent::Commit`].
-#[derive(Serialize)]
-struct CommitDetail {
-    index: u64,
-    leader: Option<u64>,
-    term: u64,
-    now_us: u64,
-}
-
-/// The detail of [`HostEvent::Goal`].
-#[derive(Serialize)]
-struct GoalDetail {
-    line: u64,
-    condition: String,
-    now_us: u64,
-    is_last: bool,
-}
-
-/// The detail of [`HostEvent::Line`].
-#[derive(Serialize)]
-struct LineDetail {
-    line: u64,
-    statement: String,
-    says: Option<String>,
-    now_us: u64,
-}
-
-/// The detail of [`HostEvent::Answer`].
-#[derive(Serialize)]
-struct AnswerDetail {
-    answers: String,
-}
-
-/// The detail of [`HostEvent::Complete`].
-#[derive(Serialize)]
-struct CompleteDetail<'a> {
-    code: &'a str,
-    right: usize,
-    questions: usize,
-    task: Option<&'static str>,
-}
-
-/// The detail of [`HostEvent::Next`].
-#[derive(Serialize)]
-struct NextDetail<'a> {
-    scenario: Option<&'a str>,
-}
-
-/// The detail of [`HostEvent::Error`].
-#[derive(Serialize)]
-struct ErrorDetail<'a> {
-    message: &'a str,
+events! {
+    Change = "change",
+        "playback starts or stops, or another moment, branch, scenario, speed, server or panel is selected; not while \
+         time passes",
+        "seed: number, playing: boolean, speed: string, now_us: number, events: number, branch: number, \
+         is_at_end: boolean, scenario: string | null, selected: string | null, panel: string";
+    Leader = "leader", "there is a new leader, no leader, or a new term",
+        "leader: number | null, term: number, now_us: number";
+    Commit = "commit", "the highest commit index rises",
+        "index: number, leader: number | null, term: number, now_us: number";
+    Goal = "goal", "a goal of the scenario is reached",
+        "line: number, condition: string, now_us: number, is_last: boolean";
+    Violation = "violation", "a guarantee of Raft is broken",
+        "property: string, at_us: number, events: number[], servers: number[], term: number, index: number | null";
+    Line = "line", "another line of the scenario starts to run",
+        "line: number, statement: string, says: string | null, now_us: number";
+    Answer = "answer",
+        "a question is answered for the first time, if the setting `for` is used; keep `answers` for the setting with \
+         this name",
+        "answers: string";
+    Complete = "complete",
+        "a lesson is over, if the setting `for` is used; `right` counts first answers, and a `task` is `solved` or `shown`",
+        "code: string, right: number, questions: number, task: string | null";
+    Next = "next", "a presenter goes on after the last step of a lesson; see `present`",
+        "scenario: string | null";
+    Error = "error", "something fails, such as a setting, a statement or a file",
+        "message: string";
 }
 
 /// What the host page already knows.
@@ -263,8 +145,8 @@ impl Known {
         if self.leader != Some(known) {
             self.leader = Some(known);
             let term = term.unwrap_or_else(|| page.world().highest_term()).0;
-            let detail = LeaderDetail { leader: leader.map(state::number), term, now_us: now_us(page) };
-            news.push((HostEvent::Leader, json(&detail)));
+            let detail = object! { leader: leader.map(number), term, now_us: now_us(page) };
+            news.push((HostEvent::Leader, json(detail)));
         }
     }
 
@@ -273,11 +155,9 @@ impl Known {
         // Going back lowers the commit index. That is not an event, but the next rise is.
         if std::mem::replace(&mut self.commit, index) < index {
             let term = page.world().highest_term().0;
-            let leader = page.world().leader().map(state::number);
-            news.push((
-                HostEvent::Commit,
-                json(&CommitDetail { index: index.0, leader, term, now_us: now_us(page) }),
-            ));
+            let leader = page.world().leader().map(number);
+            let detail = object! { index: index.0, leader, term, now_us: now_us(page) };
+            news.push((HostEvent::Commit, json(detail)));
         }
     }
 
@@ -306,7 +186,7 @@ impl Known {
             return;
         }
         for verdict in violations.iter().filter(|verdict| !self.violations.contains(&name(verdict))) {
-            news.push((HostEvent::Violation, json(&Violation::of(verdict))));
+            news.push((HostEvent::Violation, json(violation(verdict))));
         }
         self.violations = violations.iter().map(name).collect();
     }
@@ -314,7 +194,7 @@ impl Known {
     fn see_answers(&mut self, page: &Page, news: &mut Vec<Announcement>) {
         let given = page.answers_given();
         if std::mem::replace(&mut self.answers, given) < given {
-            news.push((HostEvent::Answer, json(&AnswerDetail { answers: page.answers_so_far() })));
+            news.push((HostEvent::Answer, json(object! { answers: page.answers_so_far() })));
         }
     }
 
@@ -326,20 +206,16 @@ impl Known {
         self.code = code.map(str::to_owned);
         if let Some(code) = code {
             let (right, questions) = page.first_answers();
-            let task = page
-                .completed_task()
-                .map(|task| if task == homework::Task::Solved { "solved" } else { "shown" });
-            news.push((HostEvent::Complete, json(&CompleteDetail { code, right, questions, task })));
+            let task =
+                page.completed_task().map(|task| if task == Task::Solved { "solved" } else { "shown" });
+            news.push((HostEvent::Complete, json(object! { code, right, questions, task })));
         }
     }
 
     fn see_presenter(&mut self, page: &Page, news: &mut Vec<Announcement>) {
         let presented = page.features.lesson.presented;
         if std::mem::replace(&mut self.presented, presented) < presented {
-            news.push((
-                HostEvent::Next,
-                json(&NextDetail { scenario: page.lesson().or(page.scenario_title()) }),
-            ));
+            news.push((HostEvent::Next, json(object! { scenario: scenario_name(page) })));
         }
     }
 
@@ -367,15 +243,15 @@ impl Known {
             return;
         }
         self.shown = Some(shown);
-        let detail = ChangeDetail {
+        let detail = object! {
             seed: page.seed(),
             playing: page.is_playing(),
             speed: page.speed().to_string(),
             now_us: now_us(page),
             events: page.world().events(),
-            branch: page.run.branch().id().0.into(),
+            branch: u64::from(page.run.branch().id().0),
             is_at_end: page.run.is_at_end(),
-            scenario: page.lesson().or(page.scenario_title()),
+            scenario: scenario_name(page),
             selected: match page.selection {
                 Some(Selected::Server(server)) => Some(server.to_string()),
                 Some(Selected::Message(id)) => Some(format!("#{}", id.0)),
@@ -383,35 +259,34 @@ impl Known {
             },
             panel: page.screen.tab.name(),
         };
-        news.push((HostEvent::Change, json(&detail)));
+        news.push((HostEvent::Change, json(detail)));
     }
 }
 
 /// The event for a failure with this message.
 pub fn error(message: &str) -> Announcement {
-    (HostEvent::Error, json(&ErrorDetail { message }))
+    (HostEvent::Error, json(object! { message }))
 }
 
 fn begun(page: &Page, line: &scenario::Line) -> Announcement {
     let says = line.statement.prose().map(|text| text.as_str().to_owned());
-    let number = page.line_in_text(line.number).into();
+    let number = u64::from(page.line_in_text(line.number));
     let statement = line.statement.to_string();
-    (HostEvent::Line, json(&LineDetail { line: number, statement, says, now_us: now_us(page) }))
+    (HostEvent::Line, json(object! { line: number, statement, says, now_us: now_us(page) }))
 }
 
 fn reached_goal(page: &Page, goal: &scenario::Goal, is_last: bool) -> Announcement {
-    let line = page.line_in_text(goal.line).into();
+    let line = u64::from(page.line_in_text(goal.line));
     let condition = goal.condition.to_string();
-    (HostEvent::Goal, json(&GoalDetail { line, condition, now_us: now_us(page), is_last }))
+    (HostEvent::Goal, json(object! { line, condition, now_us: now_us(page), is_last }))
 }
 
 fn now_us(page: &Page) -> u64 {
     page.world().now().as_micros()
 }
 
-fn json(detail: &impl Serialize) -> String {
-    // Serializing numbers and strings cannot fail.
-    serde_json::to_string(detail).unwrap_or_default()
+fn scenario_name(page: &Page) -> Option<&str> {
+    page.lesson().or(page.scenario_title())
 }
 
 #[cfg(test)]

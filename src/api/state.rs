@@ -8,127 +8,16 @@ use raft::{AppendOutcome, Body, Timer};
 use serde::{Serialize, Serializer};
 use sim::{Endpoint, Flight, MessageId};
 
+use super::json::{json, object};
 use crate::features::Page;
 use crate::features::prelude::*;
-
-/// The state of one playground.
-#[derive(Serialize)]
-struct PageState {
-    version: u64,
-    /// The exact value; JavaScript rounds numbers above 2^53.
-    seed: u64,
-    now_us: u64,
-    events: u64,
-    /// 16 hexadecimal digits.
-    digest: String,
-    playing: bool,
-    speed: String,
-    leader: Option<u64>,
-    servers: Vec<ServerState>,
-    /// The links that are cut: from one server to another.
-    cut: Vec<(u64, u64)>,
-    messages: Vec<MessageState>,
-    violations: Vec<Violation>,
-    notices: Vec<String>,
-    /// The caption above the stage.
-    caption: Option<String>,
-    /// The current branch.
-    branch: u64,
-    branches: Vec<BranchState>,
-    /// The end of that branch.
-    end_us: u64,
-    /// Whether this is its end. Elsewhere, an action creates a new branch.
-    is_at_end: bool,
-    /// `None` without a scenario.
-    scenario: Option<ScenarioState>,
-}
-
-#[derive(Serialize)]
-struct ScenarioState {
-    title: String,
-    /// Its name, if it is a lesson.
-    name: Option<&'static str>,
-    /// The number of steps, and the number of the current one; 0 before the first.
-    sentences: u64,
-    sentence: u64,
-    over: bool,
-    /// What went differently than expected.
-    failures: Vec<String>,
-}
-
-#[derive(Serialize)]
-struct BranchState {
-    id: u64,
-    name: String,
-    /// When it split off; for the first branch, the beginning of the history.
-    fork_us: u64,
-    end_us: u64,
-}
-
-#[derive(Serialize)]
-struct ServerState {
-    id: u64,
-    running: bool,
-    paused: bool,
-    role: &'static str,
-    term: u64,
-    voted_for: Option<u64>,
-    log: Vec<EntryState>,
-    commit_index: u64,
-    last_applied: u64,
-    #[serde(serialize_with = "pairs")]
-    machine: Vec<(String, i64)>,
-    /// `None` for leaders and crashed servers.
-    timeout_us_left: Option<u64>,
-    /// Its configuration: voters, old voters of a joint configuration, and learners.
-    voters: Vec<u64>,
-    outgoing: Vec<u64>,
-    learners: Vec<u64>,
-}
-
-#[derive(Serialize)]
-struct EntryState {
-    index: u64,
-    term: u64,
-    command: String,
-}
-
-#[derive(Serialize)]
-struct MessageState {
-    id: u64,
-    /// The number of the server; `None` for a client.
-    from: Option<u64>,
-    to: Option<u64>,
-    /// The number of the client that sends or receives it, if any.
-    client: Option<u64>,
-    kind: &'static str,
-    /// `None` for messages from and to clients.
-    term: Option<u64>,
-    /// The number of entries in an AppendEntries.
-    entries: Option<u64>,
-    /// Whether a reply is positive.
-    success: Option<bool>,
-    sent_us: u64,
-    arrives_us: u64,
-    held: bool,
-}
-
-/// A broken guarantee.
-#[derive(Serialize)]
-pub(super) struct Violation {
-    property: &'static str,
-    at_us: u64,
-    events: Vec<u64>,
-    servers: Vec<u64>,
-    term: u64,
-    index: Option<u64>,
-}
 
 /// The current state as JSON.
 pub fn to_json(page: &Page) -> String {
     let world = page.world();
-    let state = PageState {
-        version: 1,
+    json(object! {
+        version: 1_u64,
+        // The exact value; JavaScript rounds numbers above 2^53.
         seed: page.seed(),
         now_us: world.now().as_micros(),
         events: world.events(),
@@ -136,53 +25,27 @@ pub fn to_json(page: &Page) -> String {
         playing: page.is_playing(),
         speed: page.speed().to_string(),
         leader: world.leader().map(number),
-        servers: world.hosts().iter().map(|host| server(host, page)).collect(),
-        cut: cut(world).map(|(from, to)| (number(from), number(to))).collect(),
-        messages: world.flights().map(|(id, flight)| message(id, flight)).collect(),
-        violations: page.run.judges().violations().iter().map(Violation::of).collect(),
-        notices: page.notices.list().iter().map(|notice| notice.text.clone()).collect(),
+        servers: list(world.hosts().iter().map(|host| server(host, world))),
+        // The links that are cut: from one server to another.
+        cut: list(cut(world).map(|(from, to)| (number(from), number(to)))),
+        messages: list(world.flights().map(|(id, flight)| message(id, flight))),
+        violations: list(page.run.judges().violations().iter().map(violation)),
+        notices: list(page.notices.list().iter().map(|notice| notice.text.clone())),
+        // The caption above the stage.
         caption: page.headline().map(|sentence| sentence.headline.clone()),
-        branch: page.run.branch().id().0.into(),
-        branches: page.run.history().branches().iter().map(branch).collect(),
+        // The current branch.
+        branch: u64::from(page.run.branch().id().0),
+        branches: list(page.run.history().branches().iter().map(branch)),
+        // The end of that branch.
         end_us: page.run.end().at.as_micros(),
+        // Whether this is its end. Elsewhere, an action creates a new branch.
         is_at_end: page.run.is_at_end(),
         scenario: page.scenario_title().map(|title| scenario(page, title)),
-    };
-    // Serializing numbers and strings cannot fail.
-    serde_json::to_string(&state).unwrap_or_default()
+    })
 }
 
-/// Serializes pairs as an object.
-fn pairs<S: Serializer>(pairs: &[(String, i64)], serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_map(pairs.iter().map(|(key, value)| (key, value)))
-}
-
-fn server(host: &Host, page: &Page) -> ServerState {
-    let (running, membership) = (host.server(), host.membership());
-    let state = running.map(raft::Server::state);
-    ServerState {
-        id: number(host.id()),
-        running: running.is_some(),
-        paused: host.is_paused(),
-        role: host.status().name(),
-        term: host.term().0,
-        voted_for: host.vote().map(number),
-        log: host.log().iter().map(entry).collect(),
-        commit_index: state.map_or(0, |state| state.commit_index().0),
-        last_applied: state.map_or(0, |state| state.last_applied().0),
-        machine: host.key_value().iter().map(|(key, value)| (key.to_string(), value)).collect(),
-        timeout_us_left: running.and_then(|server| match server.timer() {
-            Some((Timer::Election, at)) => Some(at.since(host.local_time(page.world().now())).as_micros()),
-            _ => None,
-        }),
-        voters: numbers(membership.voters),
-        outgoing: numbers(membership.outgoing),
-        learners: numbers(membership.learners),
-    }
-}
-
-fn numbers(servers: ServerSet) -> Vec<u64> {
-    servers.iter().map(number).collect()
+fn list<T>(items: impl Iterator<Item = T>) -> Vec<T> {
+    items.collect()
 }
 
 /// All numbers have the same type, because each other type would add its own code to the page.
@@ -190,36 +53,72 @@ pub(super) fn number(server: ServerId) -> u64 {
     server.number().into()
 }
 
-fn entry(entry: &raft::Entry) -> EntryState {
-    EntryState { index: entry.index.0, term: entry.term.0, command: text::assignment(&entry.command) }
+fn server(host: &Host, world: &World) -> impl Serialize {
+    let (running, membership) = (host.server(), host.membership());
+    let state = running.map(raft::Server::state);
+    let numbers = |servers: ServerSet| list(servers.iter().map(number));
+    object! {
+        id: number(host.id()),
+        running: running.is_some(),
+        paused: host.is_paused(),
+        role: host.status().name(),
+        term: host.term().0,
+        voted_for: host.vote().map(number),
+        log: list(host.log().iter().map(entry)),
+        commit_index: state.map_or(0, |state| state.commit_index().0),
+        last_applied: state.map_or(0, |state| state.last_applied().0),
+        machine: MachineValues(host),
+        // Null for leaders and crashed servers.
+        timeout_us_left: running.and_then(|server| match server.timer() {
+            Some((Timer::Election, at)) => Some(at.since(host.local_time(world.now())).as_micros()),
+            _ => None,
+        }),
+        // Its configuration: voters, old voters of a joint configuration, and learners.
+        voters: numbers(membership.voters),
+        outgoing: numbers(membership.outgoing),
+        learners: numbers(membership.learners),
+    }
 }
 
-fn message(id: MessageId, flight: &Flight) -> MessageState {
+/// The keys and values of a server's state machine, as an object.
+struct MachineValues<'a>(&'a Host);
+
+impl Serialize for MachineValues<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.0.key_value().iter().map(|(key, value)| (key.to_string(), value)))
+    }
+}
+
+fn entry(entry: &raft::Entry) -> impl Serialize {
+    object! { index: entry.index.0, term: entry.term.0, command: text::assignment(&entry.command) }
+}
+
+fn message(id: MessageId, flight: &Flight) -> impl Serialize {
     let packet = &flight.packet;
-    let server = |endpoint| match endpoint {
-        Endpoint::Server(server) => Some(number(server)),
-        Endpoint::Client(_) => None,
-    };
-    let client = |endpoint| match endpoint {
-        Endpoint::Server(_) => None,
-        Endpoint::Client(client) => Some(client.0.into()),
-    };
+    let [(from, from_client), (to, to_client)] = [packet.from(), packet.to()].map(|end| match end {
+        Endpoint::Server(server) => (Some(number(server)), None),
+        Endpoint::Client(client) => (None, Some(u64::from(client.0))),
+    });
     let raft = match packet {
         sim::Packet::Raft(message) => Some(message),
         _ => None,
     };
     let body = raft.map(|message| &message.body);
-    MessageState {
+    object! {
         id: id.0,
-        from: server(packet.from()),
-        to: server(packet.to()),
-        client: client(packet.from()).or_else(|| client(packet.to())),
+        // The numbers of the servers; null for a client.
+        from,
+        to,
+        // The number of the client that sends or receives it, if any.
+        client: from_client.or(to_client),
         kind: text::kind(packet),
+        // Null for messages from and to clients.
         term: raft.map(|message| message.term.0),
         entries: match body {
             Some(Body::AppendEntries(request)) => Some(request.entries.len() as u64),
             _ => None,
         },
+        // Whether a reply is positive.
         success: match body {
             Some(Body::RequestVoteReply(reply)) => Some(reply.vote_granted),
             Some(Body::AppendEntriesReply(reply)) => {
@@ -233,36 +132,39 @@ fn message(id: MessageId, flight: &Flight) -> MessageState {
     }
 }
 
-fn branch(branch: &sim::Branch) -> BranchState {
-    BranchState {
-        id: branch.id().0.into(),
-        name: branch.name().to_owned(),
+fn branch(branch: &sim::Branch) -> impl Serialize {
+    object! {
+        id: u64::from(branch.id().0),
+        name: branch.name(),
+        // When it split off; for the first branch, the beginning of the history.
         fork_us: branch.fork().at.as_micros(),
         end_us: branch.end().at.as_micros(),
     }
 }
 
-fn scenario(page: &Page, title: &str) -> ScenarioState {
-    ScenarioState {
-        title: title.to_owned(),
+fn scenario(page: &Page, title: &str) -> impl Serialize {
+    object! {
+        title,
+        // Its name, if it is a lesson.
         name: page.lesson(),
+        // The number of steps, and the number of the current one; 0 before the first.
         sentences: page.sentences().count() as u64,
         sentence: page.sentence().map_or(0, |place| place as u64 + 1),
         over: page.is_over(),
-        failures: page.run.failures().iter().map(ToString::to_string).collect(),
+        // What went differently than expected.
+        failures: list(page.run.failures().iter().map(ToString::to_string)),
     }
 }
 
-impl Violation {
-    pub(super) fn of(verdict: &check::Verdict) -> Violation {
-        Violation {
-            property: verdict.property.name(),
-            at_us: verdict.at.as_micros(),
-            events: verdict.events.clone(),
-            servers: verdict.servers.iter().copied().map(number).collect(),
-            term: verdict.term.0,
-            index: verdict.indexes.first().map(|index| index.0),
-        }
+/// A broken guarantee.
+pub(super) fn violation(verdict: &check::Verdict) -> impl Serialize {
+    object! {
+        property: verdict.property.name(),
+        at_us: verdict.at.as_micros(),
+        events: &verdict.events,
+        servers: list(verdict.servers.iter().copied().map(number)),
+        term: verdict.term.0,
+        index: verdict.indexes.first().map(|index| index.0),
     }
 }
 
