@@ -15,6 +15,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 pub(crate) use web_sys::window;
 use web_sys::{Document, Element, MediaQueryList, Window};
+use yew::Callback;
 
 /// Random seeds are short, so that they are easy to read out.
 const LARGEST_FRESH_SEED: u32 = 999_999;
@@ -24,6 +25,12 @@ pub(crate) fn fresh_seed() -> u64 {
     // Without a source of randomness, any seed will do.
     let random = getrandom::u32().unwrap_or_default();
     u64::from(random % LARGEST_FRESH_SEED + 1)
+}
+
+/// Passes on the result of some work when it is done.
+pub(crate) fn when_done<T: 'static>(on: &Callback<T>, work: impl Future<Output = impl Into<T>> + 'static) {
+    let on = on.clone();
+    yew::platform::spawn_local(async move { on.emit(work.await.into()) });
 }
 
 /// Whether the page is visible.

@@ -2,9 +2,11 @@
 
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
 use yew::Callback;
 
-use crate::features::{Command, notices};
+use crate::features::Command;
+use crate::features::notices::Command::{Inform, Notify};
 use crate::platform;
 
 const COPIED: &str = "Copied to the clipboard";
@@ -12,18 +14,10 @@ const REFUSED: &str = "This browser does not allow copying. Select the text and 
 
 /// Copies a text, and tells the visitor whether it worked.
 pub(crate) fn copy(text: &str, on: &Callback<Command>) {
-    let on = on.clone();
     let Some(done) = write(text) else {
-        return on.emit(Command::Notices(notices::Command::Notify(REFUSED)));
+        return on.emit(Notify(REFUSED).into());
     };
-    yew::platform::spawn_local(async move {
-        let is_there = wasm_bindgen_futures::JsFuture::from(done).await.is_ok();
-        on.emit(if is_there {
-            Command::Notices(notices::Command::Inform(COPIED))
-        } else {
-            Command::Notices(notices::Command::Notify(REFUSED))
-        });
-    });
+    platform::when_done(on, async { JsFuture::from(done).await.map_or(Notify(REFUSED), |_| Inform(COPIED)) });
 }
 
 /// `None` if there is no clipboard, as on pages without HTTPS.

@@ -14,7 +14,7 @@ use yew::Callback;
 use super::pack;
 use crate::effect::Download;
 use crate::features::{Command, opening};
-use crate::platform::document;
+use crate::platform::{document, when_done};
 
 /// Downloads a file.
 pub(crate) fn save(file: &Download) {
@@ -86,19 +86,16 @@ pub(crate) fn open_dropped(event: &DragEvent, on: &Callback<Command>) {
 fn open_all(files: Option<FileList>, on: &Callback<Command>) {
     let files = files.iter().flat_map(|files| (0..files.length()).filter_map(|place| files.get(place)));
     let files: Vec<web_sys::File> = files.collect();
-    let on = on.clone();
     match &files[..] {
         [] => {}
-        [file] => open(file, &on),
-        _ => yew::platform::spawn_local(async move {
+        [file] => open(file, on),
+        _ => when_done(on, async move {
             let mut read = Vec::new();
             for file in &files {
-                match whole(file).await {
-                    Some(part) => read.push(part),
-                    None => return on.emit(unreadable()),
-                }
+                let Some(part) = whole(file).await else { return unreadable() };
+                read.push(part);
             }
-            on.emit(Command::Opening(opening::Command::OpenFiles(read)));
+            opening::Command::OpenFiles(read).into()
         }),
     }
 }

@@ -49,6 +49,7 @@ pub(crate) struct Helper {
 }
 
 /// What the helper is working on.
+#[derive(Default)]
 struct Job {
     on: Callback<Command>,
     number: Cell<u64>,
@@ -60,13 +61,7 @@ struct Job {
 
 impl Helper {
     pub(crate) fn new(on: &Callback<Command>) -> Helper {
-        let job = Rc::new(Job {
-            on: on.clone(),
-            number: Cell::new(0),
-            request: Cell::default(),
-            since: Cell::new(0.0),
-            is_alone: Cell::new(false),
-        });
+        let job = Rc::new(Job { on: on.clone(), ..Job::default() });
         let create = CREATE_WORKER.take();
         CREATE_WORKER.set(create.clone());
         let created = create.and_then(|create| create.call0(&JsValue::NULL).ok());

@@ -9,13 +9,11 @@ use yew::Callback;
 
 use crate::features::{Command, opening, share};
 use crate::link::{Packing, SessionLink};
+use crate::platform::when_done;
 
 /// Makes a link to a page that opens a session there.
 pub(crate) fn pack(session: String, page: String, on: &Callback<Command>) {
-    let on = on.clone();
-    yew::platform::spawn_local(async move {
-        on.emit(Command::Share(share::Command::Packed(link(session, &page).await)));
-    });
+    when_done(on, async move { share::Command::Packed(link(session, &page).await) });
 }
 
 /// A link to a page that opens a session there.
@@ -29,11 +27,7 @@ pub(crate) async fn link(session: String, page: &str) -> String {
 
 /// Opens the session of a link.
 pub(crate) fn unpack(source: SessionSource, link: SessionLink, on: &Callback<Command>) {
-    let on = on.clone();
-    yew::platform::spawn_local(async move {
-        let text = unpacked(link).await;
-        on.emit(Command::Opening(opening::Command::OpenText(source, text)));
-    });
+    when_done(on, async move { opening::Command::OpenText(source, unpacked(link).await) });
 }
 
 /// The content of a gzip file, up to this size.

@@ -196,13 +196,8 @@ async fn png(svg: &Download, width: f64, height: f64) -> Result<Blob, JsValue> {
     canvas.set_width((width * scale) as u32);
     canvas.set_height((height * scale) as u32);
     let context: CanvasRenderingContext2d = canvas.get_context("2d")?.ok_or(JsValue::NULL)?.unchecked_into();
-    context.draw_image_with_html_image_element_and_dw_and_dh(
-        &image,
-        0.0,
-        0.0,
-        canvas.width().into(),
-        canvas.height().into(),
-    )?;
+    let [width, height] = [canvas.width(), canvas.height()].map(f64::from);
+    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
     let mut ask = |resolve: Function, _| {
         let given = Closure::once_into_js(move |blob: JsValue| resolve.call1(&JsValue::NULL, &blob));
         // If this fails, there is no callback and no file, and nothing waits for it.

@@ -15,11 +15,6 @@ pub struct Allowed {
 pub const STEP: &str = "step";
 
 impl Allowed {
-    /// Parses the controls that visitors may use, ignoring errors.
-    pub fn parse(text: &str) -> Allowed {
-        Allowed::read(text).0
-    }
-
     /// Parses `all`, `none`, the ids and groups that are allowed, or those that are locked, each with a `-`.
     ///
     /// # Errors
@@ -38,10 +33,7 @@ impl Allowed {
             Some(place) => std::slice::from_ref(&all[place - groups.len()]),
         };
         let mut locked: Vec<&str> = Vec::new();
-        let otherwise = format!(
-            ": choose ids or groups of controls: {}",
-            names.get(..groups.len()).unwrap_or_default().join(", ")
-        );
+        let otherwise = format!(": choose ids or groups of controls: {}", names[..groups.len()].join(", "));
         let result = lists::read(text, &names, &otherwise, |meant, is_allowed| {
             locked.retain(|id| !of(meant).contains(id));
             if !is_allowed {

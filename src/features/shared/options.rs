@@ -100,174 +100,113 @@ pub struct Attribute {
     set: fn(&mut Options, &str) -> Result<(), Complaint>,
 }
 
+/// A setting with its name, its type and its default.
+const fn attribute(name: &'static str, kind: &'static str, default: &'static str) -> Attribute {
+    Attribute { name, kind: only_in_docs(kind), default, allowed: "", help: "", set: |_, _| Err(None) }
+}
+
+impl Attribute {
+    const fn allowed(self, allowed: &'static str) -> Attribute {
+        Attribute { allowed, ..self }
+    }
+
+    const fn help(self, help: &'static str) -> Attribute {
+        Attribute { help: only_in_docs(help), ..self }
+    }
+
+    const fn read(self, set: fn(&mut Options, &str) -> Result<(), Complaint>) -> Attribute {
+        Attribute { set, ..self }
+    }
+}
+
 /// Why a value is invalid; `None` for the general message, which lists the valid values.
 type Complaint = Option<String>;
 
 /// All settings, in the order of the reference.
 pub const ATTRIBUTES: [Attribute; 17] = [
-    Attribute {
-        name: "scenario",
-        kind: only_in_docs("name"),
-        default: "free play",
-        allowed: "the name of a lesson",
-        help: only_in_docs(
-            "The lesson to open. A lesson for beginners shows only the cluster and its text, unless you name panels. \
-             The attribute also takes the text of a scenario.",
-        ),
-        set: |options, value| set(&mut options.scenario, read_scenario(value).map(Some)),
-    },
-    Attribute {
-        name: "for",
-        kind: only_in_docs("text"),
-        default: "none",
-        allowed: "a number or a user name: letters, digits and - . _ @",
-        help: only_in_docs(
-            "A student's number. Each lesson opens as this student's own variant, and ends with a completion code. `seed` \
-             has no effect on it.",
-        ),
-        set: |options, value| set(&mut options.student, Number::typed(value).map(Some).ok_or(None)),
-    },
-    Attribute {
-        name: "answers",
-        kind: only_in_docs("text"),
-        default: "none",
-        allowed: "the answers from an `answer` event",
-        help: only_in_docs(
-            "With `for`: the student's first answers before the lesson was interrupted. They can't be changed any more.",
-        ),
-        set: |options, value| set(&mut options.answers, Ok(Some(value.to_owned()))),
-    },
-    Attribute {
-        name: "link",
-        kind: only_in_docs("text"),
-        default: "none",
-        allowed: "a link from the Share dialog, or the part after its #",
-        help: only_in_docs("The shared moment to open, instead of a lesson."),
-        set: |options, value| set(&mut options.link, read_link(value).map(Some)),
-    },
-    Attribute {
-        name: "start",
-        kind: only_in_docs("moment"),
-        default: "start",
-        allowed: "a moment such as 2.4s or 2400ms, a line of the scenario such as “line 12”, start or end",
-        help: only_in_docs("The starting moment. The playground starts paused there."),
-        set: |options, value| set(&mut options.start, Place::parse(value).map(Some).map_err(|_| None)),
-    },
-    Attribute {
-        name: "pin",
-        kind: only_in_docs("text"),
-        default: "none",
-        allowed: "a value from the Share dialog",
-        help: only_in_docs(
-            "A fingerprint of the starting moment. If a later version of Raft Playground gets a different \
-             result, the playground tells the visitor.",
-        ),
-        set: |options, value| set(&mut options.pin, Pin::parse(value).map(Some).map_err(Some)),
-    },
-    Attribute {
-        name: "autoplay",
-        kind: only_in_docs("boolean"),
-        default: "true in free play, false in a scenario or at a moment",
-        allowed: SWITCH,
-        help: only_in_docs("Whether playback starts automatically. A scenario plays from step to step."),
-        set: |options, value| set(&mut options.autoplay, read_switch(value, "autoplay").map(Some)),
-    },
-    Attribute {
-        name: "paused",
-        kind: only_in_docs("boolean"),
-        default: "false",
-        allowed: SWITCH,
-        help: only_in_docs("The older name for autoplay=\"false\"."),
-        set: |options, value| {
+    attribute("scenario", "name", "free play")
+        .allowed("the name of a lesson")
+        .help("The lesson to open. A lesson for beginners shows only the cluster and its text, unless you name panels. \
+             The attribute also takes the text of a scenario.")
+        .read(|options, value| set(&mut options.scenario, read_scenario(value).map(Some))),
+    attribute("for", "text", "none")
+        .allowed("a number or a user name: letters, digits and - . _ @")
+        .help("A student's number. Each lesson opens as this student's own variant, and ends with a completion code. `seed` \
+             has no effect on it.")
+        .read(|options, value| set(&mut options.student, Number::typed(value).map(Some).ok_or(None))),
+    attribute("answers", "text", "none")
+        .allowed("the answers from an `answer` event")
+        .help("With `for`: the student's first answers before the lesson was interrupted. They can't be changed any more.")
+        .read(|options, value| set(&mut options.answers, Ok(Some(value.to_owned())))),
+    attribute("link", "text", "none")
+        .allowed("a link from the Share dialog, or the part after its #")
+        .help("The shared moment to open, instead of a lesson.")
+        .read(|options, value| set(&mut options.link, read_link(value).map(Some))),
+    attribute("start", "moment", "start")
+        .allowed("a moment such as 2.4s or 2400ms, a line of the scenario such as “line 12”, start or end")
+        .help("The starting moment. The playground starts paused there.")
+        .read(|options, value| set(&mut options.start, Place::parse(value).map(Some).map_err(|_| None))),
+    attribute("pin", "text", "none")
+        .allowed("a value from the Share dialog")
+        .help("A fingerprint of the starting moment. If a later version of Raft Playground gets a different \
+             result, the playground tells the visitor.")
+        .read(|options, value| set(&mut options.pin, Pin::parse(value).map(Some).map_err(Some))),
+    attribute("autoplay", "boolean", "true in free play, false in a scenario or at a moment")
+        .allowed(SWITCH)
+        .help("Whether playback starts automatically. A scenario plays from step to step.")
+        .read(|options, value| set(&mut options.autoplay, read_switch(value, "autoplay").map(Some))),
+    attribute("paused", "boolean", "false")
+        .allowed(SWITCH)
+        .help("The older name for autoplay=\"false\".")
+        .read(|options, value| {
             let is_paused = read_switch(value, "paused")?;
             options.autoplay = if is_paused { Some(false) } else { options.autoplay };
             Ok(())
-        },
-    },
-    Attribute {
-        name: "present",
-        kind: only_in_docs("boolean"),
-        default: "false",
-        allowed: SWITCH,
-        help: only_in_docs(
-            "Whether it starts as a presentation for a projector. After the last step of a lesson, it opens the next one. If \
-             `play-lesson` is locked, your page opens another one at the event `next`.",
-        ),
-        set: |options, value| set(&mut options.present, read_switch(value, "present")),
-    },
-    Attribute {
-        name: "speed",
-        kind: only_in_docs("ratio"),
-        default: "1/50",
-        allowed: "one of 10, 5, 2, 1, 1/2, 1/5, 1/10, 1/20, 1/50, 1/100, 1/200, 1/500, 1/1000",
-        help: only_in_docs("The playback speed: virtual time relative to wall-clock time."),
-        set: |options, value| set(&mut options.speed, Speed::parse(value).ok_or(None)),
-    },
-    Attribute {
-        name: "seed",
-        kind: only_in_docs("number"),
-        default: "random",
-        allowed: "a whole number from 0 to 18446744073709551615",
-        help: only_in_docs("The seed. The same seed always gives the same run."),
-        set: |options, value| set(&mut options.seed, value.parse().map(Some).map_err(|_| None)),
-    },
-    Attribute {
-        name: "servers",
-        kind: only_in_docs("number"),
-        default: "5",
-        allowed: "1 to 9",
-        help: only_in_docs("The number of servers in free play."),
-        set: |options, value| {
+        }),
+    attribute("present", "boolean", "false")
+        .allowed(SWITCH)
+        .help("Whether it starts as a presentation for a projector. After the last step of a lesson, it opens the next one. If \
+             `play-lesson` is locked, your page opens another one at the event `next`.")
+        .read(|options, value| set(&mut options.present, read_switch(value, "present"))),
+    attribute("speed", "ratio", "1/50")
+        .allowed("one of 10, 5, 2, 1, 1/2, 1/5, 1/10, 1/20, 1/50, 1/100, 1/200, 1/500, 1/1000")
+        .help("The playback speed: virtual time relative to wall-clock time.")
+        .read(|options, value| set(&mut options.speed, Speed::parse(value).ok_or(None))),
+    attribute("seed", "number", "random")
+        .allowed("a whole number from 0 to 18446744073709551615")
+        .help("The seed. The same seed always gives the same run.")
+        .read(|options, value| set(&mut options.seed, value.parse().map(Some).map_err(|_| None))),
+    attribute("servers", "number", "5")
+        .allowed("1 to 9")
+        .help("The number of servers in free play.")
+        .read(|options, value| {
             let servers = value.parse().ok().filter(|servers| (1..=Setup::MAX_SERVERS).contains(servers));
             set(&mut options.servers, servers.ok_or(None))
-        },
-    },
-    Attribute {
-        name: "load",
-        kind: only_in_docs("time"),
-        default: "0",
-        allowed: "an interval from 100ms to 60s, or 0 for no requests",
-        help: only_in_docs("The interval between automatic requests in free play."),
-        set: |options, value| set(&mut options.load, read_load(value).ok_or(None)),
-    },
-    Attribute {
-        name: "panels",
-        kind: only_in_docs("names"),
-        default: "all",
-        allowed: "all, none, or names of panels, each with a - before it to hide it",
-        help: only_in_docs("The visible panels. The first one in the list is open."),
-        set: |options, value| keep(&mut options.panels, Panels::read(value)),
-    },
-    Attribute {
-        name: "controls",
-        kind: only_in_docs("names"),
-        default: "all",
-        allowed: "all, none, or ids and groups of controls, each with a - before it to lock it",
-        help: only_in_docs(
-            "The controls that visitors may use. Locked controls are not shown and cannot be used in any \
-             other way.",
-        ),
-        set: |options, value| keep(&mut options.controls, Allowed::read(value)),
-    },
-    Attribute {
-        name: "theme",
-        kind: only_in_docs("name"),
-        default: "auto",
-        allowed: "auto, light or dark",
-        help: only_in_docs("The theme; auto is the theme of the host page."),
-        set: |options, value| set(&mut options.theme, Theme::named(value).ok_or(None)),
-    },
-    Attribute {
-        name: "lang",
-        kind: only_in_docs("language"),
-        default: "en",
-        allowed: "en, the only language so far",
-        help: only_in_docs("The language of the playground."),
-        set: |_, value| {
+        }),
+    attribute("load", "time", "0")
+        .allowed("an interval from 100ms to 60s, or 0 for no requests")
+        .help("The interval between automatic requests in free play.")
+        .read(|options, value| set(&mut options.load, read_load(value).ok_or(None))),
+    attribute("panels", "names", "all")
+        .allowed("all, none, or names of panels, each with a - before it to hide it")
+        .help("The visible panels. The first one in the list is open.")
+        .read(|options, value| keep(&mut options.panels, Panels::read(value))),
+    attribute("controls", "names", "all")
+        .allowed("all, none, or ids and groups of controls, each with a - before it to lock it")
+        .help("The controls that visitors may use. Locked controls are not shown and cannot be used in any \
+             other way.")
+        .read(|options, value| keep(&mut options.controls, Allowed::read(value))),
+    attribute("theme", "name", "auto")
+        .allowed("auto, light or dark")
+        .help("The theme; auto is the theme of the host page.")
+        .read(|options, value| set(&mut options.theme, Theme::named(value).ok_or(None))),
+    attribute("lang", "language", "en")
+        .allowed("en, the only language so far")
+        .help("The language of the playground.")
+        .read(|_, value| {
             let language = value.split('-').next().unwrap_or_default();
             if language.eq_ignore_ascii_case("en") { Ok(()) } else { Err(None) }
-        },
-    },
+        }),
 ];
 
 const SWITCH: &str = "true or false";
@@ -282,15 +221,9 @@ const COMPACT_AFTER: Option<u32> = Some(250);
 
 impl Options {
     /// The names of all settings, which are also the attributes of the element.
-    pub const NAMES: [&str; ATTRIBUTES.len()] = {
-        let mut names = [""; ATTRIBUTES.len()];
-        let mut place = 0;
-        while place < names.len() {
-            names[place] = ATTRIBUTES[place].name;
-            place += 1;
-        }
-        names
-    };
+    pub fn names() -> Vec<&'static str> {
+        ATTRIBUTES.iter().map(|setting| setting.name).collect()
+    }
 
     /// A player with the run that these settings open, and a notice for each wrong one. False if their text can't be opened.
     pub(crate) fn player(&self, seed: u64, wrong: Vec<String>) -> (Player, bool) {
@@ -349,8 +282,8 @@ impl Options {
 
     fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let setting = ATTRIBUTES.iter().find(|setting| setting.name == name).ok_or_else(|| {
-            let choice = format!(". Use one of {}", Options::NAMES.join(", "));
-            unknown(name, "not a setting", &Options::NAMES, &choice)
+            let choice = format!(". Use one of {}", Options::names().join(", "));
+            unknown(name, "not a setting", &Options::names(), &choice)
         })?;
         (setting.set)(self, value).map_err(|wrong| {
             let Attribute { default, allowed, .. } = setting;
