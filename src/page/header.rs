@@ -101,14 +101,9 @@ fn run(hall: &Hall, on: &Callback<Command>) -> Html {
 /// Shown while a flaw is on, because this is not correct Raft. Opens the switch.
 fn stamp(hall: &Hall, on: &Callback<Command>) -> Html {
     let flaws: Vec<Flaw> = hall.world().setup().flaws().iter().collect();
-    let Some(&first) = flaws.first() else {
-        return Html::default();
-    };
+    let Some(&first) = flaws.first() else { return Html::default() };
     let control = Command::Evidence(evidence::Command::ShowFlaw(first));
-    let more = match flaws.len() {
-        1 => String::new(),
-        all => format!(" and {} more", all - 1),
-    };
+    let more = (1 < flaws.len()).then(|| format!(" and {} more", flaws.len() - 1));
     let words = html! {
         <>
             <span aria-hidden="true">{ "⚠ " }</span><span class="long">{ "modified Raft: " }</span>

@@ -5,11 +5,10 @@ mod state;
 
 use lessons::Lesson;
 use player::servers::{all_of, is_any_cut};
-use player::{Above, Say};
+use player::{Above, Quiz, QuizStage};
 use sim::{Operation, Status};
 
-use crate::features::lesson::question::QuizView;
-use crate::features::lesson::step::{OFF_COURSE, StepText, flaws, said, sentence as step};
+use crate::features::lesson::step::{OFF_COURSE, StepText, flaws, live, said, sentence as step};
 use crate::features::lesson::{class, code, question};
 use crate::features::prelude::*;
 use crate::features::shared::draw::worded;
@@ -51,11 +50,6 @@ pub(super) fn spoken(player: &Player) -> Html {
     html! { <div class="unseen" aria-live={live(player)}>{ words }</div> }
 }
 
-/// Whether a screen reader reads what changes.
-fn live(player: &Player) -> &'static str {
-    if player.caption.say == Say::Nothing { "off" } else { "polite" }
-}
-
 fn above(player: &Player) -> Above {
     match player.scene {
         Scene::Welcome => Above::Step,
@@ -95,12 +89,11 @@ pub(crate) fn turn(hall: &Hall, on: &Callback<Command>) -> Html {
 /// The question, its answer, and what to remember.
 fn told(hall: &Hall) -> Html {
     let quiz = hall.quiz().filter(|_| hall.is_trying() || !hall.is_free());
-    let question = quiz.and_then(|quiz| Some((quiz.question.text, question::view(hall)?)));
-    let is_open = matches!(question, Some((_, QuizView::Open(_))));
+    let is_open = quiz.as_ref().is_some_and(|quiz| quiz.stage == QuizStage::Open);
     html! {
         <>
-            if let Some((text, question)) = &question {
-                { question::explained(text.as_str(), question, !hall.is_plain()) }
+            if let Some(quiz) = &quiz {
+                { question::explained(hall, quiz) }
                 if !is_open {
                     { class::votes(&hall.enter()) }
                 }
@@ -128,9 +121,9 @@ fn welcome(hall: &Hall, on: &Callback<Command>) -> Html {
     html! {
         <>
             if let Some(lesson) = next {
-                { choice(Command::Scenarios(scenarios::Command::Open(lesson.name)), "Learn Raft", if lesson.is_basic() { &lessons } else { lesson.title() }, on) }
+                { choice(scenarios::Command::Open(lesson.name), "Learn Raft", if lesson.is_basic() { &lessons } else { lesson.title() }, on) }
             }
-            { choice(Command::Look(look::Command::Show(Scene::Simple)), "Let me play", "crash a server and watch", on) }
+            { choice(look::Command::Show(Scene::Simple), "Let me play", "crash a server and watch", on) }
             if hall.offer(share::Command::PickFile) == Offer::Yes {
                 <p class="hint">{ "Have you written Raft yourself? " }{ worded(share::Command::PickFile, "Open your own log", on) }</p>
             }
@@ -138,36 +131,34 @@ fn welcome(hall: &Hall, on: &Callback<Command>) -> Html {
     }
 }
 
-fn choice(control: Command, words: &'static str, about: &str, on: &Callback<Command>) -> Html {
+fn choice(control: impl Into<Command>, words: &'static str, about: &str, on: &Callback<Command>) -> Html {
     html! { <div class="choice">{ worded(control, words, on) }<small>{ about }</small></div> }
 }
 
 // ── Lessons ──
 
 fn next(hall: &Hall, on: &Callback<Command>) -> Html {
-    let control = |control| button(Command::from(control), None, on);
-    match question::view(hall) {
-        Some(QuizView::Open(answers)) => {
+    match hall.quiz() {
+        Some(Quiz { question, stage: QuizStage::Open, .. }) => {
             let others = html! { <>{ class::show_answer(&hall.enter(), on) }{ hall.button(lesson::Command::Back, on) }</> };
-            question::answers(&answers, others, on)
+            question::answers(hall, &question, others, on)
         }
         _ if is_at_end(hall) => html! {
             <>
                 { code(hall, on) }
-                { way(hall, onward(hall, on), worded(Command::Look(look::Command::Show(Scene::Simple)), "Free play", on), on) }
+                { way(hall, onward(hall, on), worded(look::Command::Show(Scene::Simple), "Free play", on), on) }
             </>
         },
         _ if hall.is_readers_turn() => html! {
             <>
                 <p class="state">{ state::sentence(hall.world()) }</p>
-                <p class="hint">{ HANDS_ON }{ " " }{ worded(Command::Lesson(lesson::Command::ShowMe), "Show me how", on) }</p>
+                <p class="hint">{ HANDS_ON }{ " " }{ worded(lesson::Command::ShowMe, "Show me how", on) }</p>
                 { hall.button(lesson::Command::Back, on) }
             </>
         },
-        question => {
-            let can_try = matches!(question, Some(QuizView::Decided { can_try: true, .. }));
-            let try_it = if can_try { control(lesson::Command::TryIt) } else { Html::default() };
-            way(hall, control(lesson::Command::Next), try_it, on)
+        quiz => {
+            let try_it = quiz.and_then(|quiz| question::try_it(hall, &quiz, on));
+            way(hall, button(lesson::Command::Next, None, on), try_it.unwrap_or_default(), on)
         }
     }
 }
@@ -185,9 +176,8 @@ fn way(hall: &Hall, forward: Html, other: Html, on: &Callback<Command>) -> Html 
 
 /// At the end of a lesson: what to remember, and what comes next.
 fn known(hall: &Hall) -> Html {
-    let lesson = hall.current_lesson();
     html! {
-        if let Some(lesson) = lesson {
+        if let Some(lesson) = hall.current_lesson() {
             <p class="known">
                 <small>{ hall.is_readers_turn().then_some("✓ You did it. ") }{ "You now know" }</small>{ " " }{ lesson.about() }
             </p>
@@ -205,21 +195,17 @@ fn after(hall: &Hall, lesson: &'static Lesson) -> Option<(&'static str, &'static
         Some(next) => ("Next lesson", next),
         None => ("More lessons", hall.progress.next()?),
     };
-    let open = Command::Scenarios(scenarios::Command::Open(following.1.name));
-    (hall.offer(&open) != Offer::Absent).then_some(following)
+    (hall.offer(scenarios::Command::Open(following.1.name)) != Offer::Absent).then_some(following)
 }
 
 /// The way to the next lesson or question.
 fn onward(hall: &Hall, on: &Callback<Command>) -> Html {
     if let Some(practice) = hall.practice() {
-        return worded(Command::Lesson(lesson::Command::Practice(practice)), "Next question", on);
+        return worded(lesson::Command::Practice(practice), "Next question", on);
     }
-    let next = hall.current_lesson().and_then(|lesson| after(hall, lesson));
-    match next {
-        Some((words, next)) => worded(Command::Scenarios(scenarios::Command::Open(next.name)), words, on),
-        None if hall.screen.has_address => {
-            worded(Command::Look(look::Command::Show(Scene::Lessons)), "More lessons", on)
-        }
+    match hall.current_lesson().and_then(|lesson| after(hall, lesson)) {
+        Some((words, next)) => worded(scenarios::Command::Open(next.name), words, on),
+        None if hall.screen.has_address => worded(look::Command::Show(Scene::Lessons), "More lessons", on),
         None => Html::default(),
     }
 }
@@ -233,7 +219,7 @@ fn play(player: &Player, on: &Callback<Command>) -> Html {
     let time = if player.is_playing() { time::Command::Pause } else { time::Command::Play };
     html! {
         <>
-            { button(Command::from(time), None, on) }
+            { button(time, None, on) }
             if let Ok(Operation::Set { key, value }) = player.request.operation() {
                 { act(format!("Set {key} to {value}"), stage::Command::Send, on) }
             }
@@ -245,7 +231,7 @@ fn play(player: &Player, on: &Callback<Command>) -> Html {
             if player.is_trying() {
                 <div class="way">
                     <div />
-                    <div class="forward">{ worded(Command::Lesson(lesson::Command::Next), "Back to the lesson", on) }</div>
+                    <div class="forward">{ worded(lesson::Command::Next, "Back to the lesson", on) }</div>
                 </div>
             }
         </>
@@ -254,8 +240,8 @@ fn play(player: &Player, on: &Callback<Command>) -> Html {
 
 /// A button for each crashed server.
 fn restarts(world: &World, on: &Callback<Command>) -> Html {
-    let crashed = world.hosts().iter().filter(|host| host.status() == Status::Crashed).map(Host::id);
-    crashed.map(|id| act(format!("Restart {id}"), server::Command::RestartOne(id), on)).collect()
+    let restart = |id| act(format!("Restart {id}"), server::Command::RestartOne(id), on);
+    state::with(world, Status::Crashed).iter().map(restart).collect()
 }
 
 /// Splits the network, with the leader on the smaller side, or connects all servers again.

@@ -17,13 +17,8 @@ impl State {
             screen.effects.push(SideEffect::FullScreen(true));
         }
         if waits_for_class(player) {
-            let is_asked = &mut self.is_asked;
-            if std::mem::replace(is_asked, true) {
-                *is_asked = false;
-                screen.then(lesson::Command::ShowMe);
-            } else {
-                player.inform(WANTED);
-            }
+            self.is_asked = !self.is_asked;
+            if self.is_asked { player.inform(WANTED) } else { screen.then(lesson::Command::ShowMe) }
         } else if player.has_next_sentence() {
             player.next_sentence();
         } else {

@@ -3,18 +3,17 @@
 use homework::Task;
 
 use crate::features::prelude::*;
-use crate::features::scenarios;
+use crate::features::scenarios::Command::CopyCode;
 
 pub(crate) fn code(hall: &Hall, on: &Callback<Command>) -> Html {
-    let copy = Command::Scenarios(scenarios::Command::CopyCode);
     let shown = if hall.completed_task() == Some(Task::Shown) { " (solution shown)" } else { "" };
     html! {
         // Without its button, the host page collects the codes.
-        if let Some((number, code)) = hall.completion_code().filter(|_| hall.offer(&copy) == Offer::Yes) {
+        if let Some((number, code)) = hall.completion_code().filter(|_| hall.offer(CopyCode) == Offer::Yes) {
             <div class="completion">
                 <span>{ format!("Completion code for {number}{shown}") }</span>
                 <code>{ code }</code>
-                { button(copy.clone(), None, on) }
+                { button(CopyCode, None, on) }
             </div>
         }
     }

@@ -12,86 +12,28 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::field;
 use crate::ui::source;
 
-/// The part of the lesson below the text of the question.
-#[derive(PartialEq, Debug)]
-pub(crate) enum QuizView {
-    /// Time waits for an answer.
-    Open(Choices),
-    /// The cluster shows what happens, or the reader is back at the question.
-    Answered {
-        said: Option<String>,
-        /// Whether the reader can change something.
-        is_paused: bool,
-    },
-    /// The run has decided.
-    Decided {
-        said: Option<String>,
-        answer: String,
-        reply: Option<String>,
-        reason: Option<Sentence>,
-        can_try: bool,
-    },
-}
-
-/// The answers to choose from.
-#[derive(PartialEq, Debug)]
-pub(crate) struct Choices {
-    /// Answers with a button of their own.
-    buttons: Vec<(QuizAnswer, String)>,
-    /// The servers, if the answer can be several, and whether each one is chosen.
-    servers: Vec<(ServerId, bool)>,
-    /// The text in the field for a number, if there is one.
-    typed: Option<String>,
-    /// Why what was typed or chosen is not an answer yet.
-    missing: Option<Unavailable>,
-}
-
-/// The question at which the reader is.
-pub(crate) fn view(hall: &Hall) -> Option<QuizView> {
-    let Quiz { question, stage, given } = hall.quiz()?;
-    let said = given.map(|answer| words(&question, answer));
-    Some(match (stage, question.answer) {
-        (QuizStage::Open, _) => QuizView::Open(Choices::of(hall, &question)),
-        (QuizStage::Decided, Some(right)) => QuizView::Decided {
-            said,
-            answer: words(&question, right),
-            reply: given.and_then(|given| question.reply_to(given)).map(|reply| reply.as_str().to_owned()),
-            reason: hall.reason_of_answer().cloned(),
-            can_try: hall.offer(Command::Lesson(lesson::Command::TryIt)) == Offer::Yes,
+/// The answers with a button of their own.
+fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
+    let mut answers: Vec<QuizAnswer> = match question.kind {
+        AnswerKind::YesOrNo => vec![QuizAnswer::Yes, QuizAnswer::No],
+        AnswerKind::Choice => (0..).zip(&question.choices).map(|(n, _)| QuizAnswer::Choice(n)).collect(),
+        AnswerKind::Server => {
+            let servers = player.world().hosts().iter().map(Host::id);
+            servers.map(|id| QuizAnswer::Servers([id].into_iter().collect())).collect()
+        }
+        AnswerKind::Number => match player.most_servers(question) {
+            Some(most) => (0..=most).map(QuizAnswer::Number).collect(),
+            None => values(player, question).into_iter().map(QuizAnswer::Number).collect(),
         },
-        _ => QuizView::Answered { said, is_paused: !hall.is_moving() },
-    })
+        AnswerKind::Servers => Vec::new(),
+    };
+    answers.extend(can_be_none(question).then_some(QuizAnswer::None));
+    answers
 }
 
-impl Choices {
-    fn of(player: &Player, question: &QuizQuestion) -> Choices {
-        let servers = || player.world().hosts().iter().map(Host::id);
-        let most = player.most_servers(question);
-        let mut answers: Vec<QuizAnswer> = match question.kind {
-            AnswerKind::YesOrNo => vec![QuizAnswer::Yes, QuizAnswer::No],
-            AnswerKind::Choice => (0..).zip(&question.choices).map(|(n, _)| QuizAnswer::Choice(n)).collect(),
-            AnswerKind::Server => {
-                servers().map(|id| QuizAnswer::Servers([id].into_iter().collect())).collect()
-            }
-            AnswerKind::Number => match most {
-                Some(most) => (0..=most).map(QuizAnswer::Number).collect(),
-                None => values(player, question).into_iter().map(QuizAnswer::Number).collect(),
-            },
-            AnswerKind::Servers => Vec::new(),
-        };
-        let typed = question.kind == AnswerKind::Number && answers.is_empty();
-        if can_be_none(question) {
-            answers.push(QuizAnswer::None);
-        }
-        let is_several = question.kind == AnswerKind::Servers;
-        let chosen = |id: ServerId| (id, player.reading.chosen_servers().contains(id));
-        Choices {
-            buttons: answers.into_iter().map(|answer| (answer, words(question, answer))).collect(),
-            servers: servers().filter(|_| is_several).map(chosen).collect(),
-            typed: typed.then(|| player.reading.typed_answer().to_owned()),
-            missing: player.missing_in_answer(),
-        }
-    }
+/// Whether the answer is a number that has no button.
+fn is_typed(question: &QuizQuestion, buttons: &[QuizAnswer]) -> bool {
+    question.kind == AnswerKind::Number && matches!(buttons, [] | [QuizAnswer::None])
 }
 
 /// The values in all logs, if the question of a lesson is about one of them and there are few. Other questions have a field,
@@ -103,16 +45,12 @@ fn values(player: &Player, question: &QuizQuestion) -> BTreeSet<i64> {
         return BTreeSet::new();
     }
     let entries = player.world().hosts().iter().flat_map(|host| host.log().iter());
-    let values: BTreeSet<i64> = entries
-        .filter_map(|entry| match &entry.command {
-            raft::Command::Client(command) => Operation::from_bytes(&command.bytes),
-            _ => None,
-        })
-        .filter_map(|operation| match operation {
-            Operation::Set { value, .. } => Some(value),
-            _ => None,
-        })
-        .collect();
+    let value = |entry: &raft::Entry| {
+        let raft::Command::Client(command) = &entry.command else { return None };
+        let Operation::Set { value, .. } = Operation::from_bytes(&command.bytes)? else { return None };
+        Some(value)
+    };
+    let values: BTreeSet<i64> = entries.filter_map(value).collect();
     if values.len() <= MOST { values } else { BTreeSet::new() }
 }
 
@@ -142,59 +80,60 @@ fn words(question: &QuizQuestion, answer: QuizAnswer) -> String {
 
 const CHANGE: &str = "Change something in the cluster, or choose Next to see what happens.";
 
-/// What the reader has said, and what the run has decided.
-pub(crate) fn answered(question: &QuizView, on: &Callback<Command>) -> Html {
-    match question {
-        QuizView::Open(_) => Html::default(),
-        QuizView::Answered { said, is_paused } => html! {
+/// The right answer, once the run has decided.
+fn right(quiz: &Quiz) -> Option<QuizAnswer> {
+    quiz.question.answer.filter(|_| quiz.stage == QuizStage::Decided)
+}
+
+/// The button that goes back to a question that the run has decided, unless it is locked.
+pub(crate) fn try_it(hall: &Hall, quiz: &Quiz, on: &Callback<Command>) -> Option<Html> {
+    right(quiz).map(|_| hall.button(lesson::Command::TryIt, on))
+}
+
+/// What the reader has said, and what the run has decided. Until it has, the cluster shows what happens, or the reader is
+/// back at the question.
+pub(crate) fn answered(hall: &Hall, quiz: &Quiz, on: &Callback<Command>) -> Html {
+    html! {
+        if let Some(right) = right(quiz) {
             <div class="answered">
-                { you_said(said, None) }
-                if *is_paused {
+                <p><b>{ "The answer: " }{ words(&quiz.question, right) }</b></p>
+                { you_said(quiz) }
+                { hall.reason_of_answer().map(rule) }
+                { try_it(hall, quiz, on) }
+            </div>
+        } else {
+            <div class="answered">
+                { you_said(quiz) }
+                if !hall.is_moving() {
                     <p>{ CHANGE }</p>
                 }
             </div>
-        },
-        QuizView::Decided { said, answer, reply, reason, can_try } => html! {
-            <div class="answered">
-                <p><b>{ "The answer: " }{ answer }</b></p>
-                { you_said(said, reply.as_deref()) }
-                if let Some(reason) = reason {
-                    { rule(reason) }
-                }
-                if *can_try {
-                    { button(Command::Lesson(lesson::Command::TryIt), None, on) }
-                }
-            </div>
-        },
+        }
     }
 }
 
 /// The same below the cluster, with the question. Beginners don't read the rule, because it has technical words.
-pub(crate) fn explained(text: &str, question: &QuizView, has_rules: bool) -> Html {
-    let (answer, said, reply, reason) = match question {
-        QuizView::Open(_) => (None, &None, None, None),
-        QuizView::Answered { said, .. } => (None, said, None, None),
-        QuizView::Decided { said, answer, reply, reason, .. } => {
-            (Some(answer), said, reply.as_deref(), reason.as_ref().filter(|_| has_rules))
-        }
-    };
+pub(crate) fn explained(player: &Player, quiz: &Quiz) -> Html {
+    let (is_open, has_rules) = (quiz.stage == QuizStage::Open, !player.is_plain());
+    let answer = right(quiz).map(|right| words(&quiz.question, right));
+    let said = quiz.given.filter(|_| !is_open).map(|given| words(&quiz.question, given));
     html! {
         <>
             <p class="asked" aria-atomic="true">
-                { text }
-                if let Some(answer) = answer {
+                { quiz.question.text.as_str() }
+                if let Some(answer) = &answer {
                     { " " }<b class="right">{ answer.trim_end_matches('.') }{ "." }</b>
                 }
             </p>
-            if answer.is_some() && said.as_ref() == answer {
+            if answer.is_some() && said == answer {
                 <p class="said-reply">{ "That's what you said." }</p>
             } else if said.is_some() {
-                <div class="said-reply">{ you_said(said, reply) }</div>
+                <div class="said-reply">{ you_said(quiz) }</div>
             }
-            if has_rules && matches!(question, QuizView::Answered { is_paused: true, .. }) {
+            if has_rules && !is_open && answer.is_none() && !player.is_moving() {
                 <p class="said-reply">{ CHANGE }</p>
             }
-            { reason.map(rule) }
+            { player.reason_of_answer().filter(|_| has_rules && answer.is_some()).map(rule) }
         </>
     }
 }
@@ -203,35 +142,31 @@ fn rule(reason: &Sentence) -> Html {
     html! { <p class="rule"><b>{ &reason.headline }{ "." }</b>{ " " }{ &reason.detail }{ " " }{ source(reason.source) }</p> }
 }
 
-fn you_said(said: &Option<String>, reply: Option<&str>) -> Html {
-    html! {
-        if let Some(said) = said {
-            <p>{ "You said “" }{ said.trim_end_matches('.') }{ "”. " }{ reply.unwrap_or_default() }</p>
-        }
-    }
+/// The reader's answer, with the reply to it once the run has decided.
+fn you_said(quiz: &Quiz) -> Option<Html> {
+    let (said, reply) = (words(&quiz.question, quiz.given?), quiz.question.reply_to(quiz.given?));
+    let reply = right(quiz).and(reply).map_or("", |reply| reply.as_str());
+    Some(html! { <p>{ "You said “" }{ said.trim_end_matches('.') }{ "”. " }{ reply }</p> })
 }
 
 /// The answers to choose from, and another button after them.
-pub(crate) fn answers(
-    Choices { buttons, servers, typed, missing }: &Choices,
-    other: Html,
-    on: &Callback<Command>,
-) -> Html {
-    let enter = Command::Lesson(lesson::Command::EnterAnswer);
-    let type_answer = on.reform(|text| lesson::Command::TypeAnswer(text).into());
+pub(crate) fn answers(player: &Player, question: &QuizQuestion, other: Html, on: &Callback<Command>) -> Html {
+    use lesson::Command::{Answer, ChooseAnswer, EnterAnswer, TypeAnswer};
+    let (buttons, missing) = (buttons(player, question), player.missing_in_answer());
+    let (chosen, type_answer) = (player.reading.chosen_servers(), on.reform(|text| TypeAnswer(text).into()));
     html! {
         <div class="quiz" role="group" aria-label="Your answer" tabindex="-1">
-            if let Some(typed) = typed {
-                { field("Number", typed, None, &enter, *missing, type_answer, on) }
+            if is_typed(question, &buttons) {
+                { field("Number", player.reading.typed_answer(), None, EnterAnswer, missing, type_answer, on) }
             }
-            for (server, is_chosen) in servers.iter() {
-                { answer(lesson::Command::ChooseAnswer(*server), &server.to_string(), Some(*is_chosen), on) }
+            if question.kind == AnswerKind::Servers {
+                for server in player.world().hosts().iter().map(Host::id) {
+                    { answer(ChooseAnswer(server), &server.to_string(), Some(chosen.contains(server)), on) }
+                }
+                { button(EnterAnswer, missing, on) }
             }
-            if !servers.is_empty() {
-                { button(&enter, *missing, on) }
-            }
-            for (given, words) in buttons.iter() {
-                { answer(lesson::Command::Answer(*given), words, None, on) }
+            for given in buttons {
+                { answer(Answer(given), &words(question, given), None, on) }
             }
             { other }
         </div>
@@ -240,9 +175,8 @@ pub(crate) fn answers(
 
 /// A button with an answer, or a part of one.
 fn answer(control: lesson::Command, words: &str, is_chosen: Option<bool>, on: &Callback<Command>) -> Html {
-    let control = Command::from(control);
     html! {
-        <button type="button" data-control={control.id()} aria-pressed={is_chosen.map(|is_chosen| is_chosen.to_string())}
+        <button type="button" data-control={control.control().id} aria-pressed={is_chosen.map(|is_chosen| is_chosen.to_string())}
             onclick={click(control, on)}>
             { words }
         </button>
@@ -255,13 +189,17 @@ mod tests {
     use crate::features::shared::options::Options;
     use crate::features::{Page, time};
 
+    fn labels(page: &Page, question: &QuizQuestion) -> Vec<String> {
+        super::buttons(page, question).into_iter().map(|answer| words(question, answer)).collect()
+    }
+
     /// The buttons for the answers to the question of a lesson.
     fn buttons(lesson: &str) -> Vec<String> {
         let (options, _) = Options::parse(&format!("scenario={lesson}"));
         let mut page = Page::new(&options, 1, Vec::new());
         loop {
-            if let Some(QuizView::Open(answers)) = view(&page.hall()) {
-                return answers.buttons.into_iter().map(|(_, words)| words).collect();
+            if let Some(Quiz { question, stage: QuizStage::Open, .. }) = page.quiz() {
+                return labels(&page, &question);
             }
             page.update(Command::Lesson(lesson::Command::Next), &mut Vec::new());
             page.update(Command::Time(time::Command::Pass(100_000)), &mut Vec::new());
@@ -277,13 +215,14 @@ mod tests {
             let mut page = Page::new(&options, 1, Vec::new());
             let mut buttons: Vec<String> = Vec::new();
             for _ in 0..5_000 {
-                match view(&page.hall()) {
-                    Some(QuizView::Open(answers)) => {
-                        assert_eq!(answers.typed, None, "{}", lesson.name);
-                        buttons = answers.buttons.into_iter().map(|(_, words)| words).collect();
+                match page.quiz().map(|quiz| (right(&quiz), quiz)) {
+                    Some((_, Quiz { question, stage: QuizStage::Open, .. })) => {
+                        assert!(!is_typed(&question, &super::buttons(&page, &question)), "{}", lesson.name);
+                        buttons = labels(&page, &question);
                         page.update(Command::Lesson(lesson::Command::ShowMe), &mut Vec::new());
                     }
-                    Some(QuizView::Decided { answer, .. }) if !buttons.is_empty() => {
+                    Some((Some(right), quiz)) if !buttons.is_empty() => {
+                        let answer = words(&quiz.question, right);
                         assert!(buttons.contains(&answer), "{}: {answer} of {buttons:?}", lesson.name);
                         tried += 1;
                         buttons.clear();

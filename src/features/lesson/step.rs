@@ -1,10 +1,9 @@
 //! The current step of the lesson, above the stage.
 
 use check::Verdict;
-use player::{Say, broken};
+use player::{QuizStage, Say, broken};
 use scenario::{Statement, flaw_does};
 
-use super::question::QuizView;
 use super::{State, class, code as completion, question};
 use crate::features::prelude::*;
 use crate::features::shared::draw::{choice, worded};
@@ -28,31 +27,29 @@ pub(crate) fn has_words(player: &Player) -> bool {
 
 /// The current step, with the buttons.
 pub(crate) fn lesson(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let question = question::view(room);
-    let is_open = matches!(question, Some(QuizView::Open(_)));
+    let quiz = room.quiz();
+    let is_open = quiz.as_ref().is_some_and(|quiz| quiz.stage == QuizStage::Open);
     let is_over = room.offered(lesson::Command::Next).1.is_some() && !is_open;
     let is_last = !room.has_next_sentence() || room.is_off_course();
     let endings = if is_last { endings(room) } else { Vec::new() };
+    let here = room.sentence().map_or(0, |place| place + 1);
     let practice = room.practice().filter(|_| is_last && room.is_over());
-    let live = if room.caption.say == Say::Nothing { "off" } else { "polite" };
     html! {
         <div class={classes!("lesson", (!is_over).then_some("going"))} role="group" aria-label="Lesson" tabindex="-1">
             <p class="lesson-top">
-                { dots(room) }
+                { dots(here, room.sentences().count(), |place| place < here) }
             </p>
             { steps(room, on) }
-            <div class="said" aria-live={live}>
+            <div class="said" aria-live={live(room)}>
                 { memo(sentence, StepText {
                     text: said(room, 0),
                     is_past: room.sentence().is_some() && !room.is_at_sentence() && !room.is_readers_turn(),
                     is_told: is_told(room),
                 }) }
                 { flaws(room) }
-                if let Some(question) = &question {
-                    { question::answered(question, on) }
-                    if !is_open {
-                        { class::votes(room) }
-                    }
+                if let Some(quiz) = quiz.as_ref().filter(|_| !is_open) {
+                    { question::answered(room, quiz, on) }
+                    { class::votes(room) }
                 }
                 if room.is_off_course() {
                     <p>{ OFF_COURSE }</p>
@@ -68,14 +65,19 @@ pub(crate) fn lesson(room: &Room<State>, on: &Callback<Command>) -> Html {
                 }
             </div>
             { completion::code(room, on) }
-            if let Some(QuizView::Open(answers)) = &question {
-                { question::answers(answers, class::show_answer(room, on), on) }
+            if let Some(quiz) = quiz.as_ref().filter(|_| is_open) {
+                { question::answers(room, &quiz.question, class::show_answer(room, on), on) }
             }
-            if endings.is_empty() && question.is_none() {
+            if endings.is_empty() && quiz.is_none() {
                 <p class="detail">{ room.headline().map_or_else(String::new, |told| told.headline.clone()) }</p>
             }
         </div>
     }
+}
+
+/// Whether a screen reader reads what changes.
+pub(crate) fn live(player: &Player) -> &'static str {
+    if player.caption.say == Say::Nothing { "off" } else { "polite" }
 }
 
 /// What is wrong in a lesson that breaks Raft on purpose, so that nobody takes it for Raft.
@@ -182,11 +184,11 @@ pub(crate) fn sentence(StepText { text, is_past, is_told }: &StepText) -> Html {
 /// With more steps than this, there are no dots.
 const MOST_DOTS: usize = 12;
 
-fn dots(player: &Player) -> Html {
-    let (here, places) = (player.sentence().map_or(0, |place| place + 1), player.sentences().count());
+/// A dot for each of several places, which count from 1, and the same in words.
+pub(crate) fn dots(here: usize, places: usize, is_past: impl Fn(usize) -> bool) -> Html {
     let class = |place| match () {
-        () if place < here => "past",
         () if place == here => "here",
+        () if is_past(place) => "past",
         () => "",
     };
     html! {

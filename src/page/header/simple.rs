@@ -1,13 +1,12 @@
 //! The header for beginners: where they are, and the way to everything else.
 
-use lessons::Lesson;
-
+use crate::features::lesson::step::dots;
 use crate::features::look;
 use crate::features::prelude::*;
 
 /// The header.
 pub(crate) fn simple(hall: &Hall, on: &Callback<Command>) -> Html {
-    let show = |scene| button(Command::Look(look::Command::Show(scene)), None, on);
+    let show = |scene| button(look::Command::Show(scene), None, on);
     let title = hall.scenario_title().filter(|_| hall.scene == Scene::Simple);
     html! {
         <div class={classes!("top", "simple", title.map(|_| "named"))}>
@@ -28,24 +27,8 @@ pub(crate) fn simple(hall: &Hall, on: &Callback<Command>) -> Html {
 }
 
 /// The lessons for beginners as squares, if one of them is open.
-fn place(player: &Player) -> Html {
-    let open = player.current_lesson();
-    let Some(place) = lessons::basics().position(|lesson| Some(lesson) == open) else {
-        return Html::default();
-    };
-    let class = |at: usize, lesson: &'static Lesson| match () {
-        () if at == place => "here",
-        () if player.progress.has_done(lesson) => "past",
-        () => "",
-    };
-    html! {
-        <>
-            <span class="dots" aria-hidden="true">
-                for (at, lesson) in lessons::basics().enumerate() {
-                    <i class={class(at, lesson)} />
-                }
-            </span>
-            <small>{ format!("{} of {}", place + 1, lessons::basics().count()) }</small>
-        </>
-    }
+fn place(player: &Player) -> Option<Html> {
+    let basics: Vec<_> = lessons::basics().collect();
+    let here = basics.iter().position(|lesson| Some(*lesson) == player.current_lesson())?;
+    Some(dots(here + 1, basics.len(), |place| player.progress.has_done(basics[place - 1])))
 }

@@ -56,7 +56,7 @@ pub(super) fn sentence(world: &World) -> String {
             }
         };
     }
-    let crashed = crashed(world);
+    let crashed = with(world, Status::Crashed);
     let Some(latest) = latest(world, leader) else {
         return format!("{lead}{}{}, the leader, takes the requests.", lost(world), leader.id());
     };
@@ -83,10 +83,9 @@ pub(super) fn sentence(world: &World) -> String {
 /// Only what happens, for lessons: what follows from it answers their questions.
 pub(super) fn event(world: &World) -> String {
     let split = if sides(world).is_empty() { "" } else { "The network is split. " };
-    let with = |status| world.hosts().iter().filter(move |host| host.status() == status).map(Host::id);
-    let leaders: ServerSet = with(Status::Leader).collect();
+    let (leaders, candidates) = (with(world, Status::Leader), with(world, Status::Candidate));
     let sent = leader(world).and_then(|leader| Some((leader, latest(world, leader)?)));
-    let what = match (with(Status::Candidate).next(), sent.filter(|(_, latest)| latest.is_sent)) {
+    let what = match (candidates.iter().next(), sent.filter(|(_, latest)| latest.is_sent)) {
         (Some(candidate), _) => format!("{candidate} asks the others for their votes."),
         (None, Some((leader, latest))) => sends(leader, &latest, world.hosts().len()),
         (None, None) if leaders.is_empty() => "There is no leader.".to_owned(),
@@ -98,7 +97,7 @@ pub(super) fn event(world: &World) -> String {
 
 /// The beginning of a text about what is left: *S1 and S2 have crashed.*
 fn lost(world: &World) -> String {
-    let crashed = crashed(world);
+    let crashed = with(world, Status::Crashed);
     if crashed.is_empty() {
         String::new()
     } else {
@@ -107,9 +106,8 @@ fn lost(world: &World) -> String {
 }
 
 fn without_leader(world: &World, groups: &[ServerSet], lacks: &str) -> String {
-    let candidate = world.hosts().iter().find(|host| host.status() == Status::Candidate);
-    match candidate {
-        Some(host) => format!("{lacks} {} asks the others to vote for it.", host.id()),
+    match with(world, Status::Candidate).iter().next() {
+        Some(candidate) => format!("{lacks} {candidate} asks the others to vote for it."),
         None if groups.iter().any(|group| decides(world, *group)) => {
             format!("{lacks} The network is split, and only the larger side can choose one.")
         }
@@ -154,8 +152,9 @@ fn number(some: usize, all: usize) -> String {
     text::capital(&format!("{some} servers"))
 }
 
-fn crashed(world: &World) -> ServerSet {
-    world.hosts().iter().filter(|host| host.status() == Status::Crashed).map(Host::id).collect()
+/// The servers with this status.
+pub(super) fn with(world: &World, status: Status) -> ServerSet {
+    world.hosts().iter().filter(|host| host.status() == status).map(Host::id).collect()
 }
 
 /// The latest leader that runs.
