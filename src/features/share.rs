@@ -5,6 +5,8 @@ pub(crate) mod dialog;
 
 use experiment::SessionError;
 
+use crate::features::prelude::*;
+
 pub use command::Command;
 
 /// Many programs cut longer addresses.
@@ -12,15 +14,11 @@ pub const LONGEST_LINK: usize = 8_000;
 
 const DIALOG: &str = "share";
 
-/// The dialog, while it is open.
+/// The dialog.
 #[derive(Default)]
 pub struct State {
-    dialog: Option<Dialog>,
-}
-
-/// The state of the dialog.
-pub struct Dialog {
-    session: Result<String, SessionError>,
+    /// What it shares; `None` while it is closed.
+    pub(super) session: Option<Result<String, SessionError>>,
     /// `None` until the link is ready.
     link: Option<String>,
 }
@@ -33,22 +31,15 @@ impl Feature for State {
     }
 
     fn follow(&mut self, _: &Player, screen: &mut Screen) {
-        self.dialog.take_if(|_| !screen.has_dialog(DIALOG));
+        if !screen.has_dialog(DIALOG) {
+            *self = State::default();
+        }
     }
 }
 
 impl State {
-    /// The state of the dialog, while it is open.
-    pub fn dialog(&self) -> Option<&Dialog> {
-        self.dialog.as_ref()
-    }
-}
-
-impl Dialog {
     /// The link, if it is short enough to be sent.
-    pub fn short_link(&self) -> Option<&str> {
+    fn short_link(&self) -> Option<&str> {
         self.link.as_deref().filter(|link| link.len() <= LONGEST_LINK)
     }
 }
-
-use crate::features::prelude::*;

@@ -1,6 +1,7 @@
 //! The code that embeds the playground.
 
 use super::snippet::Form;
+use super::start::LONGEST_ADDRESS;
 use super::wish::{EmbedWish, StartChoice};
 use super::{DIALOG, State};
 use crate::control::{Control, button};
@@ -31,12 +32,12 @@ const FORMS: &[(Form, Control)] = &[
 
 impl Does<State> for Command {
     fn offer(&self, room: &Room<State>) -> Offer {
-        match self {
-            Command::Copy(form) => {
-                room.own.copy_refusal(*form, room.screen).map_or(Offer::Yes, |why| Offer::No(why.into()))
-            }
-            _ => Offer::Yes,
-        }
+        let Command::Copy(form) = *self else { return Offer::Yes };
+        let Some(snippet) = room.own.snippet(room.screen) else {
+            return Offer::No("The code is not ready".into());
+        };
+        let is_long = form != Form::Tag && LONGEST_ADDRESS < snippet.write(Form::Link).len();
+        Offer::unless(is_long, "The address is too long for web servers. Use the tag instead")
     }
 
     fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
@@ -49,9 +50,10 @@ impl Does<State> for Command {
             Command::Close if screen.has_dialog(DIALOG) => screen.close_dialog(player),
             Command::Close => {}
             Command::Packed(link) => own.take_link(&link),
-            Command::Copy(form) => screen
-                .effects
-                .extend(own.snippet(screen).map(|snippet| SideEffect::Copy(snippet.write(form)))),
+            Command::Copy(form) => {
+                let code = own.snippet(screen).map(|snippet| snippet.write(form));
+                screen.effects.extend(code.map(SideEffect::Copy));
+            }
             Command::Wish(wish) => {
                 if std::mem::replace(&mut own.wish, *wish).start != own.wish.start {
                     own.find_start(player, screen);

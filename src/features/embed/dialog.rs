@@ -2,20 +2,18 @@
 //! preview.
 
 use player::Speed;
-use web_sys::{HtmlInputElement, HtmlTextAreaElement, KeyboardEvent};
-use yew::Callback;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 
 use super::State;
 use super::snippet::{Form, Reproduction, Snippet};
 use super::wish::{EmbedWish, PANELS, PRESETS, SIZES, StartChoice};
+use crate::features::embed;
 use crate::features::prelude::*;
 use crate::features::shared::controls::groups;
+use crate::features::shared::draw::menu;
 use crate::features::shared::local::only_here;
 use crate::features::shared::options::Theme;
-use crate::features::shared::room::{Hall, Room};
-use crate::features::{Command, embed};
-use crate::text;
-use crate::ui::{Select, style, typed_in};
+use crate::ui::{style, typed_in};
 
 /// The dialog, while it is open.
 pub(crate) fn embed(room: &Room<State>, on: &Callback<Command>) -> Html {
@@ -23,9 +21,8 @@ pub(crate) fn embed(room: &Room<State>, on: &Callback<Command>) -> Html {
         return Html::default();
     }
     // The browser closes the dialog on Escape, so the model is told.
-    let onclose = on.reform(move |_: Event| Command::Embed(embed::Command::Close));
+    let onclose = on.reform(|_: Event| embed::Command::Close.into());
     let (wish, snippet) = (&room.own.wish, room.own.snippet(room.screen));
-    let wished = on.reform(|wish| Command::Embed(embed::Command::Wish(Box::new(wish))));
     let told = room.screen.told_in_dialog(room).map(|notice| notice.text.clone());
     html! {
         <dialog class="share embed" aria-labelledby="embed-title" {onclose}>
@@ -34,10 +31,10 @@ pub(crate) fn embed(room: &Room<State>, on: &Callback<Command>) -> Html {
             </div>
             <div class="made">
                 <div class="wishes">
-                    { start(room, &wished) }
-                    { size(wish, &wished) }
-                    { panels(wish, &wished) }
-                    { locks(wish, &wished) }
+                    { start(room, on) }
+                    { size(wish, on) }
+                    { panels(wish, on) }
+                    { locks(wish, on) }
                 </div>
                 <div class="result">
                     <p class="error" role="alert">{ room.own.embed_error().unwrap_or_default() }</p>
@@ -58,78 +55,57 @@ pub(crate) fn embed(room: &Room<State>, on: &Callback<Command>) -> Html {
 
 // ── Settings ──
 
-fn start(room: &Room<State>, on: &Callback<EmbedWish>) -> Html {
-    let wish = room.own.wish.clone();
+fn start(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let wish = &room.own.wish;
     let here = format!("Now, {} s", text::seconds(room.world().now()));
-    let names = vec![here, "Beginning".to_owned(), "Another moment or line".to_owned()];
-    let chosen = match wish.start {
-        StartChoice::Here => 0,
-        StartChoice::Beginning => 1,
-        StartChoice::At(_) => 2,
-    };
-    let choose = changed(&wish, on, |wish, place| match place {
-        0 => wish.start = StartChoice::Here,
-        1 => wish.start = StartChoice::Beginning,
-        _ => wish.start = StartChoice::At(String::from("0s")),
-    });
-    let speeds: Vec<String> = Speed::ALL.iter().map(|speed| format!("{speed}×")).collect();
-    let speed = Speed::ALL.iter().position(|speed| *speed == wish.speed).unwrap_or_default();
-    let choose_speed = changed(&wish, on, |wish, place| wish.speed = Speed::ALL[place]);
+    let other = if let StartChoice::At(text) = &wish.start { text } else { "0s" };
+    let starts = [
+        (&*here, StartChoice::Here),
+        ("Beginning", StartChoice::Beginning),
+        ("Another moment or line", StartChoice::At(other.to_owned())),
+    ];
+    let starts = starts.map(|(name, start)| (name, EmbedWish { start, ..wish.clone() }));
+    let speeds = Speed::ALL.map(|speed| (format!("{speed}×"), EmbedWish { speed, ..wish.clone() }));
     html! {
         <fieldset>
             <legend>{ "Start" }</legend>
-            <label>{ "Start at" }<Select id="embed-start" label="Start at" {names} {chosen} on={choose} /></label>
+            <label>{ "Start at" }{ choose("embed-start", "Start at", starts, wish, on) }</label>
             if let StartChoice::At(text) = &wish.start {
-                { typed("start", "Moment or line, such as 2.4s or line 12", text, changed(&wish, on, |wish, text| wish.start = StartChoice::At(text))) }
+                { typed("start", "Moment or line, such as 2.4s or line 12", text, changed(wish, on, |wish, text| wish.start = StartChoice::At(text))) }
             }
-            { check("embed-autoplay", "Auto-play".to_owned(), wish.autoplay, changed(&wish, on, |wish, is_on| wish.autoplay = is_on)) }
-            <label>{ "Speed" }<Select id="embed-speed" label="Speed" names={speeds} chosen={speed} on={choose_speed} /></label>
+            { check("embed-autoplay", "Auto-play".to_owned(), wish.autoplay, changed(wish, on, |wish, is_on| wish.autoplay = is_on)) }
+            <label>{ "Speed" }{ choose("embed-speed", "Speed", speeds, wish, on) }</label>
         </fieldset>
     }
 }
 
-fn size(wish: &EmbedWish, on: &Callback<EmbedWish>) -> Html {
-    let mut names: Vec<String> = SIZES.iter().map(|(name, ..)| (*name).to_owned()).collect();
-    names.push("Custom".to_owned());
-    let chosen = SIZES.iter().position(|(_, width, height)| *width == wish.width && *height == wish.height);
-    let choose = changed(wish, on, |wish, place| {
-        if let Some((_, width, height)) = SIZES.get::<usize>(place) {
-            (wish.width, wish.height) = ((*width).to_owned(), (*height).to_owned());
-        }
+fn size(wish: &EmbedWish, on: &Callback<Command>) -> Html {
+    let sizes = SIZES.into_iter().chain([("Custom", &*wish.width, &*wish.height)]);
+    let sizes = sizes.map(|(name, width, height)| {
+        (name, EmbedWish { width: width.into(), height: height.into(), ..wish.clone() })
     });
-    let theme = Theme::ALL.iter().position(|theme| *theme == wish.theme).unwrap_or_default();
-    let choose_theme = changed(wish, on, |wish, place: usize| wish.theme = Theme::ALL[place]);
-    let theme_names: Vec<String> = ["Same as the host page", "Light", "Dark"].map(str::to_owned).into();
+    let themes = [("Same as the host page", Theme::Auto), ("Light", Theme::Light), ("Dark", Theme::Dark)];
+    let themes = themes.map(|(name, theme)| (name, EmbedWish { theme, ..wish.clone() }));
     html! {
         <fieldset>
             <legend>{ "Appearance" }</legend>
-            <label>{ "Size" }
-                <Select id="embed-size" label="Size" {names} chosen={chosen.unwrap_or(SIZES.len())} on={choose} />
-            </label>
+            <label>{ "Size" }{ choose("embed-size", "Size", sizes, wish, on) }</label>
             <div class="row">
                 { typed("width", "Width in pixels", &wish.width, changed(wish, on, |wish, text| wish.width = text)) }
                 { typed("height", "Height in pixels", &wish.height, changed(wish, on, |wish, text| wish.height = text)) }
             </div>
-            <label>{ "Theme" }
-                <Select id="embed-theme" label="Theme" names={theme_names} chosen={theme} on={choose_theme} />
-            </label>
+            <label>{ "Theme" }{ choose("embed-theme", "Theme", themes, wish, on) }</label>
         </fieldset>
     }
 }
 
-fn panels(wish: &EmbedWish, on: &Callback<EmbedWish>) -> Html {
-    let mut names: Vec<String> = PRESETS.iter().map(|(name, _)| (*name).to_owned()).collect();
-    names.push("Custom".to_owned());
-    let chosen = PRESETS.iter().position(|(_, panels)| *panels == wish.panels);
-    let choose = changed(wish, on, |wish, place| {
-        if let Some((_, panels)) = PRESETS.get::<usize>(place) {
-            wish.panels = panels.to_vec();
-        }
-    });
+fn panels(wish: &EmbedWish, on: &Callback<Command>) -> Html {
+    let presets = PRESETS.into_iter().chain([("Custom", &*wish.panels)]);
+    let presets = presets.map(|(name, panels)| (name, EmbedWish { panels: panels.to_vec(), ..wish.clone() }));
     html! {
         <fieldset>
             <legend>{ "Panels" }</legend>
-            <Select id="embed-panels" label="Panels" {names} chosen={chosen.unwrap_or(PRESETS.len())} on={choose} />
+            { choose("embed-panels", "Panels", presets, wish, on) }
             <div class="checks">
                 for name in PANELS {
                     { check(name, words(name), wish.panels.contains(&name),
@@ -140,7 +116,7 @@ fn panels(wish: &EmbedWish, on: &Callback<EmbedWish>) -> Html {
     }
 }
 
-fn locks(wish: &EmbedWish, on: &Callback<EmbedWish>) -> Html {
+fn locks(wish: &EmbedWish, on: &Callback<Command>) -> Html {
     let lock = |name: &'static str, words: String| {
         let lock = changed(wish, on, move |wish, is_on| wish.lock(name, is_on));
         check(name, words, wish.locked.contains(&name), lock)
@@ -176,15 +152,31 @@ fn locks(wish: &EmbedWish, on: &Callback<EmbedWish>) -> Html {
 /// Reports the changed settings.
 fn changed<T: 'static>(
     wish: &EmbedWish,
-    on: &Callback<EmbedWish>,
+    on: &Callback<Command>,
     change: impl Fn(&mut EmbedWish, T) + 'static,
 ) -> Callback<T> {
     let wish = wish.clone();
     on.reform(move |value| {
         let mut wish = wish.clone();
         change(&mut wish, value);
-        wish
+        wished(wish)
     })
+}
+
+/// A menu with the settings that each item leads to. It shows the first one that changes nothing.
+fn choose(
+    id: &'static str,
+    label: &'static str,
+    items: impl IntoIterator<Item = (impl Into<String>, EmbedWish)>,
+    wish: &EmbedWish,
+    on: &Callback<Command>,
+) -> Html {
+    let items = items.into_iter().map(|(name, wish)| (name.into(), wished(wish)));
+    menu(id, label, items.collect(), wished(wish.clone()), on)
+}
+
+fn wished(wish: EmbedWish) -> Command {
+    embed::Command::Wish(Box::new(wish)).into()
 }
 
 /// The label of a panel or a group of controls: *why-not* becomes *Why not*.
@@ -251,7 +243,7 @@ fn preview(snippet: &Snippet) -> Html {
 
 /// A snippet, with a button that copies it.
 fn copied(snippet: &Snippet, form: Form, hall: &Hall, on: &Callback<Command>) -> Html {
-    let control = Command::Embed(embed::Command::Copy(form));
+    let control = embed::Command::Copy(form);
     let (name, help) = match form {
         Form::Tag => ("Tag", "for pages that allow scripts. Text on the page can control the playground"),
         Form::Frame => ("Frame", "for pages that allow frames, but no scripts"),
@@ -262,7 +254,7 @@ fn copied(snippet: &Snippet, form: Form, hall: &Hall, on: &Callback<Command>) ->
     html! {
         <div class="snippet">
             <label><span>{ name }<small>{ ": " }{ help }</small></span>
-                <textarea readonly=true rows="3" spellcheck="false" data-snippet={control.id()}
+                <textarea readonly=true rows="3" spellcheck="false" data-snippet={control.control().id}
                     value={snippet.write(form)} onfocus={select} />
             </label>
             { hall.button(control, on) }

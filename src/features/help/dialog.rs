@@ -2,15 +2,14 @@
 
 use lessons::Lesson;
 use player::Say;
-use yew::prelude::*;
 
 use super::State;
+use crate::features::prelude::*;
 use crate::features::shared::allowed::Allowed;
-use crate::features::shared::draw::{button, switch};
+use crate::features::shared::draw::{menu, switch};
 use crate::features::shared::keys::{HelpLine, shortcuts};
-use crate::features::shared::room::{Inset, Room};
-use crate::features::{Command, help, look, scenarios};
-use crate::ui::Select;
+use crate::features::shared::room::Inset;
+use crate::features::{help, look, scenarios};
 use crate::words::glossary::{GlossaryWord, WORDS};
 
 /// What to do without a keyboard.
@@ -26,11 +25,7 @@ const GESTURES: [(&str, &str); 5] = [
 /// open.
 pub(crate) fn help(room: &Room<State>, on: &Callback<Command>) -> Html {
     let allowed = &room.screen.allowed;
-    let chosen = Say::ALL.iter().position(|known| *known == room.caption.say).unwrap_or(0);
-    let choose = on.reform(|place: usize| {
-        Command::Help(help::Command::Say(Say::ALL.get(place).copied().unwrap_or_default()))
-    });
-    let names: Vec<String> = Say::ALL.map(|say| say.name().to_owned()).into();
+    let says = Say::ALL.map(|say| (say.name().to_owned(), help::Command::Say(say).into()));
     // The browser has other ways to close the dialog, so the model is told.
     let onclose = on.reform(|_: Event| Command::Help(help::Command::Toggle));
     let about = html! {
@@ -42,7 +37,7 @@ pub(crate) fn help(room: &Room<State>, on: &Callback<Command>) -> Html {
     };
     html! {
         <dialog class="help" aria-labelledby="help-title" {onclose}>
-            <div class="card-top"><h2 id="help-title">{ "Help" }</h2>{ button(Command::Look(look::Command::Close), None, on) }</div>
+            <div class="card-top"><h2 id="help-title">{ "Help" }</h2>{ button(look::Command::Close, None, on) }</div>
             <h3>{ "Symbols" }</h3>
             <ul class="symbols">
                 { room.inset(Inset::Symbols, on) }
@@ -65,11 +60,11 @@ pub(crate) fn help(room: &Room<State>, on: &Callback<Command>) -> Html {
             </div>
             <div class="keys">
                 <h3>{ "Keyboard shortcuts" }</h3>
-                { switch(Command::Help(help::Command::Shortcuts), room.own.shortcuts, None, about, on) }
+                { switch(help::Command::Shortcuts, room.own.shortcuts, None, about, on) }
                 { shortcut_groups(allowed) }
             </div>
             <label class="say">{ "Screen reader announces " }
-                <Select id="say" label="What a screen reader announces" {names} {chosen} on={choose} />
+                { menu("say", "What a screen reader announces", says.into(), help::Command::Say(room.caption.say), on) }
             </label>
         </dialog>
     }
@@ -77,19 +72,16 @@ pub(crate) fn help(room: &Room<State>, on: &Callback<Command>) -> Html {
 
 /// A word with its meaning, and the lesson that shows it if the visitor may open lessons.
 fn explained(word: &GlossaryWord, allowed: &Allowed, on: &Callback<Command>) -> Html {
-    let open = |lesson: &'static Lesson| {
-        let control = Command::Scenarios(scenarios::Command::Open(lesson.name));
+    let open = |lesson: &Lesson| Command::from(scenarios::Command::Open(lesson.name));
+    let lesson = word.lesson.and_then(Lesson::named);
+    let lesson = lesson.filter(|lesson| allowed.missing(open(lesson).control()).is_none()).map(|lesson| {
         let on = on.clone();
-        let is_allowed = allowed.missing(control.control()).is_none();
         let onclick = move |_: MouseEvent| {
-            on.emit(Command::Help(help::Command::Toggle));
-            on.emit(control.clone());
+            on.emit(help::Command::Toggle.into());
+            on.emit(open(lesson));
         };
-        is_allowed.then(|| {
-            html! { <button type="button" data-lesson={lesson.name} {onclick}>{ "Lesson: " }{ lesson.title() }</button> }
-        })
-    };
-    let lesson = word.lesson.and_then(Lesson::named).and_then(open);
+        html! { <button type="button" data-lesson={lesson.name} {onclick}>{ "Lesson: " }{ lesson.title() }</button> }
+    });
     line(html! { word.name }, html! { <>{ word.meaning }{ lesson }</> })
 }
 

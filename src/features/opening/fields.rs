@@ -45,9 +45,7 @@ impl State {
         match read(&files, &self.names) {
             Ok(read) => open_read(read, player),
             Err(Problem::NoEvents { fields, .. }) if !fields.is_empty() => {
-                let fields = with_meanings(fields);
-
-                self.unknown = Some(Unknown { files, fields, problem: String::new() });
+                self.unknown = Some(Unknown { files, fields: with_meanings(fields), problem: String::new() });
                 screen.open_dialog(DIALOG, player);
             }
             Err(problem) => player.notify(format!("Can't open {}: {problem}", named(&files))),
@@ -98,9 +96,10 @@ fn with_meanings(fields: Vec<FoundField>) -> Vec<(FoundField, Option<&'static st
         let is_inner = field.name.starts_with("args.") || field.name.starts_with("reply.");
         let likely = field.likely.filter(|likely| !is_inner && !taken.contains(likely));
         taken.extend(likely);
-        (own(&field).or(likely), field)
+        let means = own(&field).or(likely);
+        (field, means)
     };
-    fields.into_iter().map(means).map(|(means, field)| (field, means)).collect()
+    fields.into_iter().map(means).collect()
 }
 
 /// What each file has, with its name, and why others can't be read.
@@ -131,19 +130,17 @@ fn named(files: &[FilePart]) -> String {
 pub(crate) fn fields(room: &Room<State>, on: &Callback<Command>) -> Html {
     let Some(unknown) = &room.own.unknown else { return Html::default() };
     let onclose = on.reform(|_: Event| Command::from(opening::Command::CloseFields));
-    let names = || ["–"].into_iter().chain(known()).map(str::to_owned).collect::<Vec<_>>();
+    let meanings = || [None].into_iter().chain(known().map(Some));
     let row = |(place, (field, means)): (usize, &(FoundField, Option<&'static str>))| {
-        let chosen =
-            means.and_then(|means| known().position(|name| name == means)).map_or(0, |place| place + 1);
-        let say = on.reform(move |chosen: usize| {
-            let means = chosen.checked_sub(1).and_then(|chosen| known().nth(chosen));
-            Command::Opening(opening::Command::SayField(place, means))
-        });
+        let names: Vec<String> = meanings().map(|means| means.unwrap_or("–").to_owned()).collect();
+        let chosen = meanings().position(|other| other == *means).unwrap_or(0);
+        let say = on
+            .reform(move |chosen| opening::Command::SayField(place, meanings().nth(chosen).flatten()).into());
         html! {
             <tr>
                 <th scope="row"><code>{ &field.name }</code></th>
                 <td><code>{ &field.example }</code></td>
-                <td><Select id="field" label={format!("Meaning of {}", field.name)} names={names()} {chosen} on={say} /></td>
+                <td><Select id="field" label={format!("Meaning of {}", field.name)} {names} {chosen} on={say} /></td>
             </tr>
         }
     };

@@ -34,7 +34,6 @@ impl State {
             return open_file(&name, text(), player, screen);
         }
         screen.close_dialog(player);
-
         if Arriving::MAX_BYTES < part.size {
             let most = Arriving::MAX_BYTES / 1_000_000;
             return player.notify(format!(

@@ -5,9 +5,9 @@ use player::{OpenLog, WrongDecision};
 use scenario::{Sentence, narrate_mistake};
 
 use crate::features::prelude::*;
-use crate::features::shared::draw::worded;
+use crate::features::shared::draw::{menu, worded};
 use crate::features::{cluster, evidence, opening, scenarios};
-use crate::ui::{Select, memo};
+use crate::ui::memo;
 
 /// The strip above the cluster, for a run that comes from a log.
 pub(crate) fn trace(hall: &Hall, on: &Callback<Command>) -> Html {
@@ -23,7 +23,7 @@ pub(crate) fn trace(hall: &Hall, on: &Callback<Command>) -> Html {
             }
             { verdict.ok() }
             if hall.world().is_replaying() && hall.run.has_surroundings() {
-                { worded(Command::Evidence(evidence::Command::WithoutFlaws), "Try it on correct Raft", on) }
+                { worded(evidence::Command::WithoutFlaws, "Try it on correct Raft", on) }
             }
             { hall.present([cluster::Command::FollowRaft], on) }
         </section>
@@ -32,27 +32,26 @@ pub(crate) fn trace(hall: &Hall, on: &Callback<Command>) -> Html {
 
 /// A choice of the file's runs, the servers' names in it, and how much of it isn't part of the trace.
 fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
-    let name = |(place, (run, is_wrong)): (usize, &(Run, bool))| {
+    let item = |(place, (run, is_wrong)): (usize, &(Run, bool))| {
         let sign = match is_wrong {
             true => '✗',
             false if run.trace.has_decisions() => '✓',
             false => '?',
         };
-        format!("{sign} {}", run.name.clone().unwrap_or_else(|| format!("run {}", place + 1)))
+        let name = run.name.clone().unwrap_or_else(|| format!("run {}", place + 1));
+        (format!("{sign} {name}"), opening::Command::ShowRun(place).into())
     };
-    let names = log.runs.iter().enumerate().map(name).collect::<Vec<_>>();
     let servers = log.runs.get(shown).map(|(run, _)| own_names(run)).unwrap_or_default();
     let skipped = log.file_of(shown).map_or(0, |file| file.skipped);
     let other_lines = text::count(skipped.into(), "other line", "other lines");
     // The header has the file's name.
-    if names.len() == 1 && servers.is_empty() && skipped == 0 {
+    if log.runs.len() == 1 && servers.is_empty() && skipped == 0 {
         return Html::default();
     }
-    let choose = on.reform(|place| Command::Opening(opening::Command::ShowRun(place)));
     html! {
         <p class="file">
-            if 1 < names.len() {
-                <Select id="run" label="Run" {names} chosen={shown} on={choose} />
+            if 1 < log.runs.len() {
+                { menu("run", "Run", log.runs.iter().enumerate().map(item).collect(), opening::Command::ShowRun(shown), on) }
             }
             <span>{ servers }</span>
             if 0 < skipped {
@@ -143,7 +142,7 @@ fn wrong(player: &Player, on: &Callback<Command>) -> Option<Html> {
             <span><b>{ format!("{}: {headline}.", line_of(player, line)) }</b>{ more }</span>
             { go_there(player, moment, on) }
             if let Some(lesson) = lesson {
-                { worded(Command::Scenarios(scenarios::Command::Open(lesson.name)), "Lesson", on) }
+                { worded(scenarios::Command::Open(lesson.name), "Lesson", on) }
             }
         </p>
     })
@@ -164,7 +163,7 @@ fn harmless(player: &Player) -> Option<Html> {
 fn go_there(player: &Player, moment: Moment, on: &Callback<Command>) -> Html {
     html! {
         if player.run.moment() != moment {
-            { worded(Command::Evidence(evidence::Command::GoToBreak(moment)), "Go there", on) }
+            { worded(evidence::Command::GoToBreak(moment), "Go there", on) }
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Sharing and saving the current moment.
 
-use super::{DIALOG, Dialog, State};
+use super::{DIALOG, State};
 use crate::effect::{Download, Picture, PictureForm};
 use crate::features::embed;
 use crate::features::prelude::*;
@@ -33,42 +33,36 @@ commands! {
 
 impl Does<State> for Command {
     fn offer(&self, room: &Room<State>) -> Offer {
-        let dialog = room.own.dialog();
-        let has_link = dialog.is_some_and(|dialog| dialog.short_link().is_some());
         match self {
             Command::PutAddress if !room.screen.has_address => Offer::Absent,
-            Command::CopyLink | Command::PutAddress => Offer::unless(!has_link, TOO_LONG),
-            Command::SaveFile => Offer::present(dialog.is_none_or(|dialog| dialog.session.is_ok())),
+            Command::CopyLink | Command::PutAddress => {
+                Offer::unless(room.own.short_link().is_none(), TOO_LONG)
+            }
+            Command::SaveFile => Offer::present(room.own.session.as_ref().is_none_or(Result::is_ok)),
             _ => Offer::Yes,
         }
     }
 
     fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         let stage = |form| Picture { selector: ".picture > svg", name: "raft-playground".to_owned(), form };
-        let link = own.dialog().and_then(Dialog::short_link).map(str::to_owned);
+        let link = own.short_link().map(str::to_owned);
         match self {
             Command::Open => {
                 let session = screen.session(player);
                 screen.effects.extend(session.clone().ok().map(SideEffect::Pack));
                 screen.open_dialog(DIALOG, player);
-                own.dialog = Some(Dialog { session, link: None });
+                *own = State { session: Some(session), link: None };
             }
             Command::Close if screen.has_dialog(DIALOG) => screen.close_dialog(player),
             Command::Close => {}
-            Command::Packed(link) => match &mut own.dialog {
-                Some(dialog) => dialog.link = Some(link),
-                None => screen.then(embed::Command::Packed(link)),
-            },
+            Command::Packed(link) if own.session.is_some() => own.link = Some(link),
+            Command::Packed(link) => screen.then(embed::Command::Packed(link)),
             Command::CopyLink => screen.effects.extend(link.map(SideEffect::Copy)),
             Command::PutAddress => screen.effects.extend(link.map(SideEffect::PutAddress)),
             Command::SaveFile => {
-                if let Some(Dialog { session: Ok(text), .. }) = &own.dialog {
+                if let Some(Ok(text)) = own.session.clone() {
                     let name = "raft-playground.raft-session".to_owned();
-                    screen.effects.push(SideEffect::Save(Download {
-                        name,
-                        kind: "text/plain",
-                        text: text.clone(),
-                    }));
+                    screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
                 }
             }
             Command::PickFile => screen.effects.push(SideEffect::PickFile),

@@ -1,8 +1,9 @@
 //! The Share dialog.
 
+use experiment::SessionError;
 use web_sys::HtmlInputElement;
 
-use super::{Dialog, LONGEST_LINK, State};
+use super::{LONGEST_LINK, State};
 use crate::features::prelude::*;
 use crate::features::shared::local::only_here;
 use crate::features::{embed, share};
@@ -13,16 +14,14 @@ const NO_PAGE: &str = "This page has no link, because its author has not set pag
 /// The dialog, while it is open.
 pub(crate) fn share(room: &Room<State>, on: &Callback<Command>) -> Html {
     use share::Command::{Close, CopyLink, PickFile, PutAddress, SaveFile, SavePng, SaveSvg};
-    let Some(shown) = room.own.dialog() else {
-        return Html::default();
-    };
+    let Some(session) = &room.own.session else { return Html::default() };
     // The browser closes the dialog on Escape, so the model is told.
     let onclose = on.reform(|_: Event| Close.into());
     let told = room.screen.told_in_dialog(room).map(|notice| notice.text.clone());
     html! {
         <dialog class="share" aria-labelledby="share-title" {onclose}>
             <div class="card-top"><h2 id="share-title">{ "Share this moment" }</h2>{ button(Close, None, on) }</div>
-            { link(shown) }
+            { link(session, room.own.link.as_deref().unwrap_or_default()) }
             <p class="row">{ room.present([CopyLink, PutAddress], on) }</p>
             <h3>{ "File" }</h3>
             <p>{ "Use a file if the link gets too long. To open one, choose it here or drop it onto the page." }</p>
@@ -41,11 +40,10 @@ pub(crate) fn share(room: &Room<State>, on: &Callback<Command>) -> Html {
 }
 
 /// The link, or why there is none.
-fn link(shown: &Dialog) -> Html {
+fn link(session: &Result<String, SessionError>, link: &str) -> Html {
     let characters = |count: usize| text::count(count as u64, "character", "characters");
-    let link = shown.link.as_deref().unwrap_or_default();
     let length = characters(link.len());
-    let problem = match &shown.session {
+    let problem = match session {
         Err(error) => format!("Can't share this: {error}"),
         Ok(_) if LONGEST_LINK < link.len() => format!(
             "This link has {length}. Many programs cut links of more than {}, so save a file instead.",

@@ -1,4 +1,5 @@
 use super::*;
+use crate::features::embed::snippet::Form;
 use crate::features::embed::wish::{EmbedWish, PANELS};
 use crate::features::shared::options::Theme;
 use crate::features::tests::{page, update};
@@ -264,5 +265,5 @@ fn it_replaces_the_dialog_that_it_was_opened_from() {
     let mut page = page("seed=7");
     update(&mut page, Command::Share(share::Command::Open));
     embed(&mut page, embed::Command::Open);
-    assert!(page.features.share.dialog().is_none() && page.features.embed.found.is_some());
+    assert!(page.features.share.session.is_none() && page.features.embed.found.is_some());
 }
