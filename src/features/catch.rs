@@ -7,6 +7,8 @@ mod suite;
 
 use raft::Flaw;
 
+use crate::features::prelude::*;
+
 pub use command::Command;
 
 /// The open level, and what the visitor's test did.
@@ -50,5 +52,3 @@ impl Feature for State {
         self.is_checking()
     }
 }
-
-use crate::features::prelude::*;

@@ -6,8 +6,6 @@ pub(crate) mod library;
 pub(crate) mod panel;
 mod text;
 
-use std::rc::Rc;
-
 use scenario::ScenarioError;
 
 use crate::features::prelude::*;

@@ -38,25 +38,19 @@ impl State {
     }
 
     pub(super) fn type_test(&mut self, text: &str, player: &mut Player) {
-        let name = self.test_name();
-        player.progress.tests.keep(name, 0, text);
+        player.progress.tests.keep(self.test_name(), 0, text);
         (self.tried, self.checked) = (None, None);
     }
 
-    pub(super) fn show_in_catch(&mut self, open: Open, player: &Player, screen: &mut Screen) {
-        let is_secret = self.is_secret;
-        *self = State { open, is_secret, ..Default::default() };
+    pub(super) fn show(&mut self, open: Open, player: &Player, screen: &mut Screen) {
+        *self = State { open, is_secret: self.is_secret, ..Default::default() };
         screen.remember_progress(player);
         screen.focus(Focus::Panel);
     }
 
-    pub(super) fn has_more_hints(&self) -> bool {
-        self.level().is_some_and(|level| self.hints < level.hints.len())
-    }
-
     /// Opens a level, with a broken cluster to try things.
     pub(super) fn open_level(&mut self, flaw: Flaw, player: &mut Player, screen: &mut Screen) {
-        self.show_in_catch(Open::Level(flaw), player, screen);
+        self.show(Open::Level(flaw), player, screen);
         let level = Level::of(flaw);
         let text = format!(
             "title {}\n{}flaw {}\nsay These servers are broken. Try what could show it, and then write a test.\n",
@@ -92,6 +86,14 @@ impl State {
     pub(crate) fn shows_both_runs(&self, player: &Player, screen: &Screen) -> bool {
         screen.tab == Tab::Scenario && self.tried.as_ref().is_some_and(|tried| tried.run == Some(player.runs))
     }
+
+    /// Whether the page doesn't say what is wrong with the servers, because the visitor wants to find out.
+    pub(super) fn keeps_secret(&self, player: &Player) -> bool {
+        let is_caught = |tried: &Tried| matches!(tried.verdict, Verdict::Caught(_));
+        self.is_secret
+            && self.level().is_some_and(|level| player.world().setup().flaws().has(level.flaw))
+            && !self.tried.as_ref().is_some_and(is_caught)
+    }
 }
 
 /// Replaces the run with one that has two branches: the test on broken servers, and on correct ones. Both are at the end of
@@ -114,7 +116,6 @@ fn show_both(mut broken: Scenario, level: Level, text: Rc<str>, player: &mut Pla
     player.begin_with_text(run, text);
     player.set_playing(false);
     player.compare_with(Some(on_correct));
-
     Some(())
 }
 
@@ -122,16 +123,6 @@ fn show_both(mut broken: Scenario, level: Level, text: Rc<str>, player: &mut Pla
 fn finish(run: &mut Experiment) {
     if !run.director().has_ended() {
         run.run(Time::from_micros(u64::MAX), MOST_EVENTS, |now| now.director().has_ended());
-    }
-}
-
-impl State {
-    /// Whether the page doesn't say what is wrong with the servers, because the visitor wants to find out.
-    pub(super) fn keeps_secret(&self, player: &Player) -> bool {
-        let is_caught = |tried: &Tried| matches!(tried.verdict, Verdict::Caught(_));
-        self.is_secret
-            && self.level().is_some_and(|level| player.world().setup().flaws().has(level.flaw))
-            && !self.tried.as_ref().is_some_and(is_caught)
     }
 }
 

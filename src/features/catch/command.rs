@@ -35,7 +35,9 @@ commands! {
 impl Does<State> for Command {
     fn offer(&self, room: &Room<State>) -> Offer {
         match self {
-            Command::Hint => Offer::present(room.own.has_more_hints()),
+            Command::Hint => {
+                Offer::present(room.own.level().is_some_and(|level| room.own.hints < level.hints.len()))
+            }
             Command::CopyCode => Offer::present(room.own.code_of_tests(room).is_some()),
             _ => Offer::Yes,
         }
@@ -44,8 +46,8 @@ impl Does<State> for Command {
     fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Open(flaw) => own.open_level(flaw, player, screen),
-            Command::Leave => own.show_in_catch(Open::Levels, player, screen),
-            Command::OpenAll => own.show_in_catch(Open::All, player, screen),
+            Command::Leave => own.show(Open::Levels, player, screen),
+            Command::OpenAll => own.show(Open::All, player, screen),
             Command::Play => own.play_on_both(player, screen),
             Command::Check => own.check_tests(player, screen),
             Command::TakeActions => own.take_actions(player),

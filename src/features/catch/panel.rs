@@ -1,14 +1,13 @@
 //! The levels, the visitor's test, and what it did.
 
 use catch::{Catch, Fault, Level, Verdict};
-use scenario::ScenarioErrors;
 
 use super::suite::SuiteCheck;
 use super::{Command as Own, Open, State};
 use crate::features::branches;
 use crate::features::prelude::*;
 use crate::features::shared::draw::{switch, worded};
-use crate::features::shared::editor::{Editor, TextError, Written};
+use crate::features::shared::editor::{Editor, Written, text_errors};
 use crate::ui::typed_in;
 
 /// The panel.
@@ -74,7 +73,7 @@ fn shown(stars: u8) -> Html {
 fn level(room: &Room<State>, level: Level, on: &Callback<Command>) -> Html {
     let tried = room.own.tried.as_ref();
     let errors = match tried.map(|tried| &tried.verdict) {
-        Some(Verdict::Invalid(errors)) => wrong(errors),
+        Some(Verdict::Invalid(errors)) => text_errors(&errors.0),
         _ => Vec::new(),
     };
     html! {
@@ -92,8 +91,7 @@ fn level(room: &Room<State>, level: Level, on: &Callback<Command>) -> Html {
                 { "Write what happens, and end with what you expect. Correct Raft must pass, and the broken servers must fail. " }
                 { "New leaders add an empty entry (§8) only if your test needs it." }
             </p>
-            <Editor of={Written::Test} text={room.own.test_text(room)} errors={errors}
-                {on} />
+            <Editor of={Written::Test} text={room.own.test_text(room)} {errors} {on} />
             <div class="text-acts" role="group" aria-label="Test">
                 { room.buttons([Own::Play, Own::TakeActions], on) }
                 { room.present([Own::Hint], on) }
@@ -114,15 +112,11 @@ fn level(room: &Room<State>, level: Level, on: &Callback<Command>) -> Html {
     }
 }
 
-fn wrong(ScenarioErrors(errors): &ScenarioErrors) -> Vec<TextError> {
-    errors.iter().map(|error| (error.line, error.column, error.message())).collect()
-}
-
 fn verdict(player: &Player, verdict: &Verdict, level: Level, on: &Callback<Command>) -> Html {
     match verdict {
         Verdict::Invalid(errors) => html! {
             <ul class="errors" id="text-errors">
-                for (line, _, message) in wrong(errors) {
+                for (line, _, message) in text_errors(&errors.0) {
                     <li><b>{ format!("line {line}") }</b>{ " " }{ coded(&message) }</li>
                 }
             </ul>
@@ -165,15 +159,14 @@ fn all(room: &Room<State>, on: &Callback<Command>) -> Html {
     let checked = room.own.checked.as_ref();
     let errors =
         checked.iter().flat_map(|checked| &checked.suite.tests).filter_map(|test| match &test.scenario {
-            Err(Fault::Invalid(errors)) => Some(wrong(errors)),
+            Err(Fault::Invalid(errors)) => Some(text_errors(&errors.0)),
             _ => None,
         });
     html! {
         <div class="text catch">
             <div class="text-acts">{ room.button(Own::Leave, on) }<h3>{ "One text for all" }</h3></div>
             <p>{ "Write several tests, each with a title. How many bugs do they catch?" }</p>
-            <Editor of={Written::Test} text={room.own.test_text(room)} errors={errors.flatten().collect::<Vec<_>>()}
-                {on} />
+            <Editor of={Written::Test} text={room.own.test_text(room)} errors={errors.flatten().collect::<Vec<_>>()} {on} />
             <div class="text-acts">{ room.button(Own::Check, on) }</div>
             if let Some(checked) = checked {
                 { found(room, checked, on) }

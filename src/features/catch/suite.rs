@@ -22,7 +22,7 @@ pub(super) struct SuiteCheck {
     pub(super) found: Vec<(Level, Option<usize>)>,
 }
 
-impl super::State {
+impl State {
     /// Whether some flaws are still to be checked.
     pub(super) fn is_checking(&self) -> bool {
         self.checked.as_ref().is_some_and(|checked| checked.found.len() < Level::all().count())
@@ -35,9 +35,7 @@ impl super::State {
             found.push((level, suite.tests.iter().position(|test| test.catches(level.flaw))));
         }
     }
-}
 
-impl State {
     pub(super) fn check_tests(&mut self, player: &Player, screen: &mut Screen) {
         screen.remember_progress(player);
         self.checked = Some(SuiteCheck { suite: Suite::read(&self.test_text(player)), found: Vec::new() });
@@ -49,8 +47,7 @@ impl State {
         if self.open != Open::All || checked.found.iter().all(|(_, by)| by.is_none()) {
             return None;
         }
-        let typed = Number::typed(&self.number);
-        let number = player.student().cloned().or(typed)?;
+        let number = player.student().cloned().or_else(|| Number::typed(&self.number))?;
         Some(Code::of_caught(&number, &checked.suite)?.to_string())
     }
 }

@@ -5,7 +5,6 @@ use std::collections::VecDeque;
 use player::{NoStatement, StatementResult, read_statement};
 use scenario::{Completion, ScenarioError, complete};
 
-use super::State;
 use crate::features::prelude::*;
 
 /// The line that is being written, its suggestions, and the results of earlier lines.
@@ -15,21 +14,15 @@ pub(crate) struct Prompt {
     completion: Completion,
     /// Whether the suggestions are open.
     open: bool,
-    chosen: Option<Suggestion>,
+    chosen: Option<usize>,
+    /// Whether the visitor selected that suggestion, rather than typed its beginning.
+    by_hand: bool,
     history: Vec<String>,
     /// The position in the history, and the line that was being written before.
     back: usize,
     draft: String,
     answers: VecDeque<LineResult>,
     answered: u64,
-}
-
-/// One of the suggestions.
-#[derive(Clone, Copy)]
-struct Suggestion {
-    place: usize,
-    /// Whether the visitor selected it, rather than typed its beginning.
-    by_hand: bool,
 }
 
 /// A line that was entered, and its result.
@@ -62,7 +55,7 @@ impl Prompt {
 
     /// The selected suggestion.
     pub(crate) fn chosen(&self) -> Option<usize> {
-        self.chosen.filter(|_| self.open).map(|chosen| chosen.place)
+        self.chosen.filter(|_| self.open)
     }
 
     /// What is wrong with the line up to the cursor, or missing there.
@@ -83,7 +76,7 @@ impl Prompt {
     fn write(&mut self, line: String) {
         self.text = line;
         self.completion = Completion::default();
-        (self.open, self.chosen) = (false, None);
+        self.close_words();
     }
 
     fn remember(&mut self, line: &str) {
@@ -113,11 +106,11 @@ impl Prompt {
     fn choose(&mut self, forward: bool) {
         let words = self.completion.words.len();
         let place = match self.chosen {
-            Some(Suggestion { place, .. }) => (place + if forward { 1 } else { words - 1 }) % words,
+            Some(place) => (place + if forward { 1 } else { words - 1 }) % words,
             None if forward => 0,
             None => words - 1,
         };
-        self.chosen = Some(Suggestion { place, by_hand: true });
+        (self.chosen, self.by_hand) = (Some(place), true);
     }
 
     fn answer(&mut self, line: &str, outcome: StatementResult) {
@@ -130,24 +123,21 @@ impl Prompt {
 
     /// The oldest line that was still running has ended.
     pub(super) fn amend(&mut self, outcome: StatementResult) {
-        if let Some(answer) =
-            self.answers.iter_mut().find(|answer| answer.outcome == StatementResult::UnderWay)
-        {
+        let is_running = |answer: &&mut LineResult| answer.outcome == StatementResult::UnderWay;
+        if let Some(answer) = self.answers.iter_mut().find(is_running) {
             answer.outcome = outcome;
         }
     }
-}
 
-impl State {
     // ── Editing ──
 
     /// Puts the cursor at the end of the line.
     pub(super) fn put_line_caret(&self, screen: &mut Screen) {
-        self.put_caret_at(self.line.text.len(), screen);
+        self.put_caret_at(self.text.len(), screen);
     }
 
     fn put_caret_at(&self, at: usize, screen: &mut Screen) {
-        let units = self.line.text[..at].encode_utf16().count();
+        let units = self.text[..at].encode_utf16().count();
         screen.focus(Focus::Console(units as u32));
     }
 
@@ -156,27 +146,24 @@ impl State {
         let is_begun = completion.from < cursor;
         let typed = line.get(completion.from..cursor).unwrap_or_default();
         let is_there = matches!(&*completion.words, [word] if word == typed);
-        let console = &mut self.line;
-        console.open = !line.trim().is_empty() && !completion.words.is_empty() && !is_there;
-        console.chosen = (console.open && is_begun).then_some(Suggestion { place: 0, by_hand: false });
-        (console.text, console.completion) = (line, completion);
+        self.open = !line.trim().is_empty() && !completion.words.is_empty() && !is_there;
+        (self.chosen, self.by_hand) = ((self.open && is_begun).then_some(0), false);
+        (self.text, self.completion) = (line, completion);
     }
 
     pub(super) fn walk(&mut self, forward: bool, screen: &mut Screen) {
-        if self.line.open {
-            self.line.choose(forward);
-        } else if self.line.go_back(forward) {
+        if self.open {
+            self.choose(forward);
+        } else if self.go_back(forward) {
             self.put_line_caret(screen);
         }
     }
 
     /// Replaces the word at the cursor with a suggestion, followed by a space.
     pub(super) fn accept(&mut self, place: usize, player: &Player, screen: &mut Screen) {
-        let Completion { from, to, words, .. } = &self.line.completion;
-        let Some(word) = words.get(place) else {
-            return;
-        };
-        let (before, after) = (&self.line.text[..*from], self.line.text[*to..].trim_start());
+        let Completion { from, to, words, .. } = &self.completion;
+        let Some(word) = words.get(place) else { return };
+        let (before, after) = (&self.text[..*from], self.text[*to..].trim_start());
         let line = format!("{before}{word} {after}");
         let cursor = from + word.len() + 1;
         self.type_line(line, cursor, player);
@@ -187,25 +174,25 @@ impl State {
 
     /// Runs the line, or accepts the suggestion that the visitor selected.
     pub(super) fn enter_line(&mut self, player: &mut Player, screen: &mut Screen) {
-        match self.line.chosen.filter(|chosen| chosen.by_hand) {
-            Some(Suggestion { place, .. }) if self.line.open => self.accept(place, player, screen),
+        match self.chosen() {
+            Some(place) if self.by_hand => self.accept(place, player, screen),
             _ => self.run_line(player, screen),
         }
     }
 
     fn run_line(&mut self, player: &mut Player, screen: &mut Screen) {
-        let line = self.line.text.trim().to_owned();
+        let line = self.text.trim().to_owned();
         if line.is_empty() {
             return;
         }
         player.stop();
-        self.line.remember(&line);
+        self.remember(&line);
         let outcome = match read_statement(&line) {
             Ok(Some(statement)) => match screen.allowed.lock_of_statement(&statement) {
                 Some(why) => StatementResult::Refused(why),
                 None => {
-                    self.line.write(String::new());
-                    self.line.answer(&line, StatementResult::UnderWay);
+                    self.write(String::new());
+                    self.answer(&line, StatementResult::UnderWay);
                     return player.run_typed(statement);
                 }
             },
@@ -215,8 +202,8 @@ impl State {
         };
         // A line with an error stays, so that it can be corrected.
         let stays = if matches!(outcome, StatementResult::Wrong(..)) { line.clone() } else { String::new() };
-        self.line.write(stays);
-        self.line.answer(&line, outcome);
+        self.write(stays);
+        self.answer(&line, outcome);
         self.put_line_caret(screen);
     }
 }
@@ -225,11 +212,8 @@ impl State {
 fn wrong(line: &str, error: &ScenarioError) -> StatementResult {
     let place = |column: usize| line.char_indices().nth(column).map_or(line.len(), |(at, _)| at);
     let from = (error.column as usize).saturating_sub(1);
-    StatementResult::Wrong(
-        place(from),
-        place(from + error.found.chars().count()),
-        text::capital(&error.message()),
-    )
+    let until = from + error.found.chars().count();
+    StatementResult::Wrong(place(from), place(until), text::capital(&error.message()))
 }
 
 // The random numbers of proptest are not available in a browser.

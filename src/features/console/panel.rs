@@ -19,7 +19,7 @@ pub(crate) fn console(room: &Room<State>, on: &Callback<Command>) -> Html {
     let submit = on.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
-        submit.emit(Command::Console(console::Command::Enter));
+        submit.emit(console::Command::Enter.into());
     };
     html! {
         <section class="console" aria-label="Console">
@@ -51,11 +51,10 @@ fn field(line: &Prompt, on: &Callback<Command>) -> Html {
         let field: HtmlInputElement = event.target_unchecked_into();
         let (line, caret) = (field.value(), field.selection_start().ok().flatten());
         let cursor = caret.map_or(line.len(), |caret| bytes(&line, caret));
-        Command::Console(console::Command::Type(line, cursor))
+        console::Command::Type(line, cursor).into()
     });
     let onkeydown = keys(line, on);
-    let onblur =
-        (!line.words().is_empty()).then(|| on.reform(|_| Command::Console(console::Command::CloseWords)));
+    let onblur = (!line.words().is_empty()).then(|| on.reform(|_| console::Command::CloseWords.into()));
     html! {
         <input data-field="statement" value={line.text().to_owned()} maxlength="2000" autocomplete="off"
             autocapitalize="off" spellcheck="false" placeholder="crash leader" enterkeyhint="go"
@@ -129,7 +128,7 @@ fn Words(WordsProps { words, chosen, on }: &WordsProps) -> Html {
             for (place, word) in words.iter().enumerate() {
                 <li ref={if Some(place) == *chosen { here.clone() } else { NodeRef::default() }} key={place}
                     id={word_id(place)} role="option" aria-selected={(Some(place) == *chosen).to_string()}
-                    onclick={click(Command::Console(console::Command::Write(place)), on)}>
+                    onclick={click(console::Command::Write(place), on)}>
                     { word }
                 </li>
             }
@@ -139,13 +138,10 @@ fn Words(WordsProps { words, chosen, on }: &WordsProps) -> Html {
 
 /// What the line is missing, or a hint if it is empty.
 fn hint(line: &Prompt) -> &str {
-    match line.problem() {
+    match line.text() {
         _ if !line.words().is_empty() => "",
-        Some(problem) => problem,
-        None if line.text().is_empty() => {
-            "Type any statement. Tab accepts a suggestion, and ↑ brings back earlier lines"
-        }
-        None => "",
+        "" => "Type any statement. Tab accepts a suggestion, and ↑ brings back earlier lines",
+        _ => line.problem().unwrap_or_default(),
     }
 }
 

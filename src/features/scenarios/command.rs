@@ -99,9 +99,8 @@ impl Does<State> for Command {
             Command::Run => own.run_text(player, screen),
             Command::Copy => screen.effects.push(SideEffect::Copy(own.text(player).to_string())),
             Command::CopyCode => {
-                screen
-                    .effects
-                    .extend(player.completion_code().map(|(_, code)| SideEffect::Copy(code.to_owned())));
+                let code = player.completion_code().map(|(_, code)| code.to_owned());
+                screen.effects.extend(code.map(SideEffect::Copy));
             }
             Command::Revert => own.revert_text(player),
             Command::BringBack => own.bring_back_text(player),
@@ -117,12 +116,8 @@ impl Does<State> for Command {
                 own.write(text, player, screen);
             }
             Command::SaveProgress => {
-                let name = "raft-progress.txt".to_owned();
-                screen.effects.push(SideEffect::Save(Download {
-                    name,
-                    kind: "text/plain",
-                    text: player.progress.text(),
-                }));
+                let (name, text) = ("raft-progress.txt".to_owned(), player.progress.text());
+                screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
             }
             Command::ForgetProgress => {
                 player.progress = Default::default();

@@ -32,17 +32,12 @@ impl State {
 
     /// Wall-clock time has passed.
     pub(super) fn tell_errors(&mut self, elapsed_us: u64) {
-        let State { errors, typed_us, told, .. } = self;
-        let Some(passed_us) = typed_us else {
-            return;
-        };
-        *passed_us += elapsed_us;
-        if TELLING_US <= *passed_us {
-            *typed_us = None;
-            *told = match &errors[..] {
+        self.typed_us = self.typed_us.map(|passed_us| passed_us + elapsed_us);
+        if self.typed_us.take_if(|passed_us| TELLING_US <= *passed_us).is_some() {
+            self.told = match &self.errors[..] {
                 [] => String::new(),
                 [error] => error.to_string(),
-                [first, ..] => format!("{} errors, the first in {first}", errors.len()),
+                [first, ..] => format!("{} errors, the first in {first}", self.errors.len()),
             };
         }
     }
@@ -65,9 +60,7 @@ impl State {
         self.kept = edited.or(self.kept.take());
         is_edited
     }
-}
 
-impl State {
     /// The text in the panel.
     pub(in crate::features) fn text(&self, player: &Player) -> Rc<str> {
         self.edited.clone().unwrap_or_else(|| original_text(player))
@@ -100,8 +93,8 @@ impl State {
         }
     }
 
-    pub(super) fn show_part(&mut self, part: ScenarioTab, screen: &mut Screen) {
-        self.part = part;
+    fn show_text(&mut self, screen: &mut Screen) {
+        self.part = ScenarioTab::Text;
         screen.open_tab(Tab::Scenario);
     }
 
@@ -109,7 +102,7 @@ impl State {
     pub(super) fn write(&mut self, text: String, player: &Player, screen: &mut Screen) {
         self.keep();
         self.set_text(Some(text.into()), player);
-        self.show_part(ScenarioTab::Text, screen);
+        self.show_text(screen);
     }
 
     pub(super) fn run_text(&mut self, player: &mut Player, screen: &mut Screen) {
@@ -140,14 +133,13 @@ impl State {
 
     pub(super) fn go_to_error(&mut self, place: usize, player: &Player, screen: &mut Screen) {
         if let Some(error) = self.errors().get(place) {
-            let (line, column) = (error.line, error.column);
-            let at = units_before(&self.text(player), line, column);
-            self.put_caret(line, at, at, screen);
+            let at = units_before(&self.text(player), error.line, error.column);
+            self.put_caret(error.line, at, at, screen);
         }
     }
 
     fn put_caret(&mut self, line: u32, from: u32, until: u32, screen: &mut Screen) {
-        self.show_part(ScenarioTab::Text, screen);
+        self.show_text(screen);
         screen.focus(Focus::Text { line, from, until });
     }
 }

@@ -10,8 +10,7 @@ use crate::ui::typed_in;
 
 /// The list.
 pub(crate) fn library(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let oninput =
-        on.reform(|event: InputEvent| Command::Scenarios(scenarios::Command::Search(typed_in(event))));
+    let oninput = on.reform(|event: InputEvent| scenarios::Command::Search(typed_in(event)).into());
     let (words, progress) = (&room.own.search, &room.progress);
     let found: Vec<&'static Lesson> = LESSONS.iter().filter(|lesson| lesson.fits(words)).collect();
     let count = text::count(found.len() as u64, "scenario", "scenarios");
@@ -61,7 +60,7 @@ fn practice(on: &Callback<Command>) -> Html {
             <p>{ "Each question is about a new cluster, and they get harder." }</p>
             <ul>
                 for practice in Practice::ALL {
-                    <li>{ worded(Command::Lesson(lesson::Command::Practice(practice)), practice.title(), on) }</li>
+                    <li>{ worded(lesson::Command::Practice(practice), practice.title(), on) }</li>
                 }
             </ul>
         </section>
@@ -88,7 +87,7 @@ fn user_study(hall: &Hall, on: &Callback<Command>) -> Html {
             </ul>
             if is_done {
                 <p role="status">
-                    { format!("Your answers were right in {} of {all}. ", right) }
+                    { format!("Your answers were right in {right} of {all}. ") }
                     { format!("{} of the 45 students got a smaller share of the points. ", study::surpassed(right, all)) }
                     { "They had an hour and wrote their answers in their own words, so this is only a rough comparison." }
                 </p>
@@ -101,11 +100,11 @@ fn user_study(hall: &Hall, on: &Callback<Command>) -> Html {
 fn keeping(on: &Callback<Command>) -> Html {
     html! {
         <div class="progress">
-            { button(Command::Lesson(lesson::Command::AskAgain), None, on) }
+            { button(lesson::Command::AskAgain, None, on) }
             <p>{ "Your progress stays in this browser." }</p>
-            { button(Command::Scenarios(scenarios::Command::SaveProgress), None, on) }
-            { button(Command::Share(share::Command::PickFile), None, on) }
-            { button(Command::Scenarios(scenarios::Command::ForgetProgress), None, on) }
+            { button(scenarios::Command::SaveProgress, None, on) }
+            { button(share::Command::PickFile, None, on) }
+            { button(scenarios::Command::ForgetProgress, None, on) }
         </div>
     }
 }

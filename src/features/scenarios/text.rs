@@ -3,13 +3,12 @@
 use super::State;
 use crate::features::prelude::*;
 use crate::features::scenarios;
-use crate::features::shared::editor::{Editor, TextError};
+use crate::features::shared::editor::{Editor, TextError, text_errors};
 
 /// The errors in the text, or the failures of the scenario that runs.
 fn errors(room: &Room<State>) -> Vec<TextError> {
     if room.own.edited.is_some() {
-        let errors = room.own.errors().iter();
-        return errors.map(|error| (error.line, error.column, error.message())).collect();
+        return text_errors(&room.own.errors);
     }
     let director = room.run.director();
     let failures = director.failure().into_iter().chain(director.warnings());
@@ -33,8 +32,7 @@ pub(super) fn text(room: &Room<State>, on: &Callback<Command>) -> Html {
                 { room.buttons([Run, Copy, Revert], on) }
                 <span>{ state }</span>
             </div>
-            <Editor text={room.own.text(room)} {under_way} errors={errors.clone()}
-                {on} />
+            <Editor text={room.own.text(room)} {under_way} errors={errors.clone()} {on} />
             // They are not updated with every key.
             <p class="unseen" role="status">{ &room.own.told }</p>
             if !errors.is_empty() {

@@ -1,5 +1,6 @@
 //! A text in the scenario language, with its errors and its current line.
 
+use scenario::ScenarioError;
 use web_sys::HtmlTextAreaElement;
 
 use crate::features::prelude::*;
@@ -9,6 +10,11 @@ use crate::platform::focus;
 /// An error: its line, the column where it starts, from 1, and the message.
 pub(crate) type TextError = (u32, u32, String);
 
+/// The errors that the parser has found.
+pub(crate) fn text_errors(errors: &[ScenarioError]) -> Vec<TextError> {
+    errors.iter().map(|error| (error.line, error.column, error.message())).collect()
+}
+
 /// What the visitor writes.
 #[derive(Clone, Copy, PartialEq, Default)]
 pub(crate) enum Written {
@@ -16,22 +22,6 @@ pub(crate) enum Written {
     Scenario,
     /// A test for broken servers.
     Test,
-}
-
-impl Written {
-    fn label(self) -> &'static str {
-        match self {
-            Written::Scenario => "Scenario text",
-            Written::Test => "Your test",
-        }
-    }
-
-    fn typed(self, text: String) -> Command {
-        match self {
-            Written::Scenario => scenarios::Command::Type(text).into(),
-            Written::Test => catch::Command::Type(text).into(),
-        }
-    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -60,10 +50,13 @@ pub(crate) fn Editor(EditorProps { of, text, under_way, errors, on }: &EditorPro
             }
         }
     });
-    let of = *of;
+    let (label, typed): (_, fn(String) -> Command) = match of {
+        Written::Scenario => ("Scenario text", |text| scenarios::Command::Type(text).into()),
+        Written::Test => ("Your test", |text| catch::Command::Type(text).into()),
+    };
     let oninput = on.reform(move |event: InputEvent| {
         let text: HtmlTextAreaElement = event.target_unchecked_into();
-        of.typed(text.value())
+        typed(text.value())
     });
     let onscroll = |event: Event| {
         let text: HtmlTextAreaElement = event.target_unchecked_into();
@@ -79,7 +72,7 @@ pub(crate) fn Editor(EditorProps { of, text, under_way, errors, on }: &EditorPro
                     { draw(line, errors.iter().find(|(wrong, ..)| *wrong == number), *under_way == Some(number)) }
                 }
             </div>
-            <textarea ref={node} aria-label={of.label()} spellcheck="false" autocomplete="off"
+            <textarea ref={node} aria-label={label} spellcheck="false" autocomplete="off"
                 autocapitalize="off" value={text.to_string()} aria-invalid={is_wrong.to_string()}
                 aria-describedby={is_wrong.then_some("text-errors")} {oninput} {onscroll} />
         </div>
