@@ -42,7 +42,7 @@ fn work_for(request: &str, ms: f64) -> String {
 
 /// The helper. When it is dropped, it stops at once.
 pub(crate) struct Helper {
-    job: Rc<Job>,
+    job: Rc<HelperJob>,
     worker: Option<Worker>,
     _heard: Closure<dyn Fn(MessageEvent)>,
     _failed: Closure<dyn Fn()>,
@@ -50,7 +50,7 @@ pub(crate) struct Helper {
 
 /// What the helper is working on.
 #[derive(Default)]
-struct Job {
+struct HelperJob {
     on: Callback<Command>,
     number: Cell<u64>,
     request: Cell<Rc<str>>,
@@ -61,7 +61,7 @@ struct Job {
 
 impl Helper {
     pub(crate) fn new(on: &Callback<Command>) -> Helper {
-        let job = Rc::new(Job { on: on.clone(), ..Job::default() });
+        let job = Rc::new(HelperJob { on: on.clone(), ..HelperJob::default() });
         let create = CREATE_WORKER.take();
         CREATE_WORKER.set(create.clone());
         let created = create.and_then(|create| create.call0(&JsValue::NULL).ok());
@@ -104,7 +104,7 @@ impl Drop for Helper {
     }
 }
 
-impl Job {
+impl HelperJob {
     fn answer(&self, answer: String) {
         if !has_panicked() {
             let (request, ms) = (self.number.get(), (Date::now() - self.since.get()) as u64);
@@ -113,7 +113,7 @@ impl Job {
     }
 
     /// Does the next piece when the page has time.
-    fn work_on_page(self: &Rc<Job>) {
+    fn work_on_page(self: &Rc<HelperJob>) {
         let job = Rc::downgrade(self);
         let turn = Closure::once_into_js(move || {
             // After the helper is dismissed, nobody waits for an answer.
