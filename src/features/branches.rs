@@ -3,6 +3,8 @@
 mod command;
 pub(crate) mod side_by_side;
 
+use crate::features::prelude::*;
+
 pub use command::Command;
 
 pub(super) const PANEL: PanelEntry = PanelEntry {
@@ -14,8 +16,6 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::new(Follows::Time, |hall, on| side_by_side::compared(hall, on).into())
         .unless(Player::waits_for_answer),
 };
-
-use crate::features::prelude::*;
 
 /// It remembers nothing.
 #[derive(Default)]

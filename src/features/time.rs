@@ -6,6 +6,8 @@ pub(crate) mod transport;
 
 use experiment::Landmark;
 
+use crate::features::prelude::*;
+
 pub use command::{Command, Step};
 
 /// How the visitor steps through time.
@@ -16,5 +18,3 @@ pub struct State {
 }
 
 impl Feature for State {}
-
-use crate::features::prelude::*;

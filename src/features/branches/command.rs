@@ -52,11 +52,9 @@ impl Does<State> for Command {
             }
             Command::CompareLast | Command::CompareNone => {
                 player.compare_with(None);
-                screen.enter_tab(if screen.tab == Tab::Compare {
-                    screen.panels.first_tab()
-                } else {
-                    screen.tab
-                });
+                if screen.tab == Tab::Compare {
+                    screen.enter_tab(screen.panels.first_tab());
+                }
             }
         }
     }

@@ -6,7 +6,7 @@ mod rows;
 mod scale;
 
 use wasm_bindgen::JsValue;
-use web_sys::{Element, PointerEvent};
+use web_sys::Element;
 
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
@@ -16,6 +16,7 @@ use crate::ui::{memo, style, use_width};
 
 use label::Label;
 use rows::{Band, TapeRow};
+use scale::Scale;
 
 pub(crate) use rows::Tape;
 
@@ -65,12 +66,10 @@ pub(crate) fn here(player: &Player) -> Here {
 /// *12.480 of 16.000 s, term 3, S2 leads*.
 fn told(player: &Player) -> String {
     let world = player.world();
-    let times = format!("{} of {} s", text::seconds(world.now()), text::seconds(player.run.end().at));
+    let [now, end] = [world.now(), player.run.end().at].map(text::seconds);
     let term = world.hosts().iter().map(sim::Host::term).max().unwrap_or_default();
-    match world.leader() {
-        Some(leader) => format!("{times}, term {term}, {leader} leads"),
-        None => format!("{times}, term {term}, no leader"),
-    }
+    let leader = world.leader().map_or("no leader".to_owned(), |leader| format!("{leader} leads"));
+    format!("{now} of {end} s, term {term}, {leader}")
 }
 
 #[derive(PartialEq, Properties)]
@@ -89,20 +88,39 @@ const WIDTH: u64 = 1_000;
 pub(crate) fn TapePanel(TapeProps { tape, cursor, here, on }: &TapeProps) -> Html {
     let track = use_node_ref();
     let width = use_width(&track, WIDTH);
-    let class = classes!("tape", (1 < tape.rows.len()).then_some("branched"));
+    let hover = use_state_eq(|| None::<f64>);
+    let pointer = pointer(track.clone(), tape.scale, hover.setter(), on.clone());
+    let (shown, is_branched) = (&tape.rows[0], 1 < tape.rows.len());
+    let CursorView { now, end, window } = *cursor;
+    // At the end it would be hidden.
+    let ahead = if now < end { now } else { 100.0 };
     html! {
-        <div {class} role="group" aria-label="Timeline">
-            if let Some(row) = tape.rows.first() {
-                <div class="row shown" data-branch={row.branch.0.to_string()}>
-                    if 1 < tape.rows.len() {
-                        <Label branch={row.branch} name={row.name.clone()} is_shown={true} {on} />
+        <div class={classes!("tape", is_branched.then_some("branched"))} role="group" aria-label="Timeline">
+            <div class="row shown" data-branch={shown.branch.0.to_string()}>
+                if is_branched {
+                    <Label branch={shown.branch} name={shown.name.clone()} is_shown={true} {on} />
+                }
+                <div class="track" data-tape="" role="slider" tabindex="0" aria-label="Time" ref={track}
+                    aria-valuemin={millis(tape.scale.from)} aria-valuemax={&here.end_millis}
+                    aria-valuenow={&here.now_millis} aria-valuetext={&here.told} aria-describedby="tape-summary"
+                    onpointerdown={&pointer} onpointermove={&pointer} onpointerleave={&pointer}>
+                    <div class="frames">
+                        { memo(marks, (tape.clone(), width)) }
+                        <i class="ahead" ~style={moved(ahead)} />
+                        <i class="blank" ~style={moved(end)} />
+                    </div>
+                    <i class="cursor" ~style={moved(now)} />
+                    if let Some([from, width]) = window {
+                        <i class="bracket" ~style={moved(from)}><i ~style={style(format!("width: {}%", thousandths(width)))} /></i>
                     }
-                    <Track {tape} {width} cursor={*cursor} here={here.clone()} node={track} {on} />
-                    if 1 < tape.rows.len() {
-                        <p class="lane-acts">{ "shown" }</p>
+                    if let Some(part) = *hover {
+                        { pointed_at(tape, part, width) }
                     }
                 </div>
-            }
+                if is_branched {
+                    <p class="lane-acts">{ "shown" }</p>
+                }
+            </div>
             { memo(lanes, (tape.clone(), width, on.clone())) }
             <p class="unseen" id="tape-summary">{ &tape.summary }</p>
             <ul class="unseen" aria-label="Your actions and violations">
@@ -114,71 +132,30 @@ pub(crate) fn TapePanel(TapeProps { tape, cursor, here, on }: &TapeProps) -> Htm
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct TrackProps {
-    tape: Rc<Tape>,
-    width: u64,
-    cursor: CursorView,
-    here: Here,
-    node: NodeRef,
-    on: Callback<Command>,
-}
+/// Sets the part of the timeline at which the pointer is.
+type SetHover = UseStateSetter<Option<f64>>;
 
-/// The current branch, which can be dragged.
-#[component]
-fn Track(TrackProps { tape, width, cursor, here, node, on }: &TrackProps) -> Html {
-    let hover = use_state_eq(|| None::<f64>);
-    let scale = tape.scale;
-    let drag = {
-        let (on, node) = (on.clone(), node.clone());
-        move |event: &PointerEvent| {
-            if let Some(part) = part(&node, event.client_x()) {
-                on.emit(Command::Time(time::Command::Scrub(scale.time(part))));
-            }
-        }
-    };
-    let onpointerdown = {
-        let (node, hover, drag) = (node.clone(), hover.setter(), drag.clone());
-        move |event: PointerEvent| {
-            if event.button() == 0 {
+/// The pointer drags the current branch, or asks about a time on it.
+fn pointer(track: NodeRef, scale: Scale, hover: SetHover, on: Callback<Command>) -> Callback<PointerEvent> {
+    Callback::from(move |event: PointerEvent| {
+        let Some(track) = track.cast::<Element>() else { return };
+        let part = part(&track, event.client_x());
+        let scrub = |part| on.emit(time::Command::Scrub(scale.time(part)).into());
+        match &*event.type_() {
+            "pointerdown" if event.button() == 0 => {
                 // This only fails if the pointer is gone, and then there is nothing to capture.
-                let _ = node.cast::<Element>().map(|track| track.set_pointer_capture(event.pointer_id()));
+                let _ = track.set_pointer_capture(event.pointer_id());
                 hover.set(None);
-                drag(&event);
+                part.into_iter().for_each(scrub);
             }
+            "pointermove" if track.has_pointer_capture(event.pointer_id()) => {
+                part.into_iter().for_each(scrub)
+            }
+            "pointermove" => hover.set(part),
+            "pointerleave" => hover.set(None),
+            _ => {}
         }
-    };
-    let onpointermove = {
-        let (node, hover) = (node.clone(), hover.setter());
-        move |event: PointerEvent| match node.cast::<Element>() {
-            Some(track) if track.has_pointer_capture(event.pointer_id()) => drag(&event),
-            _ => hover.set(part(&node, event.client_x())),
-        }
-    };
-    let unhover = hover.setter();
-    let onpointerleave = move |_: PointerEvent| unhover.set(None);
-    let CursorView { now, end, window } = *cursor;
-    // At the end it would be hidden.
-    let ahead = if now < end { now } else { 100.0 };
-    html! {
-        <div class="track" data-tape="" role="slider" tabindex="0" aria-label="Time" ref={node}
-            aria-valuemin={millis(scale.from)} aria-valuemax={&here.end_millis}
-            aria-valuenow={&here.now_millis} aria-valuetext={&here.told} aria-describedby="tape-summary"
-            {onpointerdown} {onpointermove} {onpointerleave}>
-            <div class="frames">
-                { memo(marks, (tape.clone(), *width)) }
-                <i class="ahead" ~style={moved(ahead)} />
-                <i class="blank" ~style={moved(end)} />
-            </div>
-            <i class="cursor" ~style={moved(now)} />
-            if let Some([from, width]) = window {
-                <i class="bracket" ~style={moved(from)}><i ~style={style(format!("width: {}%", thousandths(width)))} /></i>
-            }
-            if let Some(part) = *hover {
-                { pointed_at(tape, part, *width) }
-            }
-        </div>
-    }
+    })
 }
 
 /// The tooltip for a time.
@@ -197,10 +174,8 @@ fn pointed_at(tape: &Tape, part: f64, width: u64) -> Html {
 
 /// The bands and marks of the current branch.
 fn marks((tape, width): &(Rc<Tape>, u64)) -> Html {
-    let Some((shown, others)) = tape.rows.split_first() else {
-        return Html::default();
-    };
-    let parting = others.iter().enumerate().filter(|(place, row)| row.rise == place + 1);
+    let shown = &tape.rows[0];
+    let parting = tape.rows.iter().enumerate().skip(1).filter(|(place, row)| row.rise == *place);
     html! {
         <>
             // The part after the end is hidden by an overlay.
@@ -244,8 +219,8 @@ fn lanes((tape, width, on): &(Rc<Tape>, u64, Callback<Command>)) -> Html {
                 <Label branch={row.branch} name={row.name.clone()} is_shown={false} {on} />
                 { lane(tape, row, *width, on) }
                 <p class="lane-acts">
-                    { button(Command::Branches(branches::Command::Compare(row.branch)), None, on) }
-                    { button(Command::Branches(branches::Command::Delete(row.branch)), None, on) }
+                    { button(branches::Command::Compare(row.branch), None, on) }
+                    { button(branches::Command::Delete(row.branch), None, on) }
                 </p>
             </div>
         }
@@ -266,11 +241,9 @@ fn lane(tape: &Tape, row: &TapeRow, width: u64, on: &Callback<Command>) -> Html 
     let clip = format!("clip-path: inset(0 {}% 0 {}%)", thousandths(100.0 - end), thousandths(from));
     let joint = format!("left: {}%; height: calc({} * var(--lane) - 5px)", thousandths(from), row.rise);
     let onclick = on.reform(move |event: MouseEvent| {
-        let time = event.target_dyn_into::<Element>().and_then(|element| {
-            let track = element.closest(".track").ok().flatten()?;
-            part_of(&track, event.client_x())
-        });
-        Command::Branches(branches::Command::GoTo(branch, time.map(|part| scale.time(part))))
+        let track = event.target_dyn_into::<Element>().and_then(|element| element.closest(".track").ok()?);
+        let part = track.and_then(|track| part(&track, event.client_x()));
+        branches::Command::GoTo(branch, part.map(|part| scale.time(part))).into()
     });
     html! {
         <div class="track" {onclick}>
@@ -305,11 +278,7 @@ fn draw_band(tape: &Tape, band: &Band, end: Time, width: u64) -> Html {
 }
 
 /// The position of the pointer as a fraction of the width.
-fn part(node: &NodeRef, x: i32) -> Option<f64> {
-    part_of(&node.cast::<Element>()?, x)
-}
-
-fn part_of(track: &Element, x: i32) -> Option<f64> {
+fn part(track: &Element, x: i32) -> Option<f64> {
     let track = track.get_bounding_client_rect();
     (0.0 < track.width()).then(|| ((f64::from(x) - track.left()) / track.width()).clamp(0.0, 1.0))
 }

@@ -72,9 +72,7 @@ fn steps(room: &Room<State>, on: &Callback<Command>) -> Html {
 fn speeds(chosen: Speed, on: &Callback<Command>) -> Html {
     let names: Vec<String> = Speed::ALL.iter().map(|speed| format!("{speed}×")).collect();
     let place = Speed::ALL.iter().position(|speed| *speed == chosen);
-    let choose = on.reform(|place: usize| {
-        Command::Time(time::Command::SetSpeed(Speed::ALL.get(place).copied().unwrap_or_default()))
-    });
+    let choose = on.reform(|place: usize| time::Command::SetSpeed(Speed::ALL[place]).into());
     html! {
         <Select id="speed" label="Speed" help="Playback speed: virtual time relative to wall-clock time" {names} chosen={place.unwrap_or(0)}
             on={choose} />

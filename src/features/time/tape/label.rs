@@ -2,12 +2,11 @@
 
 use sim::BranchId;
 use web_sys::HtmlInputElement;
-use yew::prelude::*;
 
 use crate::control::icon;
+use crate::features::branches;
+use crate::features::prelude::*;
 use crate::features::shared::draw;
-use crate::features::{Command, branches};
-use crate::text;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct LabelProps {
@@ -24,14 +23,12 @@ pub(super) fn Label(props: &LabelProps) -> Html {
     let LabelProps { branch, name, is_shown, on } = props;
     let is_edited = use_state_eq(|| false);
     let field = use_node_ref();
-    use_effect_with(*is_edited, {
-        let field = field.clone();
-        move |_| {
-            if let Some(field) = field.cast::<HtmlInputElement>() {
-                // This only fails for elements that cannot have the focus.
-                let _ = field.focus();
-                field.select();
-            }
+    let input = field.clone();
+    use_effect_with(*is_edited, move |_| {
+        if let Some(input) = input.cast::<HtmlInputElement>() {
+            // This only fails for elements that cannot have the focus.
+            let _ = input.focus();
+            input.select();
         }
     });
     if *is_edited {
@@ -40,12 +37,11 @@ pub(super) fn Label(props: &LabelProps) -> Html {
     let go_to = Command::Branches(branches::Command::GoTo(*branch, None));
     let dot = if *is_shown { "◉" } else { "○" };
     let full_name = text::full_name(*branch, name);
-    let is_edited = is_edited.setter();
     html! {
         <p class="label">
             <button type="button" class="plain" data-control={go_to.id()} title={full_name.clone()}
                 aria-label={format!("Switch to branch {full_name}")} aria-pressed={is_shown.to_string()}
-                onclick={draw::click(&go_to, on)}>
+                onclick={click(&go_to, on)}>
                 { dot }<b>{ text::letter(*branch) }</b><span>{ name }</span>
             </button>
             <button type="button" class="plain" data-control="rename-branch" title="Rename this branch"
@@ -57,26 +53,15 @@ pub(super) fn Label(props: &LabelProps) -> Html {
 }
 
 /// The input. Enter accepts the name, and Escape discards it.
-fn edit(
-    LabelProps { branch, name, on, .. }: &LabelProps,
-    field: NodeRef,
-    is_edited: UseStateSetter<bool>,
-) -> Html {
-    let take = {
-        let (branch, field, is_edited, on) = (*branch, field.clone(), is_edited.clone(), on.clone());
-        move || {
-            let name = field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
-            is_edited.set(false);
-            on.emit(Command::Branches(branches::Command::Rename(branch, name)));
-        }
-    };
-    let onsubmit = {
-        let take = take.clone();
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            take();
-        }
-    };
+fn edit(props: &LabelProps, field: NodeRef, is_edited: UseStateSetter<bool>) -> Html {
+    let LabelProps { branch, name, on, .. } = props;
+    let (branch, input, is_open) = (*branch, field.clone(), is_edited.clone());
+    let accept = on.reform(move |event: Event| {
+        event.prevent_default();
+        let name = input.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+        is_open.set(false);
+        branches::Command::Rename(branch, name).into()
+    });
     let (before, written) = (name.clone(), field.clone());
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
@@ -89,9 +74,9 @@ fn edit(
         }
     };
     html! {
-        <form class="label" {onsubmit}>
+        <form class="label" onsubmit={accept.reform(Event::from)}>
             <input ref={field} aria-label="Branch name" value={name.clone()}
-                maxlength={sim::Branch::LONGEST_NAME.to_string()} {onkeydown} onblur={move |_| take()} />
+                maxlength={sim::Branch::LONGEST_NAME.to_string()} {onkeydown} onblur={accept.reform(Event::from)} />
         </form>
     }
 }

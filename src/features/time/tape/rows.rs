@@ -2,7 +2,7 @@
 
 use experiment::{MarkKind, Timeline, TimelineMark};
 use raft::Term;
-use sim::{Branch, BranchId, TimedAction};
+use sim::{Branch, BranchId, TimedAction, sorted_places};
 use trials::Chance;
 
 use crate::features::prelude::*;
@@ -107,24 +107,18 @@ impl Tape {
         let (shown, branches) = (run.branch().id(), run.history().branches());
         let until = branches.iter().map(|branch| branch.end().at).max().unwrap_or(from);
         let others = branches.iter().filter(|branch| branch.id() != shown);
-        let order: Vec<&Branch> =
-            branches.iter().filter(|branch| branch.id() == shown).chain(others).collect();
-        let path = path(branches, shown);
+        let order: Vec<&Branch> = std::iter::once(run.branch()).chain(others).collect();
         let scale = Scale::new(from, until);
-        let rows: Vec<TapeRow> =
-            (0..order.len()).map(|place| row(player, &order, place, &path, scale)).collect();
+        let rows: Vec<TapeRow> = (0..order.len()).map(|place| row(player, &order, place, scale)).collect();
         let chances = chances.iter().map(|chance| (chance.moment.at, chance.permille)).collect();
-        let named = rows.first().map_or_else(Vec::new, TapeRow::named);
+        let named = rows[0].named();
         Tape { scale, chances, rows, summary: summary(run.timeline()), named }
     }
 
     /// A description of a time on the current branch, including marks within this distance.
     pub(crate) fn tell(&self, at: Time, near: Duration) -> String {
-        let mut parts = vec![text::seconds(at) + " s"];
-        let Some(row) = self.rows.first() else {
-            return parts.remove(0);
-        };
-        parts.push(row.leader(at));
+        let row = &self.rows[0];
+        let mut parts = vec![text::seconds(at) + " s", row.leader(at)];
         let mut there: Vec<TapeMark> = Vec::new();
         for mark in row.marks.iter().filter(|mark| mark.at - near <= at && at <= mark.until + near) {
             TapeMark::join(&mut there, mark, |_| true);
@@ -135,6 +129,27 @@ impl Tape {
 }
 
 impl TapeRow {
+    fn take_in(&mut self, mark: &TimelineMark, actions: &[&[TimedAction]]) {
+        let (at, count) = (mark.from.at.max(self.from), mark.count);
+        let (sort, what) = match mark.kind {
+            MarkKind::Leader(leader, term) => {
+                return self.bands.push(Band { from: at, until: mark.until, leader, term, count });
+            }
+            // The bands show it.
+            MarkKind::Term(_) => return,
+            MarkKind::Commit(index) => (Sort::Commit, format!("entry {index} committed")),
+            MarkKind::Request => (Sort::Request, String::new()),
+            MarkKind::Action => (Sort::Action, name(actions, mark.from.events)),
+            MarkKind::Violation(property) => (Sort::Violation, format!("{} broken", property.name())),
+            MarkKind::Mistake(server, ..) => (Sort::Violation, format!("{server}'s wrong decision")),
+            MarkKind::Line(number) => (Sort::Line, format!("line {number}")),
+        };
+        let what = if count == 1 { what } else { String::new() };
+        // The last ones are drawn on top.
+        let place = self.marks.partition_point(|known| known.sort <= sort);
+        self.marks.insert(place, TapeMark { sort, at, until: mark.until.unwrap_or(at).max(at), count, what });
+    }
+
     /// The leader at a time.
     fn leader(&self, at: Time) -> String {
         let holds = |band: &&Band| band.from <= at && band.until.is_none_or(|until| at < until);
@@ -159,12 +174,9 @@ impl TapeRow {
 
     /// The visitor's actions and the violations, each with its time.
     fn named(&self) -> Vec<String> {
-        let mut marks: Vec<&TapeMark> = Vec::new();
-        for mark in self.marks.iter().filter(|mark| mark.sort.is_numbered()) {
-            let place = marks.partition_point(|known| known.at <= mark.at);
-            marks.insert(place, mark);
-        }
-        let last = marks.iter().skip(marks.len().saturating_sub(MOST_NAMED));
+        let marks: Vec<&TapeMark> = self.marks.iter().filter(|mark| mark.sort.is_numbered()).collect();
+        let order = sorted_places(marks.iter().map(|mark| mark.at.as_micros()));
+        let last = order.skip(marks.len().saturating_sub(MOST_NAMED)).map(|place| marks[place]);
         last.map(|mark| format!("{} s: {}", text::seconds(mark.at), mark.tell())).collect()
     }
 }
@@ -202,15 +214,9 @@ fn path(branches: &[Branch], branch: BranchId) -> Vec<(&Branch, Option<Time>)> {
     path
 }
 
-fn row(
-    player: &Player,
-    order: &[&Branch],
-    place: usize,
-    way: &[(&Branch, Option<Time>)],
-    scale: Scale,
-) -> TapeRow {
-    let branch = order[place];
-    let is_shown = place == 0;
+fn row(player: &Player, order: &[&Branch], place: usize, scale: Scale) -> TapeRow {
+    let (branch, is_shown) = (order[place], place == 0);
+    let [way, own_way] = [order[0], branch].map(|last| path(player.run.history().branches(), last.id()));
     let leaves = way.iter().find(|(along, _)| along.id() == branch.id()).and_then(|(_, left)| *left);
     let from = match leaves {
         _ if is_shown => player.beginning().at,
@@ -225,14 +231,9 @@ fn row(
         way.iter().any(|(along, left)| along.id() == *id && left.is_none_or(|left| from <= left))
     };
     let parts_from = parent.filter(|id| !is_on_way(id)).and_then(above).unwrap_or(0);
-    let timeline = player.run.timeline_of(branch.id()).ok();
-    let marks = timeline
-        .into_iter()
-        .flat_map(Timeline::marks)
-        .filter(|mark| from <= mark.until.unwrap_or(mark.from.at).max(mark.from.at) || mark.until.is_none());
+    let marks = player.run.timeline_of(branch.id()).into_iter().flat_map(Timeline::marks);
     // All actions up to the end of the branch, latest part first.
-    let own_way = path(player.run.history().branches(), branch.id()).into_iter();
-    let actions: Vec<&[TimedAction]> = own_way.map(|(along, _)| along.actions()).collect();
+    let actions: Vec<&[TimedAction]> = own_way.iter().map(|(along, _)| along.actions()).collect();
     let mut row = TapeRow {
         branch: branch.id(),
         name: branch.name().to_owned(),
@@ -242,34 +243,10 @@ fn row(
         bands: Vec::new(),
         marks: Vec::new(),
     };
-    for mark in marks {
+    for mark in marks.filter(|mark| mark.until.is_none_or(|until| from <= until.max(mark.from.at))) {
         row.take_in(mark, &actions);
     }
     row
-}
-
-impl TapeRow {
-    fn take_in(&mut self, mark: &TimelineMark, actions: &[&[TimedAction]]) {
-        let (at, count) = (mark.from.at.max(self.from), mark.count);
-        let (sort, what) = match mark.kind {
-            MarkKind::Leader(leader, term) => {
-                self.bands.push(Band { from: at, until: mark.until, leader, term, count });
-                return;
-            }
-            // The bands show it.
-            MarkKind::Term(_) => return,
-            MarkKind::Commit(index) => (Sort::Commit, format!("entry {index} committed")),
-            MarkKind::Request => (Sort::Request, String::new()),
-            MarkKind::Action => (Sort::Action, name(actions, mark.from.events)),
-            MarkKind::Violation(property) => (Sort::Violation, format!("{} broken", property.name())),
-            MarkKind::Mistake(server, ..) => (Sort::Violation, format!("{server}'s wrong decision")),
-            MarkKind::Line(number) => (Sort::Line, format!("line {number}")),
-        };
-        let what = if count == 1 { what } else { String::new() };
-        // The last ones are drawn on top.
-        let place = self.marks.partition_point(|known| known.sort <= sort);
-        self.marks.insert(place, TapeMark { sort, at, until: mark.until.unwrap_or(at).max(at), count, what });
-    }
 }
 
 /// A description of the action at this event.
