@@ -12,11 +12,8 @@ use table::Table;
 
 pub use command::Command;
 
-/// What is visible and selected.
-#[derive(Default)]
-pub struct State {
-    view: LogView,
-}
+/// It only remembers what is visible.
+pub type State = LogView;
 
 /// The visible part of the logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -44,10 +41,8 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     shows: "log and state machine of each server",
     control: crate::control::button("open-logs", "Logs", "Logs").help("Show the logs of all servers"),
     is_wide: false,
-    pane: Pane::new(Follows::Events, |hall, on| logs(&hall.enter(), on).into()),
+    pane: Pane::new(Follows::Events, |hall, on| {
+        let table = Rc::new(Table::new(&hall.enter(), hall.extent));
+        html! { <Logs {table} entry={entry::entry(hall, on)} {on} /> }.into()
+    }),
 };
-
-fn logs(room: &Room<State>, on: &Callback<crate::features::Command>) -> Html {
-    let (table, entry) = (Rc::new(Table::new(room, room.extent)), entry::entry(room, on));
-    html! { <Logs {table} selected={room.selected_server()} {entry} {on} /> }
-}

@@ -21,10 +21,10 @@ commands! {
 impl Does<State> for Command {
     fn run(self, own: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
-            Command::End => own.view.from = None,
+            Command::End => own.from = None,
             Command::CloseEntry => player.select_cell(None),
             Command::Choose(cell) => player.select_cell(Some(cell)),
-            Command::Scroll(view) => own.view = view,
+            Command::Scroll(view) => *own = view,
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The card of a selected entry: which servers have it, whether it is committed and why, and when it was
 //! added.
 
-use experiment::{Item, News};
+use experiment::News;
 use player::servers::all_of;
 use raft::{LogIndex, Reason, Term};
 use scenario::Question;
@@ -41,7 +41,7 @@ pub(crate) fn entry(player: &Player, on: &Callback<Command>) -> Html {
             { facts(&known) }
             if let Some(index) = index {
                 { because(player, host.id(), index) }
-                { term.and_then(|term| came(player, host.id(), index, term, on)) }
+                { term.and_then(|term| came(&player.run, host.id(), (index, term), on)) }
             }
         </div>
     }
@@ -90,37 +90,24 @@ fn because(player: &Player, server: ServerId, index: LogIndex) -> Html {
 }
 
 /// When the entry was added to this log or created by its leader, if the feed still has it.
-fn came(
-    player: &Player,
-    server: ServerId,
-    index: LogIndex,
-    term: Term,
-    on: &Callback<Command>,
-) -> Option<Html> {
-    let is_it = |item: &&Item| {
-        let News::Explained(_, decided, reason) = &item.news else { return false };
+fn came(run: &Experiment, server: ServerId, entry: (LogIndex, Term), on: &Callback<Command>) -> Option<Html> {
+    let (item, how, leader) = run.feed().latest(true).find_map(|item| {
+        let News::Explained(_, decided, reason) = &item.news else { return None };
+        let created = (item, "Created by", *decided);
         match *reason {
-            Reason::AppendedCommand { index: at, term: of, .. }
-            | Reason::AppendedNoop { index: at, term: of } => (at, of) == (index, term),
-            Reason::ChangedMembership { index: at, .. } => at == index,
-            Reason::AppendedEntries { first, last, .. } => {
-                *decided == server && first <= index && index <= last
+            Reason::AppendedCommand { index, term, .. } | Reason::AppendedNoop { index, term } => {
+                ((index, term) == entry).then_some(created)
             }
-            _ => false,
+            Reason::ChangedMembership { index, .. } => (index == entry.0).then_some(created),
+            Reason::AppendedEntries { leader, first, last, .. } if *decided == server => {
+                (first <= entry.0 && entry.0 <= last).then_some((item, "Received from", leader))
+            }
+            _ => None,
         }
-    };
-    let item = player.run.feed().latest(true).find(is_it)?;
-    let how = match &item.news {
-        News::Explained(_, _, Reason::AppendedEntries { leader, .. }) => {
-            format!("Received from the leader {leader}")
-        }
-        News::Explained(_, leader, _) => format!("Created by the leader {leader}"),
-        _ => return None,
-    };
-    let moment = item.moment();
-    let onclick = click(why::Command::Tell(moment, Some(item.number)), on);
+    })?;
+    let onclick = click(why::Command::Tell(item.moment(), Some(item.number)), on);
     Some(html! {
-        <p>{ format!("{how} at {} s. ", text::seconds(moment.at)) }
+        <p>{ format!("{how} the leader {leader} at {} s. ", text::seconds(item.moment().at)) }
             <button type="button" class="small" data-do="tell" {onclick}>{ "Go there" }</button>
         </p>
     })

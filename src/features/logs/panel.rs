@@ -9,7 +9,7 @@ use super::table::{Cell, Columns, Row, Table};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
 use crate::features::{logs, look};
-use crate::ui::{Kept, keyed, style, use_kept, use_width};
+use crate::ui::{keyed, style, use_kept, use_width};
 use crate::words;
 
 /// The distance between two columns, in pixels, as in the style sheet.
@@ -26,7 +26,6 @@ const NEAR: i32 = 24;
 #[derive(PartialEq, Properties)]
 pub(crate) struct LogsProps {
     pub(crate) table: Rc<Table>,
-    pub(crate) selected: Option<ServerId>,
     /// The card of the selected cell.
     pub(crate) entry: Html,
     pub(crate) on: Callback<Command>,
@@ -34,38 +33,31 @@ pub(crate) struct LogsProps {
 
 /// The logs. They stay at the end unless the visitor scrolls back.
 #[component]
-pub(crate) fn Logs(LogsProps { table, selected, entry, on }: &LogsProps) -> Html {
+pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
     let node = use_node_ref();
     // Where the end was when it was last scrolled into view.
     let end = use_kept(|| 0);
     let started = use_kept(|| table.columns.start);
     let width = use_width(&node, 0);
-    let (drawn, seen, look, placed) = (node.clone(), Rc::clone(table), on.clone(), end.clone());
+    let (scroller, seen, placed, look) = (node.clone(), Rc::clone(table), end.clone(), on.clone());
+    let scrolled = Callback::from(move |()| tell_view(&scroller, &seen, placed.get(), &look));
+    let (drawn, seen, report) = (node.clone(), Rc::clone(table), scrolled.clone());
     // Only if there are other columns or a different width: reading the position makes the browser lay out the page.
     use_effect_with((table.columns, table.view, width), move |_| {
-        if let Some(scroller) = drawn.cast::<Element>() {
-            let has_moved = started.replace(seen.columns.start) != seen.columns.start;
-            match seen.view.from {
-                None => {
-                    scroller.set_scroll_left(scroller.scroll_width());
-                    placed.set(scroller.scroll_left());
-                }
-                // When old columns are removed, the visible ones must not move.
-                Some(from) if has_moved => {
-                    let hidden = before(&seen) + from.saturating_sub(seen.columns.start) * PITCH;
-                    scroller.set_scroll_left(hidden as i32);
-                }
-                Some(_) => {}
+        let Some(scroller) = drawn.cast::<Element>() else { return };
+        let has_moved = started.replace(seen.columns.start) != seen.columns.start;
+        match seen.view.from {
+            None => {
+                scroller.set_scroll_left(scroller.scroll_width());
+                end.set(scroller.scroll_left());
             }
-            tell_view(&scroller, &seen, placed.get(), &look);
+            // When old columns are removed, the visible ones must not move.
+            Some(from) if has_moved => scroller.set_scroll_left(left_of(&seen, from) as i32),
+            Some(_) => {}
         }
+        report.emit(());
     });
-    let (seen, look, placed) = (Rc::clone(table), on.clone(), end.clone());
-    let onscroll = move |event: Event| {
-        if let Some(scroller) = event.target_dyn_into::<Element>() {
-            tell_view(&scroller, &seen, placed.get(), &look);
-        }
-    };
+    let onscroll = scrolled.reform(|_: Event| ());
     // A class for the style sheet: looking for `:focus-visible` with `:has()` would slow down every frame.
     let has_ring = use_state_eq(|| false);
     let ringed = has_ring.then_some("ringed");
@@ -80,12 +72,12 @@ pub(crate) fn Logs(LogsProps { table, selected, entry, on }: &LogsProps) -> Html
             <div class="heading">
                 <h2>{ "Logs" }</h2>
                 if table.view.from.is_some() {
-                    { button(Command::Logs(logs::Command::End), None, on) }
+                    { button(logs::Command::End, None, on) }
                 }
                 { legend() }
             </div>
             <div class={classes!("scroller", ringed)} ref={node.clone()} {onscroll} {onfocusin} {onkeyup} {onfocusout}>
-                { grid(table, *selected, node, end, on) }
+                { grid(table, node, scrolled, on) }
             </div>
             { entry.clone() }
         </div>
@@ -106,13 +98,7 @@ fn legend() -> Html {
 }
 
 /// The table. The focus is on the table as a whole, because cells come and go with the logs.
-fn grid(
-    table: &Rc<Table>,
-    selected: Option<ServerId>,
-    scroller: NodeRef,
-    end: Kept<i32>,
-    on: &Callback<Command>,
-) -> Html {
+fn grid(table: &Rc<Table>, scroller: NodeRef, scrolled: Callback<()>, on: &Callback<Command>) -> Html {
     let (walked, walk_on) = (Rc::clone(table), on.clone());
     let onkeydown = move |event: KeyboardEvent| {
         if event.alt_key() || event.ctrl_key() || event.meta_key() {
@@ -124,16 +110,12 @@ fn grid(
         event.prevent_default();
         if let Some(index) = cell.index {
             show(&scroller, &walked, index);
-            tell_view(&scroller, &walked, end.get(), &walk_on);
+            scrolled.emit(());
         }
-        walk_on.emit(Command::Logs(logs::Command::Choose(cell)));
+        walk_on.emit(logs::Command::Choose(cell).into());
     };
-    let choose = on.clone();
-    let onclick = move |event: MouseEvent| {
-        if let Some(action) = event.target_dyn_into().as_ref().and_then(clicked) {
-            choose.emit(action);
-        }
-    };
+    let choose = on.filter_reform(|event: MouseEvent| clicked(&event.target_dyn_into()?));
+    let onclick = move |event| _ = choose.emit(event);
     let Columns { first, until, last, .. } = table.columns;
     let is_in_sight = |cell: LogCell| cell.index.is_none_or(|LogIndex(at)| first <= at && at <= until);
     let chosen = table.chosen.filter(|cell| is_in_sight(*cell)).map(|_| CHOSEN);
@@ -143,11 +125,7 @@ fn grid(
             { indexes(&table.columns) }
             <tbody>
                 for row in table.rows.iter() {
-                    { keyed(u64::from(row.server.number()), log_row, LogRowProps {
-                        row: row.clone(),
-                        columns: table.columns,
-                        selected: selected == Some(row.server),
-                    }) }
+                    { keyed(u64::from(row.server.number()), log_row, (row.clone(), table.columns)) }
                 }
             </tbody>
         </table>
@@ -185,22 +163,15 @@ fn indexes(columns: &Columns) -> Html {
     }
 }
 
-#[derive(PartialEq)]
-struct LogRowProps {
-    row: Rc<Row>,
-    columns: Columns,
-    selected: bool,
-}
-
 /// The log of a server.
-fn log_row(LogRowProps { row, columns, selected }: &LogRowProps) -> Html {
+fn log_row((row, columns): &(Rc<Row>, Columns)) -> Html {
     let Columns { start, first, until, last } = *columns;
     let machine = row.machine.clone().unwrap_or("—".to_owned());
     let covered = row.base.min(until);
     let rest = first.max(covered + 1);
     let chosen = row.chosen.is_some_and(|cell| cell.index.is_none());
     html! {
-        <tr class={classes!(row.status.name(), selected.then_some("selected"))} data-log={row.server.number().to_string()}>
+        <tr class={classes!(row.status.name(), row.is_selected.then_some("selected"))} data-log={row.server.number().to_string()}>
             <th scope="row">{ row.server }{ " " }{ text::sign(row.status) }</th>
             if 1 < start {
                 <td class="cell snapshot base">{ (row.base + 1 == start).then(|| covers(row, 1)) }</td>
@@ -276,19 +247,22 @@ fn clicked(target: &Element) -> Option<Command> {
     Some(logs::Command::Choose(LogCell { server, index: index.parse().ok().map(LogIndex) }).into())
 }
 
-/// The width of everything before the first index.
-fn before(table: &Table) -> u64 {
-    if 1 < table.columns.start { BASE_WIDTH } else { 0 }
+/// The width of everything before an index.
+fn left_of(table: &Table, index: u64) -> u64 {
+    let base = if 1 < table.columns.start { BASE_WIDTH } else { 0 };
+    base + index.saturating_sub(table.columns.start) * PITCH
 }
 
 /// Reports the visible part if it has changed. The view stays at the end until the visitor scrolls back.
-fn tell_view(scroller: &Element, table: &Table, end: i32, on: &Callback<Command>) {
+fn tell_view(scroller: &NodeRef, table: &Table, end: i32, on: &Callback<Command>) {
+    let Some(scroller) = scroller.cast::<Element>() else { return };
     let (left, width) = (scroller.scroll_left(), scroller.client_width());
     let is_at_end = scroller.scroll_width() - width - left <= NEAR;
     let follows = table.view.from.is_none() && end - NEAR <= left;
-    let view = in_sight(left, width, is_at_end || follows, before(table), table.columns.start);
+    let start = table.columns.start;
+    let view = in_sight(left, width, is_at_end || follows, left_of(table, start), start);
     if view != table.view && 0 < width {
-        on.emit(Command::Logs(logs::Command::Scroll(view)));
+        on.emit(logs::Command::Scroll(view).into());
     }
 }
 
@@ -303,7 +277,7 @@ fn in_sight(left: i32, width: i32, is_at_end: bool, before: u64, start: u64) -> 
 
 /// Scrolls a column into view.
 fn show(scroller: &Element, table: &Table, LogIndex(index): LogIndex) {
-    let left = before(table) + (index - table.columns.start) * PITCH;
+    let left = left_of(table, index);
     let right = (left + PITCH + EDGES) as i32 - scroller.client_width();
     let now = scroller.scroll_left();
     scroller.set_scroll_left(now.min(left as i32).max(right));

@@ -2,7 +2,7 @@
 //! so a long log costs no more than a short one.
 
 use player::{Commits, LogCell};
-use raft::{Command, Entry, LogIndex, Progress};
+use raft::{Command, Entry, LogIndex};
 use sim::Status;
 
 use super::{LogView, State};
@@ -51,6 +51,8 @@ pub(crate) struct Row {
     pub(crate) machine: Option<String>,
     /// What the leader knows about this log, unless this is the leader.
     pub(crate) progress: Option<Marks>,
+    /// Whether its server is selected.
+    pub(crate) is_selected: bool,
     /// The selected cell, if it is in this row.
     pub(crate) chosen: Option<LogCell>,
 }
@@ -87,7 +89,7 @@ const BESIDE: u64 = 6;
 impl Table {
     /// The current logs.
     pub(crate) fn new(room: &Room<State>, extent: Extent) -> Table {
-        let (world, view) = (room.world(), room.own.view);
+        let (world, view) = (room.world(), *room.own);
         let hosts = || world.hosts().iter().map(Host::log);
         let start = hosts().map(|log| log.base_index().0).min().unwrap_or(0) + 1;
         let end = hosts().map(|log| log.last_index().0).max().unwrap_or(0);
@@ -97,23 +99,17 @@ impl Table {
         let beside = if extent == Extent::Whole { BESIDE } else { 0 };
         let first = from.saturating_sub(beside).max(start);
         let until = (from + view.room + beside).min(last);
-        let progress = progress(world);
         let hides_commits = room.hides_commits();
-        let row = |host: &Host| {
-            let log = host.log();
-            Row {
-                server: host.id(),
-                status: host.status(),
-                base: log.base_index().0,
-                base_term: log.term_at(log.base_index()).map_or(0, |term| term.0),
-                cells: cells(room, host, first..=until),
-                machine: host.server().filter(|_| !hides_commits).map(|_| text::machine(host)),
-                progress: progress
-                    .iter()
-                    .find(|(follower, _)| *follower == host.id())
-                    .map(|(_, marks)| *marks),
-                chosen: room.cell.filter(|cell| cell.server == host.id()),
-            }
+        let row = |host: &Host| Row {
+            server: host.id(),
+            status: host.status(),
+            base: host.log().base_index().0,
+            base_term: host.log().term_at(host.log().base_index()).map_or(0, |term| term.0),
+            cells: cells(room, host, first..=until),
+            machine: host.server().filter(|_| !hides_commits).map(|_| text::machine(host)),
+            progress: progress(world, host.id()),
+            is_selected: room.selected_server() == Some(host.id()),
+            chosen: room.cell.filter(|cell| cell.server == host.id()),
         };
         let rows = world.hosts().iter().map(row).map(Rc::new).collect();
         Table { columns: Columns { start, first, until, last }, view, chosen: room.cell, rows }
@@ -186,11 +182,10 @@ fn sign(command: &Command) -> String {
     }
 }
 
-fn progress(world: &World) -> Vec<(ServerId, Marks)> {
-    let leading = world.leader().and_then(|leader| world.host(leader)?.leading());
-    let followers = leading.into_iter().flat_map(|(_, leader)| leader.followers());
-    let marks = |progress: &Progress| Marks { next: progress.next_index.0, matched: progress.match_index.0 };
-    followers.map(|(server, progress)| (server, marks(progress))).collect()
+fn progress(world: &World, server: ServerId) -> Option<Marks> {
+    let (_, leader) = world.host(world.leader()?)?.leading()?;
+    let (_, progress) = leader.followers().find(|(follower, _)| *follower == server)?;
+    Some(Marks { next: progress.next_index.0, matched: progress.match_index.0 })
 }
 
 #[cfg(test)]
