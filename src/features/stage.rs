@@ -18,7 +18,7 @@ mod server;
 mod shape;
 mod tools;
 mod traces;
-pub mod traffic;
+mod traffic;
 
 use player::Dropped;
 use sim::BranchId;

@@ -1,6 +1,6 @@
 //! Points and arrows in SVG pictures.
 
-use std::fmt::Write;
+use std::fmt::{self, Write};
 
 use yew::AttrValue;
 
@@ -11,6 +11,8 @@ pub(crate) struct Vector {
     pub(crate) y: f64,
 }
 
+pub(crate) const ORIGIN: Vector = Vector { x: 0.0, y: 0.0 };
+
 impl Vector {
     pub(crate) fn plus(self, other: Vector, times: f64) -> Vector {
         Vector { x: self.x + times * other.x, y: self.y + times * other.y }
@@ -18,6 +20,11 @@ impl Vector {
 
     pub(crate) fn minus(self, other: Vector) -> Vector {
         self.plus(other, -1.0)
+    }
+
+    /// The point after this part of the way to another one.
+    pub(crate) fn towards(self, other: Vector, part: f64) -> Vector {
+        self.plus(other.minus(self), part)
     }
 
     pub(crate) fn dot(self, other: Vector) -> f64 {
@@ -48,6 +55,13 @@ impl Vector {
     }
 }
 
+/// Both coordinates, as in a path.
+impl fmt::Display for Vector {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", px(self.x), px(self.y))
+    }
+}
+
 /// A number with one decimal, for SVG.
 pub(crate) fn px(value: f64) -> AttrValue {
     let mut text = String::new();
@@ -55,7 +69,7 @@ pub(crate) fn px(value: f64) -> AttrValue {
     text.into()
 }
 
-pub(crate) fn write_px(text: &mut String, value: f64) {
+fn write_px(text: &mut String, value: f64) {
     let tenths = (value * 10.0).round() as i64;
     let sign = if tenths < 0 { "-" } else { "" };
     let tenths = tenths.unsigned_abs();

@@ -68,13 +68,12 @@ pub(super) fn tools((bar, on): &(Bar, Callback<Command>)) -> Html {
 
 fn link_bar(ways: [(ServerId, ServerId, bool); 2], on: &Callback<Command>) -> Html {
     let [(low, high, _), _] = ways;
-    let way = |control: stage::Command, (from, to, cut): (ServerId, ServerId, bool)| {
-        let control = Command::from(control);
+    let way = |command: stage::Command, (from, to, cut): (ServerId, ServerId, bool)| {
         let sentence = if cut { "is cut. Heal it" } else { "is intact. Cut it" };
         html! {
-            <button type="button" data-control={control.id()} aria-pressed={cut.to_string()}
-                title={control.control().name} aria-label={format!("{from} to {to} {sentence}")}
-                onclick={click(control, on)}>
+            <button type="button" data-control={command.control().id} aria-pressed={cut.to_string()}
+                title={command.control().name} aria-label={format!("{from} to {to} {sentence}")}
+                onclick={click(command, on)}>
                 { format!("{from} → {to}") }{ if cut { " ✕" } else { " ✓" } }
             </button>
         }
@@ -83,7 +82,7 @@ fn link_bar(ways: [(ServerId, ServerId, bool); 2], on: &Callback<Command>) -> Ht
         <div class="tool-row link-bar" role="group" aria-label={format!("Link {low}–{high}")}>
             { way(stage::Command::TurnForth, ways[0]) }
             { way(stage::Command::TurnBack, ways[1]) }
-            { button(Command::Look(look::Command::Close), None, on) }
+            { button(look::Command::Close, None, on) }
         </div>
     }
 }

@@ -1,10 +1,10 @@
 //! The cluster on another branch, beside the current one.
 
-use player::{Commits, Lit};
+use player::Lit;
 use sim::BranchId;
 
 use super::gaze::Gaze;
-use super::picture::{PictureProps, PictureView, picture, view};
+use super::picture::{PictureView, ground, picture, view};
 use crate::features::look;
 use crate::features::prelude::*;
 use crate::ui::memo;
@@ -18,23 +18,19 @@ pub(crate) fn beside(hall: &Hall, on: &Callback<Command>) -> Html {
     let Some(compare) = hall.comparison() else {
         return Html::default();
     };
-    let (lit, name) = (Lit::default(), name(hall, compare.branches[1]));
+    let (lit, now) = (Lit::NOTHING, compare.second.world().now());
     let gaze = Gaze {
-        selection: hall.selection.filter(|selected| matches!(selected, Selected::Server(_))),
+        run: &compare.second,
+        selection: hall.selected_server().map(Selected::Server),
         lit: &lit,
-        feed: compare.second.feed(),
-        commits: Commits::of(&compare.second),
-        pace: hall.screen.pace,
+        // The other branch may have ended earlier.
+        pace: hall.screen.pace.filter(|_| now == hall.world().now()),
         reduced_motion: hall.screen.reduced_motion,
         ..Gaze::at(hall)
     };
-    let now = compare.second.world().now();
-    let end = if now < hall.world().now() {
-        format!(" at its end ({} s)", text::seconds(now))
-    } else {
-        String::new()
-    };
-    html! { <Beside view={view(compare.second.world(), gaze)} name={name + &end} {on} /> }
+    let end = (now < hall.world().now()).then(|| format!(" at its end ({} s)", text::seconds(now)));
+    let name = name(hall, compare.branches[1]) + &end.unwrap_or_default();
+    html! { <Beside view={view(ground(gaze), gaze)} {name} {on} /> }
 }
 
 /// The name of the current branch, during a comparison.
@@ -60,7 +56,7 @@ fn Beside(BesideProps { view, name, on }: &BesideProps) -> Html {
     html! {
         <div class="beside" role="group" aria-label={format!("Cluster on branch {name}")}>
             <p class="branch-name">{ name }</p>
-            { memo(picture, PictureProps { view: view.clone(), bar: None, on }) }
+            { memo(picture, (view.clone(), None, on)) }
         </div>
     }
 }

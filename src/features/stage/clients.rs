@@ -12,13 +12,10 @@ pub(super) fn draw_clients(operations: &Operations, ring: Ring) -> Html {
     let mut latest: Vec<(&Asked, ServerId)> = Vec::new();
     let by_hand = operations.iter().filter(|asked| asked.client != World::LOAD);
     let all = by_hand.filter_map(|asked| Some((&**asked, asked.attempts.last()?.server)));
-    let next = |latest: &[(&Asked, ServerId)]| {
-        let is_new = |one: &(&Asked, ServerId)| {
-            latest.iter().all(|(known, at)| *at != one.1 && known.client != one.0.client)
-        };
-        all.clone().filter(is_new).max_by_key(|(asked, _)| asked.number)
+    let is_new = |latest: &[(&Asked, ServerId)], &(asked, server): &(&Asked, ServerId)| {
+        latest.iter().all(|(known, at)| *at != server && known.client != asked.client)
     };
-    while let Some(one) = next(&latest) {
+    while let Some(one) = all.clone().filter(|one| is_new(&latest, one)).max_by_key(|one| one.0.number) {
         latest.push(one);
     }
     html! {
@@ -35,14 +32,11 @@ fn client(asked: &Asked, server: ServerId, ring: Ring) -> Html {
         Operation::Get { key } => format!("what is {key}?"),
         operation => text::operation(operation),
     };
+    let reads = matches!(asked.operation, Operation::Get { .. });
     let (told, is_done) = match asked.end {
         None => ("waiting".to_owned(), false),
         Some((_, End::GaveUp)) => ("no answer".to_owned(), false),
-        Some((_, End::Answered(Answer::Done { value: Some(value) })))
-            if matches!(asked.operation, Operation::Get { .. }) =>
-        {
-            (value.to_string(), true)
-        }
+        Some((_, End::Answered(Answer::Done { value: Some(value) }))) if reads => (value.to_string(), true),
         Some((_, End::Answered(Answer::Refused))) => ("no effect".to_owned(), false),
         Some(_) => ("done ✓".to_owned(), true),
     };
@@ -64,8 +58,7 @@ fn place(ring: Ring, server: ServerId) -> Vector {
     let at = ring.place(server);
     let [left, _, width, _] = ring.view_box();
     let edge = left + width - HALF.x;
-    let side = if at.x < -1.0 { -1.0 } else { 1.0 };
-    let beside = at.x + side * (ring.body + 14.0 + HALF.x);
+    let beside = at.x + ring.side(server) * (ring.body + 14.0 + HALF.x);
     if beside.abs() <= edge {
         return Vector { x: beside, y: at.y };
     }

@@ -3,7 +3,7 @@
 use player::servers::{all_of, is_any_cut};
 use sim::{LinkAction, Links};
 
-use super::tools::{change_links, cut_across, part, turn_between};
+use super::tools::{around, change_links, cut_across, part, turn_between};
 use super::{State, Tool};
 use crate::features::prelude::*;
 
@@ -89,10 +89,7 @@ impl Does<State> for Command {
                     turn_between(from, to, false, player);
                 }
             }
-            Command::Rejoin(group) => {
-                let others = all_of(player.world()).difference(group);
-                change_links(Links { from: group, to: others, both_ways: true }, LinkAction::Heal, player);
-            }
+            Command::Rejoin(group) => change_links(around(group, player.world()), LinkAction::Heal, player),
             Command::HealAll => change_links(Links::ALL, LinkAction::Heal, player),
         }
     }

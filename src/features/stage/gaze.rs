@@ -1,7 +1,6 @@
-//! Everything that the stage depends on besides the world, and what its parts share.
+//! Everything that the stage depends on, and what its parts share.
 
-use experiment::Feed;
-use player::{Changed, Commits, Dropped, Lit};
+use player::{Changed, Dropped, Lit};
 use sim::{Flight, MessageId};
 
 use super::traffic::Traffic;
@@ -13,21 +12,19 @@ use crate::platform::keyboard;
 /// How far a message travels that will be lost, in thousandths of its path.
 pub(super) const LOST_AFTER: u64 = 600;
 
-/// Everything that the stage depends on besides the world.
+/// Everything that the stage depends on.
 #[derive(Clone, Copy)]
 pub(crate) struct Gaze<'a> {
     /// What applies to all pictures: the time, and the open lesson.
     pub(crate) player: &'a Player,
+    /// The run that is shown: the player's, or that of another branch.
+    pub(crate) run: &'a Experiment,
     pub(crate) pace: Option<SteadyPace>,
     pub(crate) reduced_motion: bool,
     pub(crate) selection: Option<Selected>,
     pub(crate) lit: &'a Lit,
     pub(crate) tool: Option<Tool>,
     pub(crate) link: Option<(ServerId, ServerId)>,
-    /// The feed up to now, with the lost messages.
-    pub(crate) feed: &'a Feed,
-    /// The committed entries.
-    pub(crate) commits: Commits<'a>,
     /// The message that the visitor has just dropped.
     pub(crate) dropped: Option<&'a Dropped>,
     /// Traffic instead of single messages, at speeds that are too high to follow one.
@@ -43,14 +40,13 @@ impl<'a> Gaze<'a> {
     pub(crate) fn at(player: &'a Player) -> Gaze<'a> {
         Gaze {
             player,
+            run: &player.run,
             pace: None,
             reduced_motion: false,
             selection: player.selection,
             lit: player.spotlight.lit(),
             tool: None,
             link: None,
-            feed: player.run.feed(),
-            commits: Commits::of(&player.run),
             dropped: None,
             traffic: None,
             changed: None,

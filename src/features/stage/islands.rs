@@ -2,14 +2,14 @@
 //! gap between the groups.
 
 use player::servers::{able, decides, sides};
-use raft::{Flaw, ServerId, ServerSet};
-use sim::{Host, Status, World};
-use yew::prelude::*;
+use raft::Flaw;
+use sim::Status;
 
 use super::gaze::pressed;
 use super::ring::{Ring, Trajectory, translate};
-use crate::features::{Command, stage};
-use crate::ui::point::{Vector, px};
+use crate::features::prelude::*;
+use crate::features::stage;
+use crate::ui::point::{ORIGIN, Vector, px};
 
 /// A group of servers that can only reach each other.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -82,7 +82,7 @@ impl Side {
 
     /// A description of the group for screen readers, with what can be seen of it.
     pub(super) fn label(&self, seen: Labels) -> String {
-        let servers = crate::text::servers(self.servers);
+        let servers = text::servers(self.servers);
         match seen {
             Labels::Servers => format!("{servers} can reach each other"),
             Labels::Share => format!("{servers}: {}", self.share()),
@@ -118,7 +118,6 @@ pub(super) struct Tear {
     heal: Vector,
 }
 
-const ORIGIN: Vector = Vector { x: 0.0, y: 0.0 };
 /// How far an island extends beyond its servers.
 const SHORE: f64 = 26.0;
 /// Half the width of a band that crosses another island.
@@ -130,9 +129,9 @@ const BUTTON: Vector = Vector { x: 31.0, y: 14.0 };
 const ARC: f64 = 10.0;
 
 pub(super) fn island(ring: Ring, group: ServerSet, groups: &[Side]) -> Island {
-    let members: Vec<ServerId> = group.iter().collect();
-    let discs: Vec<Vector> = members.iter().map(|server| ring.place(*server)).collect();
-    let edges = if discs.len() == 2 { 1 } else { discs.len() };
+    let discs: Vec<Vector> = group.iter().map(|server| ring.place(server)).collect();
+    let has_area = 2 < discs.len();
+    let edges = if has_area { discs.len() } else { discs.len() - 1 };
     let is_alone = groups.iter().all(|other| other.servers == group || !cross(ring, group, other.servers));
     let band = |place: usize| {
         let (from, to) = (discs[place], discs[(place + 1) % discs.len()]);
@@ -140,9 +139,7 @@ pub(super) fn island(ring: Ring, group: ServerSet, groups: &[Side]) -> Island {
         // Where islands cross, they are only connected by narrow bands.
         Bridge { from, to, half_width: if is_alone { half_width } else { half_width.min(PATH) } }
     };
-    let bands = if discs.len() < 2 { Vec::new() } else { (0..edges).map(band).collect() };
-    let filled = 2 < discs.len() && is_alone;
-    Island { discs, bands, filled }
+    Island { bands: (0..edges).map(band).collect(), discs, filled: has_area && is_alone }
 }
 
 /// The largest width of a band that does not touch other servers.
@@ -224,10 +221,8 @@ pub(super) fn clear_of(labels: &[(Vector, Vector)], way: Trajectory, thousandths
 
 /// The gaps between the groups: one around each group except the largest, if its servers are neighbours.
 pub(super) fn tears(ring: Ring, groups: &[Side]) -> Vec<Tear> {
-    let Some(main) = groups.iter().max_by_key(|group| group.servers.len()) else {
-        return Vec::new();
-    };
-    let others = groups.iter().filter(|group| group.servers != main.servers);
+    let main = groups.iter().map(|group| group.servers).max_by_key(|servers| servers.len());
+    let others = groups.iter().filter(|group| Some(group.servers) != main);
     let mut taken = names(ring, groups);
     let tear = |group: &Side| {
         let tear = tear(ring, group.servers, &taken)?;
@@ -267,9 +262,7 @@ fn tear(ring: Ring, group: ServerSet, taken: &[Vector]) -> Option<Tear> {
     let ((near, start), (far, end)) = (gap(before, place(first)), gap(place(last), after));
     let end = if size == 2 { ORIGIN.plus(start, -1.0) } else { end };
     let control = ORIGIN.plus(bend, 2.0).plus(near, -0.5).plus(far, -0.5);
-    let [start, near, control, far, end_at] =
-        [start, near, control, far, end].map(|point| format!("{} {}", px(point.x), px(point.y)));
-    let path = format!("M{start}L{near}Q{control} {far}L{end_at}");
+    let path = format!("M{start}L{near}Q{control} {far}L{end}");
     let is_free = |at: Vector| {
         is_clear(ring, at, BUTTON) && taken.iter().all(|other| are_apart(at, *other, BUTTON, NAME))
     };
@@ -292,7 +285,7 @@ pub(super) fn draw_islands((groups, seen, ring): &(Vec<Side>, Labels, Ring)) -> 
 fn draw(group: &Side, seen: Labels, island: &Island, ring: Ring) -> Html {
     let class = if group.standing == Standing::Decides { "island decides" } else { "island" };
     html! {
-        <g {class} role="img" aria-label={group.label(seen)} data-group={crate::text::servers(group.servers)}>
+        <g {class} role="img" aria-label={group.label(seen)} data-group={text::servers(group.servers)}>
             { ground("shore", island, ring, 1.5) }
             { ground("ground", island, ring, 0.0) }
         </g>
@@ -301,7 +294,7 @@ fn draw(group: &Side, seen: Labels, island: &Island, ring: Ring) -> Html {
 
 /// The same shape twice, first a little larger, gives an outline.
 fn ground(class: &'static str, island: &Island, ring: Ring, more: f64) -> Html {
-    let corners: Vec<String> = island.discs.iter().map(|at| format!("{} {}", px(at.x), px(at.y))).collect();
+    let corners: Vec<String> = island.discs.iter().map(Vector::to_string).collect();
     html! {
         <g {class}>
             if island.filled {
@@ -343,8 +336,8 @@ pub(super) fn draw_tears((groups, ring, is_plain, on): &(Vec<Side>, Ring, bool, 
 }
 
 fn heal(Tear { group, heal, .. }: &Tear, on: &Callback<Command>) -> Html {
-    let (onclick, onkeydown) = pressed(on, Command::Stage(stage::Command::Rejoin(*group)), false);
-    let label = format!("Heal all links between {} and the others", crate::text::servers(*group));
+    let (onclick, onkeydown) = pressed(on, stage::Command::Rejoin(*group).into(), false);
+    let label = format!("Heal all links between {} and the others", text::servers(*group));
     html! {
         <g class="heal" role="button" tabindex="0" aria-label={label} transform={translate(*heal)}
             {onclick} {onkeydown}>

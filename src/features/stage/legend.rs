@@ -1,17 +1,18 @@
 //! The symbols of the stage, for the help. The functions of the stage draw them from a short run of a real
 //! cluster, so they always look the same.
 
+use player::servers::all_of;
 use raft::Role;
 use sim::{ServerAction, Setup, Status};
 
 use super::arc::{Left, arc, timeout};
 use super::gaze::Gaze;
-use super::message::{MessageView, draw_message};
+use super::message::draw_message;
 use super::ring::Ring;
 use super::server::draw_server;
-use super::{server, shape};
+use super::{message, server, shape};
 use crate::features::prelude::*;
-use crate::ui::point::{Vector, px};
+use crate::ui::point::{ORIGIN, px};
 
 /// The meaning of a symbol, and how to find it in a cluster.
 type Symbol = (&'static str, fn(&Player) -> Option<Html>);
@@ -77,33 +78,18 @@ fn draw_host(player: &Player, status: Status) -> Option<Html> {
     let world = player.world();
     let host = world.hosts().iter().find(|host| host.status() == status && has_votes(host))?;
     let ring = Ring::new([host.id()].into_iter().collect());
-    let view = server::view(world, host, ring, Gaze::at(player));
-    let left = timeout(world, host).map(|left| Left::Part(left.part()));
-    Some(drawing(
-        ring.body + 10.0,
-        html! {
-            <>
-                { draw_server(&(view, Callback::noop())) }
-                { left.map(|left| arc("deadline", Vector { x: 0.0, y: 0.0 }, ring.body + 7.0, left, 0)) }
-            </>
-        },
-    ))
+    let view = server::view(host, ring, Gaze::at(player));
+    let part = timeout(world, host).map(|left| Left::Part(left.part()));
+    let timer = part.map(|left| arc("deadline", ORIGIN, ring.body + 7.0, left, 0));
+    Some(drawing(ring.body + 10.0, html! { <>{ draw_server(&(view, Callback::noop())) }{ timer }</> }))
 }
 
 /// The first message in flight with a shape of this class.
 fn draw_flight(player: &Player, class: &str) -> Option<Html> {
-    let (id, flight) =
-        player.world().flights().find(|(_, flight)| shape::of(&flight.packet).class == class)?;
-    let ring = Ring::new(player.world().hosts().iter().map(Host::id).collect());
-    let view = MessageView {
-        id,
-        flight: flight.clone(),
-        heading: shape::way(&flight.packet, ring).heading,
-        is_selected: false,
-        is_twice: false,
-        number: None,
-        is_plain: false,
-    };
+    let world = player.world();
+    let (id, flight) = world.flights().find(|(_, flight)| shape::of(&flight.packet).class == class)?;
+    let way = shape::way(&flight.packet, Ring::new(all_of(world)));
+    let view = message::view(id, flight, way.heading, Gaze::at(player));
     Some(drawing(30.0, draw_message(&(view, Callback::noop()))))
 }
 

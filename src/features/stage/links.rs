@@ -1,20 +1,21 @@
 //! The links between the servers: intact, or cut in one or both directions, and their faults.
 
-use raft::{Pace, ServerId};
-use sim::{Host, Status, World};
-use yew::prelude::*;
+use raft::Pace;
+use sim::{Endpoint, Status};
 
 use super::gaze::{Gaze, pressed};
 use super::islands::Side;
-use super::ring::{Ring, Trajectory, translate, turn};
+use super::ring::{Ring, translate, turn};
+use super::shape;
+use crate::features::prelude::*;
 use crate::features::shared::dial;
-use crate::features::{Command, stage};
+use crate::features::stage;
 use crate::ui::point::{Vector, px};
 
 /// All links.
 #[derive(Clone, PartialEq, Default, Debug)]
 pub(super) struct LinksView {
-    links: Vec<LinkView>,
+    pub(super) links: Vec<LinkView>,
     /// The faults that all links share.
     pub(super) everywhere: String,
     /// Whether the links can have the focus.
@@ -25,9 +26,7 @@ pub(super) struct LinksView {
 
 /// The link between two servers.
 #[derive(Clone, PartialEq, Debug)]
-struct LinkView {
-    /// The lower number first.
-    ends: (ServerId, ServerId),
+pub(super) struct LinkView {
     /// From the lower number to the higher, and back.
     ways: [WayView; 2],
     /// Whether it connects two sides of a partition, whose gap shows that it is cut.
@@ -38,8 +37,10 @@ struct LinkView {
 }
 
 /// One direction of a link.
-#[derive(Clone, PartialEq, Eq, Default, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 struct WayView {
+    from: ServerId,
+    to: ServerId,
     cut: bool,
     /// Its faults.
     faults: String,
@@ -48,10 +49,18 @@ struct WayView {
 }
 
 /// The links of a world.
-pub(super) fn view(world: &World, groups: &[Side], gaze: Gaze<'_>) -> LinksView {
+pub(super) fn view(groups: &[Side], gaze: Gaze<'_>) -> LinksView {
+    let world = gaze.run.world();
+    let side = |host: &Host| groups.iter().position(|group| group.servers.contains(host.id()));
+    let link = |(a, b): (&Host, &Host)| LinkView {
+        ways: [way(world, a, b), way(world, b, a)],
+        parts: side(a) != side(b),
+        runs: a.status() != Status::Crashed && b.status() != Status::Crashed,
+        chosen: gaze.link == Some((a.id(), b.id())),
+    };
     let hosts = world.hosts();
     let pairs = hosts.iter().enumerate().flat_map(|(i, a)| hosts[i + 1..].iter().map(move |b| (a, b)));
-    let mut links: Vec<LinkView> = pairs.map(|(a, b)| link(world, groups, gaze, a, b)).collect();
+    let mut links: Vec<LinkView> = pairs.map(link).collect();
     let mut everywhere = String::new();
     let all = || links.iter().flat_map(|link| &link.ways);
     if let Some(first) = all().next()
@@ -64,23 +73,10 @@ pub(super) fn view(world: &World, groups: &[Side], gaze: Gaze<'_>) -> LinksView 
     LinksView { links, everywhere, reachable: gaze.cuts(), is_plain: gaze.is_plain }
 }
 
-fn link(world: &World, groups: &[Side], gaze: Gaze<'_>, a: &Host, b: &Host) -> LinkView {
-    let ends = (a.id(), b.id());
-    let runs = |host: &Host| host.status() != Status::Crashed;
-    let together =
-        groups.iter().any(|group| group.servers.contains(ends.0) && group.servers.contains(ends.1));
-    LinkView {
-        ends,
-        ways: [way(world, a, b), way(world, b, a)],
-        parts: !groups.is_empty() && !together,
-        runs: runs(a) && runs(b),
-        chosen: gaze.link == Some(ends),
-    }
-}
-
 fn way(world: &World, from: &Host, to: &Host) -> WayView {
     let link = world.link(from.id(), to.id());
-    WayView { cut: link.cut, faults: dial::faults(link, world.setup().latency), snapshot: snapshot(from, to) }
+    let faults = dial::faults(link, world.setup().latency);
+    WayView { from: from.id(), to: to.id(), cut: link.cut, faults, snapshot: snapshot(from, to) }
 }
 
 /// The progress of a snapshot from a leader to a follower.
@@ -94,32 +90,20 @@ fn snapshot(from: &Host, to: &Host) -> Option<String> {
     Some(format!("snapshot {} %", (offset * 100 / all).min(100)))
 }
 
-#[cfg(test)]
-impl LinksView {
-    pub(super) fn labels(&self) -> Vec<String> {
-        self.links.iter().map(LinkView::label).collect()
-    }
-}
-
 impl LinkView {
     /// A description of the link for screen readers.
-    fn label(&self) -> String {
-        let (low, high) = self.ends;
-        let [forth, back] = &self.ways;
-        let cut = match (forth.cut, back.cut) {
+    pub(super) fn label(&self) -> String {
+        let [WayView { from: low, to: high, cut, .. }, back] = &self.ways;
+        let cut = match (cut, back.cut) {
             (false, false) => "intact".to_owned(),
             (true, true) => "cut in both directions".to_owned(),
             (true, false) => format!("cut from {low} to {high}"),
             (false, true) => format!("cut from {high} to {low}"),
         };
         let mut label = format!("Link {low}–{high}: {cut}");
-        for (way, from, to) in [(forth, low, high), (back, high, low)] {
-            if !way.faults.is_empty() {
-                label.push_str(&format!("; {from} to {to}: {}", way.faults));
-            }
-            if let Some(snapshot) = &way.snapshot {
-                label.push_str(&format!("; {snapshot} sent to {to}"));
-            }
+        for WayView { from, to, faults, snapshot, .. } in &self.ways {
+            label.extend((!faults.is_empty()).then(|| format!("; {from} to {to}: {faults}")));
+            label.extend(snapshot.as_ref().map(|snapshot| format!("; {snapshot} sent to {to}")));
         }
         label
     }
@@ -148,11 +132,11 @@ pub(super) fn draw_links((view, ring, on): &(LinksView, Ring, Callback<Command>)
 }
 
 fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -> Html {
-    let (low, high) = link.ends;
+    let WayView { from: low, to: high, .. } = link.ways[0];
     let (from, to) = (ring.place(low), ring.place(high));
-    let (onclick, onkeydown) = pressed(on, Command::Stage(stage::Command::TurnLink(low, high)), false);
+    let (onclick, onkeydown) = pressed(on, stage::Command::TurnLink(low, high).into(), false);
     let label = link.label();
-    let line = |class: Classes| {
+    let line = |class: &'static str| {
         html! { <line {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} /> }
     };
     if view.is_plain {
@@ -160,7 +144,7 @@ fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -
         let is_cut = link.ways.iter().any(|way| way.cut);
         return html! {
             <g class={link.class()} role={is_cut.then_some("img")} aria-label={is_cut.then_some(label)} aria-hidden={(!is_cut).then_some("true")}>
-                { line(classes!("line")) }
+                { line("line") }
             </g>
         };
     }
@@ -168,8 +152,8 @@ fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -
         <g class={link.class()} role="button" tabindex={if view.reachable { "0" } else { "-1" }} aria-label={label.clone()}
             data-link={format!("{}-{}", low.number(), high.number())} {onclick} {onkeydown}>
             <title>{ label }{ ". Click to cut or heal it" }</title>
-            { line(classes!("wire")) }
-            { line(classes!("line")) }
+            { line("wire") }
+            { line("line") }
         </g>
     }
 }
@@ -186,38 +170,25 @@ pub(super) fn draw_faults((view, ring): &(LinksView, Ring)) -> Html {
     }
 }
 
-fn faults(link: &LinkView, ring: Ring) -> Html {
-    let (low, high) = link.ends;
-    let (from, to) = (ring.place(low), ring.place(high));
-    let margin = ring.body + 14.0;
-    let [forth, back] = &link.ways;
-    let crosses = !link.parts && (forth.cut || back.cut);
-    let directions = [
-        (forth, Trajectory::new(from, to, margin, margin)),
-        (back, Trajectory::new(to, from, margin, margin)),
-    ];
+fn faults(LinkView { ways, parts, .. }: &LinkView, ring: Ring) -> Html {
+    let [forth, back] = ways;
+    let along = |way: &WayView, part| ring.place(way.from).towards(ring.place(way.to), part);
     html! {
         <>
-            if crosses && forth.cut && back.cut {
-                <path class="cross" transform={translate(from.plus(to.minus(from), NEAR))} d={CROSS} />
-            } else if crosses {
-                for (way, at) in directions {
-                    if way.cut {
-                        { one_way(at) }
-                    }
-                }
+            if !parts && forth.cut && back.cut {
+                <path class="cross" transform={translate(along(forth, NEAR))} d={CROSS} />
+            } else if !parts {
+                { for ways.iter().filter(|way| way.cut).map(|way| one_way(way, ring)) }
             }
             if forth.faults == back.faults {
-                { words("fault", from.plus(to.minus(from), FAR), &forth.faults) }
+                { words("fault", along(forth, FAR), &forth.faults) }
             } else {
-                { words("fault", from.plus(to.minus(from), 0.3), &arrowed(&forth.faults, high)) }
-                { words("fault", to.plus(from.minus(to), 0.3), &arrowed(&back.faults, low)) }
+                for way in ways.iter().filter(|way| !way.faults.is_empty()) {
+                    { words("fault", along(way, 0.3), &format!("→{} {}", way.to, way.faults)) }
+                }
             }
-            if let Some(snapshot) = &forth.snapshot {
-                { words("fault snap", from.plus(to.minus(from), 0.62), snapshot) }
-            }
-            if let Some(snapshot) = &back.snapshot {
-                { words("fault snap", to.plus(from.minus(to), 0.62), snapshot) }
+            for way in ways.iter() {
+                { way.snapshot.as_ref().map(|snapshot| words("fault snap", along(way, 0.62), snapshot)) }
             }
         </>
     }
@@ -229,12 +200,9 @@ const FAR: f64 = 0.56;
 /// An ✕ at the origin.
 pub(super) const CROSS: &str = "M-7 -7L7 7M-7 7L7 -7";
 
-fn arrowed(faults: &str, to: ServerId) -> String {
-    if faults.is_empty() { String::new() } else { format!("→{to} {faults}") }
-}
-
 /// An arrow for the direction that is cut, with an ✕ on it.
-fn one_way(way: Trajectory) -> Html {
+fn one_way(way: &WayView, ring: Ring) -> Html {
+    let way = shape::between(Endpoint::Server(way.from), Endpoint::Server(way.to), ring, 0.0);
     html! {
         <g class="one-way" transform={translate(way.at(400))}>
             <path transform={turn(way.heading)} d="M-30 0H26M18 -6L28 0L18 6" />

@@ -2,7 +2,7 @@
 
 use sim::{Flight, MessageId};
 
-use super::gaze::pressed;
+use super::gaze::{Gaze, pressed};
 use super::ring::{translate, turn};
 use super::shape;
 use crate::features::look;
@@ -14,14 +14,27 @@ use crate::ui::point::{Vector, px};
 pub(super) struct MessageView {
     pub(super) id: MessageId,
     pub(super) flight: Flight,
-    pub(super) heading: Vector,
-    pub(super) is_selected: bool,
+    heading: Vector,
+    is_selected: bool,
     /// Whether a copy of the message is in flight, too.
-    pub(super) is_twice: bool,
+    is_twice: bool,
     /// Its number in the highlighted chain of causes.
-    pub(super) number: Option<u32>,
+    number: Option<u32>,
     /// Whether it only shows that something is on its way.
-    pub(super) is_plain: bool,
+    is_plain: bool,
+}
+
+/// A message as the visitor sees it, flying in this direction.
+pub(super) fn view(id: MessageId, flight: &Flight, heading: Vector, gaze: Gaze<'_>) -> MessageView {
+    MessageView {
+        id,
+        flight: flight.clone(),
+        heading,
+        is_selected: gaze.selection == Some(Selected::Message(id)),
+        is_twice: gaze.run.world().flights().any(|(other, copy)| other != id && copy.packet == flight.packet),
+        number: gaze.lit.number(id),
+        is_plain: gaze.is_plain,
+    }
 }
 
 /// A message.
@@ -37,7 +50,7 @@ pub(super) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
         flight.doomed.then_some("doomed"),
         is_twice.then_some("twice"),
     );
-    let (onclick, onkeydown) = pressed(on, Command::Look(look::Command::SelectMessage(*id)), *is_selected);
+    let (onclick, onkeydown) = pressed(on, look::Command::SelectMessage(*id).into(), *is_selected);
     html! {
         <g {class} tabindex={(!is_plain).then_some("0")} role={(!is_plain).then_some("button")} aria-label={(!is_plain).then(|| label(flight, *is_twice))}
             aria-pressed={(!is_plain).then(|| is_selected.to_string())} aria-hidden={is_plain.then_some("true")} data-message={id.0.to_string()}

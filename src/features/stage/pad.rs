@@ -17,38 +17,28 @@ pub(super) struct PadProps {
 #[component]
 pub(super) fn Pad(PadProps { ring, on }: &PadProps) -> Html {
     let stroke = use_state(Vec::<Vector>::new);
-    let ring = *ring;
+    let (ring, on) = (*ring, on.clone());
     let [left, top, width, height] = ring.pad();
-    let [down, moved, up, cancelled] = [(); 4].map(|()| stroke.clone());
-    let onpointerdown = move |event: PointerEvent| {
-        if let Some((pad, at)) = place(&event, ring) {
+    let points: Vec<String> = stroke.iter().map(|at| format!("{},{}", px(at.x), px(at.y))).collect();
+    let pointer = Callback::from(move |event: PointerEvent| match (&*event.type_(), place(&event, ring)) {
+        ("pointerdown", Some((pad, at))) => {
             event.prevent_default();
             // If this fails, a line ends at the edge.
             let _ = pad.set_pointer_capture(event.pointer_id());
-            down.set(vec![at]);
+            stroke.set(vec![at]);
         }
-    };
-    let onpointermove = move |event: PointerEvent| {
-        let Some((_, at)) = place(&event, ring) else {
-            return;
-        };
-        if moved.last().is_some_and(|last| STEP <= last.distance(at)) && moved.len() < LONGEST {
-            moved.set(moved.iter().copied().chain([at]).collect());
+        ("pointermove", Some((_, at))) if goes_on(&stroke, at) => stroke.set([&stroke[..], &[at]].concat()),
+        ("pointerup", _) => {
+            meaning(&stroke, ring).into_iter().for_each(|command| on.emit(command.into()));
+            stroke.set(Vec::new());
         }
-    };
-    let on = on.clone();
-    let onpointerup = move |_: PointerEvent| {
-        if let Some(action) = meaning(&up, ring) {
-            on.emit(action.into());
-        }
-        up.set(Vec::new());
-    };
-    let onpointercancel = move |_: PointerEvent| cancelled.set(Vec::new());
-    let points: Vec<String> = stroke.iter().map(|at| format!("{},{}", px(at.x), px(at.y))).collect();
+        ("pointercancel", _) => stroke.set(Vec::new()),
+        _ => {}
+    });
     html! {
         <g>
             <rect class="pad" x={px(left)} y={px(top)} width={px(width)} height={px(height)}
-                {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} />
+                onpointerdown={&pointer} onpointermove={&pointer} onpointerup={&pointer} onpointercancel={&pointer} />
             <polyline class="stroke" points={points.join(" ")} />
         </g>
     }
@@ -58,6 +48,11 @@ pub(super) fn Pad(PadProps { ring, on }: &PadProps) -> Html {
 const STEP: f64 = 5.0;
 /// The most points of a line.
 const LONGEST: usize = 1_000;
+
+/// Whether a point is the next one of a line.
+fn goes_on(stroke: &[Vector], at: Vector) -> bool {
+    stroke.last().is_some_and(|last| STEP <= last.distance(at)) && stroke.len() < LONGEST
+}
 
 /// The area, and the position of an event.
 fn place(event: &PointerEvent, ring: Ring) -> Option<(Element, Vector)> {
@@ -91,17 +86,13 @@ const CLOSED: f64 = 70.0;
 /// links between inside and outside.
 pub(super) fn crossed(stroke: &[Vector], ring: Ring) -> Vec<(ServerId, ServerId)> {
     let length: f64 = stroke.windows(2).map(|pair| pair[0].distance(pair[1])).sum();
-    let (Some(first), Some(last)) = (stroke.first(), stroke.last()) else {
-        return Vec::new();
-    };
-    let gap = first.distance(*last);
-    let closing = (gap <= CLOSED && 4.0 * gap < length).then_some([*last, *first]);
+    let is_closed = |gap: f64| gap <= CLOSED && 4.0 * gap < length;
+    let ends = stroke.last().zip(stroke.first());
+    let closing = ends.filter(|(last, first)| is_closed(first.distance(**last)));
     let is_crossed = |&(one, other): &(ServerId, ServerId)| {
         let link = (ring.place(one), ring.place(other));
-        let cuts = |from: Vector, to: Vector| intersect(link, (from, to));
-        let times = stroke.windows(2).filter(|pair| cuts(pair[0], pair[1])).count();
-        let closes = closing.is_some_and(|[from, to]| cuts(from, to));
-        (times + usize::from(closes)) % 2 == 1
+        let lines = stroke.iter().zip(stroke.iter().skip(1)).chain(closing);
+        lines.filter(|(from, to)| intersect(link, (**from, **to))).count() % 2 == 1
     };
     pairs(ring.servers).filter(is_crossed).collect()
 }
@@ -121,8 +112,7 @@ fn intersect((a, b): (Vector, Vector), (c, d): (Vector, Vector)) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    const ORIGIN: Vector = Vector { x: 0.0, y: 0.0 };
+    use crate::ui::point::ORIGIN;
 
     fn ring(servers: u8) -> Ring {
         Ring::new(ServerSet::first(servers))

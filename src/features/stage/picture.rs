@@ -1,9 +1,10 @@
 //! The stage: the servers in a ring, and the messages between them.
 
+use player::servers::all_of;
 use sim::{Flight, MessageId};
 
 use super::arc::{Left, Remaining, arc, timeout};
-use super::bar::tools;
+use super::bar::{Bar, bar, tools};
 use super::clients::draw_clients;
 use super::gaze::{Gaze, LOST_AFTER, progress};
 use super::islands::{Labels, Side};
@@ -13,14 +14,11 @@ use super::pad::Pad;
 use super::ring::{Ring, Trajectory, translate};
 use super::server::ServerView;
 use super::traces::LossView;
-use super::{islands, links, plain, server, shape, traces};
+use super::{islands, links, message, plain, server, shape, traces};
 use crate::features::prelude::*;
-use crate::features::shared::pace::SteadyPace;
 use crate::features::shared::pane::{Backdrop, Drawing};
 use crate::ui::point::{Vector, px};
 use crate::ui::{Movement, keyed, memo, moving};
-
-pub(crate) use super::bar::{Bar, bar};
 
 /// The parts of the stage that only change when something happens.
 #[derive(Clone, PartialEq)]
@@ -58,19 +56,14 @@ pub(crate) struct PictureView {
     clients: Html,
 }
 
-/// The current content of the stage.
-pub(crate) fn view(world: &World, gaze: Gaze<'_>) -> PictureView {
-    view_on(Rc::new(ground(world, gaze)), world, gaze)
-}
-
 /// The current background.
-pub(crate) fn ground(world: &World, gaze: Gaze<'_>) -> Ground {
-    let hosts = world.hosts();
-    let (ring, groups) = (Ring::new(hosts.iter().map(Host::id).collect()), islands::groups(world));
-    Ground {
+pub(super) fn ground(gaze: Gaze<'_>) -> Rc<Ground> {
+    let world = gaze.run.world();
+    let (ring, groups) = (Ring::new(all_of(world)), islands::groups(world));
+    Rc::new(Ground {
         ring,
-        links: links::view(world, &groups, gaze),
-        servers: hosts.iter().map(|host| server::view(world, host, ring, gaze)).collect(),
+        links: links::view(&groups, gaze),
+        servers: world.hosts().iter().map(|host| server::view(host, ring, gaze)).collect(),
         seen: match gaze.is_plain {
             _ if gaze.player.waits_for_answer() => Labels::Servers,
             true => Labels::Share,
@@ -79,29 +72,25 @@ pub(crate) fn ground(world: &World, gaze: Gaze<'_>) -> Ground {
         cuts: gaze.cuts(),
         is_plain: gaze.is_plain,
         groups,
-    }
+    })
 }
 
 /// The moving parts, on a known background.
-pub(crate) fn view_on(ground: Rc<Ground>, world: &World, gaze: Gaze<'_>) -> PictureView {
-    let (hosts, ring, player) = (world.hosts(), ground.ring, gaze.player);
-    // The other branch may have ended earlier.
-    let pace = gaze.pace.filter(|_| world.now() == player.world().now());
-    let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), pace));
-    let losses = match gaze.traffic {
-        None => traces::losses(world, gaze, ring, &ground.groups),
-        Some(_) => Vec::new(),
+pub(super) fn view(ground: Rc<Ground>, gaze: Gaze<'_>) -> PictureView {
+    let (world, ring, player) = (gaze.run.world(), ground.ring, gaze.player);
+    let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), gaze.pace));
+    let each = |of: fn(&World, &Host) -> Option<Remaining>| {
+        world.hosts().iter().filter_map(|host| Some(left((host, of(world, host)?)))).collect()
     };
     PictureView {
-        ground,
         timers: match gaze.is_plain {
             true if player.world().leader().is_some() && !player.reading.explains_timers() => Vec::new(),
             true => plain::timers(world).map(left).collect(),
-            false => hosts.iter().filter_map(|host| Some(left((host, timeout(world, host)?)))).collect(),
+            false => each(timeout),
         },
-        leases: hosts.iter().filter_map(|host| Some(left((host, server::lease(world, host)?)))).collect(),
-        messages: messages(world, ring, gaze, pace),
-        losses,
+        leases: each(server::lease),
+        messages: messages(ring, gaze),
+        losses: if gaze.traffic.is_none() { traces::losses(gaze, ring, &ground.groups) } else { Vec::new() },
         flows: match gaze.traffic {
             Some(traffic) if !gaze.is_plain => traces::flows(traffic, ring),
             _ => String::new(),
@@ -111,6 +100,7 @@ pub(crate) fn view_on(ground: Rc<Ground>, world: &World, gaze: Gaze<'_>) -> Pict
             true => draw_clients(player.run.operations(), ring),
             false => Html::default(),
         },
+        ground,
     }
 }
 
@@ -121,29 +111,18 @@ pub(super) struct Course {
     movement: Option<Movement>,
 }
 
-impl Course {
-    fn of(
-        way: Trajectory,
-        id: MessageId,
-        flight: &Flight,
-        now: Time,
-        gaze: Gaze<'_>,
-        pace: Option<SteadyPace>,
-    ) -> Course {
-        let stands = flight.waits || flight.held.is_some() || gaze.reduced_motion;
-        let Some(pace) = pace.filter(|_| !stands) else {
-            return Course { place: way.at(progress(now, gaze, id, flight)), movement: None };
-        };
-        let end = way.at(if flight.doomed { LOST_AFTER } else { 1_000 });
-        let [sent, arrives] = [flight.sent, flight.arrives].map(|at| pace.moment_ms(at.as_micros()));
-        let movement = Movement {
-            // At its end it stays until the program notices.
-            times: [sent, arrives, arrives + 1_000.0],
-            transforms: [way.start, end, end]
-                .map(|at| format!("translate({}px,{}px)", px(at.x), px(at.y)).into()),
-        };
-        Course { place: way.start, movement: Some(movement) }
-    }
+fn course(way: Trajectory, id: MessageId, flight: &Flight, gaze: Gaze<'_>) -> Course {
+    let stands = flight.waits || flight.held.is_some() || gaze.reduced_motion;
+    let Some(pace) = gaze.pace.filter(|_| !stands) else {
+        return Course { place: way.at(progress(gaze.run.world().now(), gaze, id, flight)), movement: None };
+    };
+    let end = way.at(if flight.doomed { LOST_AFTER } else { 1_000 });
+    let [sent, arrives] = [flight.sent, flight.arrives].map(|at| pace.moment_ms(at.as_micros()));
+    // At its end it stays until the program notices.
+    let times = [sent, arrives, arrives + 1_000.0];
+    let moved = |at: Vector| format!("translate({}px,{}px)", px(at.x), px(at.y)).into();
+    let transforms = [way.start, end, end].map(moved);
+    Course { place: way.start, movement: Some(Movement { times, transforms }) }
 }
 
 /// Messages that wait at a paused server form a row of this length. More of them would only be on top of the last one,
@@ -151,68 +130,38 @@ impl Course {
 const LONGEST_ROW: usize = 4;
 
 /// The visible messages: all of them, or at high speeds only those that do not move.
-fn messages(
-    world: &World,
-    ring: Ring,
-    gaze: Gaze<'_>,
-    pace: Option<SteadyPace>,
-) -> Vec<(MessageView, Course)> {
-    let stands = |id, flight: &Flight| {
-        flight.held.is_some() || flight.waits || gaze.selection == Some(Selected::Message(id))
-    };
-    let shown = world.flights().filter(|(id, flight)| gaze.traffic.is_none() || stands(*id, flight));
+fn messages(ring: Ring, gaze: Gaze<'_>) -> Vec<(MessageView, Course)> {
+    let is_selected = |id| gaze.selection == Some(Selected::Message(id));
+    let stands = |id, flight: &Flight| flight.held.is_some() || flight.waits || is_selected(id);
+    let is_shown = |(id, flight): &(MessageId, &Flight)| gaze.traffic.is_none() || stands(*id, flight);
+    let row = |flight: &Flight| (flight.waits, flight.packet.from(), flight.packet.to());
     let mut views: Vec<(MessageView, Course)> = Vec::new();
-    for (id, flight) in shown {
+    for (id, flight) in gaze.run.world().flights().filter(is_shown) {
         let way = shape::way(&flight.packet, ring);
-        let mut course = Course::of(way, id, flight, world.now(), gaze, pace);
-        let (is_selected, number) = (gaze.selection == Some(Selected::Message(id)), gaze.lit.number(id));
+        let mut course = course(way, id, flight, gaze);
         if flight.waits {
-            let is_there = |(other, _): &&(MessageView, Course)| {
-                other.flight.waits
-                    && other.flight.packet.from() == flight.packet.from()
-                    && other.flight.packet.to() == flight.packet.to()
-            };
-            let before = views.iter().filter(is_there).count();
-            if LONGEST_ROW <= before && !is_selected && number.is_none() {
+            let before = views.iter().filter(|(other, _)| row(&other.flight) == row(flight)).count();
+            if LONGEST_ROW <= before && !is_selected(id) && gaze.lit.number(id).is_none() {
                 continue;
             }
             course.place = course.place.plus(way.heading, -24.0 * before.min(LONGEST_ROW - 1) as f64);
         }
-        let view = MessageView {
-            id,
-            flight: flight.clone(),
-            heading: way.heading,
-            is_selected,
-            is_twice: traces::is_twice(world, id, &flight.packet),
-            number,
-            is_plain: gaze.is_plain,
-        };
-        views.push((view, course));
+        views.push((message::view(id, flight, way.heading, gaze), course));
     }
     views
 }
 
-/// The leaders with a valid lease.
-pub(crate) fn lease_holders(world: &World) -> ServerSet {
-    let holds = |host: &&Host| server::lease(world, host).is_some();
-    world.hosts().iter().filter(holds).map(Host::id).collect()
-}
-
-#[derive(PartialEq)]
-pub(crate) struct PictureProps {
-    pub(crate) view: PictureView,
-    /// The toolbar, if it has any controls.
-    pub(crate) bar: Option<Bar>,
-    pub(crate) on: Callback<Command>,
-}
-
-/// The stage. This function renders what moves in every frame; the other parts are only rendered when
-/// something happens to them.
-pub(crate) fn picture(PictureProps { view, bar, on }: &PictureProps) -> Html {
+/// The stage, with its toolbar if it has one. This function renders what moves in every frame; the other parts are only
+/// rendered when something happens to them.
+pub(super) fn picture((view, bar, on): &(PictureView, Option<Bar>, Callback<Command>)) -> Html {
     let ground = &view.ground;
     let ring = ground.ring;
     let is_main = bar.is_some();
     let view_box = ring.view_box().map(|number| px(number).to_string()).join(" ");
+    let arcs = |class, all: &[(ServerId, Left)], r| {
+        let arcs = all.iter().map(|&(id, left)| arc(class, ring.place(id), r, left, id.number()));
+        html! { <g>{ for arcs }</g> }
+    };
     html! {
         <div class={classes!("picture", ground.cuts.then_some("cutting"), ground.is_plain.then_some("plain-picture"))}>
             if !ground.links.everywhere.is_empty() {
@@ -221,23 +170,11 @@ pub(crate) fn picture(PictureProps { view, bar, on }: &PictureProps) -> Html {
             <svg viewBox={view_box} role="group" aria-label="Cluster" aria-owns={is_main.then_some(LINKS)}>
                 { memo(below, (ground.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
-                <g>
-                    for (server, left) in view.timers.iter() {
-                        { arc("deadline", ring.place(*server), ring.body + 7.0, *left, server.number()) }
-                    }
-                </g>
-                <g>
-                    for (server, left) in view.leases.iter() {
-                        { arc("lease", ring.place(*server), ring.body - 6.0, *left, server.number()) }
-                    }
-                </g>
+                { arcs("deadline", &view.timers, ring.body + 7.0) }
+                { arcs("lease", &view.leases, ring.body - 6.0) }
                 { memo(above, (ground.clone(), on.clone())) }
                 { view.chain.clone() }
-                <g>
-                    for lost in view.losses.iter() {
-                        <g key={lost.id.0}>{ traces::loss(lost) }</g>
-                    }
-                </g>
+                <g>{ for view.losses.iter().map(traces::loss) }</g>
                 <g>
                     for (message, at) in view.messages.iter() {
                         { moving(message.id.0, translate(at.place), at.movement.clone(), memo(draw_message, (message.clone(), on.clone()))) }
@@ -299,7 +236,7 @@ fn above((ground, on): &(Rc<Ground>, Callback<Command>)) -> Html {
 
 /// The picture of the cluster, on a background that only changes with an event or a lease.
 pub(crate) const PANE: Pane = Pane::new(Follows::Actions, |hall, _| {
-    let ground = Rc::new(ground(hall.world(), Gaze::of(&hall.enter())));
+    let ground = ground(Gaze::of(&hall.enter()));
     Drawing::Moving(Box::new(Scenery { ground, of: depends_on(hall.world()) }))
 });
 
@@ -308,8 +245,10 @@ struct Scenery {
     of: (u64, ServerSet),
 }
 
+/// The number of events, and the leaders with a valid lease.
 fn depends_on(world: &World) -> (u64, ServerSet) {
-    (world.events(), lease_holders(world))
+    let holders = world.hosts().iter().filter(|host| server::lease(world, host).is_some());
+    (world.events(), holders.map(Host::id).collect())
 }
 
 impl Backdrop for Scenery {
@@ -318,10 +257,9 @@ impl Backdrop for Scenery {
     }
 
     fn show(&self, hall: &Hall, on: &Callback<Command>) -> Html {
-        let hall = hall.enter();
-        let view = view_on(self.ground.clone(), hall.world(), Gaze::of(&hall));
-        let bar = (hall.scene == Scene::Full && !hall.presents).then(|| bar(&hall));
-        memo(picture, PictureProps { view, bar, on: on.clone() })
+        let room = hall.enter();
+        let bar = (room.scene == Scene::Full && !room.presents).then(|| bar(&room));
+        memo(picture, (view(self.ground.clone(), Gaze::of(&room)), bar, on.clone()))
     }
 }
 

@@ -39,14 +39,12 @@ pub(crate) fn values(world: &World, host: &Host, hides_commits: bool) -> Vec<Sto
         let holders = world.hosts().iter().filter(|host| has(host, entry)).count();
         world.hosts().len() < 2 * holders
     };
+    let operation = |entry: &Entry| match &entry.command {
+        Command::Client(command) => Operation::from_bytes(&command.bytes),
+        _ => None,
+    };
     let mut values: Vec<(Key, StoredValue)> = Vec::new();
-    for entry in host.log().iter() {
-        let Command::Client(command) = &entry.command else {
-            continue;
-        };
-        let Some(operation) = Operation::from_bytes(&command.bytes) else {
-            continue;
-        };
+    for (entry, operation) in host.log().iter().filter_map(|entry| Some((entry, operation(entry)?))) {
         let text = match operation {
             Operation::Set { key, value } => format!("{key}={value}"),
             operation => text::operation(operation),
@@ -67,13 +65,8 @@ pub(super) fn timers(world: &World) -> impl Iterator<Item = (&Host, Remaining)> 
 }
 
 /// A description of the server for screen readers.
-pub(super) fn label(
-    server: ServerId,
-    status: Status,
-    values: &[StoredValue],
-    touch: Option<&Touch>,
-) -> String {
-    let role = match status {
+pub(super) fn label(host: &Host, values: &[StoredValue], touch: Option<&Touch>) -> String {
+    let role = match host.status() {
         Status::Leader => ", leader",
         Status::Candidate => ", asks for votes",
         Status::Crashed => ", crashed",
@@ -91,7 +84,7 @@ pub(super) fn label(
         Some(Touch::Act(ServerAction::Restart)) => ". Press to restart it",
         Some(Touch::Act(_)) => ". Press to crash it",
     };
-    format!("{server}{role}, {stored}{act}")
+    format!("{}{role}, {stored}{act}", host.id())
 }
 
 /// What a question can depend on and only the picture shows, in words: the arcs, and the values that aren't safe yet.

@@ -3,7 +3,7 @@
 use raft::{ServerId, ServerSet};
 
 use crate::text::thousandths;
-use crate::ui::point::{Vector, px};
+use crate::ui::point::Vector;
 
 /// Cosine and sine of the angle between neighbours on a ring of 1 to 9.
 ///
@@ -71,9 +71,12 @@ impl Ring {
     /// Where messages between clients and this server start and end: beside it, because its label is above
     /// or below.
     pub(crate) fn client(self, server: ServerId) -> Vector {
-        let place = self.place(server);
-        let side = if place.x < -1.0 { -1.0 } else { 1.0 };
-        place.plus(Vector { x: side, y: 0.0 }, self.body + 92.0)
+        self.place(server).plus(Vector { x: self.side(server), y: 0.0 }, self.body + 92.0)
+    }
+
+    /// The side of a server that is away from the centre: -1 for left, 1 for right.
+    pub(super) fn side(self, server: ServerId) -> f64 {
+        if self.place(server).x < -1.0 { -1.0 } else { 1.0 }
     }
 
     /// The visible area: left, top, width, height.
@@ -120,7 +123,7 @@ impl Trajectory {
 
     /// The point after this part of the path, in thousandths.
     pub(crate) fn at(self, thousandths: u64) -> Vector {
-        self.start.plus(self.end.minus(self.start), thousandths as f64 / 1_000.0)
+        self.start.towards(self.end, thousandths as f64 / 1_000.0)
     }
 }
 
@@ -128,7 +131,7 @@ const ASIDE: f64 = 11.0;
 
 /// Moves a drawing from the origin to a point.
 pub(crate) fn translate(point: Vector) -> String {
-    format!("translate({} {})", px(point.x), px(point.y))
+    format!("translate({point})")
 }
 
 /// Turns a drawing that points to the right towards a direction of length 1.
@@ -140,6 +143,7 @@ pub(crate) fn turn(heading: Vector) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ui::point::px;
 
     fn ring(servers: u8) -> Ring {
         Ring::new(ServerSet::first(servers))

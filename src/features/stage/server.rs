@@ -1,6 +1,7 @@
 //! A server on the stage: its role by shape, its term by number and colour, its votes, and the end of its
 //! log.
 
+use player::Commits;
 use player::servers::is_cut_off;
 use raft::{Entry, Membership, Progress, Role, Term};
 use sim::{ClockRate, Status};
@@ -34,7 +35,8 @@ pub(super) struct ServerView {
 const SHOWN: usize = 6;
 
 /// Draws a server.
-pub(super) fn view(world: &World, host: &Host, ring: Ring, gaze: Gaze<'_>) -> ServerView {
+pub(super) fn view(host: &Host, ring: Ring, gaze: Gaze<'_>) -> ServerView {
+    let world = gaze.run.world();
     let (id, status, term, place) = (host.id(), host.status(), host.term(), ring.place(host.id()));
     let leader = world.leader().and_then(|leader| world.host(leader));
     let membership = leader.unwrap_or(host).membership();
@@ -92,13 +94,13 @@ pub(super) fn view(world: &World, host: &Host, ring: Ring, gaze: Gaze<'_>) -> Se
                 <text class="notes" y={px(notes_at)}>{ &notes }</text>
             }
             if !numbers.is_empty() {
-                { badge(&numbers, ring.body * if place.x < -1.0 { -1.15 } else { 1.15 }, ring) }
+                { badge(&numbers, ring.body * 1.15 * ring.side(id), ring) }
             }
         </>
     };
     let touch = if gaze.is_plain { gaze.player.touch_on(id) } else { None };
     let label = match values {
-        Some(values) => plain::label(id, status, &values, touch.as_ref()),
+        Some(values) => plain::label(host, &values, touch.as_ref()),
         None => label(world, host, gaze, what, notes),
     };
     let is_button = !gaze.is_plain || touch.is_some();
@@ -132,14 +134,11 @@ fn what(host: &Host, membership: Membership) -> &'static str {
 /// Its unusual settings, in a few words.
 fn notes(host: &Host, membership: Membership) -> String {
     let (id, mut notes) = (host.id(), Vec::new());
-    if membership.is_joint() {
-        let half = match (membership.outgoing.contains(id), membership.voters.contains(id)) {
-            (true, true) => "old + new",
-            (true, false) => "old",
-            (false, true) => "new",
-            (false, false) => "",
-        };
-        notes.push(half.to_owned());
+    match (membership.outgoing.contains(id), membership.voters.contains(id)) {
+        (true, true) => notes.push("old + new".to_owned()),
+        (true, false) => notes.push("old".to_owned()),
+        (false, true) if membership.is_joint() => notes.push("new".to_owned()),
+        (false, _) => {}
     }
     if host.clock_rate() != ClockRate::TRUE {
         notes.push(format!("clock ×{}", text::decimal(host.clock_rate().get().into())));
@@ -147,7 +146,6 @@ fn notes(host: &Host, membership: Membership) -> String {
     if let Some(latency) = host.disk_latency() {
         notes.push(format!("disk {}", text::millis(latency.max)));
     }
-    notes.retain(|note| !note.is_empty());
     notes.join(", ")
 }
 
@@ -163,10 +161,7 @@ pub(super) fn lease(world: &World, host: &Host) -> Option<Remaining> {
 fn end(host: &Host) -> Vec<(&Entry, bool)> {
     let durable = host.server().map(|server| server.state().log().durable_index());
     let is_durable = |entry: &Entry| durable.is_none_or(|durable| entry.index <= durable);
-    let last = host.log().iter().rev().take(SHOWN);
-    let mut end: Vec<_> = last.map(|entry| (entry, is_durable(entry))).collect();
-    end.reverse();
-    end
+    host.log().iter().rev().take(SHOWN).rev().map(|entry| (entry, is_durable(entry))).collect()
 }
 
 /// A description of the server for screen readers.
@@ -198,11 +193,7 @@ pub(super) fn votes(host: &Host) -> Vec<Vec<&'static str>> {
         return Vec::new();
     };
     let membership = server.state().membership();
-    let halves = if membership.is_joint() {
-        vec![membership.outgoing, membership.voters]
-    } else {
-        vec![membership.voters]
-    };
+    let halves = membership.is_joint().then_some(membership.outgoing).into_iter().chain([membership.voters]);
     let (granted, refused) = match server.role() {
         Role::Candidate(candidate) => (candidate.granted(), candidate.refused()),
         Role::Leader(leader) if membership.is_joint() => {
@@ -218,12 +209,12 @@ pub(super) fn votes(host: &Host) -> Vec<Vec<&'static str>> {
         voter if refused.contains(voter) => "pip no",
         _ => "pip wait",
     };
-    halves.into_iter().map(|half| half.iter().map(vote).collect()).collect()
+    halves.map(|half| half.iter().map(vote).collect()).collect()
 }
 
 /// A server that reacts to clicks.
 pub(super) fn draw_server((view, on): &(ServerView, Callback<Command>)) -> Html {
-    let pressed = || pressed(on, Command::Look(look::Command::Select(view.id)), view.is_selected);
+    let pressed = || pressed(on, look::Command::Select(view.id).into(), view.is_selected);
     let (onclick, onkeydown) = view.is_button.then(pressed).unzip();
     html! {
         <g class={view.class.clone()} transform={translate(view.place)} tabindex={view.is_button.then_some("0")}
@@ -271,7 +262,6 @@ fn sign(host: &Host) -> &'static str {
     match host.status() {
         _ if host.is_paused() => "❚❚",
         Status::Candidate if is_pre_candidate(host) => "?",
-        Status::Candidate => "",
         status => text::sign(status),
     }
 }
@@ -296,7 +286,7 @@ fn log_end(host: &Host, gaze: Gaze<'_>, y: f64) -> Html {
     let (end, hides_commits) = (end(host), gaze.player.hides_commits());
     let left = -(end.len() as f64) * STEP / 2.0 + 1.0;
     // As far as the server knows.
-    let committed = |entry| committed_class((!hides_commits).then(|| gaze.commits.has(host, entry)));
+    let committed = |entry| committed_class((!hides_commits).then(|| Commits::of(gaze.run).has(host, entry)));
     html! {
         <g>
             if SHOWN < host.log().len() {

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::ring::{Ring, Trajectory};
 use crate::features::shared::classes::term_class;
 use crate::text;
-use crate::ui::point::{Vector, px};
+use crate::ui::point::{ORIGIN, Vector, px};
 
 /// The shape of a message.
 pub(super) struct Shape {
@@ -137,9 +137,6 @@ pub(super) fn between(from: Endpoint, to: Endpoint, ring: Ring, half: f64) -> Tr
             Trajectory::new(ring.client(server), ring.place(server), 0.0, beside)
         }
         // Clients do not send messages to each other.
-        (Endpoint::Client(_), Endpoint::Client(_)) => {
-            let middle = Vector { x: 0.0, y: 0.0 };
-            Trajectory::new(middle, middle, 0.0, 0.0)
-        }
+        (Endpoint::Client(_), Endpoint::Client(_)) => Trajectory::new(ORIGIN, ORIGIN, 0.0, 0.0),
     }
 }

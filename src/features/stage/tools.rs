@@ -9,23 +9,15 @@ use crate::features::prelude::*;
 impl State {
     /// A server was clicked, or its number pressed.
     pub(super) fn use_tool(&mut self, server: ServerId, player: &mut Player) {
-        let Some(tool) = self.tool else {
-            return;
-        };
-        match tool {
-            Tool::Part(mut chosen) => {
-                if !chosen.insert(server) {
-                    chosen = chosen.without(server);
-                }
-                self.tool = Some(Tool::Part(chosen));
-            }
-            Tool::Cut(None) => self.tool = Some(Tool::Cut(Some(server))),
-            Tool::Cut(Some(first)) => {
-                self.tool = Some(Tool::Cut(None));
-                if first != server {
-                    self.turn_link(first, server, player);
-                }
-            }
+        match &mut self.tool {
+            Some(Tool::Part(chosen)) if chosen.contains(server) => *chosen = chosen.without(server),
+            Some(Tool::Part(chosen)) => _ = chosen.insert(server),
+            Some(Tool::Cut(first)) => match first.take() {
+                None => *first = Some(server),
+                Some(first) if first == server => {}
+                Some(first) => self.turn_link(first, server, player),
+            },
+            None => {}
         }
     }
 
@@ -36,11 +28,15 @@ impl State {
     }
 }
 
+/// The links between a group and the other servers.
+pub(super) fn around(group: ServerSet, world: &World) -> Links {
+    Links { from: group, to: all_of(world).difference(group), both_ways: true }
+}
+
 /// Separates a group from all other servers. Links that are already cut stay cut.
 pub(super) fn part(group: ServerSet, player: &mut Player) {
     if is_any_cut(player.world()) {
-        let others = all_of(player.world()).difference(group);
-        change_links(Links { from: group, to: others, both_ways: true }, LinkAction::Cut, player);
+        change_links(around(group, player.world()), LinkAction::Cut, player);
     } else {
         // Servers that are not in the group, or are added later, belong to the other side.
         player.act(sim::Action::Cluster(ClusterAction::Partition(vec![group])));
@@ -49,18 +45,12 @@ pub(super) fn part(group: ServerSet, player: &mut Player) {
 
 /// Cuts the links that a line has crossed. If that splits the servers in two, it is a partition.
 pub(super) fn cut_across(crossed: &[(ServerId, ServerId)], player: &mut Player) {
-    let beyond = |server: ServerId| -> ServerSet {
-        let ends = crossed.iter().filter_map(move |&(one, other)| match server {
-            _ if server == one => Some(other),
-            _ if server == other => Some(one),
-            _ => None,
-        });
-        ends.collect()
-    };
+    let all = all_of(player.world());
+    let is_crossed = |one, other| crossed.contains(&(one, other)) || crossed.contains(&(other, one));
+    let beyond = |server| -> ServerSet { all.iter().filter(|other| is_crossed(server, *other)).collect() };
     let Some(&(first, _)) = crossed.first() else {
         return;
     };
-    let all = all_of(player.world());
     let far = beyond(first);
     let near = all.difference(far);
     if near.iter().all(|server| beyond(server) == far) && far.iter().all(|server| beyond(server) == near) {

@@ -5,7 +5,7 @@ use std::cell::LazyCell;
 
 use experiment::News;
 use player::Dropped;
-use sim::{Endpoint, EventKind, LossCause, MessageId, Packet};
+use sim::{Endpoint, EventKind, LossCause, MessageId};
 
 use super::gaze::{Gaze, LOST_AFTER, progress};
 use super::islands::Side;
@@ -15,7 +15,7 @@ use super::ring::{Ring, Trajectory, translate};
 use super::traffic::Traffic;
 use super::{islands, shape};
 use crate::features::prelude::*;
-use crate::ui::point::{Vector, draw_arrow, px};
+use crate::ui::point::{Vector, draw_arrow};
 
 /// An ✕ where a message was lost.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -30,27 +30,23 @@ pub(super) struct LossView {
 const FADE_US: u64 = 20_000;
 
 /// The messages that were lost recently, or by the latest step.
-pub(super) fn losses(world: &World, gaze: Gaze<'_>, ring: Ring, groups: &[Side]) -> Vec<LossView> {
+pub(super) fn losses(gaze: Gaze<'_>, ring: Ring, groups: &[Side]) -> Vec<LossView> {
+    let world = gaze.run.world();
     let labels = LazyCell::new(|| islands::labels(ring, groups));
-    let age = |at: raft::Time| world.now().since(at).as_micros();
-    let is_fresh = |moment: sim::Moment| age(moment.at) < FADE_US || moment.events == world.events();
-    let fresh = gaze.feed.latest(true).take_while(|item| is_fresh(item.moment()));
-    let lost = fresh.filter_map(|item| match &item.news {
-        News::Happened(event) => match &event.kind {
-            EventKind::Lost { id, packet, cause } => Some(LossView {
-                id: *id,
-                at: islands::clear_of(&labels, shape::way(packet, ring), where_lost(*cause)),
-                age: (age(event.at) * 10 / FADE_US).min(9),
-            }),
-            _ => None,
-        },
-        _ => None,
+    // In tenths of the time that it is visible.
+    let age = |at: Time| world.now().since(at).as_micros() * 10 / FADE_US;
+    let is_fresh = |moment: Moment| age(moment.at) < 10 || moment.events == world.events();
+    let fresh = gaze.run.feed().latest(true).take_while(|item| is_fresh(item.moment()));
+    let lost = fresh.filter_map(|item| {
+        let News::Happened(event) = &item.news else { return None };
+        let EventKind::Lost { id, packet, cause } = &event.kind else { return None };
+        let at = islands::clear_of(&labels, shape::way(packet, ring), where_lost(*cause));
+        Some(LossView { id: *id, at, age: age(event.at).min(9) })
     });
-    let dropped =
-        gaze.dropped.filter(|dropped| age(dropped.at) < FADE_US).map(|Dropped { id, flight, at }| {
-            let way = shape::way(&flight.packet, ring);
-            LossView { id: *id, at: way.at(progress(*at, gaze, *id, flight)), age: age(*at) * 10 / FADE_US }
-        });
+    let dropped = gaze.dropped.filter(|dropped| age(dropped.at) < 10).map(|Dropped { id, flight, at }| {
+        let way = shape::way(&flight.packet, ring);
+        LossView { id: *id, at: way.at(progress(*at, gaze, *id, flight)), age: age(*at) }
+    });
     lost.chain(dropped).collect()
 }
 
@@ -63,9 +59,9 @@ fn where_lost(cause: LossCause) -> u64 {
     }
 }
 
-pub(super) fn loss(LossView { at, age, .. }: &LossView) -> Html {
+pub(super) fn loss(LossView { id, at, age }: &LossView) -> Html {
     let opacity = format!("0.{}", 10 - age.clamp(&1, &9));
-    html! { <path class="cross lost" transform={translate(*at)} {opacity} d={CROSS} /> }
+    html! { <g key={id.0}><path class="cross lost" transform={translate(*at)} {opacity} d={CROSS} /></g> }
 }
 
 /// All recent traffic, in wedges that are wide at the sender and narrow at the receiver.
@@ -82,15 +78,9 @@ pub(super) fn flows(traffic: &Traffic, ring: Ring) -> String {
 
 fn wedge(way: Trajectory, breadth: u8) -> String {
     let half = [0.0, 2.2, 4.0, 6.5, 9.0][usize::from(breadth).min(4)];
-    let aside = way.heading.turned();
-    let corners = [
-        way.start.plus(aside, half),
-        way.end.plus(aside, 0.6),
-        way.end.plus(aside, -0.6),
-        way.start.plus(aside, -half),
-    ];
-    let corners = corners.map(|corner| format!("{} {}", px(corner.x), px(corner.y)));
-    format!("M{}z", corners.join("L"))
+    let edges = |at: Vector, half: f64| [half, -half].map(|half| at.plus(way.heading.turned(), half));
+    let ([a, d], [b, c]) = (edges(way.start, half), edges(way.end, 0.6));
+    format!("M{a}L{b}L{c}L{d}z")
 }
 
 /// The chain of causes, as far as its messages have arrived.
@@ -120,14 +110,4 @@ fn arrow(from: Endpoint, to: Endpoint, number: u32, ring: Ring) -> Html {
             { badge(way.at(500), number) }
         </>
     }
-}
-
-/// Whether a copy of this message is in flight, too.
-pub(super) fn is_twice(world: &World, id: MessageId, packet: &Packet) -> bool {
-    world.flights().any(|(other, flight)| {
-        other != id
-            && flight.packet.from() == packet.from()
-            && flight.packet.to() == packet.to()
-            && flight.packet == *packet
-    })
 }

@@ -5,11 +5,11 @@ use sim::{Endpoint, Event, EventKind, Setup};
 
 /// Recent traffic in each direction.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Traffic {
+pub(super) struct Traffic {
     /// From each server to each other server; index 0 stands for the clients.
     rates: [[Rate; PLACES]; PLACES],
     /// The counts fade as time passes. After a jump back they start again.
-    pub(crate) now: Time,
+    pub(super) now: Time,
 }
 
 /// The traffic in one direction, and when its latest message was sent.
@@ -28,7 +28,7 @@ const WHOLE: u32 = 256;
 
 impl Traffic {
     /// Counts the messages of new events.
-    pub(crate) fn note(&mut self, happened: &[Event]) {
+    pub(super) fn note(&mut self, happened: &[Event]) {
         for event in happened {
             if let EventKind::Sent { packet, .. } = &event.kind {
                 let rate = &mut self.rates[place(packet.from())][place(packet.to())];
@@ -38,7 +38,7 @@ impl Traffic {
     }
 
     /// The width of the flow from one end to another, from 0 for none to 4.
-    pub fn breadth(&self, from: Endpoint, to: Endpoint) -> u8 {
+    pub(super) fn breadth(&self, from: Endpoint, to: Endpoint) -> u8 {
         match self.rates[place(from)][place(to)].parts(self.now) / (WHOLE / 2) {
             0 => 0,
             1..=4 => 1,

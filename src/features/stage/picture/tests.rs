@@ -7,7 +7,8 @@ use crate::features::stage::server::votes;
 use crate::features::{Command, Page, lesson, look, server, stage, time};
 
 fn view(page: &Page) -> PictureView {
-    crate::features::stage::picture::view(page.world(), Gaze::of(&page.hall().enter()))
+    let gaze = Gaze::of(&page.hall().enter());
+    super::view(ground(gaze), gaze)
 }
 
 fn page(query: &str) -> Page {
@@ -160,7 +161,8 @@ fn a_link_shows_its_cuts_and_faults() {
     act(&mut page, links(2, 1), sim::LinkAction::Cut);
     let loss = |permille| sim::LinkAction::SetLoss(sim::Permille::new(permille).unwrap());
     act(&mut page, links(1, 2), loss(200));
-    assert_eq!(view(&page).ground.links.labels()[0], "Link S1–S2: cut from S2 to S1; S1 to S2: 20 % lost");
+    let label = view(&page).ground.links.links[0].label();
+    assert_eq!(label, "Link S1–S2: cut from S2 to S1; S1 to S2: 20 % lost");
     assert_eq!(view(&page).ground.groups, [], "they reach each other by way of S3");
     act(&mut page, sim::Links::ALL, loss(25));
     assert_eq!(view(&page).ground.links.everywhere, "2.5 % lost");

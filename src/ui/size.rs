@@ -1,0 +1,25 @@
+//! The size of an element.
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::platform::size::SizeWatch;
+
+/// Reports the width and the height of an element, in pixels: at once, and after every change.
+#[hook]
+pub(crate) fn use_size(node: &NodeRef, heard: impl Fn(u32, u32) + 'static) {
+    let node = node.clone();
+    use_effect_with((), move |()| {
+        let watch = node.cast::<Element>().and_then(|element| SizeWatch::new(&element, heard));
+        move || drop(watch)
+    });
+}
+
+/// The width of an element, in pixels. It is `before` until the browser has measured it.
+#[hook]
+pub(crate) fn use_width(node: &NodeRef, before: u64) -> u64 {
+    let width = use_state_eq(|| before);
+    let measured = width.setter();
+    use_size(node, move |now, _| measured.set(now.into()));
+    *width
+}
