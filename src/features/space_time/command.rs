@@ -66,32 +66,22 @@ impl Does<State> for Command {
         match self {
             Command::Earlier => own.pan_to(from - quarter, player),
             Command::Later => own.pan_to(from + quarter, player),
-            Command::ZoomOut => own.zoom_diagram(1, player),
-            Command::ZoomIn => own.zoom_diagram(-1, player),
+            Command::ZoomOut => own.zoom(1, player),
+            Command::ZoomIn => own.zoom(-1, player),
             Command::ToCursor => own.is_pinned = false,
-            Command::Heartbeats => {
-                own.hides_routine = !own.hides_routine;
-            }
+            Command::Heartbeats => own.hides_routine = !own.hides_routine,
             Command::Save => {
-                let (selector, name) = (".drawing", "raft-space-time".to_owned());
-                screen.effects.push(SideEffect::SavePicture(Picture {
-                    selector,
-                    name,
-                    form: PictureForm::Svg,
-                }));
+                let (selector, name, form) = (".drawing", "raft-space-time".to_owned(), PictureForm::Svg);
+                screen.effects.push(SideEffect::SavePicture(Picture { selector, name, form }));
             }
             Command::Measure(width, height) => own.size = (width.max(1), height),
             Command::BeginAt(time) => own.pan_to(time, player),
             Command::Rest => {}
             Command::Hover(spot) => own.pointed = spot.and_then(|spot| own.message_at(spot, player)),
-            Command::Press(spot) => own.press_diagram(spot, player, screen),
-            Command::Walk(forward) => own.walk_sendings(forward, player),
-            Command::WalkLanes(down) => own.walk_lanes(down, player),
-            Command::Tell => {
-                if let Some(id) = own.pointed {
-                    own.tell_message(id, player, screen);
-                }
-            }
+            Command::Press(spot) => own.press(spot, player, screen),
+            Command::Walk(forward) => own.point_at(own.next_sent(forward).cloned(), player),
+            Command::WalkLanes(down) => own.point_at(own.next_lane(down, player).cloned(), player),
+            Command::Tell => own.tell(own.pointed, player, screen),
         }
     }
 }

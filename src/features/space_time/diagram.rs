@@ -4,29 +4,23 @@ use wasm_bindgen::JsValue;
 use web_sys::Element;
 
 use super::State;
-use super::drawing::{Plot, alone, flying};
+use super::drawing::{Plot, arrow, flying};
 use super::state::{Pixel, Sheet};
 use crate::features::prelude::*;
 use crate::features::space_time;
-use crate::platform::size::SizeWatch;
 use crate::text::{thousandths, thousandths as px};
-use crate::ui::{style, use_kept};
-
-/// What moves with the cursor or when the visitor scrolls.
-#[derive(Clone, PartialEq)]
-pub(crate) struct SpaceTimeGaze {
-    pub(super) from: Time,
-    pub(super) sheet: Sheet,
-    /// The message under the pointer, in words.
-    pub(super) words: String,
-    /// What is drawn above the static part.
-    pub(super) overlay: Html,
-}
+use crate::ui::{style, use_kept, use_size};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct DiagramProps {
     pub(super) drawing: Option<Rc<Plot>>,
-    pub(super) gaze: SpaceTimeGaze,
+    /// The start of the visible part.
+    pub(super) from: Time,
+    pub(super) sheet: Sheet,
+    /// The message under the pointer, in words.
+    pub(super) words: AttrValue,
+    /// What is drawn above the static part.
+    pub(super) overlay: Html,
     pub(super) on: Callback<Command>,
 }
 
@@ -43,83 +37,59 @@ const STILL: i32 = 4;
 
 /// The diagram.
 #[component]
-pub(super) fn Diagram(DiagramProps { drawing, gaze, on }: &DiagramProps) -> Html {
+pub(super) fn Diagram(DiagramProps { drawing, from, sheet, words, overlay, on }: &DiagramProps) -> Html {
+    use space_time::Command::{BeginAt, Hover, Measure, Rest};
     let node = use_node_ref();
     let press = use_kept(|| None::<Press>);
-    let tell = {
-        let on = on.clone();
-        move |action: space_time::Command| on.emit(action.into())
-    };
-    use_effect_with((), {
-        let (node, tell) = (node.clone(), tell.clone());
-        move |()| {
-            let watched = node.cast::<Element>().and_then(|element| {
-                SizeWatch::new(&element, move |width, height| {
-                    tell(space_time::Command::Measure(width, height))
-                })
-            });
-            move || drop(watched)
+    let tell = on.reform(|command: space_time::Command| command.into());
+    let measured = tell.clone();
+    use_size(&node, move |width, height| measured.emit(Measure(width, height)));
+    let (sheet, from, area, pointed) = (*sheet, *from, node.clone(), tell.clone());
+    let is_far = |x: i32, event: &PointerEvent| STILL < (event.client_x() - x).abs();
+    let pointer = Callback::from(move |event: PointerEvent| match (&*event.type_(), press.get()) {
+        ("pointerdown", _) if event.button() == 0 => {
+            // This only fails if the pointer is gone, and then there is nothing to capture.
+            let _ = area.cast::<Element>().map(|area| area.set_pointer_capture(event.pointer_id()));
+            press.set(Some(Press { x: event.client_x(), from, has_moved: false }));
         }
+        ("pointermove", Some(Press { x, from, has_moved })) if has_moved || is_far(x, &event) => {
+            press.set(Some(Press { x, from, has_moved: true }));
+            pointed.emit(BeginAt(sheet.time(from, f64::from(x - event.client_x()))));
+        }
+        ("pointermove", None) => pointed.emit(Hover(spot(&area, &event))),
+        ("pointerup", Some(Press { has_moved, .. })) => {
+            press.set(None);
+            let clicked = spot(&area, &event).filter(|_| !has_moved);
+            pointed.emit(clicked.map_or(Rest, space_time::Command::Press));
+        }
+        ("pointercancel", _) => press.set(None),
+        ("pointerleave", _) => pointed.emit(Hover(None)),
+        _ => {}
     });
-    let (sheet, from) = (gaze.sheet, gaze.from);
-    let onpointerdown = {
-        let (node, press) = (node.clone(), press.clone());
-        move |event: PointerEvent| {
-            if event.button() == 0 {
-                // This only fails if the pointer is gone, and then there is nothing to capture.
-                let _ = node.cast::<Element>().map(|node| node.set_pointer_capture(event.pointer_id()));
-                press.set(Some(Press { x: event.client_x(), from, has_moved: false }));
-            }
-        }
-    };
-    let onpointermove = {
-        let (node, press, tell) = (node.clone(), press.clone(), tell.clone());
-        move |event: PointerEvent| match press.get() {
-            Some(Press { x, from, has_moved }) => {
-                let moved = event.client_x() - x;
-                let has_moved = has_moved || STILL < moved.abs();
-                press.set(Some(Press { x, from, has_moved }));
-                if has_moved {
-                    tell(space_time::Command::BeginAt(sheet.time(from, f64::from(-moved))));
-                }
-            }
-            None => tell(space_time::Command::Hover(spot(&node, &event))),
-        }
-    };
-    let onpointerup = {
-        let (node, press, tell) = (node.clone(), press.clone(), tell.clone());
-        move |event: PointerEvent| match (press.replace(None), spot(&node, &event)) {
-            (Some(Press { has_moved: false, .. }), Some(spot)) => tell(space_time::Command::Press(spot)),
-            (Some(_), _) => tell(space_time::Command::Rest),
-            (None, _) => {}
-        }
-    };
-    let onpointercancel = move |_: PointerEvent| press.set(None);
-    let leave = tell.clone();
-    let onpointerleave = move |_: PointerEvent| leave(space_time::Command::Hover(None));
     let onkeydown = move |event: KeyboardEvent| {
         let held = event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key();
         if let Some(action) = walked(&event.key()).filter(|_| !held) {
             event.prevent_default();
-            tell(action);
+            tell.emit(action);
         }
     };
     html! {
         <div class="diagram" data-strip="" ref={node} tabindex="0" role="application" aria-label="Space–time diagram"
             aria-roledescription="diagram" aria-describedby="strip-how"
-            {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} {onpointerleave} {onkeydown}>
+            onpointerdown={&pointer} onpointermove={&pointer} onpointerup={&pointer} onpointercancel={&pointer}
+            onpointerleave={&pointer} {onkeydown}>
             <p class="unseen" id="strip-how">
                 { "Use left and right to move between messages, up and down to move between servers, and \
                    Enter to explain a message." }
             </p>
-            <p class="unseen" aria-live="polite">{ &gaze.words }</p>
+            <p class="unseen" aria-live="polite">{ words }</p>
             <div class="sheet" ~style={style(format!("height:{}px", sheet.height().round() as i64))}>
                 if let Some(drawing) = drawing {
                     <div class="reel" ~style={moved(sheet.x(drawing.from, from))}>
                         { drawing.picture.show("drawing") }
                     </div>
                 }
-                { gaze.overlay.clone() }
+                { overlay.clone() }
             </div>
         </div>
     }
@@ -145,11 +115,8 @@ pub(super) fn overlay(room: &Room<State>) -> Html {
     let label = x.min(width - 30.0).max(30.0);
     let half_lane = sheet.pitch() / 2.0 - 1.0;
     let [come, to_go] = flying(room);
-    let pointed = state.pointed.and_then(|id| alone(room, id));
-    let selected = match room.selection {
-        Some(Selected::Message(id)) => alone(room, id),
-        _ => None,
-    };
+    let alone = |id| Some(arrow(sheet.arrow(state.message(id)?, state.from, state.diagram()?)));
+    let selected = if let Some(Selected::Message(id)) = room.selection { Some(id) } else { None };
     html! {
         <>
             <i class="ahead" ~style={moved(x.max(0.0))} />
@@ -161,10 +128,10 @@ pub(super) fn overlay(room: &Room<State>) -> Html {
                 }
                 <path class="come" d={come} />
                 <path class="to-go" d={to_go} />
-                if let Some(path) = pointed {
+                if let Some(path) = alone(state.pointed) {
                     <path class="pointed" d={path} />
                 }
-                if let Some(path) = selected {
+                if let Some(path) = alone(selected) {
                     <path class="pointed chosen" d={path} />
                 }
                 if -1.0 <= x && x <= width + 1.0 {

@@ -165,23 +165,21 @@ fn marks(
     from: Time,
     until: Time,
 ) -> (Vec<LaneMark>, Vec<Sign>) {
+    use SpaceTimeMarkKind::{Commit, Deed, Election, Leads, Violation};
     let (mut deeds, mut signs) = (Vec::new(), Vec::new());
     for mark in diagram.marks().filter(|mark| from <= mark.moment.at && mark.moment.at <= until) {
         let x = sheet.x(mark.moment.at, from);
-        let (server, class, words, term) = match &mark.kind {
-            SpaceTimeMarkKind::Election(server, term) => (server, "election", term.to_string(), *term),
-            SpaceTimeMarkKind::Leads(server, term) => (server, "leads", format!("★{term}"), *term),
-            SpaceTimeMarkKind::Commit(server, index) => (server, "commit", format!("✓{index}"), Term::ZERO),
-            SpaceTimeMarkKind::Deed { words, by_scenario } => {
-                place_deed(&mut deeds, x, words, if *by_scenario { "line" } else { "deed" });
-                continue;
-            }
-            SpaceTimeMarkKind::Violation(property) => {
-                place_deed(&mut deeds, x, property.name(), "violation");
-                continue;
-            }
+        let mut sign = |server: &ServerId, class, words, term: &Term| {
+            signs.push(Sign { x, lane: usize::from(server.number()) - 1, class, words, term: *term });
         };
-        signs.push(Sign { x, lane: usize::from(server.number()) - 1, class, words, term });
+        match &mark.kind {
+            Election(server, term) => sign(server, "election", term.to_string(), term),
+            Leads(server, term) => sign(server, "leads", format!("★{term}"), term),
+            Commit(server, index) => sign(server, "commit", format!("✓{index}"), &Term::ZERO),
+            Deed { words, by_scenario: true } => place_deed(&mut deeds, x, words, "line"),
+            Deed { words, by_scenario: false } => place_deed(&mut deeds, x, words, "deed"),
+            Violation(property) => place_deed(&mut deeds, x, property.name(), "violation"),
+        }
     }
     signs.extend(bars.windows(2).filter_map(status));
     (deeds, apart(signs))
@@ -189,18 +187,15 @@ fn marks(
 
 /// Adds a line for an action. Its label is left out if it would overlap another one; the list has it.
 fn place_deed(deeds: &mut Vec<LaneMark>, x: f64, words: &str, class: &'static str) {
+    const LONGEST: usize = 22;
     let last = deeds.iter().rfind(|deed| !deed.words.is_empty());
     let has_room = last.is_none_or(|last| WORDS_WIDTH <= x - last.x);
-    let words = if has_room { shortened(words) } else { String::new() };
+    let words = match words.chars().count() {
+        _ if !has_room => String::new(),
+        ..=LONGEST => words.to_owned(),
+        _ => words.chars().take(LONGEST - 1).chain(['…']).collect(),
+    };
     deeds.push(LaneMark { x, words, class });
-}
-
-fn shortened(words: &str) -> String {
-    const LONGEST: usize = 22;
-    if words.chars().count() <= LONGEST {
-        return words.to_owned();
-    }
-    words.chars().take(LONGEST - 1).chain(['…']).collect()
 }
 
 /// Removes messages of the same kind between the same two servers if they are closer than a gap.
@@ -258,10 +253,8 @@ fn bars(sheet: Sheet, diagram: &SpaceTime, from: Time, until: Time) -> Vec<LaneB
     let mut bars: Vec<LaneBar> = Vec::new();
     for (lane, stretches) in diagram.lanes().iter().enumerate() {
         let first = stretches.partition_point(|stretch| stretch.since <= from).saturating_sub(1);
-        for (place, stretch) in stretches.iter().enumerate().skip(first) {
-            if until < stretch.since {
-                break;
-            }
+        let begun = stretches.iter().enumerate().skip(first);
+        for (place, stretch) in begun.take_while(|(_, stretch)| stretch.since <= until) {
             let end = stretches.get(place + 1).map_or(until, |next| next.since).min(until);
             let x = sheet.x(stretch.since.max(from), from);
             let width = sheet.x(end, from) - x;
@@ -312,13 +305,8 @@ fn draw_sign(sheet: Sheet, Sign { x, lane, class, words, term }: &Sign) -> Html 
 fn times(sheet: Sheet, from: Time, until: Time) -> Vec<(f64, String)> {
     const ROOM: f64 = 62.0;
     let room_us = sheet.time(Time::ZERO, ROOM).as_micros();
-    let mut step = 1_000;
-    for factor in [2, 5, 2].into_iter().cycle() {
-        if room_us <= step {
-            break;
-        }
-        step = step * factor / if factor == 5 { 2 } else { 1 };
-    }
+    let mut steps = (3..).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
+    let step = steps.find(|step| room_us <= *step).unwrap_or(room_us);
     let first = from.as_micros().div_ceil(step);
     let last = until.as_micros() / step;
     let at = |number: u64| Time::from_micros(number * step);
@@ -335,13 +323,11 @@ fn chain(player: &Player, sheet: Sheet, diagram: &SpaceTime, from: Time) -> Html
     let numbered = story.causes.iter().zip(1..).chain(consequences.iter().zip(here + 2..));
     let arrows = numbered.filter_map(|(step, number)| {
         let [a, b] = sheet.arrow(diagram.message(step.message?)?, from, diagram);
-        let mut path = String::new();
-        draw_arrow(&mut path, [a, b], HEAD);
         // Not in the middle, where the arrows of a broadcast cross.
-        let at = a.plus(b.minus(a), 0.42);
+        let at = a.towards(b, 0.42);
         Some(html! {
             <g class="told">
-                <path d={path} />
+                <path d={arrow([a, b])} />
                 <circle cx={px(at.x)} cy={px(at.y)} r="9" />
                 <text x={px(at.x)} y={px(at.y + 4.0)}>{ number }</text>
             </g>
@@ -351,21 +337,17 @@ fn chain(player: &Player, sheet: Sheet, diagram: &SpaceTime, from: Time) -> Html
 }
 
 /// The path of a single arrow.
-pub(super) fn alone(room: &Room<State>, id: sim::MessageId) -> Option<String> {
-    let (diagram, state) = (room.own.diagram()?, &room.own);
-    let arrow = state.sheet(room.world()).arrow(diagram.message(id)?, state.from, diagram);
+pub(super) fn arrow(line: [Vector; 2]) -> String {
     let mut path = String::new();
-    draw_arrow(&mut path, arrow, HEAD);
-    Some(path)
+    draw_arrow(&mut path, line, HEAD);
+    path
 }
 
 /// Messages in flight at the cursor: the part of the way behind them, and the part ahead.
 pub(super) fn flying(room: &Room<State>) -> [String; 2] {
     let (mut come, mut to_go) = (String::new(), String::new());
     let (sheet, from, now) = (room.own.sheet(room.world()), room.own.from, room.world().now());
-    let is_hidden = |id| {
-        room.own.diagram().and_then(|diagram| diagram.message(id)).is_some_and(|known| !room.own.shows(known))
-    };
+    let is_hidden = |id| room.own.message(Some(id)).is_some_and(|known| !room.own.shows(known));
     for (id, flight) in room.world().flights() {
         let x = |at| sheet.x(at, from);
         let (x0, x1, x_now) = (x(flight.sent), x(flight.arrives), x(now));
@@ -417,7 +399,7 @@ mod tests {
 
     /// Waits for all events of the visible part.
     fn known(page: &mut Page) {
-        while page.features.space_time.is_behind() {
+        while page.features.space_time.is_busy() {
             update(page, Command::Time(time::Command::Pass(0)));
         }
     }

@@ -1,6 +1,6 @@
 //! The space–time diagram: a lane for each server, with time from left to right.
 
-use super::diagram::{Diagram, SpaceTimeGaze, overlay};
+use super::diagram::{Diagram, overlay};
 use super::drawing::{Plot, drawing};
 use super::{State, words};
 use crate::features::prelude::*;
@@ -28,27 +28,6 @@ pub(crate) fn view(room: &Room<State>, on: &Callback<Command>) -> SpaceTimeView 
     }
 }
 
-/// The panel.
-fn space_time(view: &SpaceTimeView, gaze: &SpaceTimeGaze, on: &Callback<Command>) -> Html {
-    let note = view.drawing.as_ref().map_or("", |drawing| &drawing.note);
-    html! {
-        <div key="space-time" role="group" class="space-time" aria-label="Space–time diagram">
-            { view.heading.show("heading") }
-            <div class="strip" ~style={style(format!("min-height:{}px", gaze.sheet.lowest() as i64))}>
-                { view.names.show("names") }
-                <Diagram drawing={view.drawing.clone()} gaze={gaze.clone()} {on} />
-            </div>
-            <div class="strip-foot">
-                <p class="strip-words" aria-hidden="true">
-                    { if gaze.words.is_empty() { note } else { &gaze.words } }
-                </p>
-                { button(space_time::Command::Save, None, on) }
-            </div>
-            { view.beneath.show("beneath") }
-        </div>
-    }
-}
-
 fn heading(room: &Room<State>, on: &Callback<Command>) -> Html {
     use space_time::Command::{Earlier, Heartbeats, Later, ToCursor, ZoomIn, ZoomOut};
     let description = Heartbeats.control();
@@ -73,6 +52,7 @@ fn heading(room: &Room<State>, on: &Callback<Command>) -> Html {
 fn names(room: &Room<State>, on: &Callback<Command>) -> Html {
     let sheet = room.own.sheet(room.world());
     let at = |lane: usize| style(format!("top:{}px", (sheet.y(lane) - 14.0).round() as i64));
+    let state_of = |host: &Host| if host.is_paused() { "paused" } else { host.status().name() };
     let hosts = room.world().hosts();
     html! {
         <div class="lane-names">
@@ -87,10 +67,6 @@ fn names(room: &Room<State>, on: &Callback<Command>) -> Html {
             <span ~style={at(hosts.len())}>{ "clients" }</span>
         </div>
     }
-}
-
-fn state_of(host: &Host) -> &'static str {
-    if host.is_paused() { "paused" } else { host.status().name() }
 }
 
 /// The causes and effects, and a description of the visible part for screen readers.
@@ -123,12 +99,25 @@ impl Backdrop for SpaceTimeView {
     }
 
     fn show(&self, hall: &Hall, on: &Callback<Command>) -> Html {
-        let hall = hall.enter::<State>();
-        let (from, sheet) = (hall.own.from, hall.own.sheet(hall.world()));
-        space_time(
-            self,
-            &SpaceTimeGaze { from, sheet, words: words::pointed(&hall), overlay: overlay(&hall) },
-            on,
-        )
+        let room = hall.enter::<State>();
+        let (from, sheet) = (room.own.from, room.own.sheet(room.world()));
+        let words = AttrValue::from(words::pointed(&room));
+        let note = self.drawing.as_ref().map_or("", |drawing| &drawing.note);
+        html! {
+            <div key="space-time" role="group" class="space-time" aria-label="Space–time diagram">
+                { self.heading.show("heading") }
+                <div class="strip" ~style={style(format!("min-height:{}px", sheet.lowest() as i64))}>
+                    { self.names.show("names") }
+                    <Diagram drawing={self.drawing.clone()} {from} {sheet} words={&words} overlay={overlay(&room)} {on} />
+                </div>
+                <div class="strip-foot">
+                    <p class="strip-words" aria-hidden="true">
+                        { if words.is_empty() { note } else { words.as_str() } }
+                    </p>
+                    { button(space_time::Command::Save, None, on) }
+                </div>
+                { self.beneath.show("beneath") }
+            </div>
+        }
     }
 }

@@ -118,12 +118,6 @@ impl State {
         (0 < self.zoom, self.zoom + 1 < SPANS_MS.len())
     }
 
-    /// Whether events in the visible part are still missing.
-    #[cfg(test)]
-    pub fn is_behind(&self) -> bool {
-        self.is_behind
-    }
-
     /// The part that is drawn: the visible part with a margin, so that short scrolls need no new drawing.
     pub fn drawing(&self) -> (Time, Time) {
         let half = self.span().as_micros() / 2;
@@ -141,26 +135,20 @@ impl State {
     /// Scrolls so that the cursor is visible. During playback the cursor stays in place and everything else
     /// moves.
     fn keep_in_sight(&mut self, now: Time) {
-        let (now, from, span) = (now.as_micros(), self.from.as_micros(), self.span().as_micros());
-        let from = if now < from + span / 20 {
-            now.saturating_sub(span / 2)
-        } else if from + span * 3 / 4 < now {
-            now - span * 3 / 4
-        } else {
-            return;
-        };
-        self.from = Time::from_micros(from);
+        if now < self.from + self.part(20) {
+            self.from = now - self.part(2);
+        } else if self.until() - self.part(4) < now {
+            self.from = now + self.part(4) - self.span();
+        }
     }
 
-    /// Changes the zoom. The given time keeps its position.
-    fn zoom(&mut self, zoom: usize, fix: Time) {
-        let Some(after) = SPANS_MS.get(zoom) else {
-            return;
-        };
-        let (before, after) = (self.span().as_micros(), after * 1_000);
-        let ahead = fix.since(self.from).as_micros().min(before);
-        self.zoom = zoom;
-        self.from = Time::from_micros(fix.as_micros().saturating_sub(ahead * after / before));
+    /// Zooms in with -1, and out with 1. The cursor keeps its position, or else the middle.
+    pub(super) fn zoom(&mut self, by: isize, player: &Player) {
+        let now = player.world().now();
+        let fix = if self.from <= now && now <= self.until() { now } else { self.from + self.part(2) };
+        let (before, ahead) = (self.span().as_micros(), fix.since(self.from).as_micros());
+        self.zoom = self.zoom.saturating_add_signed(by).min(SPANS_MS.len() - 1);
+        self.from = fix - Duration::from_micros(ahead * self.span().as_micros() / before);
     }
 }
 
@@ -253,21 +241,13 @@ impl Sheet {
 }
 
 impl State {
-    /// Zooms in with -1, and out with 1. The cursor keeps its position, or else the middle.
-    pub(super) fn zoom_diagram(&mut self, by: isize, player: &Player) {
-        let now = player.world().now();
-        let is_in_sight = self.from <= now && now <= self.until();
-        let middle = self.from + self.part(2);
-        self.zoom(self.zoom.wrapping_add_signed(by), if is_in_sight { now } else { middle });
-    }
-
     /// Explains the message at a position, or goes to the time there.
-    pub(super) fn press_diagram(&mut self, spot: Pixel, player: &mut Player, screen: &mut Screen) {
-        if let Some(id) = self.message_at(spot, player) {
-            return self.tell_message(id, player, screen);
-        }
+    pub(super) fn press(&self, spot: Pixel, player: &mut Player, screen: &mut Screen) {
         let time = self.sheet(player.world()).time(self.from, spot.x.into());
-        player.drag_to(time.min(player.run.end().at));
+        match self.message_at(spot, player) {
+            None => player.drag_to(time.min(player.run.end().at)),
+            id => self.tell(id, player, screen),
+        }
     }
 
     /// The events in the diagram, while it is open.
@@ -275,19 +255,25 @@ impl State {
         self.diagram.as_deref()
     }
 
+    /// A message, if the diagram has it.
+    pub(super) fn message(&self, id: Option<MessageId>) -> Option<&Passage> {
+        self.diagram()?.message(id?)
+    }
+
     /// Whether a message has a visible arrow.
     pub(super) fn shows(&self, message: &Passage) -> bool {
         !(self.hides_routine && message.is_routine)
     }
 
-    /// The messages with a visible arrow between two times.
+    /// The messages with a visible arrow, in the order of sending.
+    fn messages(&self) -> impl DoubleEndedIterator<Item = &Passage> {
+        self.diagram().into_iter().flat_map(SpaceTime::messages).filter(|message| self.shows(message))
+    }
+
+    /// Those between two times.
     pub(super) fn messages_between(&self, from: Time, until: Time) -> impl Iterator<Item = &Passage> {
-        let is_there = move |message: &&Passage| {
-            message.sent <= until
-                && message.end.is_none_or(|end| from <= end.moment.at)
-                && self.shows(message)
-        };
-        self.diagram().into_iter().flat_map(SpaceTime::messages).filter(is_there)
+        let begun = self.messages().filter(move |message| message.sent <= until);
+        begun.filter(move |message| message.end.is_none_or(|end| from <= end.moment.at))
     }
 
     pub(super) fn pan_to(&mut self, time: Time, player: &Player) {
@@ -311,67 +297,48 @@ impl State {
     }
 
     /// Selects a message in flight. For any other message, goes to its end and explains it.
-    pub(super) fn tell_message(&mut self, id: MessageId, player: &mut Player, screen: &mut Screen) {
-        let Some(message) = self.diagram().and_then(|diagram| diagram.message(id)) else {
-            return;
-        };
-        let (sent, end) = (message.sent, message.end);
-        if player.world().flight(id).is_some() {
-            return screen.then(look::Command::SelectMessage(id));
-        }
-        match end {
-            Some(end) => player.tell(end.moment, None),
-            None => player.drag_to(sent),
+    pub(super) fn tell(&self, id: Option<MessageId>, player: &mut Player, screen: &mut Screen) {
+        match self.message(id) {
+            Some(&Passage { id, .. }) if player.world().flight(id).is_some() => {
+                screen.then(look::Command::SelectMessage(id));
+            }
+            Some(Passage { end: Some(end), .. }) => player.tell(end.moment, None),
+            Some(message) => player.drag_to(message.sent),
+            None => {}
         }
     }
 
-    pub(super) fn walk_sendings(&mut self, forward: bool, player: &Player) {
-        let Some(diagram) = self.diagram() else {
-            return;
-        };
-        let (from, until) = (self.from, self.until());
-        let pointed = self.pointed.filter(|id| diagram.message(*id).is_some());
-        let messages = || diagram.messages().filter(|message| self.shows(message));
-        let next = match pointed {
-            Some(id) if forward => messages().find(|message| id < message.id),
-            Some(id) => messages().rfind(|message| message.id < id),
-            None if forward => messages().find(|message| from <= message.sent),
-            None => messages().rfind(|message| message.sent <= until),
-        };
-        self.point_at(next.map(|message| (message.id, message.sent)), player);
+    /// The message after the selected one in the order of sending, or the one before it.
+    pub(super) fn next_sent(&self, forward: bool) -> Option<&Passage> {
+        match self.message(self.pointed) {
+            Some(here) if forward => self.messages().find(|message| here.id < message.id),
+            Some(here) => self.messages().rfind(|message| message.id < here.id),
+            None if forward => self.messages().find(|message| self.from <= message.sent),
+            None => self.messages().rfind(|message| message.sent <= self.until()),
+        }
     }
 
-    pub(super) fn walk_lanes(&mut self, down: bool, player: &Player) {
-        let Some(diagram) = self.diagram() else {
-            return;
-        };
-        let Some(here) = self.pointed.and_then(|id| diagram.message(id)) else {
-            return self.walk_sendings(down, player);
+    /// The message closest in time to the selected one, from the next lane that has one around that time.
+    pub(super) fn next_lane(&self, down: bool, player: &Player) -> Option<&Passage> {
+        let Some(here) = self.message(self.pointed) else {
+            return self.next_sent(down);
         };
         let sheet = self.sheet(player.world());
-        let lane = sheet.lane(here.from);
-        let is_further = |other: usize| if down { lane < other } else { other < lane };
-        let others = diagram.messages().filter(|message| self.shows(message));
-        let others = others.filter(|message| is_further(sheet.lane(message.from)));
-        let far = |message: &Passage| {
-            let time = message.sent.max(here.sent).since(message.sent.min(here.sent)).as_micros();
-            (sheet.lane(message.from).abs_diff(lane), time)
-        };
-        // The next lane with a message around that time.
-        let is_near = |message: &&Passage| far(message).1 <= self.span().as_micros();
-        let next = others.filter(is_near).min_by_key(|message| far(message));
-        self.point_at(next.map(|message| (message.id, message.sent)), player);
+        let (own, lane) = (sheet.lane(here.from), |message: &Passage| sheet.lane(message.from));
+        let apart = |message: &Passage| message.sent.as_micros().abs_diff(here.sent.as_micros());
+        let is_further = |other: &&Passage| if down { own < lane(other) } else { lane(other) < own };
+        let near = self.messages().filter(is_further).filter(|other| apart(other) <= self.span().as_micros());
+        near.min_by_key(|other| (lane(other).abs_diff(own), apart(other)))
     }
 
-    /// Scrolls to the selected message.
-    fn point_at(&mut self, found: Option<(MessageId, Time)>, player: &Player) {
-        let Some((id, sent)) = found else {
+    /// Selects a message, and scrolls to it.
+    pub(super) fn point_at(&mut self, message: Option<Passage>, player: &Player) {
+        let Some(Passage { id, sent, .. }) = message else {
             return;
         };
         self.pointed = Some(id);
         if sent < self.from || self.until() < sent {
-            let third = self.part(3);
-            self.pan_to(sent - third, player);
+            self.pan_to(sent - self.part(3), player);
         }
     }
 }
@@ -405,7 +372,7 @@ mod tests {
     }
 
     fn known(page: &mut Page) {
-        while page.features.space_time.is_behind() {
+        while page.features.space_time.is_busy() {
             update(page, Command::Time(time::Command::Pass(0)));
         }
     }
@@ -451,7 +418,7 @@ mod tests {
         let listened: Vec<Passage> = diagram.messages().cloned().collect();
         assert!(20 < listened.len(), "{}", listened.len());
         update(&mut page, Command::Look(look::Command::Open(Tab::Why)));
-        assert!(page.features.space_time.diagram().is_none() && !page.features.space_time.is_behind());
+        assert!(page.features.space_time.diagram().is_none() && !page.features.space_time.is_busy());
         update(&mut page, Command::Look(look::Command::Open(Tab::SpaceTime)));
         known(&mut page);
         let replayed: Vec<Passage> =

@@ -1,6 +1,6 @@
 //! The diagram in words.
 
-use experiment::{Ending, Passage, SpaceTime, SpaceTimeMark, SpaceTimeMarkKind, Stretch, What};
+use experiment::{Passage, SpaceTime, SpaceTimeMark, SpaceTimeMarkKind, Stretch, What};
 use sim::{LossCause, Status, sorted_places};
 
 use super::State;
@@ -12,27 +12,22 @@ const MOST_LINES: usize = 60;
 
 /// The message under the pointer.
 pub(super) fn pointed(room: &Room<State>) -> String {
-    let message = room.own.pointed.and_then(|id| room.own.diagram()?.message(id));
-    message.map_or_else(String::new, tell)
+    room.own.message(room.own.pointed).map_or_else(String::new, tell)
 }
 
 /// What the diagram leaves out, given the number of messages and of arrows, and the distance between these in pixels.
 pub(super) fn note(diagram: &SpaceTime, sheet: Sheet, [all, drawn]: [usize; 2], gap: f64) -> String {
     if diagram.is_full() {
-        return format!(
-            "Too many events for one picture, so it ends at {} s. Zoom in to see more.",
-            text::seconds(diagram.until().at)
-        );
+        let end = text::seconds(diagram.until().at);
+        return format!("Too many events for one picture, so it ends at {end} s. Zoom in to see more.");
     }
     if all == drawn {
         return String::new();
     }
-    format!(
-        "{} shown as {}. Similar messages within {} share an arrow.",
-        text::count(all as u64, "message", "messages"),
-        text::count(drawn as u64, "arrow", "arrows"),
-        text::millis(sheet.time(Time::ZERO, gap).since(Time::ZERO))
-    )
+    let all = text::count(all as u64, "message", "messages");
+    let drawn = text::count(drawn as u64, "arrow", "arrows");
+    let gap = text::millis(sheet.time(Time::ZERO, gap).since(Time::ZERO));
+    format!("{all} shown as {drawn}. Similar messages within {gap} share an arrow.")
 }
 
 /// The events in the visible part, in the order of time. Marks take precedence over messages if there is
@@ -43,9 +38,10 @@ pub(super) fn list(room: &Room<State>) -> Vec<String> {
     };
     let (from, until) = (room.own.from, room.own.until());
     let is_in = |at: Time| from <= at && at <= until;
-    let marks =
-        diagram.marks().filter(|mark| is_in(mark.moment.at)).map(|mark| (mark.moment.at, mark_told(mark)));
-    let mut lines: Vec<(Time, String)> = marks.chain(stops(diagram, &is_in)).take(MOST_LINES).collect();
+    let marks = diagram.marks().filter(|mark| is_in(mark.moment.at));
+    let stops = stops(diagram).filter(|(at, _)| is_in(*at));
+    let lines = marks.map(|mark| (mark.moment.at, mark_told(mark))).chain(stops);
+    let mut lines: Vec<(Time, String)> = lines.take(MOST_LINES).collect();
     let tells = |message: &&Passage| {
         is_in(message.sent) && !message.is_routine
             || message.end.is_some_and(|end| end.lost.is_some() && is_in(end.moment.at))
@@ -66,25 +62,18 @@ pub(super) fn list(room: &Room<State>) -> Vec<String> {
         told.push(format!("and {}", text::count(left as u64, "more message", "more messages")));
     }
     if told.is_empty() {
-        told.push(format!(
-            "There are only heartbeats from {} s to {} s.",
-            text::seconds(from),
-            text::seconds(until)
-        ));
+        let [from, until] = [from, until].map(text::seconds);
+        told.push(format!("There are only heartbeats from {from} s to {until} s."));
     }
     told
 }
 
 /// When servers stopped and started.
-fn stops<'a>(
-    diagram: &'a SpaceTime,
-    is_in: &'a dyn Fn(Time) -> bool,
-) -> impl Iterator<Item = (Time, String)> + 'a {
-    diagram.lanes().iter().enumerate().flat_map(move |(lane, stretches)| {
+fn stops(diagram: &SpaceTime) -> impl Iterator<Item = (Time, String)> {
+    diagram.lanes().iter().zip(1..).flat_map(|(stretches, server)| {
         stretches.windows(2).filter_map(move |pair| {
-            let [before, after] = pair else { return None };
-            let (_, what) = change(before, after)?;
-            is_in(after.since).then(|| (after.since, format!("S{} {what}", lane + 1)))
+            let (_, what) = change(&pair[0], &pair[1])?;
+            Some((pair[1].since, format!("S{server} {what}")))
         })
     })
 }
@@ -117,13 +106,10 @@ fn tell(message: &Passage) -> String {
     let what = what(message);
     let term =
         if message.term == raft::Term::ZERO { String::new() } else { format!(", term {}", message.term) };
-    let at = |moment: Moment| text::seconds(moment.at);
-    let end = match message.end {
+    let end = match message.end.map(|end| (text::seconds(end.moment.at), end.lost)) {
         None => "it is in flight".to_owned(),
-        Some(Ending { moment, lost: None }) => format!("it arrives at {} s", at(moment)),
-        Some(Ending { moment, lost: Some(cause) }) => {
-            format!("it is lost at {} s: {}", at(moment), why(cause))
-        }
+        Some((at, None)) => format!("it arrives at {at} s"),
+        Some((at, Some(cause))) => format!("it is lost at {at} s: {}", why(cause)),
     };
     format!("{} s, {from} → {to}: {what}{term}; {end}", text::seconds(message.sent))
 }
