@@ -4,7 +4,7 @@ mod answers;
 mod open;
 mod practice;
 mod scenes;
-mod steps;
+mod stepping;
 mod trial;
 
 use homework::Number;

@@ -14,12 +14,7 @@
 //! }
 //! ```
 //!
-//! Each part has its own methods of the player, and uses only the parts to the right of it:
-//!
-//! ```text
-//! frame → session, opening → lesson → seek → begin → reading, spotlight, branches, selection, request → act → playback
-//!       → orders, undo, caption, notices, progress → run
-//! ```
+//! Each module has its own methods of the player. `ARCHITECTURE.md` lists them in the order in which they use each other.
 
 mod act;
 mod begin;

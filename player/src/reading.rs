@@ -1,6 +1,6 @@
 //! The open scenario, the position in it, and the answers to its questions.
 
-mod completion;
+mod hand_in;
 mod position;
 mod questions;
 mod text;
@@ -18,8 +18,8 @@ use crate::branches::SideBySide;
 use crate::caption::Caption;
 use crate::undo::Undo;
 
-pub use completion::BETWEEN_ANSWERS;
-pub(crate) use completion::SHOWN;
+pub use hand_in::BETWEEN_ANSWERS;
+pub(crate) use hand_in::SHOWN;
 pub use position::Above;
 pub use questions::ANSWER_FIRST;
 

@@ -1,15 +1,15 @@
 //! The steps and the questions of the open lesson.
 
 pub(crate) mod class;
-mod code;
 mod command;
+mod completion_code;
 pub(crate) mod question;
 pub(crate) mod step;
 
 use crate::features::prelude::*;
 
-pub(crate) use code::code;
 pub use command::Command;
+pub(crate) use completion_code::code;
 pub(crate) use step::{has_pager, pager};
 
 /// What a lecturer does with a class.

@@ -15,7 +15,7 @@ use crate::features::{Page, stage};
 
 /// A place for a pane.
 #[derive(Clone, Copy)]
-pub(super) enum Area {
+pub(super) enum PanePlace {
     Stage,
     Logs,
     Tape,
@@ -24,25 +24,33 @@ pub(super) enum Area {
     Panel,
 }
 
-const SLOTS: [Area; 6] = [Area::Stage, Area::Logs, Area::Tape, Area::Header, Area::Card, Area::Panel];
+const SLOTS: [PanePlace; 6] = [
+    PanePlace::Stage,
+    PanePlace::Logs,
+    PanePlace::Tape,
+    PanePlace::Header,
+    PanePlace::Card,
+    PanePlace::Panel,
+];
 
 /// The panes that are drawn in the same frame.
-const TURNS: [&[Area]; 3] = [&[Area::Logs], &[Area::Tape, Area::Header, Area::Card], &[Area::Panel]];
+const TURNS: [&[PanePlace]; 3] =
+    [&[PanePlace::Logs], &[PanePlace::Tape, PanePlace::Header, PanePlace::Card], &[PanePlace::Panel]];
 
 /// The wall-clock time in which each has its turn.
 const ROUND_US: u64 = 120_000;
 
-impl Area {
+impl PanePlace {
     /// What stands there at the moment, with its name.
     fn pane(self, hall: &Hall) -> Option<(&'static str, Pane)> {
         let of = |tab: Tab| (tab.name(), tab.entry().pane);
         let (name, pane) = match self {
-            Area::Stage => return Some(("stage", stage::PANE)),
-            Area::Logs => of(Tab::Logs),
-            Area::Tape => ("tape", timeline::PANE),
-            Area::Header => ("header", header::PANE),
-            Area::Card => ("card", tray::PANE),
-            Area::Panel => of(Some(hall.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
+            PanePlace::Stage => return Some(("stage", stage::PANE)),
+            PanePlace::Logs => of(Tab::Logs),
+            PanePlace::Tape => ("tape", timeline::PANE),
+            PanePlace::Header => ("header", header::PANE),
+            PanePlace::Card => ("card", tray::PANE),
+            PanePlace::Panel => of(Some(hall.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
         };
         hall.screen.visible(hall).has(name).then_some((name, pane))
     }
@@ -96,7 +104,7 @@ impl Drawings {
     pub(crate) fn follow(&mut self, page: &Page, redraw: Redraw, extent: Extent) {
         match redraw {
             Redraw::All => *self = Drawings::new(page, extent, &self.on),
-            Redraw::Panel => self.draw(Area::Panel, page),
+            Redraw::Panel => self.draw(PanePlace::Panel, page),
             Redraw::Played(elapsed_us) => self.play(page, elapsed_us),
             Redraw::Nothing => {}
         }
@@ -135,7 +143,7 @@ impl Drawings {
         }
     }
 
-    fn draw(&mut self, slot: Area, page: &Page) {
+    fn draw(&mut self, slot: PanePlace, page: &Page) {
         let mut hall = page.hall();
         hall.extent = self.extent;
         self.sketches[slot as usize] = slot.pane(&hall).map(|(name, Pane { follows, gives_away, draw })| {
@@ -144,7 +152,7 @@ impl Drawings {
         });
     }
 
-    pub(super) fn show(&self, slot: Area, hall: &Hall) -> Html {
+    pub(super) fn show(&self, slot: PanePlace, hall: &Hall) -> Html {
         match &self.sketches[slot as usize] {
             Some(Sketch { name, drawing: Drawing::Still(drawn), .. }) => drawn.show(name),
             Some(Sketch { drawing: Drawing::Moving(backdrop), .. }) => backdrop.show(hall, &self.on),

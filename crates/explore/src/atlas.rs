@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use raft::{Entry, Flaws, Message, Reason};
 
-use crate::host::{HostEvent, HostOutcome, HostState};
+use crate::host::{HostInput, HostOutcome, HostState};
 use crate::prints::print;
 use crate::settled::Settled;
 
@@ -15,7 +15,7 @@ pub(crate) type HostNumber = u32;
 /// Identifies a message.
 pub(crate) type MessageNumber = u16;
 
-/// A compact form of [`HostEvent`].
+/// A compact form of [`HostInput`].
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Move {
     Campaign,
@@ -113,12 +113,12 @@ impl Atlas {
             return known.clone();
         }
         let event = match to_do {
-            Move::Campaign => HostEvent::Campaign,
-            Move::Beat => HostEvent::Beat,
-            Move::Propose(number) => HostEvent::Propose(number),
-            Move::Receive(number) => HostEvent::Receive(self.message(number).clone()),
-            Move::Sync => HostEvent::Sync,
-            Move::Restart | Move::Start => HostEvent::Restart,
+            Move::Campaign => HostInput::Campaign,
+            Move::Beat => HostInput::Beat,
+            Move::Propose(number) => HostInput::Propose(number),
+            Move::Receive(number) => HostInput::Receive(self.message(number).clone()),
+            Move::Sync => HostInput::Sync,
+            Move::Restart | Move::Start => HostInput::Restart,
         };
         let mut moved = self.host(host).clone();
         let HostOutcome { sent, applied, reasons } = moved.step(event);

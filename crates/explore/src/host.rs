@@ -41,7 +41,7 @@ pub(crate) struct HostState {
 }
 
 /// An event at a host.
-pub(crate) enum HostEvent {
+pub(crate) enum HostInput {
     Campaign,
     /// A leader's heartbeat timer expires.
     Beat,
@@ -92,15 +92,15 @@ impl HostState {
         self.server.state().current_term()
     }
 
-    pub(crate) fn step(&mut self, event: HostEvent) -> HostOutcome {
+    pub(crate) fn step(&mut self, event: HostInput) -> HostOutcome {
         let mut outcome = HostOutcome::default();
         match event {
-            HostEvent::Campaign => self.input(Input::Campaign, &mut outcome),
-            HostEvent::Beat => self.beat(&mut outcome),
-            HostEvent::Propose(number) => self.input(Input::Propose(command(number)), &mut outcome),
-            HostEvent::Receive(message) => self.input(Input::Receive(message), &mut outcome),
-            HostEvent::Sync => self.sync(&mut outcome),
-            HostEvent::Restart => self.restart(),
+            HostInput::Campaign => self.input(Input::Campaign, &mut outcome),
+            HostInput::Beat => self.beat(&mut outcome),
+            HostInput::Propose(number) => self.input(Input::Propose(command(number)), &mut outcome),
+            HostInput::Receive(message) => self.input(Input::Receive(message), &mut outcome),
+            HostInput::Sync => self.sync(&mut outcome),
+            HostInput::Restart => self.restart(),
         }
         while self.disk == DiskSpeed::Instant && self.is_writing() {
             self.sync(&mut outcome);

@@ -3,10 +3,10 @@
 use raft::{LogIndex, Progress};
 
 use crate::features::prelude::*;
-use crate::ui::Detail;
+use crate::ui::CardFact;
 
 /// The parts of the state, with their names.
-pub(super) type Groups = [(&'static str, Vec<Detail>); 3];
+pub(super) type Groups = [(&'static str, Vec<CardFact>); 3];
 
 /// The value of a variable that the server does not have now.
 const NONE: &str = "–";
@@ -26,7 +26,7 @@ pub(super) fn groups(host: &Host, before: Option<&Host>) -> Groups {
 
 /// The names alone.
 pub(super) fn without_values(host: &Host) -> Groups {
-    state(host).map(|(name, facts)| (name, facts.iter().map(|fact| Detail::new(fact.name, "")).collect()))
+    state(host).map(|(name, facts)| (name, facts.iter().map(|fact| CardFact::new(fact.name, "")).collect()))
 }
 
 fn state(host: &Host) -> Groups {
@@ -39,17 +39,17 @@ fn state(host: &Host) -> Groups {
         each.collect::<Vec<_>>().join("  ")
     };
     let on_disk = vec![
-        Detail::new("currentTerm", host.term().to_string()),
-        Detail::new("votedFor", text::server(host.vote())),
-        Detail::new("log[ ]", log(host)),
+        CardFact::new("currentTerm", host.term().to_string()),
+        CardFact::new("votedFor", text::server(host.vote())),
+        CardFact::new("log[ ]", log(host)),
     ];
     let in_memory = vec![
-        Detail::new("commitIndex", memory(raft::State::commit_index)),
-        Detail::new("lastApplied", memory(raft::State::last_applied)),
+        CardFact::new("commitIndex", memory(raft::State::commit_index)),
+        CardFact::new("lastApplied", memory(raft::State::last_applied)),
     ];
     let of_leaders = vec![
-        Detail::new("nextIndex[ ]", followers(|progress| progress.next_index)),
-        Detail::new("matchIndex[ ]", followers(|progress| progress.match_index)),
+        CardFact::new("nextIndex[ ]", followers(|progress| progress.next_index)),
+        CardFact::new("matchIndex[ ]", followers(|progress| progress.match_index)),
     ];
     [("On disk", on_disk), ("In memory", in_memory), ("Leaders only", of_leaders)]
 }

@@ -4,7 +4,7 @@ use check::Verdict;
 use player::{QuizStage, Say, broken};
 use scenario::{Statement, flaw_does};
 
-use super::{State, class, code as completion, question};
+use super::{State, class, code, question};
 use crate::features::prelude::*;
 use crate::features::shared::draw::{choice, worded};
 use crate::features::{lesson, scenarios};
@@ -64,7 +64,7 @@ pub(crate) fn lesson(room: &Room<State>, on: &Callback<Command>) -> Html {
                     { worded(lesson::Command::Practice(practice), "Next question", on) }
                 }
             </div>
-            { completion::code(room, on) }
+            { code(room, on) }
             if let Some(quiz) = quiz.as_ref().filter(|_| is_open) {
                 { question::answers(room, &quiz.question, class::show_answer(room, on), on) }
             }

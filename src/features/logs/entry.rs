@@ -9,7 +9,7 @@ use scenario::Question;
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
 use crate::features::{logs, look, why};
-use crate::ui::{Detail, facts, source};
+use crate::ui::{CardFact, facts, source};
 
 /// The card, if a cell is selected and no question waits for an answer.
 pub(crate) fn entry(player: &Player, on: &Callback<Command>) -> Html {
@@ -25,7 +25,7 @@ pub(crate) fn entry(player: &Player, on: &Callback<Command>) -> Html {
             (format!("Entry {index} on {}", host.id()), content(host, index), holders)
         }
         None => {
-            (format!("State of {}", host.id()), applied(host), vec![Detail::new("values", machine(host))])
+            (format!("State of {}", host.id()), applied(host), vec![CardFact::new("values", machine(host))])
         }
     };
     let class = classes!("entry-card", term_class(term.unwrap_or_default()));
@@ -57,12 +57,12 @@ fn content(host: &Host, index: LogIndex) -> String {
 }
 
 /// The servers that have an entry, and those that don't.
-fn holders(world: &World, index: LogIndex, term: Term) -> Vec<Detail> {
+fn holders(world: &World, index: LogIndex, term: Term) -> Vec<CardFact> {
     let holders = scenario::holders(world, index, term);
     let missing = all_of(world).difference(holders.on_disk).difference(holders.in_memory);
     let kinds = [("on disk", holders.on_disk), ("in memory only", holders.in_memory), ("missing", missing)];
     let some = kinds.into_iter().filter(|(_, servers)| !servers.is_empty());
-    some.map(|(name, servers)| Detail::new(name, text::servers(servers))).collect()
+    some.map(|(name, servers)| CardFact::new(name, text::servers(servers))).collect()
 }
 
 fn applied(host: &Host) -> String {

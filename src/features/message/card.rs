@@ -6,7 +6,7 @@ use sim::{Answer, Ask, Flight, MessageId, Packet};
 
 use crate::features::prelude::*;
 use crate::features::shared::card::{card, section};
-use crate::ui::Detail;
+use crate::ui::CardFact;
 
 /// The card of a message.
 pub(crate) fn message_card(hall: &Hall, id: MessageId, flight: &Flight, on: &Callback<Command>) -> Html {
@@ -18,7 +18,7 @@ pub(crate) fn message_card(hall: &Hall, id: MessageId, flight: &Flight, on: &Cal
         Packet::Request { .. } | Packet::Answer { .. } => Term::ZERO,
     };
     let mut facts = fields(packet);
-    facts.push(Detail::new("sent", format!("{} s", text::seconds(flight.sent))));
+    facts.push(CardFact::new("sent", format!("{} s", text::seconds(flight.sent))));
     facts.push(arrival(hall, flight, &to));
     let hold = if flight.held.is_some() { Release } else { Hold };
     let acts =
@@ -28,11 +28,11 @@ pub(crate) fn message_card(hall: &Hall, id: MessageId, flight: &Flight, on: &Cal
     card(text::kind(packet), &format!("{from} → {to}"), term, acts, Html::default(), details, on)
 }
 
-fn arrival(player: &Player, flight: &Flight, to: &str) -> Detail {
+fn arrival(player: &Player, flight: &Flight, to: &str) -> CardFact {
     match flight.held {
-        Some(since) => Detail::new("held", format!("since {} s", text::seconds(since))),
-        None if flight.waits => Detail::new("waits", format!("until {to} resumes")),
-        None => Detail::new("arrives in", text::millis(flight.arrives.since(player.world().now()))),
+        Some(since) => CardFact::new("held", format!("since {} s", text::seconds(since))),
+        None if flight.waits => CardFact::new("waits", format!("until {to} resumes")),
+        None => CardFact::new("arrives in", text::millis(flight.arrives.since(player.world().now()))),
     }
 }
 
@@ -49,11 +49,11 @@ fn draw_foreseen(sentence: &Sentence) -> Html {
     }
 }
 
-fn field(name: &'static str, value: impl ToString) -> Detail {
-    Detail::new(name, value.to_string())
+fn field(name: &'static str, value: impl ToString) -> CardFact {
+    CardFact::new(name, value.to_string())
 }
 
-fn fields(packet: &Packet) -> Vec<Detail> {
+fn fields(packet: &Packet) -> Vec<CardFact> {
     match packet {
         Packet::Raft(message) => [vec![field("term", message.term)], body_fields(&message.body)].concat(),
         Packet::Request { ask, serial, session, .. } => {
@@ -68,7 +68,7 @@ fn fields(packet: &Packet) -> Vec<Detail> {
     }
 }
 
-fn body_fields(body: &Body) -> Vec<Detail> {
+fn body_fields(body: &Body) -> Vec<CardFact> {
     let matched = |index| vec![field("success", true), field("matchIndex", index)];
     match body {
         Body::RequestVote(request) => {

@@ -15,13 +15,13 @@ use crate::features::shared::dial::Dial;
 use crate::features::shared::draw::{field, icon};
 use crate::features::shared::request;
 use crate::features::{look, server};
-use crate::ui::Detail;
+use crate::ui::CardFact;
 
 /// The card of a server.
 pub(crate) fn server_card(room: &Room<State>, host: &Host, on: &Callback<Command>) -> Html {
     let (world, id) = (room.world(), host.id());
     // What the latest step has changed is highlighted.
-    let marked = |title, facts: fn(&Host, &World) -> Vec<Detail>| {
+    let marked = |title, facts: fn(&Host, &World) -> Vec<CardFact>| {
         let (mut now, before) = (facts(host, world), room.changed.before(id).map(|then| facts(then, world)));
         for fact in &mut now {
             fact.changed = before.as_ref().is_some_and(|before| !before.contains(fact));
@@ -106,51 +106,51 @@ fn value(room: &Room<State>, server: ServerId, own: Own, on: &Callback<Command>)
 
 // ── State ──
 
-fn memory(host: &Host, _: &World) -> Vec<Detail> {
+fn memory(host: &Host, _: &World) -> Vec<CardFact> {
     let Some(server) = host.server() else {
-        return vec![Detail::new("everything", "lost")];
+        return vec![CardFact::new("everything", "lost")];
     };
     let state = server.state();
     let mut facts = vec![
-        Detail::new("voted for", text::server(host.vote())),
-        Detail::new("last entry", last_entry(host.log().last_index(), host.log().last_term().0)),
-        Detail::new("commit · applied", format!("{} · {}", state.commit_index(), state.last_applied())),
+        CardFact::new("voted for", text::server(host.vote())),
+        CardFact::new("last entry", last_entry(host.log().last_index(), host.log().last_term().0)),
+        CardFact::new("commit · applied", format!("{} · {}", state.commit_index(), state.last_applied())),
     ];
     facts.extend(host.snapshot().map(snapshot));
     match server.role() {
-        Role::Follower(_) => facts.push(Detail::new("leader", text::server(server.leader()))),
+        Role::Follower(_) => facts.push(CardFact::new("leader", text::server(server.leader()))),
         Role::Candidate(candidate) => {
             let name = if candidate.is_pre_vote() { "pre-votes" } else { "votes" };
-            facts.push(Detail::new(name, votes(state, candidate)));
+            facts.push(CardFact::new(name, votes(state, candidate)));
         }
         Role::Leader(leader) => {
-            facts.extend(leader.transferring_to().map(|to| Detail::new("transfers to", to.to_string())));
+            facts.extend(leader.transferring_to().map(|to| CardFact::new("transfers to", to.to_string())));
         }
     }
-    facts.push(Detail::new("members", text::configuration(state.membership())));
+    facts.push(CardFact::new("members", text::configuration(state.membership())));
     if state.config().sessions {
-        facts.push(Detail::new("sessions", state.sessions().len().to_string()));
+        facts.push(CardFact::new("sessions", state.sessions().len().to_string()));
     }
     facts
 }
 
-fn disk(host: &Host, world: &World) -> Vec<Detail> {
+fn disk(host: &Host, world: &World) -> Vec<CardFact> {
     let (disk, held) = (host.disk(), host.disk().held());
     let base = held.snapshot.as_ref().map(|snapshot| &snapshot.meta);
     let last = held.entries.last().map(|entry| (entry.index, entry.term));
     let covered = base.map(|meta| (meta.last_included_index, meta.last_included_term));
     let (index, term) = last.or(covered).unwrap_or_default();
     let mut facts = vec![
-        Detail::new("term · vote", format!("{} · {}", held.current_term, text::server(held.voted_for))),
-        Detail::new("last entry", last_entry(index, term.0)),
+        CardFact::new("term · vote", format!("{} · {}", held.current_term, text::server(held.voted_for))),
+        CardFact::new("last entry", last_entry(index, term.0)),
     ];
     facts.extend(held.snapshot.as_ref().map(snapshot));
     let writes: Vec<String> = disk.under_way().map(write).collect();
     if !writes.is_empty() {
         let left = text::millis(disk.busy_until().since(world.now()));
-        facts.push(Detail::new("being written", format!("{}; done in {left}", writes.join(", "))));
+        facts.push(CardFact::new("being written", format!("{}; done in {left}", writes.join(", "))));
     }
-    facts.extend(disk.torn().map(|torn| Detail::new("torn", write(torn))));
+    facts.extend(disk.torn().map(|torn| CardFact::new("torn", write(torn))));
     facts
 }
 
@@ -158,8 +158,8 @@ fn last_entry(index: LogIndex, term: u64) -> String {
     if index == LogIndex::ZERO { "none".to_owned() } else { format!("{index}, term {term}") }
 }
 
-fn snapshot(snapshot: &Snapshot) -> Detail {
-    Detail::new("snapshot", format!("up to {}", snapshot.index()))
+fn snapshot(snapshot: &Snapshot) -> CardFact {
+    CardFact::new("snapshot", format!("up to {}", snapshot.index()))
 }
 
 /// A write that has not reached the disk yet.
@@ -198,38 +198,38 @@ fn votes(state: &raft::State, candidate: &Candidate) -> String {
 // ── Timers ──
 
 /// The running timers, with the time that is left by the server's own clock.
-fn timers(world: &World, host: &Host, server: &raft::Server) -> Vec<Detail> {
+fn timers(world: &World, host: &Host, server: &raft::Server) -> Vec<CardFact> {
     let local = host.local_time(world.now());
     if world.is_replaying() {
         return Vec::new();
     }
-    let mut facts = Vec::from_iter(host.is_paused().then(|| Detail::new("paused", "timers stopped")));
+    let mut facts = Vec::from_iter(host.is_paused().then(|| CardFact::new("paused", "timers stopped")));
     facts.push(match server.timer() {
-        None => Detail::new("times out", "never, because it has no vote"),
+        None => CardFact::new("times out", "never, because it has no vote"),
         Some((Timer::Election, at)) => {
             let all = text::millis(at.since(server.timer_set()));
-            Detail::new("times out in", format!("{} of {all}", text::millis(at.since(local))))
+            CardFact::new("times out in", format!("{} of {all}", text::millis(at.since(local))))
         }
-        Some((Timer::Heartbeat, at)) => Detail::new("next heartbeat in", text::millis(at.since(local))),
-        Some((Timer::Transfer, at)) => Detail::new("transfer ends in", text::millis(at.since(local))),
+        Some((Timer::Heartbeat, at)) => CardFact::new("next heartbeat in", text::millis(at.since(local))),
+        Some((Timer::Transfer, at)) => CardFact::new("transfer ends in", text::millis(at.since(local))),
     });
     match server.role() {
         Role::Leader(leader) => facts.extend(lease(leader, server.state(), local)),
         _ => facts.extend(server.state().leader_heard().map(|heard| {
-            Detail::new("heard from leader", format!("{} ago", text::millis(local.since(heard))))
+            CardFact::new("heard from leader", format!("{} ago", text::millis(local.since(heard))))
         })),
     }
     if host.clock_rate() != ClockRate::TRUE {
         let dial = Dial::Clock(host.id());
-        facts.push(Detail::new("clock", dial.write(dial.read(world).value)));
+        facts.push(CardFact::new("clock", dial.write(dial.read(world).value)));
     }
     facts
 }
 
-fn lease(leader: &Leader, state: &raft::State, local: Time) -> Option<Detail> {
+fn lease(leader: &Leader, state: &raft::State, local: Time) -> Option<CardFact> {
     let left = |until: Time| format!("for {}", text::millis(until.since(local)));
     let text = leader.lease(state, local).map_or("none".to_owned(), left);
-    state.config().lease_reads.then(|| Detail::new("lease", text))
+    state.config().lease_reads.then(|| CardFact::new("lease", text))
 }
 
 #[derive(PartialEq, Properties)]

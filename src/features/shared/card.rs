@@ -5,7 +5,7 @@ use raft::Term;
 use super::classes::term_class;
 use crate::features::look;
 use crate::features::prelude::*;
-use crate::ui::{Detail, facts};
+use crate::ui::{CardFact, facts};
 
 /// A card with a heading in the colour of a term, the most common actions beside it, others below, and the details.
 pub(crate) fn card(
@@ -31,7 +31,7 @@ pub(crate) fn card(
 }
 
 /// A group of facts in a card.
-pub(crate) fn section(title: &'static str, list: &[Detail]) -> Html {
+pub(crate) fn section(title: &'static str, list: &[CardFact]) -> Html {
     html! {
         <section>
             if !title.is_empty() {

@@ -74,7 +74,7 @@ pub(crate) struct PanelEntry {
     pub(crate) shows: &'static str,
     /// The button of its tab.
     pub(crate) control: Control,
-    /// Whether it needs the space of the logs (`www/panels.css`).
+    /// Whether it needs the space of the logs.
     pub(crate) is_wide: bool,
     pub(crate) pane: Pane,
 }

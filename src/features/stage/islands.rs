@@ -13,7 +13,7 @@ use crate::ui::point::{ORIGIN, Vector, px};
 
 /// A group of servers that can only reach each other.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Side {
+pub(crate) struct NetworkSide {
     pub(crate) servers: ServerSet,
     /// The number of running voters in the group, and of all voters.
     votes: (u32, u32),
@@ -45,11 +45,11 @@ pub(super) enum Labels {
 }
 
 /// The groups, if there are several.
-pub(crate) fn groups(world: &World) -> Vec<Side> {
+pub(crate) fn groups(world: &World) -> Vec<NetworkSide> {
     sides(world).into_iter().map(|servers| group(world, servers)).collect()
 }
 
-fn group(world: &World, servers: ServerSet) -> Side {
+fn group(world: &World, servers: ServerSet) -> NetworkSide {
     let hosts = || world.hosts().iter().filter(move |host| servers.contains(host.id()));
     let able = able(world, servers);
     let leads = hosts().find(|host| host.status() == Status::Leader);
@@ -61,10 +61,10 @@ fn group(world: &World, servers: ServerSet) -> Side {
         Some(leader) => Standing::LeadsInVain(leader.id()),
         None => Standing::NoLeader,
     };
-    Side { servers, votes: (able.intersection(voters).len(), voters.len()), standing }
+    NetworkSide { servers, votes: (able.intersection(voters).len(), voters.len()), standing }
 }
 
-impl Side {
+impl NetworkSide {
     /// The number of voters in the group: *2 of 5*.
     fn share(&self) -> String {
         let cut_off = if self.servers.len() == 1 { "cut off: " } else { "" };
@@ -128,7 +128,7 @@ const BUTTON: Vector = Vector { x: 31.0, y: 14.0 };
 /// The space around a server for the arc of its timer.
 const ARC: f64 = 10.0;
 
-pub(super) fn island(ring: Ring, group: ServerSet, groups: &[Side]) -> Island {
+pub(super) fn island(ring: Ring, group: ServerSet, groups: &[NetworkSide]) -> Island {
     let discs: Vec<Vector> = group.iter().map(|server| ring.place(server)).collect();
     let has_area = 2 < discs.len();
     let edges = if has_area { discs.len() } else { discs.len() - 1 };
@@ -159,7 +159,7 @@ fn cross(ring: Ring, one: ServerSet, other: ServerSet) -> bool {
 }
 
 /// The positions of the labels, as close to the centre of each island as possible.
-pub(super) fn names(ring: Ring, groups: &[Side]) -> Vec<Vector> {
+pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
     let mut names: Vec<Vector> = Vec::new();
     for group in groups {
         let share = 1.0 / f64::from(group.servers.len());
@@ -204,7 +204,7 @@ fn are_apart(one: Vector, other: Vector, half: Vector, other_half: Vector) -> bo
 }
 
 /// The labels and buttons of the islands: the centre of each, and half its size.
-pub(super) fn labels(ring: Ring, groups: &[Side]) -> Vec<(Vector, Vector)> {
+pub(super) fn labels(ring: Ring, groups: &[NetworkSide]) -> Vec<(Vector, Vector)> {
     let names = names(ring, groups).into_iter().map(|at| (at, NAME));
     names.chain(tears(ring, groups).into_iter().map(|tear| (tear.heal, BUTTON))).collect()
 }
@@ -220,11 +220,11 @@ pub(super) fn clear_of(labels: &[(Vector, Vector)], way: Trajectory, thousandths
 }
 
 /// The gaps between the groups: one around each group except the largest, if its servers are neighbours.
-pub(super) fn tears(ring: Ring, groups: &[Side]) -> Vec<Tear> {
+pub(super) fn tears(ring: Ring, groups: &[NetworkSide]) -> Vec<Tear> {
     let main = groups.iter().map(|group| group.servers).max_by_key(|servers| servers.len());
     let others = groups.iter().filter(|group| Some(group.servers) != main);
     let mut taken = names(ring, groups);
-    let tear = |group: &Side| {
+    let tear = |group: &NetworkSide| {
         let tear = tear(ring, group.servers, &taken)?;
         taken.push(tear.heal);
         Some(tear)
@@ -272,7 +272,7 @@ fn tear(ring: Ring, group: ServerSet, taken: &[Vector]) -> Option<Tear> {
 // ── Drawing ──
 
 /// The islands, below everything else.
-pub(super) fn draw_islands((groups, seen, ring): &(Vec<Side>, Labels, Ring)) -> Html {
+pub(super) fn draw_islands((groups, seen, ring): &(Vec<NetworkSide>, Labels, Ring)) -> Html {
     html! {
         <g>
             for group in groups.iter() {
@@ -282,7 +282,7 @@ pub(super) fn draw_islands((groups, seen, ring): &(Vec<Side>, Labels, Ring)) -> 
     }
 }
 
-fn draw(group: &Side, seen: Labels, island: &Island, ring: Ring) -> Html {
+fn draw(group: &NetworkSide, seen: Labels, island: &Island, ring: Ring) -> Html {
     let class = if group.standing == Standing::Decides { "island decides" } else { "island" };
     html! {
         <g {class} role="img" aria-label={group.label(seen)} data-group={text::servers(group.servers)}>
@@ -312,7 +312,9 @@ fn ground(class: &'static str, island: &Island, ring: Ring, more: f64) -> Html {
 }
 
 /// The gaps between the islands, and the labels. Beginners reconnect the network below the stage.
-pub(super) fn draw_tears((groups, ring, is_plain, on): &(Vec<Side>, Ring, bool, Callback<Command>)) -> Html {
+pub(super) fn draw_tears(
+    (groups, ring, is_plain, on): &(Vec<NetworkSide>, Ring, bool, Callback<Command>),
+) -> Html {
     html! {
         <g>
             for (group, name) in groups.iter().zip(names(*ring, groups)) {

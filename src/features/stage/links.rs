@@ -4,7 +4,7 @@ use raft::Pace;
 use sim::{Endpoint, Status};
 
 use super::gaze::{Gaze, pressed};
-use super::islands::Side;
+use super::islands::NetworkSide;
 use super::ring::{Ring, translate, turn};
 use super::shape;
 use crate::features::prelude::*;
@@ -49,7 +49,7 @@ struct WayView {
 }
 
 /// The links of a world.
-pub(super) fn view(groups: &[Side], gaze: Gaze<'_>) -> LinksView {
+pub(super) fn view(groups: &[NetworkSide], gaze: Gaze<'_>) -> LinksView {
     let world = gaze.run.world();
     let side = |host: &Host| groups.iter().position(|group| group.servers.contains(host.id()));
     let link = |(a, b): (&Host, &Host)| LinkView {

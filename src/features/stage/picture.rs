@@ -7,7 +7,7 @@ use super::arc::{Left, Remaining, arc, timeout};
 use super::bar::{Bar, bar, tools};
 use super::clients::draw_clients;
 use super::gaze::{Gaze, LOST_AFTER, progress};
-use super::islands::{Labels, Side};
+use super::islands::{Labels, NetworkSide};
 use super::links::LinksView;
 use super::message::{MessageView, draw_message};
 use super::pad::Pad;
@@ -25,7 +25,7 @@ use crate::ui::{Movement, keyed, memo, moving};
 pub(crate) struct Ground {
     ring: Ring,
     /// The sides of a partition, if there is one.
-    groups: Vec<Side>,
+    groups: Vec<NetworkSide>,
     links: LinksView,
     servers: Vec<ServerView>,
     /// What can be seen of these.

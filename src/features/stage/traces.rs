@@ -8,7 +8,7 @@ use player::Dropped;
 use sim::{Endpoint, EventKind, LossCause, MessageId};
 
 use super::gaze::{Gaze, LOST_AFTER, progress};
-use super::islands::Side;
+use super::islands::NetworkSide;
 use super::links::CROSS;
 use super::message::badge;
 use super::ring::{Ring, Trajectory, translate};
@@ -30,7 +30,7 @@ pub(super) struct LossView {
 const FADE_US: u64 = 20_000;
 
 /// The messages that were lost recently, or by the latest step.
-pub(super) fn losses(gaze: Gaze<'_>, ring: Ring, groups: &[Side]) -> Vec<LossView> {
+pub(super) fn losses(gaze: Gaze<'_>, ring: Ring, groups: &[NetworkSide]) -> Vec<LossView> {
     let world = gaze.run.world();
     let labels = LazyCell::new(|| islands::labels(ring, groups));
     // In tenths of the time that it is visible.

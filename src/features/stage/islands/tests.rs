@@ -11,12 +11,12 @@ fn ring(servers: u8) -> Ring {
     Ring::new(ServerSet::first(servers))
 }
 
-fn group(servers: ServerSet) -> Side {
-    Side { servers, votes: (servers.len(), 9), standing: Standing::NoLeader }
+fn group(servers: ServerSet) -> NetworkSide {
+    NetworkSide { servers, votes: (servers.len(), 9), standing: Standing::NoLeader }
 }
 
 /// All partitions of this many servers into at most this many groups.
-fn partitions(servers: u8, most: usize) -> Vec<Vec<Side>> {
+fn partitions(servers: u8, most: usize) -> Vec<Vec<NetworkSide>> {
     let mut all: Vec<Vec<ServerSet>> = vec![Vec::new()];
     for id in ServerSet::first(servers).iter() {
         let joined = |groups: &Vec<ServerSet>| {
