@@ -1,4 +1,4 @@
-//! The state of the Experiments panel: what many runs have measured, and the search for a violation.
+//! The work of the Experiments panel: measuring in many runs, and the search for a violation.
 
 use player::{Place, Spotlight};
 use raft::{Flaw, Flaws};
@@ -9,43 +9,10 @@ use trials::{Chance, Question, Survey, cluster_of};
 
 use super::decision::{Hindsight, run_up_to_here};
 use super::job::{ExploreEnd, Explored};
-use super::{Job, job};
+use super::{Job, State, job};
 use crate::effect::{Download, Picture, PictureForm};
 use crate::features::prelude::*;
 use crate::features::shared::screen::Redraw;
-
-/// The state of the Experiments panel. It stays when another run starts, so that a visitor can look at one of its runs.
-#[derive(Default)]
-pub struct State {
-    /// What is measured.
-    pub question: Question,
-    /// The results so far.
-    pub survey: Option<Survey>,
-    /// The flaw for the search, if any.
-    pub flaw: Option<Flaw>,
-    /// How far the search got.
-    pub search: SearchState,
-    /// What is traced back: the place in `outcomes`.
-    pub outcome: usize,
-    /// When it was decided.
-    pub decision: Option<Hindsight>,
-    /// How many timeouts, requests and crashes there may be while everything is visited, if the visitor has chosen.
-    limits: Option<Limits>,
-    /// How far that got, and within which limits.
-    explored: Option<(Explored, Limits)>,
-    /// Where it began.
-    origin: Option<Origin>,
-    /// What the helper does at the moment.
-    pub(super) task: Option<Job>,
-    /// The task that began last. It may be over.
-    pub(super) latest: Option<Job>,
-    /// The number of requests to the helper. It may still answer one that is no longer wanted.
-    requests: u64,
-    /// How long the current task has taken.
-    pub(super) spent_ms: u64,
-    /// Random faults, while they keep coming.
-    pub(super) trouble: Option<Trouble>,
-}
 
 impl Feature for State {
     fn begin_run(&mut self) {
@@ -65,7 +32,7 @@ impl Feature for State {
 }
 
 /// Where a visit to everything began.
-struct Origin {
+pub(super) struct Origin {
     /// The run, its branch, and the flaws.
     of: (u64, BranchId, Flaws),
     moment: Moment,
