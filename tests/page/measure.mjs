@@ -204,7 +204,7 @@ async function diagram() {
   await page.keyboard.press("S");
   for (let zoom = 0; zoom < 8; zoom += 1) await page.keyboard.press("{");
   const words = page.locator(".strip-words");
-  await words.filter({ hasText: "messages here" }).waitFor({ timeout: 60_000 });
+  await words.filter({ hasText: "messages shown as" }).waitFor({ timeout: 60_000 });
   await page.waitForTimeout(3_000);
   const { x, y, width, height } = await page.locator("[data-strip]").boundingBox();
   const at = (part) => [x + 20 + part * (width - 40), y + height - 20];
