@@ -15,7 +15,7 @@ pub const NO_MESSAGE: &str = "Select a message first. Click it or press m";
 /// The extra time of a delayed message.
 pub const LATER: Duration = Duration::from_millis(20);
 
-/// What is known about messages that are gone.
+/// What is known about the message that was selected last.
 #[derive(Default)]
 pub struct State {
     /// Where the focus goes when the selected message is gone.

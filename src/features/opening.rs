@@ -35,12 +35,6 @@ pub struct State {
 }
 
 impl Feature for State {
-    fn hear(&mut self, cue: &Cue, _: &mut Player, screen: &mut Screen) {
-        if let Cue::RunBegan = cue {
-            screen.forget_dialog(DIALOG);
-        }
-    }
-
     fn follow(&mut self, _: &Player, screen: &mut Screen) {
         self.unknown.take_if(|_| !screen.has_dialog(DIALOG));
     }

@@ -76,7 +76,7 @@ impl Screen {
 
     pub(in crate::features) fn hear(&mut self, cue: &Cue, player: &Player) {
         match cue {
-            Cue::RunBegan => (self.filter.rule, self.is_unpacking) = (None, false),
+            Cue::RunBegan => (self.filter.rule, self.dialog, self.is_unpacking) = (None, None, false),
             Cue::Chose if self.tab == Tab::Scenario => self.tab = self.panels.first_tab(),
             Cue::Reopened(source, view) => self.view_as(view, source.is_again()),
             Cue::Answered(order, answer) => self.effects.push(SideEffect::Answer(*order, answer.clone())),
@@ -156,11 +156,6 @@ impl Screen {
             player.notices.drop_since(told);
             self.focus(Focus::Back);
         }
-    }
-
-    /// Takes a dialog away that is about an earlier run.
-    pub(crate) fn forget_dialog(&mut self, name: &str) {
-        self.dialog.take_if(|(open, _)| *open == name);
     }
 
     /// The latest notice since the dialog was opened.

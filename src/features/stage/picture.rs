@@ -235,7 +235,7 @@ fn above((ground, on): &(Rc<Ground>, Callback<Command>)) -> Html {
 }
 
 /// The picture of the cluster, on a background that only changes with an event or a lease.
-pub(crate) const PANE: Pane = Pane::new(Follows::Actions, |hall, _| {
+pub(crate) const PANE: Pane = Pane::new(Follows::Events, |hall, _| {
     let ground = ground(Gaze::of(&hall.enter()));
     Drawing::Moving(Box::new(Scenery { ground, of: depends_on(hall.world()) }))
 });
