@@ -266,6 +266,7 @@ mod tests {
         player.set_playing(true);
         while player.caption.waiting.is_none() {
             player.frame(16_667, &mut |_| {});
+            player.settle();
         }
         player.set_playing(false);
         assert_eq!(player.caption.shown, player.run.feed().latest(false).find_map(sentence));

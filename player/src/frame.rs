@@ -34,7 +34,6 @@ impl Player {
                 }
             }
         }
-        self.settle();
     }
 
     /// Plays for any length of time, to continue from the moment that a picture shows.

@@ -11,6 +11,7 @@
 //! player.set_playing(true);
 //! while player.world().leader().is_none() {
 //!     player.frame(16_667, &mut |_| {});
+//!     player.settle();
 //! }
 //! ```
 //!

@@ -231,6 +231,7 @@ mod tests {
         player.seek(Place::parse("86400s").unwrap());
         while player.is_under_way() {
             player.frame(0, &mut |_| {});
+            player.settle();
         }
         let told = &player.notices.list()[0].text;
         assert_eq!(told, "this moment is more than 150000 events after the beginning, which is too far");

@@ -64,9 +64,11 @@ impl Page {
         let scene = self.scene;
         match command.into() {
             Command::Time(time::Command::Pass(elapsed_us)) => self.pass(elapsed_us),
-            command => self.run(command),
+            command => {
+                self.run(command);
+                self.settle();
+            }
         }
-        self.settle();
         if scene == Scene::Lessons && self.scene != scene {
             // All of the page is new, so a screen reader would read nothing of it.
             self.screen.focus(Focus::Lesson);
@@ -90,6 +92,7 @@ impl Page {
         let Page { player, screen, features } = self;
         player.frame(elapsed_us, &mut |run| features.see(run));
         features.each_mut().for_each(|feature| feature.pass(elapsed_us, player, screen));
+        self.settle();
         self.screen.redraw = match () {
             // Nobody can read what the cursor passes on its way, and drawing all of it takes longer than the way.
             () if self.is_under_way() => Redraw::Played(0),

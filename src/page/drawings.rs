@@ -24,7 +24,7 @@ pub(super) enum PanePlace {
     Panel,
 }
 
-const SLOTS: [PanePlace; 6] = [
+const PLACES: [PanePlace; 6] = [
     PanePlace::Stage,
     PanePlace::Logs,
     PanePlace::Tape,
@@ -58,7 +58,7 @@ impl PanePlace {
 
 /// The panes as they were drawn last.
 pub(crate) struct Drawings {
-    sketches: [Option<Sketch>; SLOTS.len()],
+    sketches: [Option<Sketch>; PLACES.len()],
     turn: usize,
     /// The wall-clock time since the latest turn.
     waited_us: u64,
@@ -71,18 +71,25 @@ struct Sketch {
     name: &'static str,
     drawing: Drawing,
     follows: Follows,
-    seen: Option<[u64; 3]>,
+    seen: Option<PaneStamp>,
+}
+
+/// What a pane that doesn't follow the time depends on.
+#[derive(PartialEq)]
+enum PaneStamp {
+    Events(u64),
+    /// The latest action, the latest line of the scenario, and whether there is an entry.
+    Actions([Option<Moment>; 2], bool),
 }
 
 /// What a pane has seen once it is drawn. There is always more to see of the time.
-fn seen(follows: Follows, player: &Player) -> Option<[u64; 3]> {
-    let last =
-        |landmark| player.run.last(landmark).map_or(0, |moment| moment.events + moment.at.as_micros() + 1);
+fn seen(follows: Follows, player: &Player) -> Option<PaneStamp> {
+    let last = || [Landmark::Action, Landmark::Line].map(|landmark| player.run.last(landmark));
     let has_entry = || player.world().hosts().iter().any(|host| host.log().last_index() != LogIndex::ZERO);
     match follows {
         Follows::Time => None,
-        Follows::Events => Some([player.world().events(), 0, 0]),
-        Follows::Actions => Some([last(Landmark::Action), last(Landmark::Line), has_entry().into()]),
+        Follows::Events => Some(PaneStamp::Events(player.world().events())),
+        Follows::Actions => Some(PaneStamp::Actions(last(), has_entry())),
     }
 }
 
@@ -91,7 +98,7 @@ impl Drawings {
     pub(crate) fn new(page: &Page, extent: Extent, on: &Callback<Command>) -> Drawings {
         let mut all =
             Drawings { sketches: Default::default(), turn: 0, waited_us: 0, extent, on: on.clone() };
-        SLOTS.into_iter().for_each(|slot| all.draw(slot, page));
+        PLACES.into_iter().for_each(|place| all.draw(place, page));
         all
     }
 
@@ -112,11 +119,11 @@ impl Drawings {
 
     fn play(&mut self, page: &Page, elapsed_us: u64) {
         let mut round_us = ROUND_US;
-        for slot in SLOTS {
-            if let Some(Sketch { drawing: Drawing::Moving(backdrop), .. }) = &self.sketches[slot as usize]
+        for place in PLACES {
+            if let Some(Sketch { drawing: Drawing::Moving(backdrop), .. }) = &self.sketches[place as usize]
                 && !backdrop.fits(&page.hall())
             {
-                self.draw(slot, page);
+                self.draw(place, page);
                 // This frame has enough to do, so the others can wait for another one.
                 round_us = 4 * ROUND_US;
             }
@@ -133,27 +140,28 @@ impl Drawings {
     /// Draws the next panes that have something new to show.
     fn take_turn(&mut self, page: &Page) {
         for _ in TURNS {
-            let slots = TURNS[self.turn];
+            let places = TURNS[self.turn];
             self.turn = (self.turn + 1) % TURNS.len();
             let is_stale =
                 |sketch: &Sketch| sketch.seen.is_none() || sketch.seen != seen(sketch.follows, page);
-            if slots.iter().flat_map(|slot| &self.sketches[*slot as usize]).any(is_stale) {
-                return slots.iter().for_each(|slot| self.draw(*slot, page));
+            if places.iter().flat_map(|place| &self.sketches[*place as usize]).any(is_stale) {
+                return places.iter().for_each(|place| self.draw(*place, page));
             }
         }
     }
 
-    fn draw(&mut self, slot: PanePlace, page: &Page) {
+    fn draw(&mut self, place: PanePlace, page: &Page) {
         let mut hall = page.hall();
         hall.extent = self.extent;
-        self.sketches[slot as usize] = slot.pane(&hall).map(|(name, Pane { follows, gives_away, draw })| {
-            let drawing = if gives_away(page) { answer_first().into() } else { draw(&hall, &self.on) };
-            Sketch { name, drawing, follows, seen: seen(follows, page) }
-        });
+        self.sketches[place as usize] =
+            place.pane(&hall).map(|(name, Pane { follows, gives_away, draw })| {
+                let drawing = if gives_away(page) { answer_first().into() } else { draw(&hall, &self.on) };
+                Sketch { name, drawing, follows, seen: seen(follows, page) }
+            });
     }
 
-    pub(super) fn show(&self, slot: PanePlace, hall: &Hall) -> Html {
-        match &self.sketches[slot as usize] {
+    pub(super) fn show(&self, place: PanePlace, hall: &Hall) -> Html {
+        match &self.sketches[place as usize] {
             Some(Sketch { name, drawing: Drawing::Still(drawn), .. }) => drawn.show(name),
             Some(Sketch { drawing: Drawing::Moving(backdrop), .. }) => backdrop.show(hall, &self.on),
             None => Html::default(),

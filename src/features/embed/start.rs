@@ -80,6 +80,7 @@ impl State {
     pub(super) fn go_on_to_start(&mut self, screen: &mut Screen) {
         let Some(Finding::Underway(second, way)) = &mut self.found else { return };
         second.frame(0, &mut |_| {});
+        second.settle();
         if !second.is_under_way() && !second.is_opening() {
             self.found = Some(match second.notices.list().first() {
                 Some(wrong) => Finding::Nowhere(wrong.text.clone()),
