@@ -15,7 +15,7 @@ pub struct Notice {
     until: Until,
 }
 
-/// When a notice goes, if nobody dismisses it.
+/// How long a notice stays unless the visitor dismisses it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Until {
     /// With the next thing that the visitor does.

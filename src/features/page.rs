@@ -94,7 +94,7 @@ impl Page {
         features.each_mut().for_each(|feature| feature.pass(elapsed_us, player, screen));
         self.settle();
         self.screen.redraw = match () {
-            // Nobody can read what the cursor passes on its way, and drawing all of it takes longer than the way.
+            // During a jump, the moments pass too fast to read, and drawing each one would slow the jump down.
             () if self.is_under_way() => Redraw::Played(0),
             // There may be no later frame to show the result.
             () if was_under_way || wanted_frames && !self.wants_frames() => Redraw::All,

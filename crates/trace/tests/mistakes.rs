@@ -281,7 +281,7 @@ fn the_lines_of_a_trace_keep_its_commands() {
 const RESTARTS: &str = r#""event":"start","state":"follower","commitIndex":0"#;
 
 #[test]
-fn a_crash_may_undo_a_term_and_a_vote_that_nobody_has_heard_of() {
+fn a_crash_may_undo_a_term_and_a_vote_that_were_never_sent() {
     let (three, blank) = (stands(3, 2), format!(r#"{RESTARTS},"currentTerm":0,"votedFor":null"#));
     let heartbeat = accepts(1, 1, (0, "[]", 0), "\"log\":[]");
     let counted = accepts(1, 1, (0, "[]", 0), r#""from":2"#);
@@ -304,7 +304,7 @@ fn a_crash_may_undo_a_term_and_a_vote_that_nobody_has_heard_of() {
 }
 
 #[test]
-fn a_crash_may_undo_an_entry_that_nobody_relies_on() {
+fn a_crash_may_undo_an_entry_that_no_other_server_relies_on() {
     let (appends, empty) = ((1, r#""log":[1]"#), format!(r#"{RESTARTS},"log":[],"logStart":0"#));
     let takes = accepts(1, 1, (0, "[1]", 0), r#""log":[1]"#);
     let commits = accepts(1, 1, (0, "[1]", 0), r#""from":2,"commitIndex":1"#);

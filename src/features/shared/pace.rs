@@ -4,7 +4,7 @@ use player::{Player, Speed};
 
 /// The clock and the timeline go on at least so often.
 const LONGEST_REST_US: u64 = 125_000;
-/// Events that are closer together share a frame: nobody sees the difference.
+/// Events that are closer together share a frame, because the gap is too short to see.
 const SHORTEST_REST_US: u64 = 25_000;
 
 /// Steady playback: each virtual time belongs to a moment of the page's timeline.

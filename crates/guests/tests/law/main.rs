@@ -289,7 +289,7 @@ fn a_program_that_never_rests_is_told_so() {
 #[test]
 #[ignore = "takes hours"]
 fn by_hand_millions_of_runs_accuse_nobody() {
-    in_batches("nobody is accused", |start| {
+    in_batches("correct programs pass", |start| {
         check_whole(start..start + BATCH);
         check_damaged(start..start + BATCH / 4);
         check_unsaved(start..start + BATCH / 2);

@@ -1,5 +1,5 @@
 //! Finds out what a server must have saved. It may log a change first: Figure 2 only asks to save "before responding to
-//! RPCs". So a crash may undo whatever nobody can rely on yet.
+//! RPCs". So a crash may undo a change until another server can rely on it.
 
 use raft::{LogIndex, Membership, ServerId, ServerSet, Term};
 

@@ -102,7 +102,7 @@ impl World {
 impl Case<'_> {
     /// A server that restarts without its persistent state (Figure 2).
     ///
-    /// It may lose a term that it has told nobody, but not the vote that it has `promised` in the term before.
+    /// It may lose a term that it hasn't sent yet, but not the vote that it has `promised` in the term before.
     fn forgotten(&self, promised: Option<ServerId>) -> [Option<Mistake>; 3] {
         let Case { before, observed, .. } = *self;
         let (old, new, last) = (before.term, observed.term, before.last_index);
