@@ -2,7 +2,8 @@
 import { loadWhole } from "./files.js";
 
 const by = (id) => document.getElementById(id);
-const say = (text) => (by("state").textContent = text);
+const say = (textContent, className = "") => Object.assign(by("state"), { textContent, className });
+const refuse = (text) => say(text, "error");
 
 let program = null;
 /** The whole program, and the texts that lessons had before, loaded only once. If that fails, the next attempt tries again. */
@@ -33,16 +34,23 @@ async function check(table) {
     // The browser shows the words above first.
     await new Promise((resolve) => setTimeout(resolve, 20));
     const [summary, grades, results] = JSON.parse(check_codes(bytes, past + own));
-    by("summary").textContent = summary;
+    by("summary").replaceChildren(...summary.split("\n").filter(Boolean).map(paragraph));
     show("points", grades);
     show("each", results);
     by("download").href = URL.createObjectURL(new Blob([csv(grades)], { type: "text/csv" }));
     by("results").hidden = !results[1];
-    say(results[1] ? `${file ? `${file}: ` : ""}${summary.split("\n")[0]}` : `There are no codes in ${file ?? "this text"}.`);
+    if (results[1]) say(`${file ? `${file}: ` : ""}${summary.split("\n")[0]}`);
+    else refuse(`There are no codes in ${file ?? "this text"}.`);
   } catch (error) {
     const isTheFile = typeof error === "string";
-    say(isTheFile ? `Can't read ${file}: ${error}.` : `Can't check the codes: ${error.message}. Reload the page and try again.`);
+    refuse(isTheFile ? `Can't read ${file}: ${error}.` : `Can't check the codes: ${error.message}. Reload the page and try again.`);
   }
+}
+
+/** A line of the summary. Its indentation shows what it is about. */
+function paragraph(line) {
+  const className = line.startsWith("   ") ? "answer" : line.startsWith(" ") ? "question" : "lesson";
+  return Object.assign(document.createElement("p"), { className, textContent: line.trim() });
 }
 
 /** The first row has the names of the columns. */
@@ -71,7 +79,7 @@ document.querySelector("form").addEventListener("submit", (event) => {
   const text = by("codes").value;
   if (text.trim()) check({ bytes: new TextEncoder().encode(text) });
   else if (last?.file) check(last);
-  else say("Paste a table, or choose its file.");
+  else refuse("Paste a table, or choose its file.");
 });
 by("file").addEventListener("change", async ({ target }) => {
   let table = last;
@@ -82,7 +90,7 @@ by("file").addEventListener("change", async ({ target }) => {
       else table = { bytes, file: file.name };
     }
   } catch ({ message }) {
-    return say(`Can't read this file: ${message} Choose it again.`);
+    return refuse(`Can't read this file: ${message} Choose it again.`);
   } finally {
     // The same file can be chosen again after a change.
     target.value = "";

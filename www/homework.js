@@ -19,6 +19,7 @@ const made = (tag, properties, ...content) => {
   element.append(...content);
   return element;
 };
+const refuse = (id, text) => by(id).replaceChildren(made("span", { className: "error" }, text));
 /** A number as it was meant: without spaces around it, and with the digits of a Japanese keyboard as plain ones. */
 const typedIn = (id) => by(id).value.normalize("NFKC").trim();
 const link = (settings) => `${location.href.split("#")[0]}#${new URLSearchParams(settings)}`;
@@ -62,6 +63,8 @@ async function copy(text, button) {
 
 async function choose() {
   show("choose");
+  // Only for lecturers: students would lose their link.
+  by("home").href = "./";
   const { lessons, review } = await loadWhole();
   const all = lessons();
   for (let at = 0; at < all.length; at += 3) {
@@ -73,7 +76,7 @@ async function choose() {
       group.dataset.topic = topic;
       by("lessons").append(group);
     }
-    group.append(made("label", {}, made("input", { type: "checkbox", name: "do", value: name }), ` ${title}`));
+    group.append(made("label", {}, made("input", { type: "checkbox", name: "do", value: name }), title));
   }
   let reviewed = Promise.resolve([]);
   by("own").addEventListener("change", () => {
@@ -93,28 +96,32 @@ async function choose() {
     event.preventDefault();
     const [chosen, own, like] = [new FormData(event.target).getAll("do"), await reviewed, typedIn("like")];
     const broken = own.find(({ mistakes }) => mistakes.length);
-    if (broken) return (by("made").textContent = `Fix ${broken.file} first, and choose it again.`);
+    if (broken) return refuse("made", `Fix ${broken.file} first, and choose it again.`);
     const settings = [...chosen, ...(await Promise.all(own.map(({ text }) => packed(text))))].map((lesson) => ["do", lesson]);
-    if (settings.length === 0) return (by("made").textContent = "Choose at least one lesson.");
-    if (like && !isNumber(like)) return (by("made").textContent = `No student can have the number “${like}”. ${TAKES}.`);
+    if (settings.length === 0) return refuse("made", "Choose at least one lesson.");
+    if (like && !isNumber(like)) return refuse("made", `No student can have the number “${like}”. ${TAKES}.`);
     const lead = (text, settings) => made("a", { href: link(settings), target: "_blank" }, text);
     const students = lead(settings.length === 1 ? "1 lesson" : `${settings.length} lessons`, like ? [...settings, ["like", like]] : settings);
-    const button = made("button", { type: "button", onclick: () => copy(students.href, button) }, "Copy link");
-    by("made").replaceChildren("For your students: ", students, " ", button, " For the projector: ", lead("present them", [...settings, ["present", 1]]));
+    const button = made("button", { type: "button", className: "dark", onclick: () => copy(students.href, button) }, "Copy link");
+    const projector = lead("present them", [...settings, ["present", 1]]);
+    by("made").replaceChildren(made("span", {}, "For your students: ", students), button, made("span", {}, "For the projector: ", projector));
+    by("made").scrollIntoView({ block: "nearest" });
   });
+  // After a change, the next step is a new link.
+  by("choose").addEventListener("input", () => by("made").querySelector("button")?.classList.remove("dark"));
 }
 
 /** What is wrong with an own scenario, and buttons that show it as students will see it. */
 function told({ file, text, mistakes, doubts }) {
   const list = (lines) => made("ul", {}, ...lines.map((line) => made("li", {}, line)));
-  if (mistakes.length) return [made("p", {}, made("b", {}, `Students couldn't do ${file}:`)), list(mistakes)];
+  if (mistakes.length) return [made("p", { className: "error" }, made("b", {}, `Students couldn't do ${file}:`)), list(mistakes)];
   const see = (number) => {
     by("preview").replaceChildren(made("p", {}, made("b", {}, `${file} for student ${number}`)), playgroundFor(number, { text }));
     by("preview").scrollIntoView();
   };
-  const buttons = EXAMPLES.flatMap((number) => [" ", made("button", { type: "button", onclick: () => see(number) }, `Student ${number}`)]);
+  const buttons = EXAMPLES.map((number) => made("button", { type: "button", onclick: () => see(number) }, `Student ${number}`));
   const verdict = doubts.length ? [made("p", {}, made("b", {}, `${file} may not be true for every student:`)), list(doubts)] : [];
-  return [...verdict, made("p", {}, doubts.length ? "See it as" : `${file} works. See it as`, ...buttons)];
+  return [...verdict, made("p", {}, doubts.length ? "See it as" : `${file} works. See it as`), made("p", { className: "row" }, ...buttons)];
 }
 
 // ── For the projector ──
@@ -258,7 +265,7 @@ async function work(homework, news = "") {
   if (isOver) return;
   const lesson = await unpack(lessons[codes.length]);
   if (open !== mine) return;
-  if (lesson.text === "") return (by("state").textContent = "This link is damaged: a part is missing. Ask for it again.");
+  if (lesson.text === "") return refuse("state", "This link is damaged: a part is missing. Ask for it again.");
   const playground = playgroundFor(number, lesson, answers);
   playground.addEventListener("answer", ({ detail }) => {
     if (open !== mine) return;
@@ -304,9 +311,9 @@ function study(homework) {
     event.preventDefault();
     const number = typedIn("number");
     if (homework.like && form(number) !== form(homework.like)) {
-      by("takes").textContent = `${number} doesn't look like ${homework.like}. Check your number.`;
+      refuse("takes", `${number} doesn't look like ${homework.like}. Check your number.`);
     } else if (!isNumber(number)) {
-      by("takes").textContent = `“${number}” isn't a student number. ${TAKES}.`;
+      refuse("takes", `“${number}” isn't a student number. ${TAKES}.`);
     } else {
       homework.begin(number);
       work(homework);
@@ -317,7 +324,7 @@ function study(homework) {
     by("state").focus();
   });
   by("early").addEventListener("click", () => {
-    handInEarly(homework).catch(({ message }) => (by("state").textContent = `Can't make the code: ${message}. Reload the page.`));
+    handInEarly(homework).catch(({ message }) => refuse("state", `Can't make the code: ${message}. Reload the page.`));
   });
   by("copy").addEventListener("click", ({ target }) => copy(by("code").value, target));
   by("elsewhere").addEventListener("click", ({ target }) => copy(homework.link(), target));
@@ -335,4 +342,4 @@ const settings = new URLSearchParams(location.hash.slice(1));
 addEventListener("hashchange", () => location.reload());
 if (settings.has("present")) present(settings);
 else if (settings.has("do")) study(new Homework(settings));
-else choose().catch(({ message }) => (by("made").textContent = `Can't load the lessons: ${message}. Reload the page.`));
+else choose().catch(({ message }) => refuse("made", `Can't load the lessons: ${message}. Reload the page.`));

@@ -176,6 +176,47 @@ test("on a phone, the cluster stays visible after each answer", async () => {
   await close();
 });
 
+/** The controls of the page that a finger would miss, and the page itself if it scrolls sideways. */
+const misfits = (page) =>
+  page.evaluate(() => {
+    const controls = [...document.querySelectorAll("a[href], button, summary, textarea, input:not([type=checkbox]), #lessons label")];
+    const small = controls.filter((control) => control.checkVisibility() && control.getBoundingClientRect().height < 44);
+    const { scrollWidth, clientWidth } = document.documentElement;
+    return [...small.map(({ outerHTML }) => outerHTML), ...(clientWidth < scrollWidth ? ["the page"] : [])];
+  });
+
+test("the homework pages fit a phone, and have the colours of the playground", async () => {
+  for (const colorScheme of ["light", "dark"]) {
+    const { page, close } = await newPage(browser, { viewport: { width: 390, height: 844 }, colorScheme });
+    const fits = async () => assert.deepEqual([await misfits(page), await axeFindings(page)], [[], []]);
+    await page.goto(`${site.url}check.html`);
+    await page.getByLabel("Students and codes").fill("4711,raft1.log-three-of-five.4711.b3c81e78.5.191b22c7");
+    await page.getByRole("button", { name: "Check" }).click();
+    await page.locator("#results").waitFor();
+    await fits();
+
+    await page.goto(`${site.url}homework.html`);
+    await page.getByLabel("What happens to x?").waitFor();
+    await page.locator("#own").setInputFiles(file("mine.raft", OWN));
+    await page.getByRole("button", { name: "Make the link" }).click();
+    const address = await page.getByRole("link", { name: "1 lesson" }).getAttribute("href");
+    assert.equal(await page.getByRole("link", { name: "Raft Playground" }).getAttribute("href"), "./");
+    await fits();
+
+    await page.goto("about:blank");
+    await page.goto(address);
+    await page.getByLabel("Your student number").fill("4711");
+    assert.equal(await page.getByRole("link").count(), 0, "nothing leads students away");
+    await fits();
+    await page.keyboard.press("Enter");
+    await holds(page, (state) => state.scenario);
+    assert.deepEqual(await misfits(page), []);
+    const colours = (selector) => page.$eval(selector, (one) => ["color", "background-color"].map((name) => getComputedStyle(one)[name]));
+    assert.deepEqual(await colours("body"), await colours("raft-playground"));
+    await close();
+  }
+});
+
 test("a cut link is reported", async () => {
   const { page, close } = await newPage(browser);
   await page.goto(`${site.url}homework.html#do=~K8ksyUlV&number=4711`);
