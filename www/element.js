@@ -2,6 +2,7 @@
 // forwards calls to it, and reports errors.
 
 import { holdEvents } from "./early.js";
+import { followViews } from "./history.js";
 import { giveBack, handOnWheel, isSecondClick, keepKey, outliveTranslation } from "./manners.js";
 import { baseSheet, button, choices, element, linkLine, loading, paragraph, poster, preformatted, save, screen, without } from "./screens.js";
 import { watchSight, whenNear } from "./sight.js";
@@ -82,6 +83,7 @@ function elementClass(program, createWorker, sheet, panels) {
     #stopWaiting = null;
     #stopWatching = null;
     #stopTranslating = null;
+    #stopFollowing = null;
     /** The session and the settings when the element was removed from the page. */
     #left = null;
     /** The session before the visitor's latest action, and the settings: after a panic, the program can't be asked. */
@@ -353,6 +355,7 @@ function elementClass(program, createWorker, sheet, panels) {
       if (run !== this.#run) return this.#instead();
       this.#isReady = true;
       this.#held = null;
+      this.#followViews();
       await held.repeat();
       const untold = this.#untold;
       this.#untold = null;
@@ -360,6 +363,16 @@ function elementClass(program, createWorker, sheet, panels) {
       this.#tell("ready", { version: VERSION });
       for (const news of untold) this.#tell(...news);
       return this.#playground;
+    }
+
+    /** Only the start page has views to go back to. */
+    #followViews() {
+      if (!this.#ownsAddress || !this.hasAttribute("welcome") || window !== parent) return;
+      this.#stopFollowing = followViews(this.#root.querySelector(".mount"), {
+        now: () => this.#playground.session(),
+        before: () => this.#before?.session,
+        reopen: (session) => this.#playground.reopen(session, true),
+      });
     }
 
     async #load(isFirstVisit) {
@@ -461,10 +474,11 @@ function elementClass(program, createWorker, sheet, panels) {
       this.#stopWaiting?.();
       this.#stopWatching?.();
       this.#stopTranslating?.();
+      this.#stopFollowing?.();
       this.#held?.forget();
       clearTimeout(this.#printing);
       this.#observer?.disconnect();
-      this.#stopWaiting = this.#stopWatching = this.#stopTranslating = this.#observer = this.#held = null;
+      this.#stopWaiting = this.#stopWatching = this.#stopTranslating = this.#stopFollowing = this.#observer = this.#held = null;
       if (!dead) this.#playground?.destroy();
       this.#playground = null;
       this.#isReady = false;

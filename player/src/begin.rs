@@ -12,7 +12,7 @@ use crate::changed::Changed;
 use crate::cue::Cue;
 use crate::playback::Motion;
 use crate::reading::{Played, Reading};
-use crate::run::start_of;
+use crate::run::{fresh, start_of};
 use crate::selection::Selected;
 
 /// What the visitor returns to after a lesson.
@@ -54,12 +54,19 @@ impl Player {
     /// Replaces the run, forgets what belonged to the one from before, and returns that one.
     pub(crate) fn change_run(&mut self, run: Experiment, reading: Reading) -> Experiment {
         (self.start, self.runs, self.reading) = (run.moment(), self.runs + 1, reading);
-        (self.undo, self.branches, self.spotlight, self.cell) = Default::default();
+        (self.undo, self.branches, self.spotlight, self.cell, self.asked) = Default::default();
         (self.playback.left_over, self.playback.quiet_us) = (0, 0);
         self.playback.rest();
         self.caption = self.caption.anew();
         self.cues.push(Cue::RunBegan);
         std::mem::replace(&mut self.run, run)
+    }
+
+    /// Starts the same cluster with another number of servers.
+    pub fn begin_with_servers(&mut self, servers: u8) {
+        let mut setup = Setup { servers, ..self.world().setup().clone() };
+        setup.own.retain(|(server, _)| server.number() <= servers);
+        self.begin(fresh(setup));
     }
 
     /// Starts a scenario, paused.

@@ -62,9 +62,10 @@ pub use reading::{ANSWER_FIRST, Above, BETWEEN_ANSWERS, Quiz, QuizStage, Reading
 pub use refusal::{LOCKED, Unavailable};
 pub use request::NextRequest;
 pub use run::fresh;
-pub use scene::Scene;
+pub use scene::{Audience, Scene};
 pub use seek::{Outset, Pin, Place};
 pub use selection::{LogCell, Selected};
+pub use session::LONGEST_NOTE;
 pub use spotlight::{Cause, Lit, Spotlight, Story, broken, broken_later, moment_of};
 
 /// A run, its time, and what the visitor does with it.
@@ -87,6 +88,8 @@ pub struct Player {
     pub selection: Option<Selected>,
     /// The entry that the visitor looks at.
     pub cell: Option<LogCell>,
+    /// What the visitor asks under *Why not?*; `None` asks about the selection.
+    pub asked: Option<scenario::Question>,
     /// The visitor's next request.
     pub request: NextRequest,
     /// What the visitor is told.
@@ -122,6 +125,7 @@ impl Player {
             presents: false,
             selection: None,
             cell: None,
+            asked: None,
             branches: None,
             seek: None,
             cues: Vec::new(),

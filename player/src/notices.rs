@@ -22,7 +22,7 @@ enum Until {
     NextDeed,
     /// The same, but an error in what was typed stays until it is corrected.
     Corrected(Unavailable),
-    /// It stays, because a setting in the address stays wrong.
+    /// It stays, such as a notice about a wrong setting in the address.
     Dismissed,
 }
 
@@ -99,6 +99,11 @@ impl Player {
         }
         self.notices.told += 1;
         self.notices.list.push(Notice { id: self.notices.told, text, is_error, until });
+    }
+
+    /// Shows what the sender of a link has written. The visitor may want to read it again after trying something.
+    pub(crate) fn pass_on(&mut self, text: String) {
+        self.note(text, false, Until::Dismissed);
     }
 
     /// Reports a wrong setting, which stays wrong whatever the visitor does.

@@ -93,12 +93,15 @@ impl Player {
                 let orders = std::mem::take(&mut self.orders);
                 self.reopen(opening.finish());
                 self.orders = orders;
+                let notices = self.notices.told();
                 self.view_as(view, source);
                 self.arrive(None);
                 match told {
                     Some(told) => self.inform(&told),
-                    None if !source.is_again() => self.inform(OPENED),
-                    None => {}
+                    // The sender's note says more.
+                    None if source.is_again() || notices < self.notices.told() => {}
+                    None if self.is_simple() => self.inform("You opened a shared moment"),
+                    None => self.inform(OPENED),
                 }
                 // A playground that returns has already started there.
                 if let Some(start) = self.opening.start.take().filter(|_| source != SessionSource::Return) {

@@ -129,6 +129,11 @@ impl Reading {
         self.played.as_ref().is_some_and(|played| played.text.contains(" arc"))
     }
 
+    /// What the reader knows at the end of the open scenario; empty if it doesn't say.
+    pub fn known(&self) -> String {
+        self.played.as_ref().map_or_else(String::new, |played| lessons::known(&played.text))
+    }
+
     /// A one-line description of the open scenario; empty if it has none.
     pub fn about(&self) -> &str {
         self.played.as_ref().map_or("", |played| lessons::about(&played.text))

@@ -7,6 +7,8 @@ pub enum Scene {
     Welcome,
     /// The list of lessons.
     Lessons,
+    /// What there is for one kind of visitor.
+    For(Audience),
     /// A lesson, or a cluster to play with.
     Simple,
     /// All tools.
@@ -14,14 +16,31 @@ pub enum Scene {
     Full,
 }
 
-impl Scene {
-    const ALL: [Scene; 4] = [Scene::Welcome, Scene::Lessons, Scene::Simple, Scene::Full];
+/// Visitors who aren't new to Raft.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Audience {
+    /// They have written Raft.
+    Implementers,
+    /// They run a cluster.
+    Operators,
+    /// They teach.
+    Lecturers,
+}
 
+impl Audience {
+    /// All of them, in the order of the start page.
+    pub const ALL: [Audience; 3] = [Audience::Implementers, Audience::Operators, Audience::Lecturers];
+}
+
+impl Scene {
     /// Its name in a session and in the preferences.
     pub fn name(self) -> &'static str {
         match self {
             Scene::Welcome => "welcome",
             Scene::Lessons => "lessons",
+            Scene::For(Audience::Implementers) => "implementers",
+            Scene::For(Audience::Operators) => "operators",
+            Scene::For(Audience::Lecturers) => "lecturers",
             Scene::Simple => "simple",
             Scene::Full => "full",
         }
@@ -29,6 +48,12 @@ impl Scene {
 
     /// The one with this name.
     pub fn named(name: &str) -> Option<Scene> {
-        Scene::ALL.into_iter().find(|scene| scene.name() == name)
+        let others = [Scene::Welcome, Scene::Lessons, Scene::Simple, Scene::Full];
+        others.into_iter().chain(Audience::ALL.map(Scene::For)).find(|scene| scene.name() == name)
+    }
+
+    /// Whether it is a list to choose from, without a cluster.
+    pub fn is_list(self) -> bool {
+        matches!(self, Scene::Lessons | Scene::For(_))
     }
 }

@@ -52,9 +52,9 @@ impl Player {
         self.release();
     }
 
-    /// Selects an entry, or none.
+    /// Selects an entry, or none. The question follows the selection again.
     pub fn select_cell(&mut self, cell: Option<LogCell>) {
-        self.cell = cell;
+        (self.cell, self.asked) = (cell, None);
         self.cues.push(Cue::Selected);
     }
 

@@ -1,13 +1,21 @@
 //! What a session keeps besides the run: the lines of its view.
 
 use experiment::{Session, SessionError};
+use raft::{ClientId, LogIndex, ServerId};
+use scenario::Question;
+use sim::MessageId;
 
 use crate::Player;
 use crate::cue::{Cue, SessionSource};
 use crate::playback::{Motion, Speed};
 use crate::scene::Scene;
-use crate::selection::Selected;
+use crate::selection::{LogCell, Selected};
 use crate::servers::all_of;
+
+/// The most characters in the sender's note.
+pub const LONGEST_NOTE: usize = 200;
+
+const SIMPLE: &str = "simple";
 
 impl Player {
     /// The session as text, for links, files and reloads. `view` has the lines of those who show the player; see
@@ -17,7 +25,15 @@ impl Player {
     ///
     /// If the beginning of the run is no longer in memory.
     pub fn session_with(&self, mut view: Vec<String>) -> Result<String, SessionError> {
-        view.extend(self.selected_server().map(|server| format!("select {}", server.number())));
+        view.extend(self.selection.map(|selection| match selection {
+            Selected::Server(server) => format!("select {}", server.number()),
+            Selected::Message(id) => format!("message {}", id.0),
+        }));
+        view.extend(self.cell.map(|LogCell { server, index }| match index {
+            Some(index) => format!("cell {} {index}", server.number()),
+            None => format!("cell {}", server.number()),
+        }));
+        view.extend(self.asked.map(line_of));
         view.extend(self.is_playing().then(|| "plays".to_owned()));
         view.extend(self.lesson().map(|name| format!("lesson {name}")));
         view.extend(self.stop_here().map(|step| format!("step {step}")));
@@ -27,29 +43,87 @@ impl Player {
         if text.len() <= Session::MAX_BYTES { Ok(text) } else { Err(SessionError::TooLong) }
     }
 
+    /// The lines that a link has besides: the sender's note, and whether the sender had no tools.
+    pub fn lines_for_reader(&self, note: &str) -> Vec<String> {
+        let note = Some(note.trim()).filter(|note| !note.is_empty()).map(|note| format!("note {note}"));
+        note.into_iter().chain((self.scene == Scene::Simple).then(|| SIMPLE.to_owned())).collect()
+    }
+
+    /// The server with this number in a line of the view, if there is one.
+    fn server_numbered(&self, number: &str) -> Option<ServerId> {
+        all_of(self.world()).iter().find(|server| server.number().to_string() == number)
+    }
+
     /// Unknown lines are ignored, because the view does not change the run.
     pub fn view_as(&mut self, lines: Vec<String>, source: SessionSource) {
-        // A shared moment opens paused and with all tools, so that the receiver can see it.
+        // A shared moment opens paused, so that the reader can see it. A host page names its panels itself.
+        let is_simple = source != SessionSource::Page && lines.iter().any(|line| line == SIMPLE);
         (self.selection, self.playback.motion) = (None, Motion::Paused);
-        self.scene = if source.is_again() { self.scene } else { Scene::Full };
+        self.scene = Scene::Full;
         self.presents &= !source.is_again();
         for line in &lines {
             match line.split_once(' ').unwrap_or((line, "")) {
                 ("speed", speed) => self.set_speed(Speed::parse(speed).unwrap_or(self.speed())),
-                ("select", number) => {
-                    let server =
-                        all_of(self.world()).iter().find(|server| server.number().to_string() == number);
-                    self.selection = server.map(Selected::Server);
+                ("select", number) => self.selection = self.server_numbered(number).map(Selected::Server),
+                ("message", id) => {
+                    self.selection = id.parse().ok().map(|id| Selected::Message(MessageId(id)))
                 }
-                _ if !source.is_again() => {}
+                ("cell", place) => {
+                    let (number, index) = place.split_once(' ').unwrap_or((place, ""));
+                    let index = index
+                        .parse()
+                        .ok()
+                        .filter(|index| 0 < *index)
+                        .map(|index: u32| LogIndex(index.into()));
+                    self.cell = self.server_numbered(number).map(|server| LogCell { server, index });
+                }
+                ("why-not", words) => self.asked = question_in(words, self),
+                ("note", note) if !source.is_again() => {
+                    let note: String = note.chars().take(LONGEST_NOTE).collect();
+                    self.pass_on(format!("The sender writes: “{note}”"));
+                }
+                _ if !source.is_again() && !is_simple => {}
                 ("lesson", name) => self.recognize(name),
                 ("step", step) => self.read(step.parse().unwrap_or_default()),
+                ("scene", name) => self.scene = Scene::named(name).unwrap_or_default(),
+                _ if !source.is_again() => {}
                 ("presents", _) => self.presents = true,
                 ("plays", _) => self.playback.motion = Motion::Playing,
-                ("scene", name) => self.scene = Scene::named(name).unwrap_or_default(),
                 _ => {}
             }
         }
         self.cues.push(Cue::Reopened(source, lines));
+    }
+}
+
+fn line_of(question: Question) -> String {
+    match question {
+        Question::Leads(server) => format!("why-not leads {}", server.number()),
+        Question::Stands(server) => format!("why-not stands {}", server.number()),
+        Question::Commits(server, index) => format!("why-not commits {} {index}", server.number()),
+        Question::Answers(client) => format!("why-not answers {}", client.0),
+    }
+}
+
+/// The question in the rest of such a line, if it is about a server or a client that exists.
+fn question_in(words: &str, player: &Player) -> Option<Question> {
+    let words: Vec<&str> = words.split(' ').collect();
+    let server = player.server_numbered(words.get(1)?);
+    match words[..] {
+        ["leads", _] => server.map(Question::Leads),
+        ["stands", _] => server.map(Question::Stands),
+        ["commits", _, index] => {
+            Some(Question::Commits(server?, LogIndex(index.parse::<u32>().ok()?.into())))
+        }
+        ["answers", number] => {
+            let client = ClientId(number.parse().ok()?);
+            player
+                .world()
+                .clients()
+                .iter()
+                .any(|known| known.id() == client)
+                .then_some(Question::Answers(client))
+        }
+        _ => None,
     }
 }

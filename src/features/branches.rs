@@ -9,7 +9,8 @@ pub use command::Command;
 
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "compare",
-    shows: "two branches side by side, during a comparison",
+    shows: "two branches side by side",
+    tab: "History",
     control: crate::control::button("open-compare", "Compare", "Branch comparison")
         .help("Compare two branches"),
     is_wide: false,
@@ -21,10 +22,4 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
 #[derive(Default)]
 pub struct State;
 
-impl Feature for State {
-    fn follow(&mut self, player: &Player, screen: &mut Screen) {
-        if screen.tab == Tab::Compare && player.comparison().is_none() {
-            screen.tab = screen.panels.first_tab();
-        }
-    }
-}
+impl Feature for State {}

@@ -38,6 +38,7 @@ impl State {
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "cluster",
     shows: "members and election timers",
+    tab: "Setup",
     control: crate::control::button("open-cluster", "Cluster", "Members and timers")
         .help("Manage members and timers"),
     is_wide: false,

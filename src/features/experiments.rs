@@ -67,6 +67,7 @@ pub enum Job {
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "experiments",
     shows: "measurements in many runs, and a search for violations",
+    tab: "Scenario",
     control: crate::control::button("open-experiments", "Experiments", "Experiments")
         .help("Measure something in many runs, or search for a violation")
         .keys(&["T"]),

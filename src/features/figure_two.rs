@@ -20,6 +20,7 @@ use lines::{FigureBox, RuleLine, RuleText};
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "figure-2",
     shows: "rules of Figure 2, which light up when they fire",
+    tab: "Reasons",
     control: crate::control::button("open-figure-2", "Figure 2", "Figure 2: the rules of Raft")
         .help("Show the rules of Raft, and when they fire")
         .keys(&["F"]),

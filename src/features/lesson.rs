@@ -15,12 +15,21 @@ pub(crate) use step::{has_pager, pager};
 /// What a lecturer does with a class.
 #[derive(Default)]
 pub struct State {
-    /// The votes for the question in this line.
-    votes: (u32, String),
+    votes: Votes,
     /// Whether the class was asked for its answer.
     is_asked: bool,
     /// How often a presenter has gone on after the last step.
     pub(crate) presented: u64,
+}
+
+/// The votes of a class.
+#[derive(Default)]
+struct Votes {
+    /// The line of their question.
+    line: u32,
+    typed: String,
+    /// Each answer with its votes, if numbers were typed.
+    counted: Vec<(String, u32)>,
 }
 
 impl Feature for State {

@@ -14,9 +14,17 @@ const SCENE: &str = "scene ";
 pub struct State {
     /// The scene that the visitor chose last.
     pub(super) last_scene: Option<Scene>,
+    /// Whether the visitor has selected or changed anything with all tools, and so needs no hint any more.
+    pub(crate) has_acted: bool,
+    could_undo: bool,
 }
 
 impl Feature for State {
+    fn follow(&mut self, player: &Player, _: &mut Screen) {
+        let has_changed = !std::mem::replace(&mut self.could_undo, player.can_undo()) && self.could_undo;
+        self.has_acted |= player.scene == Scene::Full && (has_changed || player.selection.is_some());
+    }
+
     fn habits(&self, _: &Player, lines: &mut Vec<String>) {
         lines.extend(self.last_scene.map(|scene| format!("{SCENE}{}", scene.name())));
     }

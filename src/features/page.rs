@@ -69,7 +69,7 @@ impl Page {
                 self.settle();
             }
         }
-        if scene == Scene::Lessons && self.scene != scene {
+        if scene.is_list() && !self.scene.is_list() {
             // All of the page is new, so a screen reader would read nothing of it.
             self.screen.focus(Focus::Lesson);
         }

@@ -62,6 +62,7 @@ impl Feature for State {
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "scenario",
     shows: "lessons, scenario text and console",
+    tab: "Scenario",
     control: crate::control::button("open-scenario", "Scenario", "Lessons and scenarios")
         .help("Open a lesson, edit its text, or use the console")
         .keys(&["O"]),

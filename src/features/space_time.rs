@@ -16,6 +16,7 @@ pub use state::{Pixel, State};
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "space-time",
     shows: "messages between servers, with time from left to right",
+    tab: "History",
     control: crate::control::button("open-space-time", "Space–time", "Space–time diagram")
         .help("Show messages between servers over time")
         .keys(&["S"]),

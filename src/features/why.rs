@@ -10,6 +10,7 @@ pub use command::Command;
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "why",
     shows: "events and their reasons",
+    tab: "Reasons",
     control: crate::control::button("open-why", "Why", "What happened, and why")
         .help("Explain what happened"),
     is_wide: false,

@@ -4,31 +4,20 @@ mod command;
 mod panel;
 mod question;
 
-use scenario::Question;
-
 use crate::features::prelude::*;
 
 pub use command::Command;
 
-/// What the visitor asks.
+/// The player keeps the question, because links contain it.
 #[derive(Default)]
-pub struct State {
-    /// The visitor's question; `None` asks about the selected server or entry.
-    asked: Option<Question>,
-}
+pub struct State;
 
-impl Feature for State {
-    fn hear(&mut self, cue: &Cue, _: &mut Player, _: &mut Screen) {
-        if let Cue::RunBegan | Cue::Selected = cue {
-            // The question follows the selection again.
-            self.asked = None;
-        }
-    }
-}
+impl Feature for State {}
 
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "why-not",
     shows: "reasons why something has not happened",
+    tab: "Reasons",
     control: crate::control::button("open-why-not", "Why not?", "Why not?")
         .help("Explain why something has not happened")
         .keys(&["w"]),

@@ -1,6 +1,8 @@
-//! The caption: the latest important event, large enough for the last row of a lecture hall.
+//! The caption: the latest important event, or how things stand.
 
 use player::Commits;
+use player::servers::{is_any_cut, sides};
+use sim::Status;
 
 use crate::features::lesson::step::{has_words, lesson};
 use crate::features::prelude::*;
@@ -12,7 +14,7 @@ use crate::words::{Explained, marked};
 pub(crate) fn caption(hall: &Hall, on: &Callback<Command>) -> Html {
     html! {
         <div class="caption">
-            if hall.scene != Scene::Full {
+            if hall.is_simple() {
                 { simple::sentence(hall) }
             } else if has_words(hall) {
                 { lesson(&hall.enter(), on) }
@@ -45,10 +47,9 @@ pub(crate) fn summary(run: &Experiment) -> String {
         || "There is no leader".to_owned(),
         |host| format!("{} leads term {}", host.id(), host.term()),
     );
-    let committed = Commits::of(run).last().0;
-    let entries = if committed < 2 { "entry is" } else { "entries are" };
+
     let s = if world.hosts().len() == 1 { "" } else { "s" };
-    format!("{servers} server{s}. {leader}. {} {entries} committed.", number(committed))
+    format!("{servers} server{s}. {leader}. {}", committed(run))
 }
 
 /// A number at the beginning of a sentence.
@@ -57,12 +58,48 @@ fn number(number: u64) -> String {
     WORDS.get(number as usize).map_or_else(|| text::thousands(number), |word| (*word).to_owned())
 }
 
-fn latest(player: &Player) -> Html {
-    let (headline, detail) = match player.headline() {
+/// The latest event. If the list of events has it already, how things stand instead.
+fn latest(hall: &Hall) -> Html {
+    let (headline, detail) = match hall.headline() {
+        Some(_) if hall.screen.lists_events(hall) => standing(&hall.run),
         Some(sentence) => (sentence.headline.clone(), sentence.detail.clone()),
-        None => beginning(player.world().hosts().len()),
+        None => beginning(hall.world().hosts().len()),
     };
     memo(draw, (headline, detail))
+}
+
+/// Who leads; and what is down, and what is committed.
+fn standing(run: &Experiment) -> (String, String) {
+    let world = run.world();
+    let those = |is: fn(&Host) -> bool| {
+        world.hosts().iter().filter(|host| is(host)).map(Host::id).collect::<ServerSet>()
+    };
+    let that = |servers: ServerSet, [one, many]: [&str; 2], what: &str| {
+        let verb = if servers.len() == 1 { one } else { many };
+        (!servers.is_empty()).then(|| format!("{} {verb} {what}", text::servers(servers)))
+    };
+    let leaders = world.hosts().iter().filter(|host| host.status() == Status::Leader);
+    let leaders: Vec<String> =
+        leaders.map(|host| format!("{} leads term {}", host.id(), host.term())).collect();
+    let headline = match that(those(|host| host.status() == Status::Candidate), ["asks", "ask"], "for votes")
+    {
+        _ if !leaders.is_empty() => text::list(&leaders.join(", ")),
+        Some(candidates) => format!("There is no leader, and {candidates}"),
+        None => "There is no leader".to_owned(),
+    };
+    let cut = || if sides(world).is_empty() { "Not all links work." } else { "The network is split." };
+    let facts = [
+        that(those(|host| host.status() == Status::Crashed), ["has", "have"], "crashed."),
+        that(those(Host::is_paused), ["is", "are"], "paused."),
+        is_any_cut(world).then(|| cut().to_owned()),
+        Some(committed(run)),
+    ];
+    (headline, facts.into_iter().flatten().collect::<Vec<_>>().join(" "))
+}
+
+fn committed(run: &Experiment) -> String {
+    let committed = Commits::of(run).last().0;
+    format!("{} {} committed.", number(committed), if committed < 2 { "entry is" } else { "entries are" })
 }
 
 fn draw((headline, detail): &(String, String)) -> Html {
@@ -92,7 +129,20 @@ fn beginning(servers: usize) -> (String, String) {
 mod tests {
     use super::*;
     use crate::features::shared::options::Options;
-    use crate::features::{Page, stage, time};
+    use crate::features::{Page, look, stage, time};
+
+    #[test]
+    fn the_first_words_with_all_tools_are_about_the_cluster() {
+        let mut page = Page::new(&Options::parse("load=250").0, 198, Vec::new());
+        page.welcome();
+        page.update(look::Command::Show(Scene::Full), &mut Vec::new());
+        let said = |page: &Page| <[String; 2]>::from(standing(&page.run)).join(". ");
+        assert_eq!(said(&page), "S1 leads term 1. One entry is committed.");
+        let event = page.headline().expect("the load has begun");
+        assert_eq!((&*event.headline, &*event.detail), ("A client now sends a request every 250 ms", ""));
+        page.act(sim::Action::Server(ServerId::new(1), sim::ServerAction::Crash));
+        assert_eq!(said(&page), "There is no leader. S1 has crashed. One entry is committed.");
+    }
 
     #[test]
     fn the_summary_has_the_leader_and_the_number_of_committed_entries() {

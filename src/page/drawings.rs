@@ -4,7 +4,6 @@
 //! visitors can't read that fast.
 
 use experiment::Landmark;
-use raft::LogIndex;
 
 use super::{header, timeline, tray};
 use crate::features::prelude::*;
@@ -85,11 +84,11 @@ enum PaneStamp {
 /// What a pane has seen once it is drawn. There is always more to see of the time.
 fn seen(follows: Follows, player: &Player) -> Option<PaneStamp> {
     let last = || [Landmark::Action, Landmark::Line].map(|landmark| player.run.last(landmark));
-    let has_entry = || player.world().hosts().iter().any(|host| host.log().last_index() != LogIndex::ZERO);
+
     match follows {
         Follows::Time => None,
         Follows::Events => Some(PaneStamp::Events(player.world().events())),
-        Follows::Actions => Some(PaneStamp::Actions(last(), has_entry())),
+        Follows::Actions => Some(PaneStamp::Actions(last(), player.has_entry())),
     }
 }
 

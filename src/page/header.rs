@@ -59,6 +59,9 @@ pub(crate) fn header(hall: &Hall, on: &Callback<Command>) -> Html {
             { stamp(hall, on) }
             <span class="grow" />
             { verdict(hall, on) }
+            if has_present(hall) {
+                { button(look::Command::Present, None, on) }
+            }
             { button(share::Command::Open, None, on) }
             { button(help::Command::Toggle, None, on) }
         </div>
@@ -90,12 +93,37 @@ fn run(hall: &Hall, on: &Callback<Command>) -> Html {
             if hall.screen.has_address {
                 { worded(look::Command::Show(Scene::Welcome), "Start page", on) }
             }
-            { button(look::Command::Present, None, on) }
+            if !has_present(hall) {
+                { button(look::Command::Present, None, on) }
+            }
             { button(cluster::Command::StartAgain, None, on) }
             { button(cluster::Command::NewSeed, None, on) }
+            { sizes(hall, on) }
         </>
     };
     menu(classes!("run"), name, content)
+}
+
+/// Whether *Present* stands in the header: in a lesson on the playground's own page.
+fn has_present(hall: &Hall) -> bool {
+    hall.has_scenario() && hall.screen.has_address
+}
+
+/// The usual sizes of a cluster.
+fn sizes(hall: &Hall, on: &Callback<Command>) -> Html {
+    let size = |servers: u8| {
+        let (command, is_chosen) =
+            (cluster::Command::Resize(servers), hall.world().setup().servers == servers);
+        html! {
+            <button type="button" data-control={command.control().id} aria-pressed={is_chosen.to_string()}
+                aria-label={format!("{servers} servers")} onclick={click(command, on)}>{ servers }</button>
+        }
+    };
+    html! {
+        if hall.offer(cluster::Command::Resize(5)) == Offer::Yes {
+            <div class="words sizes" role="group" aria-label="Start again with"><span>{ "Servers" }</span>{ for [3, 5, 7].map(size) }</div>
+        }
+    }
 }
 
 /// Shown while a flaw is on, because this is not correct Raft. Opens the switch.

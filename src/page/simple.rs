@@ -5,7 +5,7 @@ mod state;
 
 use lessons::Lesson;
 use player::servers::{all_of, is_any_cut};
-use player::{Above, Quiz, QuizStage};
+use player::{Above, Audience, Quiz, QuizStage};
 use sim::{Operation, Status};
 
 use crate::features::lesson::step::{OFF_COURSE, StepText, flaws, live, said, sentence as step};
@@ -13,7 +13,7 @@ use crate::features::lesson::{class, code, question};
 use crate::features::prelude::*;
 use crate::features::shared::draw::worded;
 use crate::features::stage::plain;
-use crate::features::{lesson, look, scenarios, server, share, stage, time};
+use crate::features::{lesson, look, scenarios, server, stage, time};
 use crate::ui::{aloud, memo};
 
 const RAFT: &str =
@@ -124,9 +124,7 @@ fn welcome(hall: &Hall, on: &Callback<Command>) -> Html {
                 { choice(scenarios::Command::Open(lesson.name), "Learn Raft", if lesson.is_basic() { &lessons } else { lesson.title() }, on) }
             }
             { choice(look::Command::Show(Scene::Simple), "Let me play", "crash a server and watch", on) }
-            if hall.offer(share::Command::PickFile) == Offer::Yes {
-                <p class="hint">{ "Have you written Raft yourself? " }{ worded(share::Command::PickFile, "Open your own log", on) }</p>
-            }
+            <p class="audiences">{ hall.buttons(Audience::ALL.map(|audience| look::Command::Show(Scene::For(audience))), on) }</p>
         </>
     }
 }
@@ -137,54 +135,72 @@ fn choice(control: impl Into<Command>, words: &'static str, about: &str, on: &Ca
 
 // ── Lessons ──
 
+/// A button that follows another one at the same place is pressed by mistake. So *Back* and *Next* have places of their
+/// own at the bottom, and the place of *Next* stays empty at a question and at the end.
 fn next(hall: &Hall, on: &Callback<Command>) -> Html {
-    match hall.quiz() {
+    let quiz = hall.quiz();
+    let instead = match &quiz {
         Some(Quiz { question, stage: QuizStage::Open, .. }) => {
-            let others = html! { <>{ class::show_answer(&hall.enter(), on) }{ hall.button(lesson::Command::Back, on) }</> };
-            question::answers(hall, &question, others, on)
+            Some(class::answers(&hall.enter(), question, on))
         }
-        _ if is_at_end(hall) => html! {
+        _ if is_at_end(hall) => Some(html! {
             <>
                 { code(hall, on) }
-                { way(hall, onward(hall, on), worded(look::Command::Show(Scene::Simple), "Free play", on), on) }
+                if !hall.presents {
+                    <div class="onward">
+                        { onward(hall, on) }
+                        if !hall.is_locked(scenarios::Command::Leave) {
+                            { worded(look::Command::Show(Scene::Simple), "Free play", on) }
+                        }
+                    </div>
+                }
             </>
-        },
-        _ if hall.is_readers_turn() => html! {
+        }),
+        _ if hall.is_readers_turn() => Some(html! {
             <>
                 <p class="state">{ state::sentence(hall.world()) }</p>
-                <p class="hint">{ HANDS_ON }{ " " }{ worded(lesson::Command::ShowMe, "Show me how", on) }</p>
-                { hall.button(lesson::Command::Back, on) }
+                if !hall.presents {
+                    <p class="hint">{ hands_on(hall) }</p>
+                }
             </>
-        },
-        quiz => {
-            let try_it = quiz.and_then(|quiz| question::try_it(hall, &quiz, on));
-            way(hall, button(lesson::Command::Next, None, on), try_it.unwrap_or_default(), on)
+        }),
+        _ => None,
+    };
+    // In front of a class, Next does what the remote does.
+    let has_next = instead.is_none() || hall.presents;
+    let other = match quiz {
+        _ if hall.presents => None,
+        _ if hall.is_readers_turn() && !is_at_end(hall) => {
+            Some(worded(lesson::Command::ShowMe, "Show me how", on))
         }
-    }
-}
-
-/// The way back and the way forward, which are at the same place in each step.
-fn way(hall: &Hall, forward: Html, other: Html, on: &Callback<Command>) -> Html {
+        quiz => quiz.filter(|_| has_next).and_then(|quiz| question::try_it(hall, &quiz, on)),
+    };
     html! {
-        <div class="way">
-            <div>{ hall.button(lesson::Command::Back, on) }</div>
-            <div class="forward">{ forward }</div>
-            <div>{ other }</div>
-        </div>
+        <>
+            { instead }
+            <div class="way">
+                <div>{ hall.button(lesson::Command::Back, on) }</div>
+                <div class="forward">{ has_next.then(|| button(lesson::Command::Next, None, on)) }</div>
+                <div>{ other }</div>
+            </div>
+        </>
     }
 }
 
 /// At the end of a lesson: what to remember, and what comes next.
 fn known(hall: &Hall) -> Html {
+    let known = hall.reading.known();
     html! {
-        if let Some(lesson) = hall.current_lesson() {
-            <p class="known">
-                <small>{ hall.is_readers_turn().then_some("✓ You did it. ") }{ "You now know" }</small>{ " " }{ lesson.about() }
-            </p>
-            if let Some((_, next)) = after(hall, lesson) {
+        <>
+            if !known.is_empty() && hall.practice().is_none() {
+                <p class="known">
+                    <small>{ hall.is_readers_turn().then_some("✓ You did it. ") }{ "You now know" }</small>{ " " }{ known }
+                </p>
+            }
+            if let Some((_, next)) = hall.current_lesson().and_then(|lesson| after(hall, lesson)) {
                 <p class="hint">{ "Next: " }{ next.title() }</p>
             }
-        }
+        </>
     }
 }
 
@@ -212,7 +228,12 @@ fn onward(hall: &Hall, on: &Callback<Command>) -> Html {
 
 // ── Playing ──
 
-const HANDS_ON: &str = "Click or tap a server to crash it, and again to restart it.";
+fn hands_on(player: &Player) -> &'static str {
+    match player.is_plain() {
+        true => "Click or tap a server to crash it, and again to restart it.",
+        false => "Click or tap a server to see what you can do with it.",
+    }
+}
 
 fn play(player: &Player, on: &Callback<Command>) -> Html {
     let world = player.world();
@@ -227,7 +248,7 @@ fn play(player: &Player, on: &Callback<Command>) -> Html {
             if !player.is_trying() {
                 { restarts(world, on) }
             }
-            <p class="hint">{ HANDS_ON }{ (!player.is_playing()).then_some(" Press Play to see what happens.") }</p>
+            <p class="hint">{ hands_on(player) }{ (!player.is_playing()).then_some(" Press Play to see what happens.") }</p>
             if player.is_trying() {
                 <div class="way">
                     <div />

@@ -20,7 +20,8 @@ fn texts(page: &Page) -> Vec<String> {
     // The timeline's list has the time of everything in it: *1.204 s: Election Safety broken*.
     let is_timed =
         |text: &String| text.starts_with(|first: char| first.is_ascii_digit()) && text.contains(" s: ");
-    texts.into_iter().filter(|text| !is_timed(text)).collect()
+    // A remark about a log names a line, too, but no mistake.
+    texts.into_iter().filter(|text| !is_timed(text) && !text.contains(" are ignored: ")).collect()
 }
 
 // ── What can't be true at the same time ──

@@ -11,8 +11,12 @@ use crate::features::{look, message, server};
 
 pub(super) const PANE: Pane = Pane::new(Follows::Time, |hall, on| {
     let hides = hall.hides_commits() && hall.selected_server().is_some();
-    html! { <div class="tray">{ if hides { answer_first() } else { tray(hall, on) } }</div> }.into()
+    html! { <div class="tray">{ if hides { hidden_card(on) } else { tray(hall, on) } }</div> }.into()
 });
+
+fn hidden_card(on: &Callback<Command>) -> Html {
+    html! { <div class="card"><div class="card-top">{ answer_first() }{ button(look::Command::Close, None, on) }</div></div> }
+}
 
 /// The current content of the area.
 pub(super) fn tray(hall: &Hall, on: &Callback<Command>) -> Html {
@@ -28,6 +32,10 @@ pub(super) fn tray(hall: &Hall, on: &Callback<Command>) -> Html {
 /// What the visitor can do, unless that is locked, and what the shapes mean.
 fn hint(hall: &Hall) -> Html {
     use {message::Command::Do as OnMessage, server::Command::Do as OnServer};
+    if hall.enter::<look::State>().own.has_acted {
+        // Its room stays free for the next card.
+        return html! { <div class="hint" /> };
+    }
     let acts = [OnServer(ServerAction::Crash), OnServer(ServerAction::TimeOut), server::Command::Request]
         .map(Command::from);
     let acts_on_messages =

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { DIST, launch, serveDist, serveFolder } from "./serve.mjs";
-import { control, newPage, ready, shows } from "./visit.mjs";
+import { inShare, newPage, ready, shows } from "./visit.mjs";
 
 const REPOSITORY = fileURLToPath(new URL("../../", import.meta.url));
 const PUBLISHED = "https://raft.example/play/";
@@ -35,7 +35,7 @@ async function share(site) {
   await ready(page);
   await page.keyboard.press("s");
   await shows(page, (root) => root.querySelector("dialog input")?.value);
-  const link = await page.locator("dialog input").inputValue();
+  const link = await page.locator("dialog input[readonly]").inputValue();
   return { ...visit, link, dialog: await page.locator("dialog").innerText() };
 }
 
@@ -54,7 +54,7 @@ test("a page that knows its address creates links to it, wherever it is opened",
   const { page, link, dialog, errors, close } = await share(site);
   assert.ok(link.startsWith(`${PUBLISHED}#r1`), link);
   assert.doesNotMatch(dialog, /only on this computer/);
-  await control(page, "put-address").click();
+  await (await inShare(page, "put-address")).click();
   await shows(page, () => location.hash);
   assert.equal(page.url(), site.url + link.slice(PUBLISHED.length), "the address bar leads to the same moment here");
   await page.goto(`${site.url}course/elections.html`);

@@ -1,7 +1,7 @@
 // Accessibility checks with axe.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { aLeader, axeFindings, drawn, holds, look, ONLY_COLOURS, shows, start } from "./visit.mjs";
+import { aLeader, axeFindings, drawn, holds, inShare, look, ONLY_COLOURS, shows, start } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -71,7 +71,10 @@ const OPEN = {
     await page.locator(".load summary").click();
     await page.keyboard.press("Escape");
   },
-  "the Cluster panel": (page) => click(page, "open-cluster"),
+  "the Cluster panel": async (page) => {
+    await click(page, "open-world");
+    await click(page, "open-cluster");
+  },
   "the Clients panel": async (page) => {
     await page.keyboard.press("G");
     await page.locator(".history").waitFor();
@@ -107,7 +110,7 @@ const OPEN = {
   "the Share dialog": async (page) => {
     await page.keyboard.press("s");
     await shows(page, (root) => root.querySelector("dialog input").value);
-    await page.locator('[data-control="put-address"]').click();
+    await (await inShare(page, "put-address")).click();
   },
   "the Embed dialog, with an invalid start": async (page) => {
     await page.locator('dialog [data-control="embed"]').click();
@@ -140,7 +143,7 @@ const OPEN = {
   },
   "a scenario with a mistake": async (page) => {
     await page.keyboard.press("O");
-    await page.locator('.scenario [data-control="show-text"]').click();
+    await page.locator('.side [data-control="show-text"]').click();
     await page.locator("textarea").fill("title Mine\nserfers 3\n");
     await page.locator(".errors").waitFor();
   },

@@ -34,7 +34,7 @@ async function tabTo(page, name) {
   return passed;
 }
 
-const wayForward = (page) => page.getByRole("button", { name: /^Next( lesson)?$/ });
+const wayForward = (page) => page.getByRole("button", { name: "Next", exact: true });
 const question = (page) => look(page, (root) => root.querySelector(".stage:has(.quiz) .asked")?.textContent.trim());
 
 test("who listens hears each question before the answer, then the explanation, and what there is to remember", async () => {
@@ -70,12 +70,13 @@ test("who listens hears each question before the answer, then the explanation, a
 });
 
 for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
-  test(`the way forward is always at the same place, at ${viewport.width} px`, async () => {
+  test(`Next is always at the same place, which stays empty at a question and at the end, at ${viewport.width} px`, async () => {
     const { page, errors, close } = await visit("?scenario=basics-2-majority", { viewport });
     const forward = wayForward(page);
     const place = await forward.boundingBox();
     assert.ok(place.y + place.height <= viewport.height && place.height >= 44, "it is in sight");
-    for (let name = "Next"; name !== "Next lesson"; name = await forward.innerText()) {
+    while (!(await page.locator(".known").count())) {
+      assert.deepEqual(await forward.boundingBox(), place);
       await forward.click();
       await settle(page);
       if (await question(page)) {
@@ -83,9 +84,9 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
         await page.getByRole("button", { name: "3", exact: true }).click();
         await settle(page);
       }
-      assert.deepEqual(await forward.boundingBox(), place, await forward.innerText());
     }
-    await forward.click();
+    assert.equal(await forward.count(), 0);
+    await page.getByRole("button", { name: "Next lesson" }).click();
     await holds(page, ({ scenario }) => scenario.name === "basics-3-leader");
     assert.deepEqual(await forward.boundingBox(), place, "in the next lesson, too");
     assert.deepEqual(errors, []);
@@ -109,7 +110,7 @@ test("a double click counts once, so that nobody skips a question, a sentence or
     read.push((await state(page)).scenario.sentence);
   }
   assert.deepEqual(read, [1, 2, 3, 4, 5, 5], "each sentence, and the end");
-  await page.locator('.way [data-control="let-me-play"]').click();
+  await page.locator('.onward [data-control="let-me-play"]').click();
   await page.locator("[data-server='2']").dblclick();
   await holds(page, ({ servers }) => !servers[1].running);
   assert.deepEqual(errors, []);

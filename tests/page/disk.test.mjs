@@ -1,7 +1,7 @@
 // A full disk, from the card of a server.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { control, holds, start } from "./visit.mjs";
+import { appears, control, holds, start } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -14,7 +14,7 @@ test("a server whose disk is filled stops at its next write, and catches up once
   await control(page, "fill-disk").click();
   await page.locator(".card h2", { hasText: "disk full" }).waitFor();
   await holds(page, ({ servers }) => !servers[1].running);
-  await page.getByText("S2 stops, because its disk is full").first().waitFor();
+  await appears(page, page.getByText("S2 stops, because its disk is full").first());
   await control(page, "free-disk").click();
   await control(page, "restart").click();
   await holds(page, ({ servers }) => servers.every(({ running, last_applied }) => running && 3 <= last_applied));

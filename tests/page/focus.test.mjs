@@ -75,7 +75,7 @@ const CLICKED = {
   "open-space-time": ['[data-control="strip-zoom-in"]'],
   "open-why": ['[type="checkbox"]', '[data-chip="S2"]', ".sentences li >> nth=2"],
   2: [".card summary", '.card [data-control="pause-server"]', '.card [data-control="close"]'],
-  "": [".logs tbody th", '[data-control="open-clients"]', '[data-control="next-event"]', "[data-tape]", '[data-server="3"]', '[data-control="cut"]'],
+  "": [".logs tbody th", '[data-control="open-space-time"]', '[data-control="next-event"]', "[data-tape]", '[data-server="3"]', '[data-control="cut"]'],
 };
 
 test("after a click on any control, Space plays and the arrow keys step", async () => {
@@ -298,7 +298,7 @@ test("after choosing a speed with the pointer, Space plays and the arrow keys st
 });
 
 test("the logs of a lesson leave a tab selected, and the focus on it", async () => {
-  const { page, errors, close } = await open("?scenario=election-first");
+  const { page, errors, close } = await open("?scenario=election-first&panels=caption+why+logs+scenario");
   await page.keyboard.press("O");
   await control(page, "open-logs").focus();
   for (const key of ["Enter", "PageDown"]) await page.keyboard.press(key);

@@ -139,14 +139,14 @@ test("every shortcut in the help works", async () => {
 
   // What is shown.
   await press(page, ["b", "w"], "why not", () => true);
-  await shows('[data-control="open-why-not"][aria-selected="true"]');
+  await shows('[data-control="open-why-not"][aria-pressed="true"]');
   await page.keyboard.press(":");
   await shows('[data-field="statement"]:focus');
   await page.keyboard.type("?:c");
   await page.locator(".help").waitFor({ state: "detached" });
-  await page.locator('[data-control="open-why"]').click();
+  await page.getByRole("tab", { name: "Reasons" }).click();
   await page.keyboard.press("G");
-  await shows('[data-control="open-clients"][aria-selected="true"]');
+  await shows('[data-control="open-clients"][aria-pressed="true"]');
   await page.keyboard.press("S");
   const span = (text) => page.locator(".strip-acts b", { hasText: text }).waitFor();
   await span("120 ms");

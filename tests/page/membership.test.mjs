@@ -1,7 +1,7 @@
 // Servers join, learn, vote, lead, leave, and are replaced all at once.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { aLeader, appears, holds, start, state } from "./visit.mjs";
+import { aLeader, appears, holds, openPanel, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -20,7 +20,7 @@ const settled = (page, voters, learners = []) =>
 async function members(query) {
   const visit = await open(query);
   await aLeader(visit.page);
-  await visit.page.locator('[data-control="open-cluster"]').click();
+  await openPanel(visit.page, "cluster");
   const control = (server, name) => visit.page.locator(`[data-member="${server}"] [data-control="${name}"]`);
   /** Clicks a control as soon as the leader would agree. */
   const change = async (server, name) => {
@@ -78,7 +78,7 @@ test("several servers are replaced at once through a joint configuration", async
 
 test("timers are aligned for a split vote, and staggered to avoid one", async () => {
   const { page, errors, close } = await open("?seed=1&servers=5&paused&load=0");
-  await page.locator('[data-control="open-cluster"]').click();
+  await openPanel(page, "cluster");
   const left = async () => new Set((await state(page)).servers.map((server) => server.timeout_us_left)).size;
   await page.locator('[data-control="line-up"]').click();
   assert.equal(await left(), 1);

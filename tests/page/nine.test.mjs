@@ -1,7 +1,7 @@
 // Nine busy servers: all labels are readable, and a ninth server can join the ring.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { aLeader, holds, look, shows, start, state } from "./visit.mjs";
+import { aLeader, holds, look, openPanel, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -51,7 +51,7 @@ test("a ninth server takes its place in the ring, and can be partitioned like th
   const { page, errors, close } = await open("?seed=1&speed=1&servers=8&load=100");
   await aLeader(page);
   await holds(page, (state) => 0 < Math.max(...state.servers.map((server) => server.commit_index)));
-  await page.locator('[data-control="open-cluster"]').click();
+  await openPanel(page, "cluster");
   await page.locator('[data-control="add-voter"]:not([aria-disabled])').click();
   await page.locator('[data-server="9"]').waitFor();
   await holds(page, (state) => 0 < state.servers[8].commit_index);

@@ -149,7 +149,7 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
 test("no tool covers the name of a server, whatever panel is open, and a double click selects no text", async () => {
   const { page, errors, close } = await open("?seed=1&paused", { viewport: { width: 1440, height: 900 } });
   for (const panel of ["open-why", "open-scenario"]) {
-    await page.locator(`[data-control="${panel}"]`).click();
+    await page.locator(`[role=tab][data-control="${panel}"]`).click();
     const overlaps = await look(page, (root) => {
       const boxes = (selector) => [...root.querySelectorAll(selector)].map((element) => element.getBoundingClientRect());
       const touch = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;

@@ -6,7 +6,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { launch, serveDist } from "./serve.mjs";
-import { aLeader, control, holds, look, newPage, ready, saved, shows, state, until } from "./visit.mjs";
+import { aLeader, control, holds, inShare, look, newPage, openPanel, ready, saved, shows, state, until } from "./visit.mjs";
 
 const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
 /** The policy in the page's own <meta> element. Here the server also sends it as a header. */
@@ -108,8 +108,8 @@ test("a whole visit breaks no rule of the policy, and contacts no other server",
   await page.keyboard.press("Escape");
 
   for (const panel of ["why", "why-not", "figure-2", "world", "cluster", "scenario", "clients"]) {
-    await control(page, `open-${panel}`).click();
-    await shows(page, (root, name) => root.querySelector(`[data-control="open-${name}"][aria-selected=true]`), panel);
+    await openPanel(page, panel);
+    await shows(page, (root, name) => root.querySelector(`.side[data-tab="open-${name}"]`), panel);
   }
   await page.locator(".history").waitFor();
 
@@ -142,6 +142,7 @@ test("a whole visit breaks no rule of the policy, and contacts no other server",
   // Sharing and saving.
   await page.keyboard.press("s");
   await shows(page, (root) => root.querySelector("dialog input")?.value);
+  await inShare(page, "save-svg");
   assert.match(await saves(page, "save-svg"), /^<svg/);
   assert.match(await saves(page, "save-png"), /^\x89PNG/);
   assert.match(await saves(page, "save-session"), /S1/);
@@ -164,7 +165,7 @@ test("links and a failed download break no rule either", async () => {
   await ready(page);
   await page.keyboard.press("s");
   await shows(page, (root) => root.querySelector("dialog input")?.value);
-  const link = await page.locator("dialog input").inputValue();
+  const link = await page.locator("dialog input[readonly]").inputValue();
   await page.goto("about:blank");
   await page.goto(link);
   await page.locator(".notice").first().waitFor();

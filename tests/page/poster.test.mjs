@@ -145,7 +145,7 @@ test("time passes in the first picture, and the program continues from there", a
 
 test("actions from before the program has loaded take effect once it has", async () => {
   const { page, errors, release, close } = await openHeld();
-  await page.locator("[data-control='open-clients']").click();
+  await page.locator("[data-control='open-space-time']").click();
   await page.locator("[data-menu='speed']").selectOption("1/100×");
   await page.locator("[data-control='pause']").click();
   await page.locator("body").press("2");
@@ -154,7 +154,7 @@ test("actions from before the program has loaded take effect once it has", async
   await page.locator(".card").getByText("S2").first().waitFor();
   const { playing, speed } = await page.evaluate(() => document.querySelector("raft-playground").state);
   assert.deepEqual([playing, speed], [false, "1/100"]);
-  assert.equal(await page.locator("[data-control='open-clients']").getAttribute("aria-selected"), "true");
+  assert.equal(await page.locator("[role='tab'][data-control='open-space-time']").getAttribute("aria-selected"), "true");
   assert.deepEqual(errors, []);
   await close();
 });

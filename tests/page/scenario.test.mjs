@@ -111,10 +111,10 @@ test("edited text can be restored after opening another scenario", async () => {
   const { page, errors, close } = await open("?scenario=election-first");
   assert.equal((await scenario(page)).name, "election-first");
   await page.keyboard.press("O");
-  await page.locator('.scenario [data-control="show-text"]').click();
+  await page.locator('.side [data-control="show-text"]').click();
   await page.locator("textarea").fill("title Mine\nservers 3\n");
   await page.keyboard.press("Escape");
-  await page.locator('.scenario [data-control="show-library"]').click();
+  await page.locator('.side [data-control="show-library"]').click();
   await page.locator('[data-lesson="client-retry"]').click();
   // The list closes when a lesson starts.
   await page.keyboard.press("O");

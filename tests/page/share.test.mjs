@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
-import { aLeader, chooseFile, control, holds, look, newPage, notice, pass, ready, saved, shows, start, state } from "./visit.mjs";
+import { aLeader, chooseFile, control, holds, inShare, look, newPage, notice, pass, ready, saved, shows, start, state } from "./visit.mjs";
 
 const { browser, site, open, stop } = await start();
 after(stop);
@@ -38,13 +38,13 @@ async function play(page) {
 /** Opens the dialog, and returns its link. */
 async function link(page) {
   await page.keyboard.press("s");
-  const field = page.locator("dialog input");
+  const field = page.locator("dialog input[readonly]");
   await shows(page, (root) => root.querySelector("dialog input")?.value);
   return field.inputValue();
 }
 
 /** The file that a button saves. */
-const saves = (page, name) => saved(page, () => control(page, name).click());
+const saves = (page, name) => saved(page, async () => (await inShare(page, name)).click());
 
 test("a link opens the same moment in another browser, with its history", async () => {
   const { page, errors, close } = await open("?seed=7&speed=1&load=250");
@@ -95,7 +95,7 @@ test("the link can be copied, and put into the address bar", async () => {
   await control(page, "copy-link").click();
   await page.locator(".told", { hasText: "clipboard" }).waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), address);
-  await control(page, "put-address").click();
+  await (await inShare(page, "put-address")).click();
   await page.locator(".told", { hasText: "address bar" }).waitFor();
   assert.equal(page.url(), address);
   await page.keyboard.press("Escape");
@@ -203,7 +203,7 @@ test("if a link is too long, a file works instead, and can be chosen or dropped"
   const chosen = await open("?seed=1&paused");
   await chosen.page.keyboard.press("s");
   const file = { name, mimeType: "text/plain", buffer: bytes };
-  await chooseFile(chosen.page, file, () => control(chosen.page, "pick-file").click());
+  await chooseFile(chosen.page, file, async () => (await inShare(chosen.page, "pick-file")).click());
   await comesTo(chosen.page, sent.digest);
   assert.deepEqual(await sight(chosen.page), sent);
 

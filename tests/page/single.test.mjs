@@ -62,7 +62,7 @@ test("its links lead to itself and to the moment", async () => {
   const { digest } = await state(page);
   await page.keyboard.press("s");
   await shows(page, (root) => root.querySelector("dialog input")?.value);
-  const link = await page.locator("dialog input").inputValue();
+  const link = await page.locator("dialog input[readonly]").inputValue();
   assert.ok(link.startsWith(address), link);
   await page.goto("about:blank");
   await page.goto(link);

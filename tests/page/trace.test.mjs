@@ -40,6 +40,7 @@ test("with the keyboard alone, a visitor opens a log, looks around and returns t
   await page.keyboard.press("Enter");
   // The dialog takes the focus when it opens.
   await page.locator("dialog.share:focus, dialog.share :focus").waitFor();
+  await page.locator("dialog summary").press("Enter");
   await page.locator("[data-control='pick-file']").focus();
   const file = { name: "test.log", mimeType: "text/plain", buffer: Buffer.from(WRONG) };
   await chooseFile(page, file, () => page.keyboard.press("Enter"));

@@ -184,6 +184,22 @@ export const shows = (page, condition, argument) =>
 /** The first button or field of a control. */
 export const control = (page, name) => page.locator(`[data-control="${name}"]`).first();
 
+/** The tab of each panel that isn't the first one in it. */
+const TABS = { "why-not": "why", "figure-2": "why", clients: "space-time", compare: "space-time", cluster: "world", experiments: "scenario" };
+
+/** Opens a panel with the pointer. */
+export async function openPanel(page, name) {
+  if (name in TABS) await control(page, `open-${TABS[name]}`).click();
+  await control(page, `open-${name}`).click();
+}
+
+/** A button in the part of the Share dialog that is folded at first. */
+export async function inShare(page, name) {
+  const folded = page.locator("dialog details:not([open]) > summary", { hasText: "Files" });
+  if (await folded.count()) await folded.click();
+  return page.locator(`dialog [data-control="${name}"]`);
+}
+
 /** The notice with these words. */
 export const notice = (page, words) => page.locator(".notice", { hasText: words }).first();
 

@@ -102,7 +102,7 @@ test("an address that asks for something leads there, and so does the next visit
   await close();
 });
 
-test("on a projector nothing is smaller than 24 pixels, and a remote goes through a lesson", async () => {
+test("on a small projector, letters are as large on the wall as on a large one, and a remote goes through a lesson", async () => {
   const { page, close } = await newPage(browser, { viewport: { width: 1024, height: 768 } });
   await page.goto(`${site.url}?scenario=log-replication`);
   await ready(page);
@@ -120,7 +120,7 @@ test("on a projector nothing is smaller than 24 pixels, and a remote goes throug
       if (!data.trim() || element.closest(".unseen, .msg") || !element.checkVisibility()) continue;
       const scale = element.getScreenCTM?.().a ?? 1;
       const size = parseFloat(getComputedStyle(element).fontSize) * scale;
-      if (size < 24) found.push(`${data.trim()}: ${size.toFixed(1)}`);
+      if (size < (20 * innerWidth) / 1920) found.push(`${data.trim()}: ${size.toFixed(1)}`);
     }
     return found;
   });

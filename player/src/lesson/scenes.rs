@@ -25,7 +25,7 @@ impl Player {
     pub fn welcome(&mut self, scene: Scene) {
         if scene != Scene::Full {
             self.begin_with_value();
-            self.set_playing(scene != Scene::Lessons);
+            self.set_playing(!scene.is_list());
             self.scene = scene;
         }
     }
@@ -46,7 +46,7 @@ impl Player {
         }
         self.play_on_after_lesson(scene == Scene::Simple);
         self.set_playing(match scene {
-            Scene::Lessons => false,
+            Scene::Lessons | Scene::For(_) => false,
             Scene::Welcome => true,
             Scene::Simple => self.is_free(),
             Scene::Full => self.is_playing(),
@@ -65,6 +65,16 @@ impl Player {
             // The visitor didn't do this, so there is nothing to undo.
             let begun = self.run.act(sim::Action::Set(Setting::LoadInterval(Some(load))));
             debug_assert_eq!(begun, Ok(()), "a load can always begin");
+        }
+    }
+
+    /// Crashes or restarts a server that was clicked. At the end of a lesson there is no Play button, so time passes by itself.
+    pub fn touch(&mut self, server: ServerId) {
+        if let Some(Touch::Act(act)) = self.touch_on(server) {
+            self.act(sim::Action::Server(server, act));
+            if !self.is_free() {
+                self.set_playing(true);
+            }
         }
     }
 

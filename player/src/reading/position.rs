@@ -2,8 +2,9 @@
 
 use experiment::{Experiment, Item, News};
 use lessons::Lesson;
-use scenario::{Line, Text};
-use sim::Moment;
+use raft::LogIndex;
+use scenario::{Instruction, Line, Statement, Text};
+use sim::{Moment, ServerAction};
 
 use super::Phase;
 use crate::Player;
@@ -78,10 +79,10 @@ impl Player {
         self.stops().nth(self.stop_here()?)
     }
 
-    /// Whether this is a step after the current one. Several can be at the same moment. A page without the caption has
+    /// Whether this is the step that has just begun, or one after it. Several can be at the same moment. A page without the caption has
     /// no current step.
-    pub fn is_unread(&self, item: &Item) -> bool {
-        let is_later = |line: &Line| self.line_here().is_none_or(|here| here.number < line.number);
+    pub fn is_current_or_unread(&self, item: &Item) -> bool {
+        let is_later = |line: &Line| self.line_here().is_none_or(|here| here.number <= line.number);
         self.shows_steps
             && matches!(&item.news, News::Line(moment, line) if *moment == self.run.moment() && is_later(line))
     }
@@ -144,6 +145,43 @@ impl Player {
         !self.has_scenario() || self.reading.is_played_on()
     }
 
+    /// Whether there is only a sentence, the cluster, and what to do next. A class sees every lesson like this.
+    pub fn is_simple(&self) -> bool {
+        self.scene != Scene::Full || self.presents && self.has_scenario()
+    }
+
+    /// Whether the cluster and the logs have the room of all other panels.
+    pub fn is_large(&self) -> bool {
+        self.scene != Scene::Full || self.presents
+    }
+
+    /// Whether any server has an entry.
+    pub fn has_entry(&self) -> bool {
+        self.world().hosts().iter().any(|host| host.log().last_index() != LogIndex::ZERO)
+    }
+
+    /// Whether there is an entry, or the open scenario will add one. Then the logs get their room from the first step on.
+    pub fn expects_entries(&self) -> bool {
+        let adds = |line: &Line| match &line.statement {
+            Statement::Do(Instruction::Servers(action, _)) => matches!(action, ServerAction::SetState(..)),
+            Statement::Do(what) => matches!(what, Instruction::Request { .. } | Instruction::Change { .. }),
+            _ => false,
+        };
+        let setup = self.world().setup();
+        self.has_entry()
+            || setup.config.no_op
+            || setup.load_interval.is_some()
+            || self.run.scenario().lines.iter().any(adds)
+    }
+
+    /// Whether the open scenario is a lesson about the log, or at least every third step speaks of entries or logs.
+    pub fn is_about_logs(&self) -> bool {
+        let speaks = |text: &Text| ["entr", " log"].iter().any(|word| text.as_str().contains(word));
+        let (all, some) =
+            (self.sentences().count(), self.sentences().filter(|(_, text)| speaks(text)).count());
+        0 < some && all <= 3 * some || self.lesson().is_some_and(|name| name.starts_with("log-"))
+    }
+
     /// Whether the stage shows values instead of terms and roles, because no lesson has explained those yet.
     pub fn is_plain(&self) -> bool {
         let lesson = self.current_lesson();
@@ -152,7 +190,7 @@ impl Player {
 
     /// Whether a lesson has ended with a goal that the reader reaches by hand.
     pub fn is_readers_turn(&self) -> bool {
-        self.scene == Scene::Simple && self.is_over() && !self.run.director().goals().is_empty()
+        self.is_simple() && self.is_over() && !self.run.director().goals().is_empty()
     }
 
     /// Whether all goals of the lesson are reached.

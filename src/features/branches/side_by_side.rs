@@ -44,9 +44,15 @@ fn state(host: Option<&Host>) -> String {
 }
 
 /// The comparison: first the current branch, then the other one.
-pub(crate) fn compared(player: &Player, on: &Callback<Command>) -> Html {
+pub(crate) fn compared(hall: &Hall, on: &Callback<Command>) -> Html {
+    let player = hall.player;
     let Some((compare, names)) = open(player) else {
-        return Html::default();
+        return html! {
+            <div class="uncompared">
+                <p>{ "If you go back in time and change something, the run splits into two branches. Here you can see where they differ." }</p>
+                { hall.button(branches::Command::CompareLast, on) }
+            </div>
+        };
     };
     let (found, other) = (&compare.found, &compare.second);
     let worlds = [player.world(), other.world()];
@@ -143,7 +149,7 @@ mod tests {
         act(branches::Command::GoTo(first, None).into());
         act(time::Command::End.into());
         act(branches::Command::CompareLast.into());
-        let said = texts(compared(&page, &Callback::noop()));
+        let said = texts(compared(&page.hall(), &Callback::noop()));
         let (_, [_, other]) = open(&page).expect("two are compared");
         assert!(said.iter().any(|text| text.starts_with(&format!("{other} ends at "))), "{said:?}");
         assert!(said.iter().any(|text| text == "now"), "they differ where the first one has come to");
@@ -161,7 +167,7 @@ mod tests {
         }
         act(Deed::World(sim::Action::Server(ServerId::new(1), ServerAction::Crash)));
         act(branches::Command::CompareLast.into());
-        let said = texts(compared(&page, &Callback::noop()));
+        let said = texts(compared(&page.hall(), &Callback::noop()));
         assert!(said.iter().any(|text| text.contains("crashed")));
         let only = " s. Only the actions differ up to that time.";
         assert!(said.iter().any(|text| text.ends_with(only)), "{said:?}");

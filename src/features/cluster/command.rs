@@ -13,6 +13,8 @@ commands! {
             .help("Restart this run from the beginning, with the same seed");
         /// Start a run with a random seed.
         NewSeed = button("new-seed", "Random run", "Random run").help("Start a new run with a random seed");
+        /// Start again with this many servers.
+        Resize(u8) = button("servers", "", "Start again with 3, 5 or 7 servers");
         /// Replace the voters with the chosen set.
         ReplaceVoters = button("replace", "Replace", "Replace all voters")
             .help("Switch to the chosen voters through a joint configuration, in which both sets must agree (§6)");
@@ -73,7 +75,11 @@ impl Command {
             Command::HandOver(to) => ClusterAction::TransferLeadership { via: None, to },
             Command::GiveUp(client) => ClusterAction::GiveUp(client),
             Command::EndRule(pattern) => ClusterAction::StopIntercepting(Some(pattern)),
-            Command::StartAgain | Command::NewSeed | Command::Start(_) | Command::ChooseVoter(_) => {
+            Command::StartAgain
+            | Command::NewSeed
+            | Command::Start(_)
+            | Command::Resize(_)
+            | Command::ChooseVoter(_) => {
                 return None;
             }
         }))
@@ -85,6 +91,9 @@ impl Does<State> for Command {
         match self.deed(room.own, room) {
             Some(_) if *self == Command::FollowRaft => Offer::present(room.world().is_replaying()),
             Some(deed) => Offer::of(room.check(Ok(deed))),
+            None if matches!(self, Command::Resize(_)) => {
+                Offer::present(!room.has_scenario() && room.world().setup().trace.is_none())
+            }
             None => Offer::Yes,
         }
     }
@@ -97,6 +106,7 @@ impl Does<State> for Command {
             Command::StartAgain => player.start(player.seed()),
             Command::NewSeed => screen.effects.push(SideEffect::RollSeed),
             Command::Start(seed) => player.start(seed),
+            Command::Resize(servers) => player.begin_with_servers(servers),
             Command::ChooseVoter(server) => own.choose_voter(server, player),
             Command::ReplaceVoters => own.voters = None,
             _ => {}

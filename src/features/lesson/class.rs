@@ -1,6 +1,9 @@
 //! A lesson in front of a class: a presentation remote has one button to go on, and the class votes.
 
-use super::State;
+use player::Quiz;
+use scenario::QuizQuestion;
+
+use super::{State, Votes, question};
 use crate::features::prelude::*;
 use crate::features::shared::draw::field;
 use crate::features::{lesson, scenarios};
@@ -32,16 +35,21 @@ impl State {
         }
     }
 
-    pub(super) fn take_votes(&mut self, votes: String, player: &Player) {
-        if let Some(quiz) = player.quiz() {
-            self.votes = (quiz.question.line, votes);
-        }
+    /// A number for each answer, in their order. Anything else is shown as it was typed.
+    pub(super) fn take_votes(&mut self, typed: String, player: &Player) {
+        let Some(Quiz { question, .. }) = player.quiz() else { return };
+        let numbers = typed.split([' ', ',']).filter(|word| !word.is_empty()).map(|word| word.parse().ok());
+        // An answer that is typed or put together has no button of its own.
+        let answers =
+            Some(question::labels(player, &question)).filter(|labels| 1 < labels.len()).unwrap_or_default();
+        let numbers = numbers.collect::<Option<Vec<u32>>>().filter(|numbers| numbers.len() <= answers.len());
+        let counted = answers.into_iter().zip(numbers.unwrap_or_default()).collect();
+        self.votes = Votes { line: question.line, typed, counted };
     }
 
     /// The votes for the question at which the reader is.
-    fn votes(&self, player: &Player) -> &str {
-        let (line, votes) = &self.votes;
-        if player.quiz().is_some_and(|quiz| quiz.question.line == *line) { votes } else { "" }
+    fn votes(&self, player: &Player) -> Option<&Votes> {
+        player.quiz().filter(|quiz| quiz.question.line == self.votes.line).map(|_| &self.votes)
     }
 }
 
@@ -50,21 +58,28 @@ fn waits_for_class(player: &Player) -> bool {
     player.waits_for_answer() || player.is_readers_turn() && !player.has_reached_goals()
 }
 
-/// The button that shows the answer; while presenting, after a field for the votes of the class.
-pub(crate) fn show_answer(room: &Room<State>, on: &Callback<Command>) -> Html {
+/// The answers to choose from, and the button that shows the right one; while presenting, with the votes of the class.
+pub(crate) fn answers(room: &Room<State>, question: &QuizQuestion, on: &Callback<Command>) -> Html {
     if !room.presents {
-        return room.button(lesson::Command::ShowMe, on);
+        return question::answers(room, question, &[], room.button(lesson::Command::ShowMe, on), on);
     }
-    let typed = on.reform(|votes| lesson::Command::Vote(votes).into());
-    field("Votes of the class", room.own.votes(room), None, lesson::Command::ShowMe, None, typed, on)
+    let (typed, counted) = room.own.votes(room).map_or(("", &[][..]), |votes| (&votes.typed, &votes.counted));
+    let vote = on.reform(|votes| lesson::Command::Vote(votes).into());
+    let field = field("Votes, such as 12 31", typed, None, lesson::Command::ShowMe, None, vote, on);
+    question::answers(room, question, counted, field, on)
 }
 
-/// The votes of the class, next to the answer.
+/// The votes of the class, once the question is closed.
 pub(crate) fn votes(room: &Room<State>) -> Html {
-    let votes = room.own.votes(room);
+    let Some(Votes { typed, counted, .. }) = room.own.votes(room) else { return Html::default() };
+    let right = room.quiz().and_then(|quiz| question::right_answer(&quiz));
+    let one = |(answer, votes): &(String, u32)| {
+        let is_right = Some(answer) == right.as_ref();
+        html! { <span class={is_right.then_some("safe")}>{ is_right.then_some("✓ ") }{ answer }{ " " }<b class="count">{ votes }</b></span> }
+    };
     html! {
-        if !votes.is_empty() {
-            <p class="votes">{ "The class: " }{ votes }</p>
+        if !typed.is_empty() {
+            <p class="votes">{ "The class: " }{ counted.is_empty().then_some(typed) }{ for counted.iter().map(one) }</p>
         }
     }
 }
@@ -122,14 +137,19 @@ mod tests {
         while !waits_for_class(&page) {
             press(&mut page, "PageDown");
         }
-        update(&mut page, Command::Lesson(lesson::Command::Vote("12 yes, 31 no".to_owned())));
+        let counted = |page: &Page| page.features.lesson.votes(page).map(|votes| votes.counted.clone());
+        for words in ["12 yes, 31 no", "1 2 3"] {
+            update(&mut page, Command::Lesson(lesson::Command::Vote(words.to_owned())));
+            assert_eq!(counted(&page), Some(Vec::new()), "it is shown as it was typed");
+        }
+        update(&mut page, Command::Lesson(lesson::Command::Vote("12 31".to_owned())));
         press(&mut page, "PageDown");
         press(&mut page, "PageDown");
-        assert_eq!(page.features.lesson.votes(&page), "12 yes, 31 no");
+        assert_eq!(counted(&page), Some(vec![("Yes".to_owned(), 12), ("No".to_owned(), 31)]));
         while !waits_for_class(&page) {
             press(&mut page, "PageDown");
         }
-        assert_eq!(page.features.lesson.votes(&page), "", "this is another question");
+        assert_eq!(counted(&page), None, "this is another question");
     }
 
     #[test]

@@ -78,6 +78,16 @@ fn words(question: &QuizQuestion, answer: QuizAnswer) -> String {
     }
 }
 
+/// The words on the buttons.
+pub(super) fn labels(player: &Player, question: &QuizQuestion) -> Vec<String> {
+    buttons(player, question).into_iter().map(|answer| words(question, answer)).collect()
+}
+
+/// The right answer in the same words, once the run has decided.
+pub(super) fn right_answer(quiz: &Quiz) -> Option<String> {
+    right(quiz).map(|right| words(&quiz.question, right))
+}
+
 const CHANGE: &str = "Change something in the cluster, or choose Next to see what happens.";
 
 /// The right answer, once the run has decided.
@@ -115,7 +125,7 @@ pub(crate) fn answered(hall: &Hall, quiz: &Quiz, on: &Callback<Command>) -> Html
 /// The same below the cluster, with the question. Beginners don't read the rule, because it has technical words.
 pub(crate) fn explained(player: &Player, quiz: &Quiz) -> Html {
     let (is_open, has_rules) = (quiz.stage == QuizStage::Open, !player.is_plain());
-    let answer = right(quiz).map(|right| words(&quiz.question, right));
+    let answer = right_answer(quiz);
     let said = quiz.given.filter(|_| !is_open).map(|given| words(&quiz.question, given));
     html! {
         <>
@@ -149,11 +159,18 @@ fn you_said(quiz: &Quiz) -> Option<Html> {
     Some(html! { <p>{ "You said “" }{ said.trim_end_matches('.') }{ "”. " }{ reply }</p> })
 }
 
-/// The answers to choose from, and another button after them.
-pub(crate) fn answers(player: &Player, question: &QuizQuestion, other: Html, on: &Callback<Command>) -> Html {
+/// The answers to choose from, each with its votes, and another button after them.
+pub(super) fn answers(
+    player: &Player,
+    question: &QuizQuestion,
+    votes: &[(String, u32)],
+    other: Html,
+    on: &Callback<Command>,
+) -> Html {
     use lesson::Command::{Answer, ChooseAnswer, EnterAnswer, TypeAnswer};
     let (buttons, missing) = (buttons(player, question), player.missing_in_answer());
     let (chosen, type_answer) = (player.reading.chosen_servers(), on.reform(|text| TypeAnswer(text).into()));
+    let count = |(_, votes): &(String, u32)| html! { <>{ " " }<b class="count">{ votes }</b></> };
     html! {
         <div class="quiz" role="group" aria-label="Your answer" tabindex="-1">
             if is_typed(question, &buttons) {
@@ -161,12 +178,12 @@ pub(crate) fn answers(player: &Player, question: &QuizQuestion, other: Html, on:
             }
             if question.kind == AnswerKind::Servers {
                 for server in player.world().hosts().iter().map(Host::id) {
-                    { answer(ChooseAnswer(server), &server.to_string(), Some(chosen.contains(server)), on) }
+                    { answer(ChooseAnswer(server), server.to_string().into(), Some(chosen.contains(server)), on) }
                 }
                 { button(EnterAnswer, missing, on) }
             }
-            for given in buttons {
-                { answer(Answer(given), &words(question, given), None, on) }
+            for (place, given) in buttons.into_iter().enumerate() {
+                { answer(Answer(given), html! { <>{ words(question, given) }{ votes.get(place).map(count) }</> }, None, on) }
             }
             { other }
         </div>
@@ -174,7 +191,7 @@ pub(crate) fn answers(player: &Player, question: &QuizQuestion, other: Html, on:
 }
 
 /// A button with an answer, or a part of one.
-fn answer(control: lesson::Command, words: &str, is_chosen: Option<bool>, on: &Callback<Command>) -> Html {
+fn answer(control: lesson::Command, words: Html, is_chosen: Option<bool>, on: &Callback<Command>) -> Html {
     html! {
         <button type="button" data-control={control.control().id} aria-pressed={is_chosen.map(|is_chosen| is_chosen.to_string())}
             onclick={click(control, on)}>
@@ -188,10 +205,6 @@ mod tests {
     use super::*;
     use crate::features::shared::options::Options;
     use crate::features::{Page, time};
-
-    fn labels(page: &Page, question: &QuizQuestion) -> Vec<String> {
-        super::buttons(page, question).into_iter().map(|answer| words(question, answer)).collect()
-    }
 
     /// The buttons for the answers to the question of a lesson.
     fn buttons(lesson: &str) -> Vec<String> {

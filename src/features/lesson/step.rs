@@ -66,9 +66,9 @@ pub(crate) fn lesson(room: &Room<State>, on: &Callback<Command>) -> Html {
             </div>
             { code(room, on) }
             if let Some(quiz) = quiz.as_ref().filter(|_| is_open) {
-                { question::answers(room, &quiz.question, class::show_answer(room, on), on) }
+                { class::answers(room, &quiz.question, on) }
             }
-            if endings.is_empty() && quiz.is_none() {
+            if endings.is_empty() && quiz.is_none() && !room.screen.lists_events(room) {
                 <p class="detail">{ room.headline().map_or_else(String::new, |told| told.headline.clone()) }</p>
             }
         </div>
@@ -116,7 +116,7 @@ pub(crate) fn said(player: &Player, steps_ago: usize) -> String {
 fn first_words(player: &Player) -> String {
     match player.reading.about() {
         // The description gives answers away.
-        _ if player.scene != Scene::Full => player.scenario_title().unwrap_or_default().to_owned(),
+        _ if player.is_simple() => player.scenario_title().unwrap_or_default().to_owned(),
         "" if player.is_over() => "The scenario has ended.".to_owned(),
         "" => "This scenario has no description.".to_owned(),
         about => about.to_owned(),

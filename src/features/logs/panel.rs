@@ -119,8 +119,15 @@ fn grid(table: &Rc<Table>, scroller: NodeRef, scrolled: Callback<()>, on: &Callb
     let Columns { first, until, last, .. } = table.columns;
     let is_in_sight = |cell: LogCell| cell.index.is_none_or(|LogIndex(at)| first <= at && at <= until);
     let chosen = table.chosen.filter(|cell| is_in_sight(*cell)).map(|_| CHOSEN);
-    html! {
-        <table class={table.scrolls().then_some("scrolls")} role="grid" tabindex="0" aria-label="Logs of all servers" aria-activedescendant={chosen}
+    let columns = table.view.room + u64::from(1 < first);
+    // The style sheet leaves out what has no room.
+    let crowding = [(4 < columns, "several"), (6 < columns, "many"), (5 < table.rows.len(), "tall")];
+    let class = match table.is_whole {
+        true => classes!("whole", crowding.map(|(is, class)| is.then_some(class)).to_vec()),
+        false => classes!(table.scrolls().then_some("scrolls")),
+    };
+    let grid = html! {
+        <table {class} role="grid" tabindex="0" aria-label="Logs of all servers" aria-activedescendant={chosen}
             aria-colcount={(last + 2).to_string()} {onkeydown} {onclick}>
             { indexes(&table.columns) }
             <tbody>
@@ -129,6 +136,11 @@ fn grid(table: &Rc<Table>, scroller: NodeRef, scrolled: Callback<()>, on: &Callb
                 }
             </tbody>
         </table>
+    };
+    if table.is_whole {
+        html! { <div ~style={style(format!("--columns:{columns}"))}>{ grid }</div> }
+    } else {
+        grid
     }
 }
 
@@ -157,7 +169,7 @@ fn indexes(columns: &Columns) -> Html {
                     <th scope="col" key={index} aria-colindex={(index + 1).to_string()}>{ index }</th>
                 }
                 { spacer(last - until) }
-                <th scope="col" class="kv">{ "state" }</th>
+                <th scope="col" class="kv"><span>{ "state" }</span></th>
             </tr>
         </thead>
     }
@@ -170,6 +182,7 @@ fn log_row((row, columns): &(Rc<Row>, Columns)) -> Html {
     let covered = row.base.min(until);
     let rest = first.max(covered + 1);
     let chosen = row.chosen.is_some_and(|cell| cell.index.is_none());
+    let is_next = row.progress.is_some_and(|marks| marks.next == last + 1);
     html! {
         <tr class={classes!(row.status.name(), row.is_selected.then_some("selected"))} data-log={row.server.number().to_string()}>
             <th scope="row">{ row.server }{ " " }{ text::sign(row.status) }</th>
@@ -187,8 +200,8 @@ fn log_row((row, columns): &(Rc<Row>, Columns)) -> Html {
                 { cell(row, first, index) }
             }
             { spacer(last - until) }
-            <td class={classes!("kv", chosen.then_some("chosen"))} data-index="state" title={machine.clone()}
-                id={chosen.then_some(CHOSEN)}>{ machine }</td>
+            <td class={classes!("kv", chosen.then_some("chosen"), is_next.then_some("next"))} data-index="state" title={machine.clone()}
+                id={chosen.then_some(CHOSEN)}><span>{ machine }</span></td>
         </tr>
     }
 }
@@ -261,7 +274,7 @@ fn tell_view(scroller: &NodeRef, table: &Table, end: i32, on: &Callback<Command>
     let follows = table.view.from.is_none() && end - NEAR <= left;
     let start = table.columns.start;
     let view = in_sight(left, width, is_at_end || follows, left_of(table, start), start);
-    if view != table.view && 0 < width {
+    if view != table.view && 0 < width && !table.is_whole {
         on.emit(logs::Command::Scroll(view).into());
     }
 }

@@ -15,6 +15,8 @@ pub(crate) struct Table {
     pub(crate) columns: Columns,
     /// The visible part.
     pub(crate) view: LogView,
+    /// Whether it has only the columns in use, which get as narrow as they must to be visible together.
+    pub(crate) is_whole: bool,
     /// The selected cell.
     pub(crate) chosen: Option<LogCell>,
     /// One row for each server.
@@ -86,6 +88,9 @@ pub(crate) struct Cell {
 /// The extra columns on either side, for smooth scrolling.
 const BESIDE: u64 = 6;
 
+/// The most columns that a phone can show together.
+const MOST_WHOLE: u64 = 14;
+
 impl Table {
     /// The current logs.
     pub(crate) fn new(room: &Room<State>, extent: Extent) -> Table {
@@ -93,7 +98,9 @@ impl Table {
         let hosts = || world.hosts().iter().map(Host::log);
         let start = hosts().map(|log| log.base_index().0).min().unwrap_or(0) + 1;
         let end = hosts().map(|log| log.last_index().0).max().unwrap_or(0);
-        // The table starts with empty columns, so that it does not grow from nothing.
+        let is_whole = room.is_large() && end < start + MOST_WHOLE;
+        let view = if is_whole { LogView { from: None, room: end.max(start) + 1 - start } } else { view };
+        // Among the panels, the table starts with empty columns, so that it does not grow from nothing.
         let last = end.max(start + view.room - 1);
         let from = view.from.unwrap_or(last + 1 - view.room).clamp(start, last);
         let beside = if extent == Extent::Whole { BESIDE } else { 0 };
@@ -112,7 +119,7 @@ impl Table {
             chosen: room.cell.filter(|cell| cell.server == host.id()),
         };
         let rows = world.hosts().iter().map(row).map(Rc::new).collect();
-        Table { columns: Columns { start, first, until, last }, view, chosen: room.cell, rows }
+        Table { columns: Columns { start, first, until, last }, view, is_whole, chosen: room.cell, rows }
     }
 
     /// Whether there are more columns than fit.

@@ -1,6 +1,6 @@
 //! What the page shows.
 
-use player::{Spotlight, Touch};
+use player::{Audience, Spotlight, Touch};
 use sim::MessageId;
 
 use super::State;
@@ -64,6 +64,18 @@ const SERVERS: &[(ServerId, Control)] = {
 const SCENES: &[(Scene, Control)] = &[
     (Scene::Welcome, button("welcome", "Raft Playground", "Start page").always()),
     (Scene::Lessons, button("lessons", "Lessons", "Show all lessons").always()),
+    (
+        Scene::For(Audience::Implementers),
+        button("for-implementers", "I've written Raft", "Test your own Raft").always(),
+    ),
+    (
+        Scene::For(Audience::Operators),
+        button("for-operators", "I run a cluster", "Try what could happen to your cluster").always(),
+    ),
+    (
+        Scene::For(Audience::Lecturers),
+        button("for-lecturers", "I teach", "See what there is for lectures and homework").always(),
+    ),
     (Scene::Simple, button("let-me-play", "Let me play", "Play with the cluster").always()),
     (Scene::Full, button("all-tools", "All tools", "Show all tools").always()),
 ];
@@ -73,7 +85,7 @@ impl Does<State> for Command {
         Offer::present(match self {
             Command::ChooseServer(server) => room.world().host(*server).is_some(),
             Command::Close => has_something_to_close(room),
-            Command::Open(Tab::Compare) => room.comparison().is_some(),
+
             Command::Present => !room.presents,
             Command::EndPresenting => room.presents,
             // Enter separates the selected servers, even while a card is open.
@@ -104,9 +116,7 @@ impl Does<State> for Command {
         let has_card = screen.visible(player).shows(Panel::Card);
         match self {
             Command::Select(server) | Command::ChooseServer(server) if player.is_plain() => {
-                if let Some(Touch::Act(act)) = player.touch_on(server) {
-                    player.act(sim::Action::Server(server, act));
-                }
+                player.touch(server)
             }
             Command::SelectMessage(_) if player.is_plain() => {}
             Command::Select(server) => player.select(Selected::Server(server), has_card),
@@ -126,7 +136,12 @@ impl Does<State> for Command {
             }
             Command::EnterCard => screen.focus(Focus::Card),
             Command::Close => close(player, screen),
-            Command::Open(tab) => screen.open_tab(tab),
+            Command::Open(tab) => {
+                if player.scene != Scene::Full {
+                    screen.then(Command::Show(Scene::Full));
+                }
+                screen.open_tab(tab);
+            }
             Command::OpenByKey(tab) => {
                 screen.open_tab(tab);
                 screen.focus(Focus::Panel);
@@ -137,7 +152,9 @@ impl Does<State> for Command {
             }
             Command::Show(scene) => {
                 player.show_scene(scene);
-                (own.last_scene, screen.has_new_habit) = (Some(scene), true);
+                if !matches!(scene, Scene::For(_)) {
+                    (own.last_scene, screen.has_new_habit) = (Some(scene), true);
+                }
             }
             Command::Adapt(name, settings) => adapt(&name, *settings, player, screen),
             Command::ReduceMotion(reduce) => screen.reduced_motion = reduce,

@@ -3,8 +3,13 @@
 use super::{ScenarioTab, State, library, text};
 use crate::features::prelude::*;
 use crate::features::scenarios;
-use crate::features::shared::draw::choice;
 use crate::features::shared::room::Inset;
+
+/// The commands that open its parts, and whether each is the chosen one.
+pub(crate) fn parts(room: &Room<State>) -> [(Command, bool); 3] {
+    let all = [ScenarioTab::Library, ScenarioTab::Text, ScenarioTab::Catch];
+    all.map(|part| (scenarios::Command::Show(part).into(), part == room.own.part))
+}
 
 /// The panel.
 pub(crate) fn scenario(room: &Room<State>, on: &Callback<Command>) -> Html {
@@ -12,11 +17,6 @@ pub(crate) fn scenario(room: &Room<State>, on: &Callback<Command>) -> Html {
     html! {
         <div class="scenario">
             <h2 class="unseen">{ "Lessons and scenarios" }</h2>
-            <div class="words" role="group" aria-label="Lessons, text or tests">
-                for part in [ScenarioTab::Library, ScenarioTab::Text, ScenarioTab::Catch] {
-                    { choice(scenarios::Command::Show(part), part == chosen, on) }
-                }
-            </div>
             if room.own.kept.is_some() {
                 <p class="kept">
                     { "Your earlier text is kept." }

@@ -13,6 +13,8 @@ commands! {
         Open = button("share", "Share", "Share this moment, save it, or open a file").icon(icon::SHARE).keys(&["s"]);
         /// Close the dialog.
         Close = button("close-share", "", "Close").icon(icon::CLOSE).always();
+        /// Type a line for the reader.
+        Note(String);
         /// Copy the link to the clipboard.
         CopyLink = button("copy-link", "Copy link", "Copy the link");
         /// Put the link into the address bar.
@@ -48,14 +50,22 @@ impl Does<State> for Command {
         let link = own.short_link().map(str::to_owned);
         match self {
             Command::Open => {
-                let session = screen.session(player);
-                screen.effects.extend(session.clone().ok().map(SideEffect::Pack));
+                *own = State::default();
+                own.pack(player, screen);
                 screen.open_dialog(DIALOG, player);
-                *own = State { session: Some(session), link: None };
+            }
+            Command::Note(note) => {
+                own.note = note.replace(char::is_control, " ");
+                own.pack(player, screen);
             }
             Command::Close if screen.has_dialog(DIALOG) => screen.close_dialog(player),
             Command::Close => {}
-            Command::Packed(link) if own.session.is_some() => own.link = Some(link),
+            Command::Packed(link) if own.session.is_some() => {
+                own.link = Some(link);
+                if own.packing.take().map(Ok) != own.session {
+                    own.pack(player, screen);
+                }
+            }
             Command::Packed(link) => screen.then(embed::Command::Packed(link)),
             Command::CopyLink => screen.effects.extend(link.map(SideEffect::Copy)),
             Command::PutAddress => screen.effects.extend(link.map(SideEffect::PutAddress)),

@@ -1,12 +1,14 @@
 //! The Share dialog.
 
 use experiment::SessionError;
+use player::LONGEST_NOTE;
 use web_sys::HtmlInputElement;
 
 use super::{LONGEST_LINK, State};
 use crate::features::prelude::*;
 use crate::features::shared::local::only_here;
 use crate::features::{embed, share};
+use crate::ui::typed_in;
 
 const NO_PAGE: &str = "This page has no link, because its author has not set page, the address of a playground. Save a file \
      instead.";
@@ -18,22 +20,30 @@ pub(crate) fn share(room: &Room<State>, on: &Callback<Command>) -> Html {
     // The browser closes the dialog on Escape, so the model is told.
     let onclose = on.reform(|_: Event| Close.into());
     let told = room.screen.told_in_dialog(room).map(|notice| notice.text.clone());
+    let oninput = on.reform(|event: InputEvent| share::Command::Note(typed_in(event)).into());
+    let is_useless = |link: &String| LONGEST_LINK < link.len() || link.starts_with('#');
+    let has_no_link =
+        session.is_err() || room.own.link.as_ref().is_some_and(is_useless) || room.is_locked(CopyLink);
     html! {
         <dialog class="share" aria-labelledby="share-title" {onclose}>
             <div class="card-top"><h2 id="share-title">{ "Share this moment" }</h2>{ button(Close, None, on) }</div>
             { link(session, room.own.link.as_deref().unwrap_or_default()) }
-            <p class="row">{ room.present([CopyLink, PutAddress], on) }</p>
-            <h3>{ "File" }</h3>
-            <p>{ "Use a file if the link gets too long. To open one, choose it here or drop it onto the page." }</p>
-            <p>{ "You can also open the log of your own Raft, and see its first mistake. It never leaves this computer." }</p>
-            <p class="row">{ room.present([SaveFile, PickFile], on) }</p>
-            if room.offered_if_present(embed::Command::Open).is_some() {
-                <h3>{ "Your own page" }</h3>
-                <p>{ "Embed this moment with the panels and controls that your readers need." }</p>
-                <p class="row">{ room.button(embed::Command::Open, on) }</p>
+            if session.is_ok() {
+                <label>
+                    <span>{ "A line for the reader " }<small>{ "(optional)" }</small></span>
+                    <input class="words-for-reader" value={room.own.note.clone()} maxlength={LONGEST_NOTE.to_string()} autocomplete="off" {oninput} />
+                </label>
             }
-            <h3>{ "Picture of the cluster" }</h3>
-            <p class="row">{ room.present([SaveSvg, SavePng], on) }</p>
+            <p class="row">{ room.present([CopyLink], on) }</p>
+            <details open={has_no_link}>
+                <summary>{ "Files, pictures and embedding" }</summary>
+                <div>
+                    <p class="row">{ room.present([SaveFile, PickFile, PutAddress], on) }</p>
+                    <p>{ "A file has room for any session. You can also open the log of your own Raft, which never leaves this computer." }</p>
+                    <p class="row">{ room.present([SaveSvg, SavePng], on) }{ room.present([embed::Command::Open], on) }</p>
+                    <p>{ "Save a picture of the cluster, or embed this moment in your own page." }</p>
+                </div>
+            </details>
             <p class="told" role="status">{ told }</p>
         </dialog>
     }

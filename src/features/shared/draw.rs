@@ -1,8 +1,6 @@
-//! Buttons, menus, inputs, switches and tabs for commands. If a command is not available, a click tells the visitor why.
+//! Buttons, menus, inputs and switches for commands. If a command is not available, a click tells the visitor why.
 
 use player::Unavailable;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::features::Command;
@@ -172,54 +170,5 @@ pub(crate) fn switch(
             <span class="says">{ words }</span>
             <span class="state" aria-hidden="true">{ if is_on { "on" } else { "off" } }</span>
         </label>
-    }
-}
-
-#[derive(PartialEq)]
-pub(crate) struct TabsProps {
-    pub(crate) label: &'static str,
-    /// A command for each tab.
-    pub(crate) tabs: Vec<Command>,
-    pub(crate) chosen: Command,
-    /// The id of the element with the content of the selected tab.
-    pub(crate) panel: &'static str,
-    pub(crate) on: Callback<Command>,
-}
-
-/// A list of tabs. The arrow keys move between them.
-pub(crate) fn tabs(TabsProps { label, tabs, chosen, panel, on }: &TabsProps) -> Html {
-    let onkeydown = |event: KeyboardEvent| {
-        let tab = event.target_dyn_into::<HtmlElement>();
-        let neighbour = tab.and_then(|tab| match &*event.key() {
-            "ArrowRight" => tab.next_element_sibling(),
-            "ArrowLeft" => tab.previous_element_sibling(),
-            _ => None,
-        });
-        let neighbour = neighbour.and_then(|neighbour| neighbour.dyn_into::<HtmlElement>().ok());
-        // A tab that is hidden by the style sheet is skipped.
-        if let Some(neighbour) = neighbour.filter(|neighbour| neighbour.offset_width() != 0) {
-            event.prevent_default();
-            // This only fails for elements that cannot have the focus.
-            let _ = neighbour.focus();
-            neighbour.click();
-        }
-    };
-    let place = tabs.iter().position(|tab| tab == chosen);
-    // If the first tab is hidden, another one must be reachable with Tab.
-    let stop = |tab: usize| Some(tab) == place || place == Some(0) && tab == 1;
-    let tab = |(place, command): (usize, &Command)| {
-        let control = command.control();
-        let (tabindex, selected) = (if stop(place) { "0" } else { "-1" }, command == chosen);
-        html! {
-            <button type="button" role="tab" data-control={control.id} title={control.name} {tabindex}
-                aria-selected={selected.to_string()} aria-controls={*panel} onclick={click(command.clone(), on)}>
-                { control.label }
-            </button>
-        }
-    };
-    html! {
-        <div class="tabs" role="tablist" aria-label={*label} {onkeydown}>
-            { for tabs.iter().enumerate().map(tab) }
-        </div>
     }
 }

@@ -35,6 +35,7 @@ pub struct Screen {
     pub(crate) keeps_secret: bool,
     /// Which events are listed.
     pub(crate) filter: Filter,
+
     /// Steady playback, which the browser can continue by itself.
     pub(crate) pace: Option<SteadyPace>,
     /// The name of the open dialog, and the number of notices before it.
@@ -95,7 +96,7 @@ impl Screen {
     pub fn visible(&self, player: &Player) -> Panels {
         let logs = Panel::Tab(Tab::Logs);
         match player.scene {
-            _ if player.presents => self.panels.only(&[Panel::Caption, logs]),
+            _ if player.presents && !player.is_plain() => self.panels.only(&[Panel::Caption, logs]),
             Scene::Full => self.panels,
             Scene::Simple if !player.is_plain() => self.panels.only(&[Panel::Caption, Panel::Card, logs]),
             _ => self.panels.only(&[Panel::Caption]),
@@ -110,6 +111,11 @@ impl Screen {
     /// Whether a panel is open.
     pub fn is_open(&self, tab: Tab) -> bool {
         self.open_panel() == tab
+    }
+
+    /// Whether the visitor reads the latest event in the list, so that the caption doesn't repeat it.
+    pub(crate) fn lists_events(&self, player: &Player) -> bool {
+        self.tab == Tab::Why && self.visible(player).shows(Panel::Tab(Tab::Why))
     }
 
     /// Opens a panel beside the stage, unless it is hidden.
@@ -171,13 +177,15 @@ impl Screen {
     ///
     /// If the beginning of the run is no longer in memory.
     pub fn session(&self, player: &Player) -> Result<String, SessionError> {
-        self.session_with(
-            vec![format!("tab {}", self.tab.name()), format!("speed {}", player.speed())],
-            player,
-        )
+        self.session_with(self.view(player), player)
     }
 
-    /// The same with other lines for the open panel and the speed.
+    /// The lines of a session for the open panel and the speed.
+    pub(crate) fn view(&self, player: &Player) -> Vec<String> {
+        vec![format!("tab {}", self.tab.name()), format!("speed {}", player.speed())]
+    }
+
+    /// The session with these lines.
     pub(crate) fn session_with(
         &self,
         mut view: Vec<String>,

@@ -1,4 +1,4 @@
-//! The clients of a lesson as beginners see them: what each one asks for, and whether it was told that it's done.
+//! The clients as beginners see them: what each one asks for, and whether it was told that it's done.
 
 use experiment::{Asked, End, Operations};
 use sim::{Answer, Operation};
@@ -45,13 +45,13 @@ fn client(asked: &Asked, server: ServerId, ring: Ring) -> Html {
             role="img" aria-label={format!("A client asks {server}: {asks}. {told}")}>
             <rect x={px(-HALF.x)} y={px(-HALF.y)} width={px(2.0 * HALF.x)} height={px(2.0 * HALF.y)} rx="8" />
             <text y="-4">{ asks }</text>
-            <text class="answer-given" y="13">{ told }</text>
+            <text class="answer-given" y="16">{ told }</text>
         </g>
     }
 }
 
 /// Half the size of a client.
-const HALF: Vector = Vector { x: 52.0, y: 21.0 };
+const HALF: Vector = Vector { x: 58.0, y: 24.0 };
 
 /// Where there is room for a client: beside its server, or else on the side away from the server's name.
 fn place(ring: Ring, server: ServerId) -> Vector {

@@ -67,8 +67,7 @@ fn group(world: &World, servers: ServerSet) -> NetworkSide {
 impl NetworkSide {
     /// The number of voters in the group: *2 of 5*.
     fn share(&self) -> String {
-        let cut_off = if self.servers.len() == 1 { "cut off: " } else { "" };
-        format!("{cut_off}{} of {}", self.votes.0, self.votes.1)
+        format!("{} of {}", self.votes.0, self.votes.1)
     }
 
     fn standing(&self) -> String {
@@ -83,10 +82,11 @@ impl NetworkSide {
     /// A description of the group for screen readers, with what can be seen of it.
     pub(super) fn label(&self, seen: Labels) -> String {
         let servers = text::servers(self.servers);
+        let share = if self.servers.len() == 1 { format!("cut off: {}", self.share()) } else { self.share() };
         match seen {
             Labels::Servers => format!("{servers} can reach each other"),
-            Labels::Share => format!("{servers}: {}", self.share()),
-            Labels::Everything => format!("{servers}: {}, {}", self.share(), self.standing()),
+            Labels::Share => format!("{servers}: {share}"),
+            Labels::Everything => format!("{servers}: {share}, {}", self.standing()),
         }
     }
 }
@@ -119,12 +119,11 @@ pub(super) struct Tear {
 }
 
 /// How far an island extends beyond its servers.
-const SHORE: f64 = 26.0;
+const SHORE: f64 = 20.0;
 /// Half the width of a band that crosses another island.
 const PATH: f64 = 12.0;
-/// Half the width and height of a label or a button.
-const NAME: Vector = Vector { x: 46.0, y: 15.0 };
-const BUTTON: Vector = Vector { x: 31.0, y: 14.0 };
+/// Messages fly up to this far from the line between two servers.
+const LANE: f64 = 30.0;
 /// The space around a server for the arc of its timer.
 const ARC: f64 = 10.0;
 
@@ -158,33 +157,85 @@ fn cross(ring: Ring, one: ServerSet, other: ServerSet) -> bool {
     2 < sides.iter().zip(next).filter(|(side, next)| side != next).count()
 }
 
-/// The positions of the labels, as close to the centre of each island as possible.
+/// Half the width and height of a label. A large one has a single line.
+fn name_size(ring: Ring) -> Vector {
+    if ring.is_large { Vector { x: 33.0, y: 10.0 } } else { Vector { x: 48.0, y: 14.0 } }
+}
+
+/// The same for a button.
+fn button_size(ring: Ring) -> Vector {
+    if ring.is_large { Vector { x: 46.0, y: 21.0 } } else { Vector { x: 31.0, y: 14.0 } }
+}
+
+/// The positions of the labels: next to their islands and outside the ring, where no messages fly. If there is no room,
+/// first a label may touch its island or a client, and then it may stand inside the ring.
 pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
-    let mut names: Vec<Vector> = Vec::new();
-    for group in groups {
-        let share = 1.0 / f64::from(group.servers.len());
-        let middle = group.servers.iter().fold(ORIGIN, |sum, server| sum.plus(ring.place(server), share));
-        let is_free = |at: Vector| {
-            is_clear(ring, at, NAME) && names.iter().all(|other| are_apart(at, *other, NAME, NAME))
+    let (half, mut names) = (name_size(ring), Vec::new());
+    for NetworkSide { servers, .. } in groups {
+        let share = 1.0 / f64::from(servers.len());
+        let middle = servers.iter().fold(ORIGIN, |sum, server| sum.plus(ring.place(server), share));
+        let is_free =
+            |at| is_clear(ring, at, half) && names.iter().all(|other| are_apart(at, *other, half, half));
+        let away = |at: Vector, servers: ServerSet| {
+            servers.iter().map(|id| ring.place(id).distance(at)).fold(f64::MAX, f64::min)
         };
-        names.push(nearest(middle, is_free));
+        let is_beside = |at, by: f64| {
+            away(at, *servers) + by < away(at, ring.servers.difference(*servers)) && is_free(at)
+        };
+        let is_best =
+            |at| is_outside(ring, groups, at, half) && is_beside(at, 12.0) && leaves_clients(ring, at, half);
+        let is_good = |at| is_outside(ring, &[], at, half) && is_beside(at, -12.0);
+        let wishes: [&dyn Fn(Vector) -> bool; 3] = [&is_best, &is_good, &is_free];
+        let found = wishes.into_iter().find_map(|wish| nearest(ring, middle, half, wish));
+        names.push(found.unwrap_or(middle));
     }
     names
 }
 
-/// The free position closest to a point.
-fn nearest(to: Vector, is_free: impl Fn(Vector) -> bool) -> Vector {
-    const STEP: f64 = 9.0;
-    let offsets = || (-24..=24).map(|steps| f64::from(steps) * STEP);
-    let around = offsets().flat_map(|x| offsets().map(move |y| Vector { x, y }));
-    let mut best = None;
-    for at in [to].into_iter().chain(around) {
-        let away = at.distance(to);
-        if best.is_none_or(|(_, nearest)| away < nearest) && is_free(at) {
-            best = Some((at, away));
-        }
-    }
-    best.map_or(to, |(at, _)| at)
+/// Whether a rectangle of this size is outside the ring with its messages, and outside the islands of these groups.
+fn is_outside(ring: Ring, groups: &[NetworkSide], at: Vector, half: Vector) -> bool {
+    let edges = || ring.servers.iter().zip(ring.servers.iter().skip(1).chain(ring.servers.iter().take(1)));
+    let points =
+        [-1.0, 0.0, 1.0].map(|x| [-1.0, 1.0].map(|y| Vector { x: at.x + x * half.x, y: at.y + y * half.y }));
+    let keeps = |one, other, room| {
+        points
+            .as_flattened()
+            .iter()
+            .all(|point| room < point.distance_to_line(ring.place(one), ring.place(other)))
+    };
+    let is_land =
+        |one, other| groups.iter().any(|group| group.servers.contains(one) && group.servers.contains(other));
+    let room = |one, other| if is_land(one, other) { ring.body + SHORE + 3.0 } else { LANE };
+
+    edges().any(|(one, other)| {
+        at.minus(ring.place(one)).dot(ring.place(other).minus(ring.place(one)).turned()) < 0.0
+    }) && edges().all(|(one, other)| keeps(one, other, room(one, other)) && keeps(one, one, room(one, one)))
+}
+
+/// Whether a rectangle of this size leaves room beside each server for a client and its messages.
+fn leaves_clients(ring: Ring, at: Vector, half: Vector) -> bool {
+    let middle = |server| ring.place(server).towards(ring.client(server), 0.75);
+    ring.servers.iter().all(|server| are_apart(at, middle(server), half, Vector { x: 70.0, y: 25.0 }))
+}
+
+/// A free position close to a point, for a rectangle of this size within the picture.
+fn nearest(ring: Ring, to: Vector, half: Vector, is_free: impl Fn(Vector) -> bool) -> Option<Vector> {
+    const STEP: f64 = 8.0;
+    /// Further than from the centre of the largest picture to its edge.
+    const STEPS: i32 = 60;
+    let [left, top, width, height] = ring.view_box();
+    let is_visible = |at: &Vector| {
+        at.x.abs() + half.x <= left + width && top <= at.y - half.y && at.y + half.y <= top + height
+    };
+    // In growing squares, so that the search ends early.
+    (0..=STEPS).find_map(|size| {
+        let square =
+            (-size..=size).flat_map(|along| [(along, -size), (along, size), (-size, along), (size, along)]);
+        let places = square.map(|(x, y)| to.plus(Vector { x: x.into(), y: y.into() }, STEP));
+        places
+            .filter(|at| is_visible(at) && is_free(*at))
+            .min_by(|one, other| one.distance(to).total_cmp(&other.distance(to)))
+    })
 }
 
 /// Whether a rectangle of this size covers no server and no label.
@@ -203,17 +254,16 @@ fn are_apart(one: Vector, other: Vector, half: Vector, other_half: Vector) -> bo
     half.x + other_half.x <= away.x.abs() || half.y + other_half.y <= away.y.abs()
 }
 
-/// The labels and buttons of the islands: the centre of each, and half its size.
-pub(super) fn labels(ring: Ring, groups: &[NetworkSide]) -> Vec<(Vector, Vector)> {
-    let names = names(ring, groups).into_iter().map(|at| (at, NAME));
-    names.chain(tears(ring, groups).into_iter().map(|tear| (tear.heal, BUTTON))).collect()
+/// The buttons between the islands: the centre of each, and half its size.
+pub(super) fn buttons(ring: Ring, groups: &[NetworkSide]) -> Vec<(Vector, Vector)> {
+    tears(ring, groups).into_iter().map(|tear| (tear.heal, button_size(ring))).collect()
 }
 
 /// The position on a path that is closest to this part of it, in thousandths, and where an ✕ covers no
-/// label.
-pub(super) fn clear_of(labels: &[(Vector, Vector)], way: Trajectory, thousandths: u64) -> Vector {
+/// button.
+pub(super) fn clear_of(buttons: &[(Vector, Vector)], way: Trajectory, thousandths: u64) -> Vector {
     const CROSS: Vector = Vector { x: 9.0, y: 9.0 };
-    let is_clear = |at: &Vector| labels.iter().all(|(label, half)| are_apart(*at, *label, CROSS, *half));
+    let is_clear = |at: &Vector| buttons.iter().all(|(button, half)| are_apart(*at, *button, CROSS, *half));
     let around = (0..20).flat_map(|step| [thousandths.saturating_sub(step * 25), thousandths + step * 25]);
     let mut places = around.map(|place| way.at(place.min(1_000)));
     places.find(is_clear).unwrap_or(way.at(thousandths))
@@ -223,7 +273,7 @@ pub(super) fn clear_of(labels: &[(Vector, Vector)], way: Trajectory, thousandths
 pub(super) fn tears(ring: Ring, groups: &[NetworkSide]) -> Vec<Tear> {
     let main = groups.iter().map(|group| group.servers).max_by_key(|servers| servers.len());
     let others = groups.iter().filter(|group| Some(group.servers) != main);
-    let mut taken = names(ring, groups);
+    let mut taken = Vec::new();
     let tear = |group: &NetworkSide| {
         let tear = tear(ring, group.servers, &taken)?;
         taken.push(tear.heal);
@@ -257,16 +307,16 @@ fn tear(ring: Ring, group: ServerSet, taken: &[Vector]) -> Option<Tear> {
     let gap = |one: Vector, other: Vector| {
         let between = ORIGIN.plus(one, 0.5).plus(other, 0.5);
         let outward = if between.distance(ORIGIN) < 1.0 { one.turned() } else { between.unit() };
-        (between, ORIGIN.plus(outward, place(0).distance(ORIGIN) + ring.body + 14.0))
+        (between, ring.beyond(outward))
     };
     let ((near, start), (far, end)) = (gap(before, place(first)), gap(place(last), after));
     let end = if size == 2 { ORIGIN.plus(start, -1.0) } else { end };
     let control = ORIGIN.plus(bend, 2.0).plus(near, -0.5).plus(far, -0.5);
     let path = format!("M{start}L{near}Q{control} {far}L{end}");
-    let is_free = |at: Vector| {
-        is_clear(ring, at, BUTTON) && taken.iter().all(|other| are_apart(at, *other, BUTTON, NAME))
-    };
-    Some(Tear { group, path, heal: nearest(bend, is_free) })
+    let half = button_size(ring);
+    let is_free =
+        |at| is_clear(ring, at, half) && taken.iter().all(|other| are_apart(at, *other, half, half));
+    Some(Tear { group, path, heal: nearest(ring, bend, half, is_free).unwrap_or(bend) })
 }
 
 // ── Drawing ──
@@ -319,8 +369,8 @@ pub(super) fn draw_tears(
         <g>
             for (group, name) in groups.iter().zip(names(*ring, groups)) {
                 <text class="island-name" aria-hidden="true" transform={translate(name)}>
-                    <tspan class="share" x="0" y="-3">{ group.share() }</tspan>
-                    if !is_plain {
+                    <tspan class="share" x="0" y={if ring.is_large { "6" } else { "-3" }}>{ group.share() }</tspan>
+                    if !ring.is_large {
                         <tspan x="0" y="11">{ group.standing() }</tspan>
                     }
                 </text>

@@ -52,14 +52,26 @@ pub(crate) struct PictureView {
     losses: Vec<LossView>,
     flows: String,
     chain: Html,
-    /// The clients, which beginners see in lessons.
+    /// The clients, which beginners see.
     clients: Html,
+}
+
+/// The layout for what else is on the page.
+fn ring(gaze: Gaze<'_>) -> Ring {
+    let world = gaze.run.world();
+    let ring = Ring::new(all_of(world));
+    match gaze.player.is_large() {
+        true if gaze.is_plain => ring.large(),
+        true => ring.flat(),
+        false if world.hosts().iter().any(|host| !server::notes(host, world).is_empty()) => ring.with_notes(),
+        false => ring,
+    }
 }
 
 /// The current background.
 pub(super) fn ground(gaze: Gaze<'_>) -> Rc<Ground> {
     let world = gaze.run.world();
-    let (ring, groups) = (Ring::new(all_of(world)), islands::groups(world));
+    let (ring, groups) = (ring(gaze), islands::groups(world));
     Rc::new(Ground {
         ring,
         links: links::view(&groups, gaze),
@@ -96,7 +108,7 @@ pub(super) fn view(ground: Rc<Ground>, gaze: Gaze<'_>) -> PictureView {
             _ => String::new(),
         },
         chain: traces::draw_chain(&gaze.lit.arrows, ring),
-        clients: match gaze.is_plain && player.has_scenario() {
+        clients: match gaze.is_plain && player.scene != Scene::Welcome {
             true => draw_clients(player.run.operations(), ring),
             false => Html::default(),
         },
@@ -163,7 +175,7 @@ pub(super) fn picture((view, bar, on): &(PictureView, Option<Bar>, Callback<Comm
         html! { <g>{ for arcs }</g> }
     };
     html! {
-        <div class={classes!("picture", ground.cuts.then_some("cutting"), ground.is_plain.then_some("plain-picture"))}>
+        <div class={classes!("picture", ground.cuts.then_some("cutting"), ground.is_plain.then_some("plain-picture"), ring.is_large.then_some("large"))}>
             if !ground.links.everywhere.is_empty() {
                 <p class="everywhere">{ format!("All links: {}", ground.links.everywhere) }</p>
             }

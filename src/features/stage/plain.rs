@@ -28,11 +28,8 @@ impl StoredValue {
     }
 }
 
-/// The most values beside the name of a server.
-const SHOWN: usize = 2;
-
-/// The values in the log of a server, oldest first, without those that were replaced for good. A value is safe when more
-/// than half of the servers have stored it; crashed ones keep it.
+/// The values in the log of a server, oldest first, without those that were replaced for good. A write that was tried
+/// again is there once. A value is safe when more than half of the servers have stored it; crashed ones keep it.
 pub(crate) fn values(world: &World, host: &Host, hides_commits: bool) -> Vec<StoredValue> {
     let has = |host: &Host, entry: &Entry| host.log().term_at(entry.index) == Some(entry.term);
     let is_safe = |entry: &Entry| {
@@ -52,6 +49,10 @@ pub(crate) fn values(world: &World, host: &Host, hides_commits: bool) -> Vec<Sto
         let safe = (!hides_commits).then(|| is_safe(entry));
         if safe == Some(true) && matches!(operation, Operation::Set { .. }) {
             values.retain(|(key, _)| *key != operation.key());
+        } else if matches!(operation, Operation::Set { .. })
+            && values.last().is_some_and(|(_, last)| last.text == text)
+        {
+            continue;
         }
         values.push((operation.key(), StoredValue { text, term: entry.term, safe }));
     }
@@ -102,15 +103,22 @@ pub(crate) fn drawn(player: &Player) -> String {
     told.join(" ")
 }
 
+/// There is room for two values: the latest one, and the latest safe one before it.
+fn shown(values: &[StoredValue]) -> Vec<&StoredValue> {
+    let Some((latest, earlier)) = values.split_last() else { return Vec::new() };
+    let safe = earlier.iter().rfind(|value| value.safe == Some(true));
+    safe.or(earlier.last()).into_iter().chain([latest]).collect()
+}
+
 /// The name of the server, in its disc below a sign if it has one, and its latest values above or below it.
 pub(super) fn name(server: ServerId, has_sign: bool, values: &[StoredValue], ring: Ring) -> Html {
-    const LETTER: f64 = 9.6;
+    const LETTER: f64 = 12.6;
     const GAP: f64 = 5.0;
-    let shown = &values[values.len().saturating_sub(SHOWN)..];
+    let shown = shown(values);
     let width = |text: &str| text.chars().count() as f64 * LETTER + 10.0;
     let all = shown.iter().map(|value| width(&value.text) + GAP).sum::<f64>() - GAP;
     let y = if ring.label_above(server) { -ring.body - 35.0 } else { ring.body + 35.0 };
-    let mut left = -all / 2.0;
+    let mut left = ring.shift_of(server, (all / 10.8) as usize) - all / 2.0;
     let cell = |value: &StoredValue| {
         let (at, width) = (left, width(&value.text));
         left += width + GAP;
@@ -121,6 +129,29 @@ pub(super) fn name(server: ServerId, has_sign: bool, values: &[StoredValue], rin
             </g>
         }
     };
-    let cells: Html = shown.iter().map(cell).collect();
+    let cells: Html = shown.into_iter().map(cell).collect();
     html! { <g><text class="name" y={if has_sign { "25" } else { "6" }}>{ server.to_string() }</text><g class="values">{ cells }</g></g> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::features::shared::options::Options;
+    use crate::features::{Page, look, stage, time};
+
+    #[test]
+    fn a_write_that_is_tried_again_stands_once_beside_the_safe_value() {
+        let mut page = Page::new(&Options::default(), 198, Vec::new());
+        page.welcome();
+        page.update(look::Command::Show(Scene::Simple), &mut Vec::new());
+        page.update(stage::Command::Split([1, 2].map(ServerId::new).into_iter().collect()), &mut Vec::new());
+        page.update(stage::Command::Send, &mut Vec::new());
+        let leader = |page: &Page| page.world().hosts()[0].clone();
+        while leader(&page).log().len() < 3 {
+            page.update(time::Command::NextEvent, &mut Vec::new());
+        }
+        let values = values(page.world(), &leader(&page), false);
+        let seen: Vec<_> = shown(&values).into_iter().map(|value| (&*value.text, value.safe)).collect();
+        assert_eq!(seen, [("x=7", Some(true)), ("x=8", Some(false))]);
+    }
 }

@@ -27,24 +27,50 @@ pub(crate) struct Ring {
     /// The radius of a server.
     pub(crate) body: f64,
     radius: f64,
+    /// Its height in relation to its width.
+    flatness: f64,
+    /// Whether its labels are large enough for a phone and a projector, and so say less.
+    pub(super) is_large: bool,
+    /// How far a label extends beyond its server.
+    label: f64,
+    /// How far the labels at its sides move outwards, away from the messages to the next server.
+    aside: f64,
 }
 
-/// How far a label extends beyond its server.
+/// The height of a label, with the last entries or with values; and of a line of notes.
 const LABEL: f64 = 52.0;
+const NOTES: f64 = 16.0;
 /// Half the width of a label.
 const LABEL_HALF_WIDTH: f64 = 74.0;
 
 impl Ring {
     pub(crate) fn new(servers: ServerSet) -> Ring {
-        let (body, radius) = match servers.len() {
-            0 | 1 => (52.0, 0.0),
-            2 => (46.0, 130.0),
-            3 => (44.0, 160.0),
-            4 | 5 => (40.0, 190.0),
-            6 | 7 => (37.0, 212.0),
-            _ => (33.0, 226.0),
+        let (body, radius, aside) = match servers.len() {
+            0 | 1 => (52.0, 0.0, 0.0),
+            2 => (46.0, 130.0, 0.0),
+            3 => (44.0, 160.0, 0.0),
+            4 | 5 => (40.0, 190.0, 24.0),
+            6 | 7 => (37.0, 212.0, 48.0),
+            _ => (33.0, 226.0, 60.0),
         };
-        Ring { servers, body, radius }
+        Ring { servers, body, radius, flatness: 1.0, is_large: false, label: LABEL, aside }
+    }
+
+    /// The same with room for notes beyond the labels.
+    pub(super) fn with_notes(self) -> Ring {
+        Ring { label: LABEL + NOTES, aside: 1.4 * self.aside, ..self }
+    }
+
+    /// The same with large letters, and as narrow as possible.
+    pub(super) fn large(self) -> Ring {
+        Ring { is_large: true, aside: 0.0, ..self }
+    }
+
+    /// Lower, so that servers of the same size leave room for the logs. The notes take the place of the last entries.
+    pub(super) fn flat(self) -> Ring {
+        let ring = Ring { label: LABEL + 8.0, is_large: true, ..self };
+        // More servers would touch each other.
+        if self.servers.len() < 8 { Ring { flatness: 0.7, ..ring.large() } } else { ring }
     }
 
     /// The position of a server.
@@ -54,7 +80,29 @@ impl Ring {
         for _ in self.servers.iter().take_while(|other| *other < server) {
             unit = Vector { x: unit.x * cos - unit.y * sin, y: unit.x * sin + unit.y * cos };
         }
-        Vector { x: self.radius * unit.x, y: self.radius * unit.y }
+        Vector { x: self.radius * unit.x, y: self.flatness * self.radius * unit.y }
+    }
+
+    /// The point in this direction from the centre that lies outside the ring, but before the labels.
+    pub(super) fn beyond(self, outward: Vector) -> Vector {
+        let margin = if self.flatness < 1.0 { self.body / 2.0 } else { self.body + 14.0 };
+        Vector {
+            x: outward.x * (self.radius + margin),
+            y: outward.y * (self.flatness * self.radius + margin),
+        }
+    }
+
+    /// How far the middle of a server's label is to the right of the server.
+    pub(super) fn shift(self, server: ServerId) -> f64 {
+        let across = self.place(server).x / self.radius.max(1.0);
+        self.aside * across * across * across
+    }
+
+    /// The same for a line with this many letters, which must stay visible.
+    pub(super) fn shift_of(self, server: ServerId, letters: usize) -> f64 {
+        let ([left, ..], x) = (self.view_box(), self.place(server).x);
+        let most = (-left - letters as f64 * if self.is_large { 5.4 } else { 3.6 }).max(0.0);
+        (x + self.shift(server)).max(-most).min(most) - x
     }
 
     /// Whether the label of a server is above it, away from the centre.
@@ -64,8 +112,10 @@ impl Ring {
 
     /// The centre of a server's label, with half its width and height.
     pub(super) fn label(self, server: ServerId) -> (Vector, Vector) {
-        let away = if self.label_above(server) { -self.body - 33.0 } else { self.body + 33.0 };
-        (self.place(server).plus(Vector { x: 0.0, y: away }, 1.0), Vector { x: 50.0, y: 17.0 })
+        let half = Vector { x: if self.is_large { 60.0 } else { 50.0 }, y: (self.label - 18.0) / 2.0 };
+        let away =
+            (self.body + self.label - half.y - 2.0) * if self.label_above(server) { -1.0 } else { 1.0 };
+        (self.place(server).plus(Vector { x: self.shift(server), y: away }, 1.0), half)
     }
 
     /// Where messages between clients and this server start and end: beside it, because its label is above
@@ -82,7 +132,7 @@ impl Ring {
     /// The visible area: left, top, width, height.
     pub(crate) fn view_box(self) -> [f64; 4] {
         let places = || self.servers.iter().map(|server| (server, self.place(server)));
-        let reach = places().map(|(_, p)| p.x.abs()).fold(0.0, f64::max) + LABEL_HALF_WIDTH;
+        let reach = places().map(|(n, p)| (p.x + self.shift(n)).abs()).fold(0.0, f64::max) + LABEL_HALF_WIDTH;
         let top = places().map(|(n, p)| p.y - self.edge(self.label_above(n)));
         let bottom = places().map(|(n, p)| p.y + self.edge(!self.label_above(n)));
         let (top, bottom) = (top.fold(0.0, f64::min), bottom.fold(0.0, f64::max));
@@ -97,7 +147,7 @@ impl Ring {
     }
 
     fn edge(self, has_label: bool) -> f64 {
-        self.body + if has_label { LABEL } else { 12.0 }
+        self.body + if has_label { self.label } else { 12.0 }
     }
 }
 
@@ -181,8 +231,9 @@ mod tests {
     #[test]
     fn everything_is_visible_and_nothing_overlaps() {
         let apart = |a: [f64; 4], b: [f64; 4]| a[2] < b[0] || b[2] < a[0] || a[3] < b[1] || b[3] < a[1];
-        for servers in 1..=9 {
-            let ring = ring(servers);
+        for (servers, ring) in
+            (1..=9).flat_map(|servers| [(servers, ring(servers)), (servers, ring(servers).flat())])
+        {
             let [left, top, width, height] = ring.view_box();
             for one in 1..=servers {
                 for [x1, y1, x2, y2] in boxes(ring, ServerId::new(one)) {
@@ -194,6 +245,25 @@ mod tests {
                             assert!(apart(a, b), "S{one} and S{other} of {servers}");
                         }
                     }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn no_message_between_servers_passes_a_label() {
+        /// Half the height of a message.
+        const MESSAGE: f64 = 10.0;
+        for ring in (3..=9).flat_map(|servers| [ring(servers), ring(servers).with_notes()]) {
+            let pairs = || ring.servers.iter().flat_map(|from| ring.servers.iter().map(move |to| (from, to)));
+            for (from, to) in pairs().filter(|(from, to)| from != to) {
+                let way =
+                    Trajectory::new(ring.place(from), ring.place(to), ring.body + 14.0, ring.body + 14.0);
+                for (middle, half) in ring.servers.iter().map(|server| ring.label(server)) {
+                    let mut places = (0..=20).map(|part| way.at(50 * part).minus(middle));
+                    let is_clear =
+                        places.all(|at| half.x + MESSAGE < at.x.abs() || half.y + MESSAGE < at.y.abs());
+                    assert!(is_clear, "{from} to {to} of {}", ring.servers.len());
                 }
             }
         }

@@ -38,8 +38,7 @@ const SHOWN: usize = 6;
 pub(super) fn view(host: &Host, ring: Ring, gaze: Gaze<'_>) -> ServerView {
     let world = gaze.run.world();
     let (id, status, term, place) = (host.id(), host.status(), host.term(), ring.place(host.id()));
-    let leader = world.leader().and_then(|leader| world.host(leader));
-    let membership = leader.unwrap_or(host).membership();
+    let membership = membership(host, world);
     let is_selected = gaze.selection == Some(Selected::Server(id));
     let is_outside = !membership.all().contains(id);
     let class = classes!(
@@ -54,13 +53,18 @@ pub(super) fn view(host: &Host, ring: Ring, gaze: Gaze<'_>) -> ServerView {
         is_pre_candidate(host).then_some("pre"),
         is_outside.then_some("outside"),
     );
-    let (what, notes, numbers) = (what(host, membership), notes(host, membership), gaze.lit.numbers_of(id));
+    let (what, notes, numbers) = (what(host, membership), notes(host, world), gaze.lit.numbers_of(id));
     let sign = sign(host);
-    // On the side away from the centre of the ring.
-    let (name_at, notes_at) = if ring.label_above(id) {
-        (-ring.body - 35.0, ring.body + 22.0)
-    } else {
-        (ring.body + 32.0, -ring.body - 14.0)
+    let has_lease = lease(world, host).is_some();
+    // A large label has no last entries, because the logs stand beside it, and the word doesn't fit into the disc.
+    let shown = [&*notes, if has_lease && ring.is_large { "lease" } else { "" }];
+    let shown = shown.into_iter().filter(|note| !note.is_empty()).collect::<Vec<_>>().join(", ");
+    // On the side away from the centre of the ring, where no messages fly.
+    let (name_at, notes_at) = match (ring.label_above(id), ring.is_large) {
+        (true, true) => (-ring.body - 25.0, -ring.body - 44.0),
+        (false, true) => (ring.body + 36.0, ring.body + 55.0),
+        (true, false) => (-ring.body - 35.0, -ring.body - 53.0),
+        (false, false) => (ring.body + 33.0, ring.body + 64.0),
     };
     let values = gaze.is_plain.then(|| plain::values(world, host, gaze.player.hides_commits()));
     let votes = if gaze.is_plain { Vec::new() } else { votes(host) };
@@ -74,7 +78,7 @@ pub(super) fn view(host: &Host, ring: Ring, gaze: Gaze<'_>) -> ServerView {
                 <text class="term" y="9">{ term.0 }</text>
                 <text class="role" y={px(-ring.body * 0.45)}>{ sign }</text>
             }
-            if lease(world, host).is_some() {
+            if has_lease && !ring.is_large {
                 <text class="lease-word" y={px(ring.body * 0.6)}>{ "lease" }</text>
             }
             <g>
@@ -87,11 +91,13 @@ pub(super) fn view(host: &Host, ring: Ring, gaze: Gaze<'_>) -> ServerView {
             if let Some(values) = &values {
                 { plain::name(id, !sign.is_empty(), values, ring) }
             } else {
-                <text class="name" y={px(name_at)}>{ id }<tspan class="what">{ " " }{ what }</tspan></text>
-                { log_end(host, gaze, name_at + 7.0) }
-            }
-            if !notes.is_empty() {
-                <text class="notes" y={px(notes_at)}>{ &notes }</text>
+                <text class="name" x={px(ring.shift_of(id, what.len() + 3))} y={px(name_at)}>{ id }<tspan class="what">{ " " }{ what }</tspan></text>
+                if !ring.is_large {
+                    { log_end(host, gaze, Vector { x: ring.shift(id), y: name_at + 7.0 }) }
+                }
+                if !shown.is_empty() {
+                    <text class="notes" x={px(ring.shift_of(id, shown.len()))} y={px(notes_at)}>{ &shown }</text>
+                }
             }
             if !numbers.is_empty() {
                 { badge(&numbers, ring.body * 1.15 * ring.side(id), ring) }
@@ -131,9 +137,14 @@ fn what(host: &Host, membership: Membership) -> &'static str {
     }
 }
 
+/// The leader's configuration, or else its own.
+fn membership(host: &Host, world: &World) -> Membership {
+    world.leader().and_then(|leader| world.host(leader)).unwrap_or(host).membership()
+}
+
 /// Its unusual settings, in a few words.
-fn notes(host: &Host, membership: Membership) -> String {
-    let (id, mut notes) = (host.id(), Vec::new());
+pub(super) fn notes(host: &Host, world: &World) -> String {
+    let (id, membership, mut notes) = (host.id(), membership(host, world), Vec::new());
     match (membership.outgoing.contains(id), membership.voters.contains(id)) {
         (true, true) => notes.push("old + new".to_owned()),
         (true, false) => notes.push("old".to_owned()),
@@ -281,10 +292,10 @@ fn pip(class: &'static str, pre_vote: bool, (place, all): (usize, usize), row: u
 }
 
 /// The last entries of the server's log, below its name. Entries that are not on disk yet are half as high.
-fn log_end(host: &Host, gaze: Gaze<'_>, y: f64) -> Html {
+fn log_end(host: &Host, gaze: Gaze<'_>, Vector { x, y }: Vector) -> Html {
     const STEP: f64 = 15.0;
     let (end, hides_commits) = (end(host), gaze.player.hides_commits());
-    let left = -(end.len() as f64) * STEP / 2.0 + 1.0;
+    let left = x - end.len() as f64 * STEP / 2.0 + 1.0;
     // As far as the server knows.
     let committed = |entry| committed_class((!hides_commits).then(|| Commits::of(gaze.run).has(host, entry)));
     html! {

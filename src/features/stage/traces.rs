@@ -32,7 +32,7 @@ const FADE_US: u64 = 20_000;
 /// The messages that were lost recently, or by the latest step.
 pub(super) fn losses(gaze: Gaze<'_>, ring: Ring, groups: &[NetworkSide]) -> Vec<LossView> {
     let world = gaze.run.world();
-    let labels = LazyCell::new(|| islands::labels(ring, groups));
+    let buttons = LazyCell::new(|| islands::buttons(ring, groups));
     // In tenths of the time that it is visible.
     let age = |at: Time| world.now().since(at).as_micros() * 10 / FADE_US;
     let is_fresh = |moment: Moment| age(moment.at) < 10 || moment.events == world.events();
@@ -40,7 +40,7 @@ pub(super) fn losses(gaze: Gaze<'_>, ring: Ring, groups: &[NetworkSide]) -> Vec<
     let lost = fresh.filter_map(|item| {
         let News::Happened(event) = &item.news else { return None };
         let EventKind::Lost { id, packet, cause } = &event.kind else { return None };
-        let at = islands::clear_of(&labels, shape::way(packet, ring), where_lost(*cause));
+        let at = islands::clear_of(&buttons, shape::way(packet, ring), where_lost(*cause));
         Some(LossView { id: *id, at, age: age(event.at).min(9) })
     });
     let dropped = gaze.dropped.filter(|dropped| age(dropped.at) < 10).map(|Dropped { id, flight, at }| {

@@ -49,7 +49,7 @@ fn two_branches_are_compared_at_the_same_time() {
     let compare = page.comparison().expect("the same two, the other way round");
     assert_eq!((compare.branches[1], compare.second.world().server(S1).is_none()), (second, true));
     update(&mut page, Command::Branches(branches::Command::Delete(second)));
-    assert!(page.comparison().is_none() && page.screen.tab != Tab::Compare);
+    assert!(page.comparison().is_none());
 }
 
 #[test]

@@ -244,6 +244,7 @@ fn one_of_each() -> Vec<(&'static str, Command)> {
         branches::Command::GoTo(BranchId(0), None).into(),
         branches::Command::Compare(BranchId(0)).into(),
         branches::Command::Delete(BranchId(0)).into(),
+        cluster::Command::Resize(3).into(),
         cluster::Command::AddVoter(s1).into(),
         cluster::Command::AddLearner(s1).into(),
         cluster::Command::Promote(s1).into(),
@@ -379,12 +380,13 @@ fn a_scenario_of_the_visitor_cannot_set_up_what_is_locked() {
 #[test]
 fn every_control_that_changes_the_world_has_a_tested_statement() {
     // No statement does the same: these controls use the selection, start another run, or apply a preset.
-    const WITHOUT: [&str; 15] = [
+    const WITHOUT: [&str; 16] = [
         "choose",
         "turn-forth",
         "turn-back",
         "again",
         "new-seed",
+        "servers",
         "choose-voter",
         "calm",
         "jittery",

@@ -1,6 +1,6 @@
 use super::*;
 use crate::features::tests::{page, update};
-use crate::features::{lesson, look, scenarios, time, world};
+use crate::features::{cluster, lesson, look, scenarios, time, world};
 
 const S2: ServerId = ServerId::new(2);
 
@@ -147,4 +147,44 @@ fn the_solution_of_a_goal_is_played_only_if_the_reader_asks() {
         update(&mut page, Command::Time(time::Command::Pass(100_000)));
     }
     assert_eq!(crashed(&page), 3);
+}
+
+#[test]
+fn in_the_readers_turn_a_click_on_the_leader_lets_time_pass() {
+    let mut page = first_visit();
+    open(&mut page, "basics-8-your-turn");
+    while !page.is_readers_turn() {
+        let next = Command::from(page.next_without_answer());
+        update(&mut page, next);
+        update(&mut page, time::Command::Pass(100_000));
+    }
+    update(&mut page, time::Command::Pause);
+    let leader = page.world().leader().expect("the lesson has elected one");
+    click(&mut page, leader);
+    for _ in 0..300 {
+        update(&mut page, time::Command::Pass(100_000));
+    }
+    assert!(page.world().leader().is_some_and(|next| next != leader));
+}
+
+#[test]
+fn the_hint_leaves_after_the_first_action_with_all_tools() {
+    let mut page = first_visit();
+    show(&mut page, Scene::Simple);
+    click(&mut page, S2);
+    show(&mut page, Scene::Full);
+    assert!(!page.features.look.has_acted, "here a click does something else");
+    click(&mut page, S2);
+    update(&mut page, look::Command::Close);
+    assert!(page.features.look.has_acted);
+}
+
+#[test]
+fn a_cluster_of_another_size_keeps_the_seed_and_the_load() {
+    let mut page = first_visit();
+    show(&mut page, Scene::Full);
+    update(&mut page, cluster::Command::Resize(7));
+    let setup = page.world().setup();
+    assert_eq!((page.world().hosts().len(), setup.seed), (7, first_visit().seed()));
+    assert_eq!(setup.load_interval, Some(Duration::from_millis(250)));
 }

@@ -1,11 +1,13 @@
-use player::{FilePart, SessionSource};
+use player::{FilePart, LogCell, SessionSource};
+use raft::LogIndex;
+use scenario::Question;
 use sim::ServerAction;
 
 use super::*;
 use crate::features::opening::session::OPENABLE;
 use crate::features::share::LONGEST_LINK;
 use crate::features::tests::{page, update};
-use crate::features::{look, opening, server, share, time};
+use crate::features::{lesson, logs, look, opening, server, share, time, why_not};
 use crate::link::{Packing, SessionLink};
 
 const FRAME: Command = Command::Time(time::Command::Pass(16_667));
@@ -285,3 +287,85 @@ fn playback_pauses_while_the_dialog_is_open() {
 
 /// More events than opening replays in one frame.
 const MORE_THAN_A_FRAME: u64 = 37_500;
+
+/// What the reader of a link from the Share dialog gets.
+fn shared(sent: &mut Page, note: &str, source: SessionSource) -> Page {
+    update(sent, share::Command::Open);
+    update(sent, share::Command::Note(note.to_owned()));
+    let session = sent.features.share.session.clone().and_then(Result::ok).expect("it can be shared");
+    update(sent, share::Command::Close);
+    let mut got = page("");
+    open(&mut got, source, &session);
+    got
+}
+
+#[test]
+fn a_link_keeps_the_question_the_selection_and_a_line_for_the_reader() {
+    let mut sent = played();
+    let server = ServerId::new(3);
+    let client = sent.world().clients()[0].id();
+    let cell = LogCell { server, index: Some(LogIndex(2)) };
+    let questions = [
+        Question::Leads(server),
+        Question::Stands(server),
+        Question::Commits(server, LogIndex(2)),
+        Question::Answers(client),
+    ];
+    while sent.world().flights().next().is_none() {
+        update(&mut sent, time::Command::NextEvent);
+    }
+    for (question, select) in questions
+        .into_iter()
+        .zip([look::Command::Select(server), look::Command::NextMessage].into_iter().cycle())
+    {
+        update(&mut sent, select);
+        update(&mut sent, logs::Command::Choose(cell));
+        update(&mut sent, why_not::Command::Ask(question));
+        let got = shared(&mut sent, " Look at\n[S3] ", SessionSource::Link);
+        assert_eq!((got.asked, got.selection, got.cell), (Some(question), sent.selection, Some(cell)));
+        let notices: Vec<&str> = got.notices.list().iter().map(|notice| &*notice.text).collect();
+        assert_eq!(notices, ["The sender writes: “Look at [S3]”"]);
+    }
+}
+
+#[test]
+fn a_question_about_what_does_not_exist_is_left_out() {
+    for line in [
+        "why-not leads 9",
+        "why-not answers 77",
+        "why-not commits 1 99999999999",
+        "why-not ",
+        "cell 9 1",
+        "message 999999",
+    ] {
+        let (sent, mut got) = (page("seed=7"), page(""));
+        open(&mut got, SessionSource::Link, &sent.session_with(vec![line.to_owned()]).expect("it is short"));
+        assert_eq!((got.asked, got.selection, got.cell), (None, None, None), "{line}");
+    }
+}
+
+#[test]
+fn a_link_from_a_lesson_opens_the_same_step_without_tools_unless_a_host_page_embeds_it() {
+    let mut sent = page("scenario=basics-1-crash");
+    while !sent.waits_for_answer() {
+        update(&mut sent, lesson::Command::Next);
+    }
+    let got = shared(&mut sent, "", SessionSource::Link);
+    assert_eq!((got.scene, got.lesson(), got.waits_for_answer()), (Scene::Simple, sent.lesson(), true));
+    assert_eq!(shared(&mut sent, "", SessionSource::Page).scene, Scene::Full);
+}
+
+#[test]
+fn the_link_ends_up_with_the_latest_line_however_fast_it_is_typed() {
+    let mut page = page("seed=7");
+    let mut asked = update(&mut page, share::Command::Open);
+    for note in ["a", "ab"] {
+        asked.extend(update(&mut page, share::Command::Note(note.to_owned())));
+    }
+    asked.extend(update(&mut page, share::Command::Packed("#first".to_owned())));
+    asked.extend(update(&mut page, share::Command::Packed("#second".to_owned())));
+    let has_note = |effect| {
+        if let SideEffect::Pack(session) = effect { Some(session.contains("\nnote ab\n")) } else { None }
+    };
+    assert_eq!(asked.into_iter().filter_map(has_note).collect::<Vec<_>>(), [false, true]);
+}

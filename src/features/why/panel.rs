@@ -55,7 +55,9 @@ fn view(room: &Room<State>, extent: Extent) -> Rc<Listed> {
     let (run, filter) = ((room.runs, room.run.branch().id()), room.screen.filter);
     let told = |item: &Item| EventRow { run, item: item.clone() };
     let items = room.run.feed().latest(filter.has_routine());
-    let items = items.filter(|item| filter.admits(item) && has_words(item) && !room.is_unread(item));
+    // The current step stands above the cluster.
+    let is_told = |item: &Item| has_words(item) && !room.is_current_or_unread(item);
+    let items = items.filter(|item| filter.admits(item) && is_told(item));
     let most = if extent == Extent::Whole { MOST } else { IN_SIGHT };
     let items: Vec<EventRow> = items.take(most).map(told).collect();
     let is_headline = |line: &&EventRow| text::sentence(&line.item).as_ref() == room.headline();

@@ -15,8 +15,8 @@ commands! {
 }
 
 impl Does<State> for Command {
-    fn run(self, own: &mut State, _: &mut Player, _: &mut Screen) {
-        own.asked = match self {
+    fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
+        player.asked = match self {
             Command::AskOfChoice => None,
             Command::Ask(question) => Some(question),
         };

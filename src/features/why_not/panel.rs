@@ -3,7 +3,7 @@
 use scenario::{Question, Sentence};
 
 use super::State;
-use super::question::{alike, subject, subjects};
+use super::question::{alike, question, subject, subjects};
 use crate::features::prelude::*;
 use crate::features::shared::draw::menu;
 use crate::features::why_not;
@@ -11,13 +11,13 @@ use crate::ui;
 
 /// The answer to the question.
 fn answer(room: &Room<State>) -> Vec<Sentence> {
-    scenario::why_not_after(room.world(), room.run.judges(), room.own.question(room))
+    scenario::why_not_after(room.world(), room.run.judges(), question(room))
 }
 
 /// The panel.
 pub(super) fn why_not(room: &Room<State>, on: &Callback<Command>) -> Html {
     use why_not::Command::{Ask, AskOfChoice};
-    let (question, is_asked) = (room.own.question(room), room.own.asked.is_some());
+    let (question, is_asked) = (question(room), room.asked.is_some());
     let subjects = subjects(room.world());
     let chosen = subjects.iter().copied().find(|known| subject(*known) == subject(question));
     let who = subjects.into_iter().map(|known| (text::endpoint(subject(known)), Ask(known).into()));

@@ -5,23 +5,20 @@ use raft::LogIndex;
 use scenario::Question;
 use sim::{Endpoint, Packet};
 
-use super::State;
 use crate::features::prelude::*;
 
-impl State {
-    /// The question under *Why not?*: the one that the visitor asked, or one about the selected server,
-    /// entry or message.
-    pub(super) fn question(&self, player: &Player) -> Question {
-        let world = player.world();
-        let question = match (self.asked, player.cell, player.selection) {
-            (Some(asked), ..) => Some(asked),
-            (_, Some(LogCell { server, index: Some(index) }), _) => Some(Question::Commits(server, index)),
-            (.., Some(Selected::Server(server))) => Some(of_server(world, server)),
-            (.., Some(Selected::Message(id))) => world.flight(id).map(|sent| of_message(world, &sent.packet)),
-            (.., None) => None,
-        };
-        question.unwrap_or_else(|| first(world))
-    }
+/// The question under *Why not?*: the one that the visitor asked, or one about the selected server,
+/// entry or message.
+pub(super) fn question(player: &Player) -> Question {
+    let world = player.world();
+    let question = match (player.asked, player.cell, player.selection) {
+        (Some(asked), ..) => Some(asked),
+        (_, Some(LogCell { server, index: Some(index) }), _) => Some(Question::Commits(server, index)),
+        (.., Some(Selected::Server(server))) => Some(of_server(world, server)),
+        (.., Some(Selected::Message(id))) => world.flight(id).map(|sent| of_message(world, &sent.packet)),
+        (.., None) => None,
+    };
+    question.unwrap_or_else(|| first(world))
 }
 
 /// Everything that a question can be about, each with its first question.
@@ -102,7 +99,7 @@ mod tests {
 
     fn look(page: &mut Page, action: impl Into<crate::features::Command>) -> Question {
         page.update(action, &mut Vec::new());
-        page.features.why_not.question(page)
+        super::question(page)
     }
 
     #[test]

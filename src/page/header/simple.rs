@@ -1,8 +1,8 @@
 //! The header for beginners: where they are, and the way to everything else.
 
 use crate::features::lesson::step::dots;
-use crate::features::look;
 use crate::features::prelude::*;
+use crate::features::{look, scenarios, share};
 
 /// The header.
 pub(crate) fn simple(hall: &Hall, on: &Callback<Command>) -> Html {
@@ -18,6 +18,12 @@ pub(crate) fn simple(hall: &Hall, on: &Callback<Command>) -> Html {
                 { place(hall) }
             }
             <span class="grow" />
+            if title.is_some() && hall.student().is_none() {
+                { hall.button(look::Command::Present, on) }
+            }
+            if hall.scene == Scene::Simple && hall.screen.has_address {
+                { hall.button(share::Command::Open, on) }
+            }
             if hall.scene != Scene::Lessons && hall.screen.has_address {
                 { show(Scene::Lessons) }
             }
@@ -26,9 +32,10 @@ pub(crate) fn simple(hall: &Hall, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The lessons for beginners as squares, if one of them is open.
-fn place(player: &Player) -> Option<Html> {
+/// The lessons for beginners as squares, if one of them is open. A host page that locks the others has its own order.
+fn place(hall: &Hall) -> Option<Html> {
     let basics: Vec<_> = lessons::basics().collect();
-    let here = basics.iter().position(|lesson| Some(*lesson) == player.current_lesson())?;
-    Some(dots(here + 1, basics.len(), |place| player.progress.has_done(basics[place - 1])))
+    let here = basics.iter().position(|lesson| Some(*lesson) == hall.current_lesson())?;
+    let has_others = !hall.is_locked(scenarios::Command::Open(basics[here].name));
+    has_others.then(|| dots(here + 1, basics.len(), |place| hall.progress.has_done(basics[place - 1])))
 }

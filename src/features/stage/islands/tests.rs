@@ -79,12 +79,27 @@ fn every_island_has_a_label_that_covers_nothing() {
     for servers in 2..=MOST {
         let ring = ring(servers);
         for groups in partitions(servers, groups_of(servers)) {
-            let names = names(ring, &groups);
+            let (names, half) = (names(ring, &groups), name_size(ring));
             assert_eq!(names.len(), groups.len());
             for (place, name) in names.iter().enumerate() {
-                assert!(is_clear(ring, *name, NAME), "{servers}: {groups:?}");
-                let apart = names[..place].iter().all(|other| are_apart(*name, *other, NAME, NAME));
+                assert!(is_clear(ring, *name, half), "{servers}: {groups:?}");
+                let apart = names[..place].iter().all(|other| are_apart(*name, *other, half, half));
                 assert!(apart, "{servers}: {groups:?} at {names:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn with_up_to_seven_servers_no_message_passes_the_label_of_a_side() {
+    for ring in (3..=7).flat_map(|servers| [ring(servers), ring(servers).large(), ring(servers).flat()]) {
+        for groups in partitions(ring.servers.len() as u8, 2) {
+            for name in names(ring, &groups) {
+                assert!(
+                    is_outside(ring, &[], name, name_size(ring)),
+                    "{groups:?} at {name}, {:?}",
+                    ring.view_box()
+                );
             }
         }
     }
@@ -99,8 +114,14 @@ fn a_partition_can_be_healed_at_its_gap_unless_the_islands_cross() {
             let across = cross(ring, groups[0].servers, groups[1].servers);
             assert_eq!(tears.len(), usize::from(!across), "{servers}: {groups:?}");
             for tear in tears {
-                assert!(is_clear(ring, tear.heal, BUTTON), "{servers}: {groups:?} at {:?}", tear.heal);
-                let clear = names(ring, &groups).iter().all(|name| are_apart(*name, tear.heal, NAME, BUTTON));
+                assert!(
+                    is_clear(ring, tear.heal, button_size(ring)),
+                    "{servers}: {groups:?} at {:?}",
+                    tear.heal
+                );
+                let clear = names(ring, &groups)
+                    .iter()
+                    .all(|name| are_apart(*name, tear.heal, name_size(ring), button_size(ring)));
                 assert!(clear, "{servers}: {groups:?}");
             }
         }
@@ -108,10 +129,10 @@ fn a_partition_can_be_healed_at_its_gap_unless_the_islands_cross() {
 }
 
 #[test]
-fn the_cross_of_a_lost_message_covers_no_label() {
+fn the_cross_of_a_lost_message_covers_no_button() {
     let ring = ring(5);
     for groups in partitions(5, 2) {
-        let labels = labels(ring, &groups);
+        let labels = buttons(ring, &groups);
         for (from, to) in groups[0].servers.iter().flat_map(|a| groups[1].servers.iter().map(move |b| (a, b)))
         {
             for (from, to) in [(from, to), (to, from)] {
