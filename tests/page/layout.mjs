@@ -1,0 +1,190 @@
+// Runs in a page: goes through lessons step by step, and measures each screen. No time has to pass for a layout, so it
+// skips from step to step.
+
+/** Runs in the page, so it refers to nothing outside itself. `least` has the smallest letters and targets, in pixels. */
+export function installRuler(least) {
+  const playground = document.querySelector("raft-playground");
+  const root = playground.shadowRoot;
+  const all = (selector) => [...root.querySelectorAll(selector)];
+  const range = document.createRange();
+
+  /** Messages move, so they may be anywhere. */
+  const isSeen = (element) => element.checkVisibility({ visibilityProperty: true }) && !element.closest(".unseen, .msg, style, title");
+  const size = ({ left, top, right, bottom }) => [right - left, bottom - top];
+  const common = (one, other) => ({
+    left: Math.max(one.left, other.left),
+    top: Math.max(one.top, other.top),
+    right: Math.min(one.right, other.right),
+    bottom: Math.min(one.bottom, other.bottom),
+  });
+  const nameOf = (element) => element.dataset.control ?? (element.getAttribute("class") || element.localName).split(" ")[0];
+
+  /** The part of the window in which an element can be seen; with `scrolled`, after scrolling. */
+  function frameOf(element, scrolled, known) {
+    if (!element) return { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
+    if (!known.has(element)) {
+      const { overflow, contain, position } = getComputedStyle(element);
+      let frame = frameOf(position === "absolute" ? (element.offsetParent ?? element.parentElement) : element.parentElement, scrolled, known);
+      if (scrolled && /auto|scroll/.test(overflow)) frame = { ...frame, top: -Infinity, bottom: Infinity };
+      else if (overflow !== "visible" || /content|strict/.test(contain)) frame = common(frame, element.getBoundingClientRect());
+      known.set(element, frame);
+    }
+    return known.get(element);
+  }
+
+  /** Each line of text: as high as its letters, without the space around them. */
+  function lines() {
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    const found = [];
+    for (let node; (node = walker.nextNode()); ) {
+      const element = node.parentElement;
+      if (!node.data.trim() || !element || !isSeen(element) || element.closest("select")) continue;
+      const style = getComputedStyle(element);
+      const letters = parseFloat(style.fontSize) * (element.getScreenCTM?.().a ?? 1);
+      if (letters === 0 || style.clipPath !== "none") continue;
+      range.selectNodeContents(node);
+      for (const { left, top, right, bottom } of range.getClientRects()) {
+        const middle = (top + bottom) / 2;
+        const box = { left, right, top: middle - letters * 0.38, bottom: middle + letters * 0.38 };
+        found.push({ element, letters, box, name: `“${node.data.trim().slice(0, 24)}” in ${nameOf(element)}` });
+      }
+    }
+    return found;
+  }
+
+  /** What can be pressed, except words in a sentence. */
+  function targets() {
+    const found = all("button, select, input, summary, a, [role=button]:not(.word), td[data-index]");
+    const isPressed = (target) => isSeen(target) && !target.closest(".rule") && getComputedStyle(target).pointerEvents !== "none";
+    return found.filter(isPressed).map((target) => {
+      // The whole entry of a list can be pressed.
+      const element = target.closest(":is(.lessons, .audience) li") ?? target;
+      const box = (element.querySelector(".halo, .hit") ?? element).getBoundingClientRect();
+      return { element, box, name: nameOf(target) };
+    });
+  }
+
+  /** The points at which visitors would press a target. A link crosses others, so any place along it will do. */
+  function pointsOf({ element, box }, frame) {
+    const wire = element.querySelector(".wire");
+    if (wire) {
+      const along = [0.5, 0.4, 0.6, 0.3, 0.7].map((part) => wire.getPointAtLength(part * wire.getTotalLength()).matrixTransform(wire.getScreenCTM()));
+      return along.flatMap(({ x, y }) => [0, -8, 8].map((aside) => ({ x: x + aside, y })));
+    }
+    const seen = common(box, frame);
+    return size(seen).every((length) => 4 < length) ? [{ x: (seen.left + seen.right) / 2, y: (seen.top + seen.bottom) / 2 }] : [];
+  }
+
+  /** The blocks of the column with the words. A button without a surface begins where its word does. */
+  const BLOCKS = ".top.simple > :not(.grow), .audience h2, .sentence, .asked, .said-reply, .rule, .known, .state, .turn .hint, .quiz, .flawed, .logs h2, [data-control=previous-sentence]";
+
+  /** What is wrong with the screen, and its buttons. */
+  function measure() {
+    const faults = new Set();
+    const [now, reachable] = [false, true].map((scrolled) => ((known) => (element) => frameOf(element, scrolled, known))(new Map()));
+    const texts = lines();
+    for (const { element, letters, box, name } of texts) {
+      if (letters < least.letters - 0.05) faults.add(`small letters: ${name}`);
+      const [[width, height], [wholeWidth, wholeHeight]] = [size(common(box, reachable(element))), size(box)];
+      const isShortened = getComputedStyle(element.closest("td") ?? element).textOverflow === "ellipsis";
+      if (!isShortened && (width < wholeWidth - 1.5 || height < wholeHeight - 1.5)) faults.add(`cut off: ${name}`);
+    }
+    const bodies = all(".server .body").map((element) => ({ element, box: element.getBoundingClientRect() }));
+    const seen = texts.map((text) => ({ ...text, box: common(text.box, now(text.element)) }));
+    const touch = (one, other) => size(common(one.box, other.box)).every((length) => 1.5 < length);
+    seen.forEach((one, place) => {
+      for (const other of seen.slice(place + 1)) if (one.element !== other.element && touch(one, other)) faults.add(`text on text: ${one.name}, ${other.name}`);
+      if (!one.element.closest("svg") && bodies.some((body) => touch(one, { box: common(body.box, now(body.element)) }))) faults.add(`text on a server: ${one.name}`);
+    });
+
+    const pressed = targets();
+    for (const target of pressed) {
+      const { element, box, name } = target;
+      const wire = element.querySelector(".wire");
+      const { strokeWidth, vectorEffect } = wire ? getComputedStyle(wire) : {};
+      const smallest = wire ? parseFloat(strokeWidth) * (vectorEffect === "none" ? wire.getScreenCTM().a : 1) : Math.min(...size(box));
+      if (smallest < least.target - 0.1) faults.add(`small target: ${name}`);
+      const frame = now(element);
+      const isInSight = ({ x, y }) => frame.left < x && x < frame.right && frame.top < y && y < frame.bottom;
+      const isOnTop = ({ x, y }) => element.contains(root.elementsFromPoint(x, y).find((hit) => !hit.closest(".msg")));
+      const points = pointsOf(target, frame);
+      if (points.length && points.every(isInSight) && !points.some(isOnTop)) faults.add(`covered target: ${name}`);
+    }
+
+    const blocks = all(BLOCKS).filter((block) => isSeen(block) && block.textContent);
+    const edges = blocks.filter((block) => !block.matches(".top > *") || block === blocks[0]).map((block) => {
+      range.selectNodeContents(block);
+      return { left: (block.matches(".quiz, .flawed") ? block : range).getBoundingClientRect().left, name: nameOf(block) };
+    });
+    const column = edges.filter(({ left }) => left < innerWidth / 3);
+    for (const { left, name } of column) if (1.5 < Math.abs(left - column[0].left)) faults.add(`left edge: ${name}, ${column[0].name}`);
+
+    const buttons = pressed.filter(({ element }) => element.matches("button")).map((button) => ({ ...button, box: common(button.box, now(button.element)) }));
+    return { faults, buttons, touch };
+  }
+
+  /** Waits until the page has drawn what was done. */
+  const done = () => window.testClock.pass(1, 1);
+  const press = async (selector) => {
+    all(selector).find(isSeen)?.dispatchEvent(new MouseEvent("click", { bubbles: true, composed: true }));
+    await done();
+  };
+  const key = async (key) => {
+    root.querySelector(".app").dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, composed: true }));
+    await done();
+  };
+  const isOver = () => Boolean(root.querySelector(".known, .turn .state"));
+
+  /** Goes to the next step. The last answer is often wrong, and its reply needs the most room. */
+  async function step() {
+    const field = root.querySelector(".quiz .field:has([data-control=answer]) input");
+    if (field) {
+      field.value = "99";
+      field.dispatchEvent(new InputEvent("input", { bubbles: true, composed: true }));
+      await done();
+    }
+    if (root.querySelector(".quiz")) await press(field ? ".quiz [data-control=answer]" : ".quiz > [data-control=answer]:not(:has(~ [data-control=answer]))");
+    else await key("PageDown");
+    if (playground.state.playing && !isOver()) await key("PageDown");
+    // A long jump takes several frames.
+    for (let before; !isOver() && before !== (before = playground.state.now_us); ) await window.testClock.pass(17);
+  }
+
+  async function open(name) {
+    await playground.open(name);
+    await window.testClock.pass(50);
+  }
+
+  /** Where the cluster is. */
+  const place = () => JSON.stringify(root.querySelector(".picture > svg").getBoundingClientRect());
+
+  /** The faults of each step of a lesson, with the card of a server and without; and the number of screens. */
+  async function read(name, presents) {
+    const found = [];
+    let [before, screens] = [null, 0];
+    await open(name);
+    for (let number = 1; ; number += 1) {
+      const { faults, buttons, touch } = measure();
+      for (const button of buttons) {
+        const other = before?.buttons.find((other) => other.name !== button.name && touch(button, other));
+        if (other) faults.add(`same place: ${button.name} after ${other.name}`);
+      }
+      if (presents && before && before.place !== place()) faults.add("the cluster moves");
+      before = { buttons, place: place() };
+      found.push(...[...faults].map((fault) => `${name} ${number}: ${fault}`));
+      screens += 1;
+      // In the first lessons and in a presentation, servers have no card.
+      if (!presents && !root.querySelector(".plain-picture")) {
+        await press(root.querySelector(".server.leader") ? ".server.leader" : ".server");
+        found.push(...[...measure().faults].map((fault) => `${name} ${number} with a card: ${fault}`));
+        screens += 1;
+        await key("Escape");
+      }
+      if (isOver()) return { found, screens };
+      if (number === 60) throw new Error(`${name} doesn't end`);
+      await step();
+    }
+  }
+
+  window.ruler = { read, open, step, isOver, faults: () => [...measure().faults] };
+}
