@@ -152,8 +152,9 @@ impl Does<State> for Command {
             }
             Command::Show(scene) => {
                 player.show_scene(scene);
-                if !matches!(scene, Scene::For(_)) {
-                    (own.last_scene, screen.has_new_habit) = (Some(scene), true);
+                match scene {
+                    Scene::For(_) => screen.focus(Focus::Turn),
+                    _ => (own.last_scene, screen.has_new_habit) = (Some(scene), true),
                 }
             }
             Command::Adapt(name, settings) => adapt(&name, *settings, player, screen),
