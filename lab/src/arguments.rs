@@ -2,19 +2,14 @@
 
 use std::ops::RangeInclusive;
 
+use guests::FAULTS;
 use homework::Number;
 use raft::Flaw;
-
 use trials::{Question, Survey};
 
-use crate::catch;
-use crate::codes;
-use crate::explore;
-use crate::measure;
-use crate::own::{self, ADAPTERS, FAULTS};
-use crate::run;
-use crate::swarm::{self, Quarry};
-use crate::trace;
+use crate::own::ADAPTERS;
+use crate::swarm::Quarry;
+use crate::{catch, codes, explore, measure, own, run, swarm, trace};
 
 /// A parsed command.
 #[derive(Debug, PartialEq, Eq)]

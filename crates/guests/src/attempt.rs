@@ -1,11 +1,22 @@
 //! Tries a plan, and looks for a shorter run that fails in the same way.
 
 use raft::{ClientId, Duration, Time};
+use scenario::Instruction;
 use sim::{Setup, World};
-use swarm::{Deed, Plan, TrialFailure, TrialOutcome, Visit};
+use swarm::{Cluster, Deed, Kind, Plan, TrialFailure, TrialOutcome, Visit};
 
 use crate::cluster::{GuestCluster, Programs};
 use crate::{Findings, Wrong, findings};
+
+/// The names of the faults, and their kinds in a plan.
+pub const FAULTS: [(&str, &[Kind]); 6] = [
+    ("crashes", &[Kind::Crash, Kind::CrashSynced]),
+    ("pauses", &[Kind::Pause]),
+    ("partitions", &[Kind::Cut, Kind::Partition]),
+    ("messages", &[Kind::Latency, Kind::Loss, Kind::Duplication, Kind::Reordering]),
+    ("disks", &[Kind::DiskLatency]),
+    ("clocks", &[Kind::Clock]),
+];
 
 /// How long a cluster may take to answer a client after everything was repaired: the limit of the MIT labs, four times.
 const PATIENCE: Duration = Duration::from_millis(20_000);
@@ -57,11 +68,43 @@ pub fn attempt(plan: &Plan, programs: &mut dyn Programs) -> Attempt {
     finish(&plan.setup, visit)
 }
 
+/// Runs a cluster with these actions, and repairs nothing. An action that isn't possible at its time is left out.
+pub fn play(setup: &Setup, acts: &[(Time, Instruction)], end: Time, programs: &mut dyn Programs) -> Attempt {
+    let mut cluster = GuestCluster::new(setup.clone(), programs);
+    for (at, instruction) in acts.iter().filter(|(at, _)| *at <= end) {
+        cluster.run(*at);
+        for action in instruction.actions(cluster.world()).unwrap_or_default() {
+            let _ = cluster.act(action);
+        }
+    }
+    cluster.run(end);
+    finish(setup, Visit { cluster, deeds: Vec::new(), faults: 0, healed: None })
+}
+
 /// Looks for a shorter run that fails in the same way, until `is_over`. Returns the last one that did.
 pub fn shorten(failed: Attempt, is_over: &dyn Fn() -> bool, programs: &mut dyn Programs) -> Attempt {
+    shrink(failed, &|_| is_over(), is_over, programs)
+}
+
+/// The same, but with the same servers and settings.
+pub fn with_fewer_actions(
+    failed: Attempt,
+    is_over: &dyn Fn() -> bool,
+    programs: &mut dyn Programs,
+) -> Attempt {
+    let kept = failed.outcome.setup.clone();
+    shrink(failed, &|setup| *setup != kept || is_over(), is_over, programs)
+}
+
+fn shrink(
+    failed: Attempt,
+    skips: &dyn Fn(&Setup) -> bool,
+    is_over: &dyn Fn() -> bool,
+    programs: &mut dyn Programs,
+) -> Attempt {
     let mut best = failed.clone();
     let mut again = |setup: &Setup, deeds: &[Deed], heal: Option<Time>, end: Time| {
-        if is_over() {
+        if skips(setup) {
             return TrialOutcome { failure: None, ..best.outcome.clone() };
         }
         let attempt =
@@ -91,7 +134,7 @@ fn finish(setup: &Setup, visit: Visit<GuestCluster<'_>>) -> Attempt {
     if let Some(healed) = healed {
         cluster.wait_for_answer(FRESH, healed + PATIENCE);
     }
-    let world = swarm::Cluster::world(&cluster);
+    let world = cluster.world();
     let (now, events) = (world.now(), world.events());
     let whole = RunExtent { faults, healed, end: now };
     let log = cluster.log.finish(&format!("seed {}", setup.seed), setup.servers);

@@ -22,6 +22,12 @@ pub trait Programs {
     /// A run begins, so nothing of the one before may be left: no process, no file, and no time.
     fn begin_run(&mut self) {}
 
+    /// Whether each event is a JSON object that begins with `{"server":`, calls the servers by their numbers from 1, and has
+    /// no `time` and no `number`. Such lines need not be parsed twice.
+    fn logs_plainly(&self) -> bool {
+        false
+    }
+
     /// Starts the program of a server, and passes it its first line. Returns whether it knows simulated time: then its first
     /// line has `wait`.
     ///
@@ -234,7 +240,10 @@ impl<'a> GuestCluster<'a> {
             message => line::event(self.local_time(server), message.as_deref()),
         };
         match self.programs.tell(server, &line) {
-            Ok(lines) => self.obey(server, lines.into_iter().map(GuestLine::read).collect()),
+            Ok(lines) => {
+                let read = if self.programs.logs_plainly() { GuestLine::read_plain } else { GuestLine::read };
+                self.obey(server, lines.into_iter().map(read).collect());
+            }
             Err(trouble) => self.trouble = Some((server, trouble)),
         }
     }
@@ -295,6 +304,7 @@ impl<'a> GuestCluster<'a> {
                     }
                     self.world.wake_guest_in(server, wait.max(Duration::from_micros(1)));
                 }
+                GuestLine::Event(text) => self.log.plain(now, &text),
                 GuestLine::Log(text) => self.log.server(now, server, &text),
             }
         }

@@ -30,11 +30,17 @@ pub(crate) enum GuestLine {
     Wait(Time),
     /// Something that the user should read.
     Note(String),
+    /// An event that can go into the log as it is: see [`Programs::logs_plainly`](crate::Programs::logs_plainly).
+    Event(String),
     /// Anything else: its log.
     Log(String),
 }
 
 impl GuestLine {
+    pub(crate) fn read_plain(line: String) -> GuestLine {
+        if line.starts_with("{\"server\":") { GuestLine::Event(line) } else { GuestLine::read(line) }
+    }
+
     pub(crate) fn read(line: String) -> GuestLine {
         let Ok(Value::Object(fields)) = serde_json::from_str(&line) else { return GuestLine::Log(line) };
         if let Some(wait) = fields.get("wait").and_then(Value::as_u64) {

@@ -12,6 +12,8 @@ use crate::names::{self, GuestNames};
 pub(crate) struct GuestLog {
     /// The lines, each with its time and the server that has written it.
     lines: Vec<(Time, Option<ServerId>, Map<String, Value>)>,
+    /// The lines of servers that log plainly, each after those of `lines` that came before it.
+    plain: String,
     /// What the servers call each other there.
     pub(crate) names: GuestNames,
     /// The number of events that the servers have logged.
@@ -38,6 +40,16 @@ impl GuestLog {
         event.insert("number".to_owned(), (self.events + self.damaged).into());
         self.names.logs(server, &event);
         self.lines.push((now, Some(server), event));
+    }
+
+    /// Adds an event that needs nothing but its time and its number.
+    pub(crate) fn plain(&mut self, now: Time, event: &str) {
+        if !self.has_events() {
+            self.began = now;
+        }
+        self.events += 1;
+        self.plain.extend(self.lines.drain(..).map(|(at, _, line)| timed(at, line)));
+        self.plain += &format!("{{\"time\":\"{}\",\"number\":{},{}\n", millis(now), self.events, &event[1..]);
     }
 
     /// Notes a line without an event, if it seems to be meant as one.
@@ -120,6 +132,7 @@ impl GuestLog {
         if !self.has_events() {
             return text + &self.seen;
         }
+        text += &self.plain;
         for (at, server, mut line) in self.lines.iter().cloned() {
             if let Some(server) = server {
                 self.names.unify(server, &mut line);
@@ -141,15 +154,35 @@ fn event(line: &str) -> Option<Map<String, Value>> {
 
 /// A line with its time.
 fn timed(now: Time, mut line: Map<String, Value>) -> String {
-    let micros = now.as_micros();
-    // The reader takes milliseconds, and writing them as a text keeps them exact.
-    line.insert("time".to_owned(), format!("{}.{:03}", micros / 1_000, micros % 1_000).into());
+    line.insert("time".to_owned(), millis(now).into());
     Value::Object(line).to_string() + "\n"
+}
+
+/// The reader takes milliseconds, and writing them as a text keeps them exact.
+fn millis(time: Time) -> String {
+    format!("{}.{:03}", time.as_micros() / 1_000, time.as_micros() % 1_000)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn plain_events_keep_their_place_among_the_faults() {
+        let mut log = GuestLog::default();
+        let crash = EventKind::Acted(Action::Server(ServerId::new(1), sim::ServerAction::Crash));
+        for _ in 0..2 {
+            log.plain(Time::from_micros(1_500), r#"{"server":1}"#);
+            log.around(Time::from_micros(1_500), &crash);
+        }
+        let expected = r#"{"run":"a","servers":1}
+{"time":"1.500","number":1,"server":1}
+{"done":"crash S1","time":"1.500"}
+{"time":"1.500","number":2,"server":1}
+{"done":"crash S1","time":"1.500"}
+"#;
+        assert_eq!(log.finish("a", 1), expected);
+    }
 
     #[test]
     fn an_event_that_cannot_be_read_is_named_and_leaves_a_gap() {

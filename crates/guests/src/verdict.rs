@@ -20,6 +20,8 @@ pub struct Wrong {
     pub rule: &'static str,
     /// Where the paper states it.
     pub section: &'static str,
+    /// Who decided wrongly, and how. None for a broken guarantee.
+    pub decision: Option<(ServerId, Mistake)>,
 }
 
 /// All that a log shows.
@@ -85,14 +87,15 @@ fn first_wrong(world: &mut World) -> Option<Wrong> {
 fn decided(at: Time, server: ServerId, line: u32, mistake: Mistake) -> Wrong {
     let Sentence { headline, detail, .. } = scenario::narrate_mistake(server, mistake);
     let rule = mistake.rule();
-    Wrong { at, line: Some(line), headline, detail, rule: rule.name(), section: rule.section() }
+    let decision = Some((server, mistake));
+    Wrong { at, line: Some(line), headline, detail, rule: rule.name(), section: rule.section(), decision }
 }
 
 fn broken(at: Time, verdict: &Verdict) -> Wrong {
     let Sentence { headline, detail, source, .. } = scenario::narrate_verdict(verdict);
     let section = source.map_or("", |source| source.section);
     let detail = with_success(verdict, detail);
-    Wrong { at, line: None, headline, detail, rule: verdict.property.id(), section }
+    Wrong { at, line: None, headline, detail, rule: verdict.property.id(), section, decision: None }
 }
 
 /// Says that a client was told of a success. The judges take `cas_ok` for the value before the change, which no program has

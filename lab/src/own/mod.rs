@@ -7,12 +7,13 @@ mod report;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use guests::Attempt;
+use guests::{Attempt, FAULTS};
 use raft::Duration;
 use swarm::{Kind, Plan};
 
 use crate::machine::{Launch, Machine};
 use crate::screen::{Terminal, Tone, harmless};
+
 use programs::ServerProcesses;
 use report::SeedRemarks;
 
@@ -68,16 +69,6 @@ pub(crate) const ADAPTERS: [(&str, &str); 6] = [
     ("javascript", include_str!("../../adapters/raft_lab.mjs")),
     ("java", include_str!("../../adapters/RaftLab.java")),
     ("rust", include_str!("../../adapters/raft_lab.rs")),
-];
-
-/// The names of the faults, and their kinds in a plan.
-pub(crate) const FAULTS: [(&str, &[Kind]); 6] = [
-    ("crashes", &[Kind::Crash, Kind::CrashSynced]),
-    ("pauses", &[Kind::Pause]),
-    ("partitions", &[Kind::Cut, Kind::Partition]),
-    ("messages", &[Kind::Latency, Kind::Loss, Kind::Duplication, Kind::Reordering]),
-    ("disks", &[Kind::DiskLatency]),
-    ("clocks", &[Kind::Clock]),
 ];
 
 /// How long to look for a shorter run.
