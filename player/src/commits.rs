@@ -23,10 +23,16 @@ impl<'a> Commits<'a> {
         self.world.highest_commit().max(self.judges.last_committed())
     }
 
+    /// A server's commit index; in the log of another implementation, at most the one that it has logged.
+    pub fn known_to(self, server: &raft::Server) -> LogIndex {
+        let own = server.state().commit_index();
+        self.world.logged_commit(server.state().id()).map_or(own, |logged| logged.min(own))
+    }
+
     /// Whether an entry of a server's log is committed, as far as the server knows. A crashed server knows nothing, so
     /// what any other has known counts.
     pub fn has(self, host: &Host, entry: &Entry) -> bool {
-        let knows = |server: &raft::Server| entry.index <= server.state().commit_index();
+        let knows = |server: &raft::Server| entry.index <= self.known_to(server);
         match host.server() {
             Some(server) => knows(server),
             None => {

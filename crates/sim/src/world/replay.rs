@@ -78,6 +78,17 @@ impl World {
         self.replay.as_ref().map_or(&[], |replay| &replay.harmless)
     }
 
+    /// The commit index in a server's latest report, during a replay. Our server in its place may have committed more, because
+    /// no rule says how soon a server must.
+    #[must_use]
+    pub fn logged_commit(&self, server: ServerId) -> Option<LogIndex> {
+        /// A server that has been silent for longer isn't worth the search.
+        const MOST: usize = 1_000;
+        let replay = self.replay.as_ref()?;
+        let mut latest = replay.trace.reports()[..replay.next].iter().rev().take(MOST);
+        latest.find(|report| report.server == server)?.after.commit
+    }
+
     pub(super) fn begin_replay(&mut self) {
         let Some(trace) = self.setup.trace.clone() else {
             return;
