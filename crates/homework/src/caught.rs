@@ -26,7 +26,7 @@ impl Code {
             lesson: CATCH.to_owned(),
             number: number.clone(),
             digest: short_hash(&text),
-            answers: vec![Some(format!("{MARK}{}", pack(&text)))],
+            answers: vec![Some(packed_answer(&text))],
             actions: Vec::new(),
         })
     }
@@ -42,13 +42,21 @@ fn plain(place: u32, scenario: &Scenario) -> String {
     format!("title {place}\n{}", lines.collect::<String>())
 }
 
-/// The text in a code, and the flaws that it catches.
-pub(crate) fn replay(code: &Code) -> Result<(String, Vec<Flaw>), Problem> {
+/// A text as the only answer of a code.
+pub(crate) fn packed_answer(text: &str) -> String {
+    format!("{MARK}{}", pack(text))
+}
+
+/// That text.
+pub(crate) fn text_in(code: &Code) -> Result<String, Problem> {
     let [Some(answer)] = &code.answers[..] else { return Err(Problem::Forged) };
     let text = answer.strip_prefix(MARK).and_then(unpack).ok_or(Problem::Forged)?;
-    if short_hash(&text) != code.digest {
-        return Err(Problem::Forged);
-    }
+    if short_hash(&text) == code.digest { Ok(text) } else { Err(Problem::Forged) }
+}
+
+/// The text in a code, and the flaws that it catches.
+pub(crate) fn replay(code: &Code) -> Result<(String, Vec<Flaw>), Problem> {
+    let text = text_in(code)?;
     let suite = Suite::read(&text);
     let caught = Flaw::ALL.into_iter().filter(|flaw| suite.catches(*flaw).is_some()).collect();
     Ok((text, caught))

@@ -102,6 +102,9 @@ pub fn check_own(code: &Code, text: &str) -> Result<Checked, Problem> {
 /// If no known version of the lesson has made it.
 pub fn check_with(code: &Code, past: Past<'_>) -> Result<Checked, Problem> {
     let name = &code.lesson;
+    if code.task().is_some() {
+        return Err(if code.written().is_some() { Problem::NotRun } else { Problem::Forged });
+    }
     if name == CATCH {
         let (text, caught) = replay(code)?;
         let is_solved = !caught.is_empty();

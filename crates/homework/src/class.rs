@@ -8,6 +8,7 @@ mod table;
 use catch::Level;
 
 use crate::number::Fit;
+use crate::written::judged;
 use crate::{Checked, Code, Number, Past, Problem, Reply, Task};
 use table::ClassTable;
 
@@ -50,6 +51,19 @@ impl Class {
         let table = ClassTable::read(table);
         let rows = read::rows(&table.rows, past);
         Class { table, rows }
+    }
+
+    /// The tasks and texts of the codes from *Write Raft* that haven't been run.
+    pub fn to_run(&self) -> impl Iterator<Item = (&str, String)> {
+        self.rows.iter().filter(|row| row.is_not_run()).filter_map(|row| row.code.as_ref().ok()?.written())
+    }
+
+    /// Takes whether each of those passes its check, in their order.
+    pub fn take_results(&mut self, results: impl IntoIterator<Item = bool>) {
+        for (row, passes) in self.rows.iter_mut().filter(|row| row.is_not_run()).zip(results) {
+            let text = row.code.as_ref().ok().and_then(Code::written).unwrap_or_default().1;
+            row.checked = judged(text, passes);
+        }
     }
 
     /// Whether all codes are valid or unfinished, and there are some if there are students.
@@ -105,6 +119,10 @@ impl Class {
 impl ClassRow {
     fn is_missing(&self) -> bool {
         self.code == Err(Problem::NotACode)
+    }
+
+    fn is_not_run(&self) -> bool {
+        matches!(self.checked, Err(Problem::NotRun))
     }
 
     /// The student, or at least the number in the code.

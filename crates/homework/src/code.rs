@@ -51,6 +51,10 @@ pub enum Problem {
     NoText(String),
     /// Its checksum is right, but the page doesn't make such codes.
     Forged,
+    /// It contains JavaScript, which hasn't been run; see [`Class::to_run`](crate::Class::to_run).
+    NotRun,
+    /// Its JavaScript doesn't pass the check of its task.
+    Fails,
 }
 
 const FORMAT: &str = "raft1";
@@ -135,7 +139,8 @@ impl Code {
     /// Whether two students did the same at the same moments, or handed in the same scenarios.
     #[must_use]
     pub fn has_actions_of(&self, other: &Code) -> bool {
-        let has_text = self.lesson == CATCH && self.lesson == other.lesson;
+        // Right answers to an exercise are often the same few lines.
+        let has_text = (self.lesson == CATCH || self.task() == Some("all")) && self.lesson == other.lesson;
         !self.actions.is_empty() && self.actions == other.actions || has_text && self.answers == other.answers
     }
 
@@ -245,6 +250,10 @@ impl Display for Problem {
                 write!(f, "add the file (.raft) of your scenario {name}, as the students opened it")
             }
             Problem::Forged => f.write_str("forged: the page doesn't make such a code"),
+            Problem::NotRun => {
+                f.write_str("not run: there is no sandbox for JavaScript here. Use check.html")
+            }
+            Problem::Fails => f.write_str("its JavaScript fails when it is run again"),
         }
     }
 }

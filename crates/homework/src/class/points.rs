@@ -78,5 +78,6 @@ fn result<'a>(student: &[&'a ClassRow], lesson: &str) -> Result<&'a Checked, &'s
     // Nothing tells the lesson of a damaged code.
     let is_damaged = student.iter().any(|row| row.code == Err(Problem::Damaged));
     let why = if codes().next().is_some() || is_damaged { "invalid" } else { MISSING };
+    let why = if codes().any(|row| row.is_not_run()) { "not run" } else { why };
     counted().find(|done| done.is_finished).or_else(|| counted().next_back()).ok_or(why)
 }

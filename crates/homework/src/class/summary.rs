@@ -12,21 +12,28 @@ use crate::{Checked, Reply, Task, own_name};
 
 /// How many codes are valid, and how many students chose each wrong answer.
 pub(super) fn of(rows: &[ClassRow]) -> String {
-    let valid: Vec<&Checked> =
-        rows.iter().filter(|row| row.is_valid()).filter_map(|row| row.checked.as_ref().ok()).collect();
+    let valid = rows.iter().filter(|row| row.is_valid()).count();
     let (missing, codes): (Vec<&ClassRow>, Vec<&ClassRow>) = rows.iter().partition(|row| row.is_missing());
     // A form can have several rows for a student.
     let missing = missing.iter().filter(|row| !codes.iter().any(|code| code.is_of_student(row))).count();
-    let unfinished = codes.iter().filter(|row| row.counted().is_some()).count() - valid.len();
+    let unfinished = codes.iter().filter(|row| row.counted().is_some()).count() - valid;
     let also = |count, what| if count == 0 { String::new() } else { format!(", {count} {what}") };
     let mut lines = vec![format!(
-        "{} code{}, {} valid{}{}",
+        "{} code{}, {} valid{}{}{}",
         codes.len(),
         if codes.len() == 1 { "" } else { "s" },
-        valid.len(),
+        valid,
         also(unfinished, "unfinished"),
+        also(
+            rows.iter().filter(|row| row.is_not_run()).count(),
+            "not run, because only check.html has a sandbox"
+        ),
         also(missing, "missing"),
     )];
+    // What students have written has no questions.
+    let asked =
+        rows.iter().filter(|row| row.is_valid() && row.code.as_ref().is_ok_and(|code| code.task().is_none()));
+    let valid: Vec<&Checked> = asked.filter_map(|row| row.checked.as_ref().ok()).collect();
     for lesson in LESSONS.iter().chain([&Lesson::OWN]) {
         let mut left: Vec<&Checked> = valid
             .iter()

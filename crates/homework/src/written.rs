@@ -1,0 +1,84 @@
+//! The tasks of *Write Raft*. Their codes contain what the student has written. Only a browser has a sandbox to run that in,
+//! so this crate hands out the texts, and takes the results.
+
+use lessons::Lesson;
+
+use crate::caught::{packed_answer, text_in};
+use crate::digest::short_hash;
+use crate::{Checked, Code, Number, Problem, Task};
+
+/// Stands before the task, where other codes have a lesson.
+const WRITE: &str = "write-";
+
+impl Code {
+    /// The code for a task, such as `3` or `all`, with the student's JavaScript.
+    #[must_use]
+    pub fn of_written(task: &str, number: &Number, text: &str) -> Code {
+        Code {
+            lesson: format!("{WRITE}{task}"),
+            number: number.clone(),
+            digest: short_hash(text),
+            answers: vec![Some(packed_answer(text))],
+            actions: Vec::new(),
+        }
+    }
+
+    /// The task and the text, if this is such a code.
+    #[must_use]
+    pub fn written(&self) -> Option<(&str, String)> {
+        Some((self.task()?, text_in(self).ok()?))
+    }
+
+    pub(crate) fn task(&self) -> Option<&str> {
+        self.lesson.strip_prefix(WRITE)
+    }
+}
+
+/// What a code says once its text was run.
+pub(crate) fn judged(text: String, passes: bool) -> Result<Checked, Problem> {
+    let (lesson, task) = (&Lesson::OWN, Some(Task::Solved));
+    let solved =
+        Checked { lesson, text, replies: Vec::new(), is_solved: true, caught: None, task, is_finished: true };
+    if passes { Ok(solved) } else { Err(Problem::Fails) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Class, check, codes_in};
+
+    const TEXT: &str = "  return log[prevLogIndex]?.term === prevLogTerm; // é";
+
+    fn code(number: &str, text: &str) -> Code {
+        Code::of_written("7", &Number::read(number).unwrap(), text)
+    }
+
+    #[test]
+    fn a_code_contains_the_text_even_in_capitals_and_is_never_run_here() {
+        let pasted = code("4711", TEXT).to_string().to_uppercase();
+        let [Ok(read)] = &codes_in(&pasted)[..] else { panic!("{pasted}") };
+        assert_eq!(read.written(), Some(("7", TEXT.to_owned())));
+        assert_eq!(check(read).unwrap_err(), Problem::NotRun);
+        assert_eq!(check(&Code { digest: 0, ..read.clone() }).unwrap_err(), Problem::Forged);
+    }
+
+    #[test]
+    fn a_code_never_changes() {
+        // Students have such codes.
+        assert_eq!(
+            code("4711", "return true;").to_string(),
+            "raft1.write-7.4711.7c75e0de.z102m03k03l03i10if10g4103q01r.2581d6a5"
+        );
+    }
+
+    #[test]
+    fn a_class_gets_its_points_from_the_results_of_the_sandbox() {
+        let table = format!("1,{}\n2,{}\n", code("1", TEXT), code("2", "return true"));
+        let mut class = Class::check(table.as_bytes());
+        assert_eq!(class.grades()[1], ["1", "0", "0", "write-7: not run"]);
+        assert_eq!(class.to_run().map(|(_, text)| text).collect::<Vec<_>>(), [TEXT, "return true"]);
+        class.take_results([true, false]);
+        assert_eq!(class.grades()[1..], [["1", "1", "1", ""], ["2", "0", "0", "write-7: invalid"]]);
+        assert_eq!(class.summary(), "2 codes, 1 valid");
+    }
+}
