@@ -36,6 +36,8 @@ pub enum SideEffect {
     DismissHelper,
     /// Replace the address in the address bar.
     PutAddress(String),
+    /// Let these statements happen to a learner's servers, now.
+    AskOfGuests(Vec<String>),
     /// Reply to the order with this number, with its results or an error.
     Answer(u64, Result<Vec<String>, String>),
 }

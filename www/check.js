@@ -33,7 +33,10 @@ async function check(table) {
     const [{ check_codes }, past] = await whole();
     // The browser shows the words above first.
     await new Promise((resolve) => setTimeout(resolve, 20));
-    const [summary, grades, results] = JSON.parse(check_codes(bytes, past + own));
+    const checked = (passes) => JSON.parse(check_codes(bytes, past + own, Uint8Array.from(passes)));
+    const first = checked([]);
+    const [summary, grades, results] = first[3].length ? checked(await run(first[3], table)) : first;
+    if (last !== table) return;
     by("summary").replaceChildren(...summary.split("\n").filter(Boolean).map(paragraph));
     show("points", grades);
     show("each", results);
@@ -45,6 +48,22 @@ async function check(table) {
     const isTheFile = typeof error === "string";
     refuse(isTheFile ? `Can't read ${file}: ${error}.` : `Can't check the codes: ${error.message}. Reload the page and try again.`);
   }
+}
+
+/** Whether the students' JavaScript passes its tasks. It runs in the sandbox of Write Raft. */
+async function run(written, table) {
+  const { NAMES, Sandbox, passes } = await import("./write/view.js");
+  const [sandbox, results] = [new Sandbox(document.body), []];
+  try {
+    for (const [task, text] of written) {
+      if (last !== table) break;
+      say(`Running the students' code: ${results.length + 1} of ${written.length} …`);
+      results.push(NAMES.includes(task) && (await passes(sandbox, task, text)));
+    }
+  } finally {
+    sandbox.remove();
+  }
+  return results;
 }
 
 /** A line of the summary. Its indentation shows what it is about. */

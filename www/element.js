@@ -36,7 +36,7 @@ const TEXT = ':scope > script[type="text/raft"]';
 /** The settings that are also properties; `lang` exists on every element. A test compares them with the program. */
 const SETTINGS = [
   "seed", "servers", "speed", "load", "paused", "scenario", "for", "answers", "autoplay", "present", "panels", "controls", "theme", "start",
-  "pin", "link",
+  "pin", "link", "write",
 ];
 
 /**
@@ -84,6 +84,8 @@ function elementClass(program, createWorker, sheet, panels) {
     #stopWatching = null;
     #stopTranslating = null;
     #stopFollowing = null;
+    /** Write Raft, if that is what the element shows: see write/view.js. */
+    #writing = null;
     /** The session and the settings when the element was removed from the page. */
     #left = null;
     /** The session before the visitor's latest action, and the settings: after a panic, the program can't be asked. */
@@ -107,6 +109,7 @@ function elementClass(program, createWorker, sheet, panels) {
 
     /** The state as an object; null until the program has loaded. */
     get state() {
+      if (this.#writing) return this.#writing.servers.state;
       const json = this.#isReady && this.#playground.state();
       return json ? JSON.parse(json) : null;
     }
@@ -280,7 +283,7 @@ function elementClass(program, createWorker, sheet, panels) {
           type === "attributes" && target === this && this.getAttribute(name) !== oldValue &&
           !(name === "theme" && THEMES.includes(this.theme));
         const changed = changes.filter(isChanged).map(({ attributeName }) => attributeName);
-        if (!changed.every((name) => ADAPTABLE.includes(name)) || this.#readText() !== this.#text) return void this.#start();
+        if (!changed.every((name) => !this.#writing && ADAPTABLE.includes(name)) || this.#readText() !== this.#text) return void this.#start();
         this.#wear();
         if (changed.length > 0) this.#adapt(changed, settings);
       });
@@ -311,7 +314,8 @@ function elementClass(program, createWorker, sheet, panels) {
     /** `open` opens what was there before, or what a link leads to. */
     #start(seed, open) {
       this.#stop();
-      const coming = this.#begin(seed, open);
+      const task = new URLSearchParams(this.#query(["write"])).get("write");
+      const coming = task === null ? this.#begin(seed, open) : this.#beginWriting(task);
       this.#coming = coming;
       // Callers get the error from the promise. Without a caller, it is shown on the page.
       coming.catch(() => {});
@@ -363,6 +367,42 @@ function elementClass(program, createWorker, sheet, panels) {
       this.#tell("ready", { version: VERSION });
       for (const news of untold) this.#tell(...news);
       return this.#playground;
+    }
+
+    /** Shows Write Raft, which has another element for the learner's servers. Methods are about those. */
+    async #beginWriting(asked) {
+      const run = ++this.#run;
+      this.#showBefore(loading("Write Raft"));
+      const place = element("div", { className: "mount", dir: "ltr" });
+      try {
+        const view = await import("./write/view.js");
+        const styles = await Promise.all([this.#style ?? sheet(), view.sheet(), parsed()]);
+        if (run !== this.#run) return this.#instead();
+        this.#root.adoptedStyleSheets = [baseSheet(), ...styles.slice(0, 2)];
+        this.#show(place);
+        this.#wear();
+        this.#text = this.#readText();
+        this.#observe(SETTINGS);
+        const settings = new URLSearchParams(this.#query(SETTINGS));
+        const writing = await view.mount(place, {
+          asked,
+          ownsAddress: this.#ownsAddress,
+          student: settings.get("for"),
+          theme: place.dataset.theme,
+          page: this.#page,
+          tag: this.localName,
+          programOf: (servers) => servers.#wake(),
+          codeFor: async (...what) => (await this.#load()).written_code(...what),
+          tell: (type, detail) => run === this.#run && this.#tell(type, detail),
+        });
+        if (run !== this.#run) return writing.stop(), this.#instead();
+        this.#writing = writing;
+      } catch (error) {
+        if (run === this.#run) this.#fail(error);
+        throw error;
+      }
+      this.#tell("ready", { version: VERSION });
+      return this.#writing?.servers.#wake();
     }
 
     /** Only the start page has views to go back to. */
@@ -476,9 +516,10 @@ function elementClass(program, createWorker, sheet, panels) {
       this.#stopTranslating?.();
       this.#stopFollowing?.();
       this.#held?.forget();
+      this.#writing?.stop();
       clearTimeout(this.#printing);
       this.#observer?.disconnect();
-      this.#stopWaiting = this.#stopWatching = this.#stopTranslating = this.#stopFollowing = this.#observer = this.#held = null;
+      this.#stopWaiting = this.#stopWatching = this.#stopTranslating = this.#stopFollowing = this.#observer = this.#held = this.#writing = null;
       if (!dead) this.#playground?.destroy();
       this.#playground = null;
       this.#isReady = false;
@@ -508,6 +549,7 @@ function elementClass(program, createWorker, sheet, panels) {
     #wear() {
       const place = this.#root.querySelector(".mount");
       if (place) place.dataset.theme = new URLSearchParams(this.#query(["theme"])).get("theme") ?? "auto";
+      if (place) this.#writing?.servers.setAttribute("theme", place.dataset.theme);
     }
 
     /** Everything that decides what is shown. */

@@ -13,7 +13,7 @@
 import { forOthers } from "./element.js";
 
 const VERSION = 1;
-const EVENTS = ["ready", "change", "leader", "commit", "goal", "violation", "line", "answer", "complete", "next", "error"];
+const EVENTS = ["ready", "change", "leader", "commit", "goal", "violation", "line", "answer", "complete", "result", "next", "error"];
 /** The methods, with the number of their arguments. */
 const VERBS = {
   hello: 0, play: 0, pause: 0, step: 0, seek: 1, run: 1, open: 1, holds: 1, value: 1, state: 0, link: 0,

@@ -6,6 +6,8 @@ import { loadWhole } from "./files.js";
 const LOCKED = "-play-lesson -show-library -free-play -copy-code";
 /** Marks the compressed text of an own scenario in a link. No name of a lesson begins with it. */
 const OWN = "~";
+/** Marks a task of Write Raft, as in its code. */
+const WRITE = "write-";
 /** What the setting `for` takes. */
 const TAKES = "A number has letters from A to Z, digits and - . _ @, but no spaces";
 const isNumber = (text) => /^[\w.@-]+$/.test(text);
@@ -41,7 +43,8 @@ async function unpacked(text) {
 /** A playground with a student's variant of a lesson, or of the text of an own scenario. */
 function playgroundFor(number, { name, text }, answers) {
   const playground = document.createElement("raft-playground");
-  for (const [setting, value] of Object.entries({ scenario: name, for: number, answers, controls: LOCKED })) {
+  const task = name?.startsWith(WRITE) ? { write: name.slice(WRITE.length) } : { scenario: name, answers, controls: LOCKED };
+  for (const [setting, value] of Object.entries({ ...task, for: number })) {
     if (value) playground.setAttribute(setting, value);
   }
   if (text) playground.append(made("script", { type: "text/raft" }, text));
@@ -65,8 +68,8 @@ async function choose() {
   show("choose");
   // Only for lecturers: students would lose their link.
   by("home").href = "./";
-  const { lessons, review } = await loadWhole();
-  const all = lessons();
+  const [{ lessons, review }, { NAMES, taskOf }] = await Promise.all([loadWhole(), import("./write/view.js")]);
+  const all = [...lessons(), ...NAMES.flatMap((name) => ["Write Raft", WRITE + name, taskOf(name).title])];
   for (let at = 0; at < all.length; at += 3) {
     const [topic, name, title] = all.slice(at, at + 3);
     let group = by("lessons").lastElementChild;
@@ -128,7 +131,7 @@ function told({ file, text, mistakes, doubts }) {
 
 /** Presents one lesson after another. The address has the number of the lesson, and the playground keeps the moment. */
 async function present(settings) {
-  const lessons = settings.getAll("do");
+  const lessons = settings.getAll("do").filter((lesson) => !lesson.startsWith(WRITE));
   const playground = document.createElement("raft-playground");
   for (const [name, value] of Object.entries({ address: "", page: "./", present: "", controls: "-play-lesson" })) playground.setAttribute(name, value);
   const open = async (number) => {
@@ -301,7 +304,10 @@ async function handInEarly(homework) {
   const next = homework.lessons[codes.length];
   if (!next) return work(homework);
   const [{ unfinished_code }, { name, text }] = await Promise.all([loadWhole(), unpack(next)]);
-  by("code").value = [...codes, unfinished_code(name ?? text, homework.number, answers)].join("+");
+  // An exercise that isn't solved has nothing to hand in.
+  const begun = name?.startsWith(WRITE) ? [] : [unfinished_code(name ?? text, homework.number, answers)];
+  if (codes.length + begun.length === 0) return refuse("state", "There is nothing to hand in yet: solve this exercise first.");
+  by("code").value = [...codes, ...begun].join("+");
   show("done");
   by("code").focus();
 }

@@ -81,6 +81,8 @@ export interface RaftPlaygroundSettings {
   for: string | null;
   /** The student's first answers before an interruption, from an `answer` event. */
   answers: string | null;
+  /** Shows Write Raft instead of a playground: the number of an exercise, `all`, or nothing for the next one. */
+  write: string | null;
   /** The starting moment. */
   start: RaftPlaygroundMoment | (string & {}) | null;
   /** A fingerprint of the starting moment, from the Share dialog. */
@@ -113,7 +115,7 @@ export interface RaftPlaygroundSettings {
 export type RaftPlaygroundAttributes = {
   [Name in keyof RaftPlaygroundSettings]?:
     | RaftPlaygroundSettings[Name]
-    | (Name extends "seed" | "servers" | "speed" | "load" ? number : never)
+    | (Name extends "seed" | "servers" | "speed" | "load" | "write" ? number : never)
     | (Name extends "autoplay" | "paused" | "present" ? boolean : never);
 } & { link?: string | null; page?: string | null };
 
@@ -155,6 +157,8 @@ export interface RaftPlaygroundEventMap {
   answer: CustomEvent<{ answers: string }>;
   /** A lesson is over that was opened with `for`. `right` counts the first answers that were right. */
   complete: CustomEvent<{ code: string; right: number; questions: number; task: string | null }>;
+  /** The learner's code was run, with `write`. `result` is `passed`, `wrong`, `error` or `stopped`. */
+  result: CustomEvent<{ exercise: string; result: string; message: string; code: string }>;
   /** A presenter goes on after the last step of a lesson. */
   next: CustomEvent<{ scenario: string | null }>;
   /** Something failed. */

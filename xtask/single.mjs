@@ -14,6 +14,7 @@ import * as wasm from "./wasm.mjs";
 const ENTRY = "raft-playground.js";
 const PROGRAM = "playground.js";
 const WASM = "playground_bg.wasm";
+const WRITE = "write/view.js";
 const OUT = "raft-playground.html";
 
 const [folder] = process.argv.slice(2);
@@ -54,7 +55,8 @@ function single() {
 /** Nothing but what stands in the page, by its digest; it may ask for nothing. */
 function policy(page) {
   // What is not drawn, or not run, needs no leave.
-  const bare = page.replace(/<template\b[^]*?<\/template>/g, "");
+  // The frame of the sandbox inherits this policy.
+  const bare = page.replace(/<template\b[^]*?<\/template>/g, "") + text("write/frame.html");
   const digests = (pattern) =>
     [...bare.matchAll(pattern)].map(([, content]) => `'sha256-${createHash("sha256").update(content).digest("base64")}'`);
   return [
@@ -62,6 +64,7 @@ function policy(page) {
     `script-src ${digests(/<script(?: type="module")?>([^]*?)<\/script>/g).join(" ")} 'wasm-unsafe-eval'`,
     `style-src ${digests(/<style>([^]*?)<\/style>/g).join(" ")}`,
     "connect-src data:",
+    "worker-src blob:",
     "img-src data: blob:",
     "base-uri 'none'",
     "form-action 'none'",
@@ -85,7 +88,7 @@ function put(page, what, by) {
 /** One script of all modules that the entry needs: each is a function that answers what it exports. */
 function bundle() {
   // Where the files are, another module says here.
-  const source = (name) => (name === "files.js" ? inside() : text(name));
+  const source = (name) => (name === "files.js" ? inside() : name === WRITE ? withItsFiles(text(name)) : text(name));
   const names = [...allNeeded(ENTRY, source), PROGRAM];
   const all = names.map((name) => `${JSON.stringify(name)}() {\n${asFunction(name, source(name))}\n}`);
   return `
@@ -100,6 +103,14 @@ function need(name) {
 }
 need(${JSON.stringify(ENTRY)});
 `;
+}
+
+/** Write Raft, with the content of each file instead of its address. */
+function withItsFiles(source) {
+  return source.replace(/new URL\("\.\/([^"]+)", import\.meta\.url\)/g, (_, name) => {
+    const bytes = file(`write/${name}`);
+    return `"data:application/gzip;base64,${gzipSync(bytes, { level: 9 }).toString("base64")}"`;
+  });
 }
 
 /** What stands in for files.js. */

@@ -38,7 +38,7 @@ function row(name, ...cells) {
   console.log(name.padEnd(36) + cells.map((cell) => text(cell).padStart(12)).join(""));
 }
 
-const shipped = filesBelow(directory)
+const measured = filesBelow(directory)
   // The package for npm holds the same once more.
   .filter((path) => !relative(directory, path).startsWith("npm/"))
   .filter((path) => /\.(wasm|m?js)$|^index\.html$|\bpanels\.css$/.test(relative(directory, path)))
@@ -46,12 +46,14 @@ const shipped = filesBelow(directory)
   .filter((path) => !/^(frame|host|prose)\.js$/.test(relative(directory, path)))
   .map(measure)
   .sort((a, b) => b.brotli - a.brotli);
+// Only Write Raft loads these.
+const [shipped, writing] = [false, true].map((isOfIt) => measured.filter(({ name }) => /^write[\\/]/.test(name) === isOfIt));
 if (!shipped.some((file) => file.name.endsWith(".wasm"))) {
   console.error(`${directory} has no .wasm file: run cargo xtask dist first.`);
   process.exit(1);
 }
 
-const sum = (key) => shipped.reduce((total, file) => total + file[key], 0);
+const sum = (key, files = shipped) => files.reduce((total, file) => total + file[key], 0);
 const sizes = Object.fromEntries([...shipped, { name: "together", brotli: sum("brotli") }].map(({ name, brotli }) => [name, brotli]));
 const before = existsSync(last) ? JSON.parse(readFileSync(last, "utf8")) : sizes;
 writeFileSync(last, JSON.stringify(sizes));
@@ -60,3 +62,4 @@ const change = (name) => (sizes[name] - (before[name] ?? 0)).toLocaleString("en"
 row("bytes", "raw", "gzip", "brotli", "change");
 for (const file of shipped) row(file.name, file.raw, file.gzip, file.brotli, change(file.name));
 row("together", sum("raw"), sum("gzip"), sum("brotli"), change("together"));
+row("and for Write Raft", ...["raw", "gzip", "brotli"].map((key) => sum(key, writing)));

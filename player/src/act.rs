@@ -84,6 +84,10 @@ impl Player {
 
     /// Carries out several actions that are undone together. Stops before the first one that is rejected.
     pub fn act_all(&mut self, actions: impl IntoIterator<Item = sim::Action>) -> Result<(), sim::Refused> {
+        if self.has_guests() {
+            self.ask_of_guests(actions);
+            return Ok(());
+        }
         self.stop();
         let (here, before) = (self.here(), self.world().clone());
         let result = actions.into_iter().try_for_each(|action| self.act_unseen(action));

@@ -28,6 +28,8 @@ pub enum Cue {
     Concluded(StatementResult),
     /// The order with this number has ended, with its results or an error.
     Answered(u64, Result<Vec<String>, String>),
+    /// The visitor wants these statements to happen to a learner's servers; see [`Player::show_guests`](crate::Player::show_guests).
+    AskedOfGuests(Vec<String>),
     /// The visitor has finished a lesson.
     Learned,
 }

@@ -71,6 +71,8 @@ events! {
     Complete = "complete",
         "a lesson is over, if the setting `for` is used; `right` counts first answers, and a `task` is `solved` or `shown`",
         "code: string, right: number, questions: number, task: string | null";
+    Result = "result", "the learner's code was run, if the setting `write` is used; `result` is `passed`, `wrong`, `error` or `stopped`",
+        "exercise: string, result: string, message: string, code: string";
     Next = "next", "a presenter goes on after the last step of a lesson; see `present`",
         "scenario: string | null";
     Error = "error", "something fails, such as a setting, a statement or a file",

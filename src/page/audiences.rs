@@ -15,11 +15,13 @@ enum Reach {
     Does(Command),
     /// To another page of the same site.
     Opens(&'static str),
+    /// To *Write Raft*.
+    Writes,
     /// To a command for a terminal.
     Types(&'static str),
 }
 
-use Reach::{Does, Opens, Types};
+use Reach::{Does, Opens, Types, Writes};
 
 /// `docs/teaching.md` has the minutes for each part.
 const LECTURE: &str = "homework.html#present=1&do=basics-1-crash&do=basics-2-majority&do=election-first&do=election-one-vote\
@@ -48,6 +50,7 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<Offering>);
                     Types("raft-lab try --help")),
             ]),
             ("Test yourself", vec![
+                ("Write Raft", "Write Figure 2 here, beside your own five servers, and see their first wrong decision at once.", Writes),
                 ("Catch the bug", "Write a test that correct Raft passes, and a broken one fails.", Does(scenarios::Command::Show(ScenarioTab::Catch).into())),
                 ("What goes wrong", "Lessons that each break one rule. Start by making two leaders in one term.", lesson("bug-your-turn")),
                 ("Watch Figure 2", "Each rule of the paper lights up when a server follows it.", panel(Tab::FigureTwo)),
@@ -73,6 +76,7 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<Offering>);
                 ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", Does(look::Command::Show(Scene::Lessons).into())),
             ]),
             ("In a course", vec![
+                ("Write Raft", "Twelve exercises in the page, with nothing to install. You can set them as homework.", Writes),
                 ("Set homework", "Choose lessons and get one link. Each student gets a variant of their own, and needs no account.", Opens("homework.html")),
                 ("Check homework", "Paste the students' codes, and download their points.", Opens("check.html")),
                 ("A course page on elections", "Text with playgrounds in it, to link to or to copy.", Opens("course/elections.html")),
@@ -111,6 +115,7 @@ fn entry((name, about, route): Offering, address: &str, on: &Callback<Command>) 
             Some(html! { <p>{ "This needs the playground on a web server." }</p> }),
         ),
         Opens(page) => (html! { <a href={format!("{folder}{page}")}>{ name }</a> }, None),
+        Writes => (html! { <a href={format!("{address}?write")}>{ name }</a> }, None),
         Types(command) => (html! { <b>{ name }</b> }, Some(html! { <code>{ command }</code> })),
     };
     html! { <li>{ name }<p>{ about }</p>{ more }</li> }

@@ -24,7 +24,7 @@ pub(crate) fn caption(hall: &Hall, on: &Callback<Command>) -> Html {
             // For beginners, the events have too many technical words.
             if hall.is_plain() {
                 { simple::spoken(hall) }
-            } else {
+            } else if !hall.has_guests() {
                 { spoken(hall) }
             }
         </div>
@@ -61,6 +61,11 @@ fn number(number: u64) -> String {
 /// The latest event. If the list of events has it already, how things stand instead.
 fn latest(hall: &Hall) -> Html {
     let (headline, detail) = match hall.headline() {
+        // The reason stands beside the learner's code.
+        _ if hall.has_guests() => match hall.mistaken_guest() {
+            Some((server, mistake)) => (scenario::narrate_mistake(server, mistake).headline, String::new()),
+            None => (standing(&hall.run).0, String::new()),
+        },
         Some(_) if hall.screen.lists_events(hall) => standing(&hall.run),
         Some(sentence) => (sentence.headline.clone(), sentence.detail.clone()),
         None => beginning(hall.world().hosts().len()),

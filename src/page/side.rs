@@ -26,7 +26,7 @@ pub(super) fn side(hall: &Hall, slow: &Drawings, beside: Html, on: &Callback<Com
     let all: Vec<Tab> =
         others.chain([Tab::Logs]).filter(|tab| hall.offer(open(*tab)) != Offer::Absent).collect();
 
-    if all.is_empty() || hall.is_large() && !hall.has_entry() {
+    if all.is_empty() || hall.is_large() && !hall.has_entry() && !hall.has_guests() {
         return Html::default();
     }
     // With few tools there are only the logs.

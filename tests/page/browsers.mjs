@@ -5,8 +5,10 @@
 // The main tests run in Chromium. These check that a visitor's first steps work in other browsers, too. The script
 // prints a summary, and exits with 1 if a test failed.
 import assert from "node:assert/strict";
+import { EXERCISES } from "../../www/write/exercises.js";
 import { serveDist } from "./serve.mjs";
 import { BROWSERS, open } from "./webdriver.mjs";
+import { RAFT } from "./writing.mjs";
 
 // ── Queries that run in the page ──
 
@@ -45,7 +47,31 @@ async function scrubToTheMiddle(browser) {
   await browser.drag(at(0.95), at(0.8), at(0.6), at(0.4));
 }
 
+/** Waits until Write Raft shows these words below the code. */
+const resultHas = (browser, words) =>
+  browser.until((words) => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".result")?.textContent.includes(words), words);
+
 const JOURNEYS = {
+  async "a learner's code runs in the sandbox, without an origin and without a network"(browser, site) {
+    await browser.goTo(`${site.url}?write=11`);
+    await resultHas(browser, "which Raft forbids");
+    await browser.until(find, ".servers.there");
+    const type = (code) => browser.run((value) => {
+      Object.assign(document.querySelector("raft-playground").shadowRoot.querySelector("textarea"), { value }).dispatchEvent(new Event("input"));
+    }, code);
+    const line = RAFT.split("\n").findIndex((line) => line.startsWith("function isUpToDate(")) + 2;
+    for (const [code, words] of [
+      ["return 1 +* 2;", `Line ${line}: `],
+      ["\nreturn lastterm;", `Line ${line + 1}: `],
+      [`try { importScripts("${site.url}parts.js"); } catch ({ name }) { throw new Error(origin + " " + name); }`, "null NetworkError"],
+      ["while (true) {}", "never comes to its end"],
+      [EXERCISES[10].solution, "followed Raft"],
+    ]) {
+      await type(code);
+      await resultHas(browser, words);
+    }
+  },
+
   async "a new visitor crashes a server, and answers a lesson's question"(browser, site) {
     await browser.goTo(site.url);
     await browser.until(state);

@@ -61,14 +61,15 @@ const drop = (page, text) =>
 const styled = (page) =>
   look(page, (root) => root.querySelectorAll("[style]").length);
 
-test("the policy allows only one inline script, no style attribute, no evaluation and no other server", () => {
+test("the policy allows only its own two inline scripts, no style attribute, no evaluation and no other server", () => {
   const directives = Object.fromEntries(POLICY.split(";").map((one) => one.trim().split(/ (.*)/s).slice(0, 2)));
   assert.equal(directives["default-src"], "'none'");
-  const digest = (file) => {
-    const text = readFileSync(fileURLToPath(new URL(`../../www/${file}`, import.meta.url)), "utf8");
+  const digest = (file, part = /[^]*/) => {
+    const [text] = readFileSync(fileURLToPath(new URL(`../../www/${file}`, import.meta.url)), "utf8").match(part);
     return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
   };
-  assert.equal(directives["script-src"], `'self' ${digest("poster.js")} 'wasm-unsafe-eval'`, "index.html has the current hash");
+  const sandbox = digest("write/frame.html", /(?<=<script>)[^]*(?=<\/script>)/);
+  assert.equal(directives["script-src"], `'self' ${digest("poster.js")} ${sandbox} 'wasm-unsafe-eval'`, "index.html has the current hash");
   assert.equal(directives["style-src"], `'self' ${digest("page.css")}`, "index.html has the current hash");
   const allowed = new Set(Object.values(directives).flatMap((sources) => sources.split(" ")));
   const others = [...allowed].filter((source) => !source.startsWith("'sha256-"));

@@ -11,7 +11,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { launchServer } from "./serve.mjs";
 
 /** These take longest, so they start first, and no processor is idle at the end. Each runs alone. */
-const LONG = ["layout", "axe", "course", "share", "recipes", "phone", "walk", "npm"];
+const LONG = ["write", "write_exercises", "layout", "axe", "course", "share", "recipes", "phone", "walk", "npm"];
 const FILES_TOGETHER = 6;
 /** Far longer than any files take, even on a busy machine: one that waits in vain must not stop the others. */
 const LONGEST_MS = 900_000;

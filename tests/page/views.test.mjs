@@ -18,7 +18,7 @@ test("each audience has a page, whose entries lead to lessons, panels and other 
   ]) {
     await page.getByText(link, { exact: true }).press("Enter");
     // A screen reader reads the headline.
-    await shows(page, (root) => root.activeElement?.matches(".audience"));
+await shows(page, (root) => root.activeElement?.matches(".audience"));
     assert.deepEqual(await axeFindings(page), []);
     await page.getByText(entry, { exact: true }).press("Enter");
     if (link === "I teach") await page.waitForURL(/homework/);

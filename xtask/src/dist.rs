@@ -102,6 +102,7 @@ fn build_for(tools: &mut Toolbox, url: Option<&str>) -> Result<()> {
         run::pass_through(tools.command("node").args(["xtask/address.mjs", FOLDER, url]))?;
     }
     run::pass_through(tools.command("node").args(["xtask/minify.mjs", FOLDER, "css"]))?;
+    run::pass_through(tools.command("node").args(["xtask/write.mjs", FOLDER]))?;
     // The single file has the whole program.
     run::pass_through(tools.command("node").args(["xtask/single.mjs", FOLDER]))?;
     run::pass_through(tools.command("node").args(["xtask/bundle.mjs", FOLDER]))?;

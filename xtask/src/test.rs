@@ -49,7 +49,7 @@ pub const PARTS: [TestPart; 11] = [
     },
     TestPart { name: "browser", about: "tests in a browser (wasm-pack)", usual: 40, run: browser },
     TestPart { name: "phone", about: "the page starts soon on a slow phone", usual: 50, run: phone },
-    TestPart { name: "page", about: "tests of the built page (Playwright)", usual: 330, run: page },
+    TestPart { name: "page", about: "tests of the built page (Playwright)", usual: 780, run: page },
 ];
 
 /// The checks to run before a commit. `PARTS` cover all of them.

@@ -183,7 +183,7 @@ impl Replaying {
 }
 
 /// A run of this file at its beginning.
-fn replay(file: &str, run: &Recorded) -> Experiment {
+pub(super) fn replay(file: &str, run: &Recorded) -> Experiment {
     let scenario = Scenario { title: Text::new(file), setup: replayed(run), lines: Vec::new() };
     Experiment::new(scenario).expect("the reader checks the number of servers")
 }
@@ -226,7 +226,7 @@ pub fn broken_guarantee(run: &Experiment) -> Option<(Property, Moment)> {
 
 /// Where a log goes wrong: at its first wrong decision, or where a guarantee breaks although no decision is known to be
 /// wrong.
-fn goes_wrong(run: &Experiment) -> Option<Moment> {
+pub(super) fn goes_wrong(run: &Experiment) -> Option<Moment> {
     let decided = mistakes(run).next().map(|wrong| wrong.moment);
     decided.or_else(|| broken_guarantee(run).map(|(_, moment)| moment))
 }

@@ -152,7 +152,7 @@ impl Player {
 
     /// Whether the cluster and the logs have the room of all other panels.
     pub fn is_large(&self) -> bool {
-        self.scene != Scene::Full || self.presents
+        self.scene != Scene::Full || self.presents || self.has_guests()
     }
 
     /// Whether any server has an entry.

@@ -42,12 +42,15 @@ pub(crate) fn library(room: &Room<State>, on: &Callback<Command>) -> Html {
 }
 
 /// What else there is for those who know Raft.
-fn also(on: &Callback<Command>) -> Html {
+fn also(address: &str, on: &Callback<Command>) -> Html {
     html! {
         <div class="also">
             <p>{ "Do you know Raft already?" }</p>
             { worded(scenarios::Command::Show(scenarios::ScenarioTab::Catch), "Catch the bug", on) }
             { worded(share::Command::PickFile, "Open your own log", on) }
+            if !address.is_empty() {
+                <a href={format!("{address}?write")}>{ "Write Raft" }</a>
+            }
         </div>
     }
 }
@@ -120,7 +123,7 @@ fn topic(group: &[&'static Lesson], room: &Room<State>, on: &Callback<Command>) 
                 }
             </ul>
             if room.own.search.is_empty() && group.iter().any(|lesson| lesson.is_basic()) {
-                { also(on) }
+                { also(&room.screen.address, on) }
             }
         </section>
     }

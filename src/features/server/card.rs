@@ -1,9 +1,10 @@
 //! The card of a server: its state, its timers, and the actions on it.
 
+use player::Commits;
 use player::servers::is_cut_off;
 use raft::{Candidate, DiskWrite, Entries, Leader, LogIndex, Role, Snapshot, Timer};
-use sim::ClockRate;
-use sim::ServerAction::{self, Crash, FillDisk, FreeDisk, Pause, Restart, Resume, TimeOut};
+use sim::ServerAction::{Crash, FillDisk, FreeDisk, Pause, Restart, Resume, TimeOut};
+use sim::{ClockRate, ServerAction};
 use web_sys::Element;
 
 use super::command::DEEDS;
@@ -29,6 +30,15 @@ pub(crate) fn server_card(room: &Room<State>, host: &Host, on: &Callback<Command
         section(title, &now)
     };
     let details = match host.server() {
+        // The log of a learner's server has nothing else.
+        Some(server) if room.has_guests() => section(
+            "memory",
+            &[
+                CardFact::new("votedFor", text::server(host.vote())),
+                CardFact::new("commitIndex", Commits::of(&room.run).known_to(server).to_string()),
+            ],
+        ),
+        None if room.has_guests() => marked("memory", memory),
         Some(server) => html! {
             <>
                 if let Role::Leader(leader) = server.role() {

@@ -123,7 +123,7 @@ impl Attribute {
 type Complaint = Option<String>;
 
 /// All settings, in the order of the reference.
-pub const ATTRIBUTES: [Attribute; 17] = [
+pub const ATTRIBUTES: [Attribute; 18] = [
     attribute("scenario", "name", "free play")
         .allowed("the name of a lesson")
         .help("The lesson to open. A lesson for beginners shows only the cluster and its text, unless you name panels. \
@@ -138,6 +138,11 @@ pub const ATTRIBUTES: [Attribute; 17] = [
         .allowed("the answers from an `answer` event")
         .help("With `for`: the student's first answers before the lesson was interrupted. They can't be changed any more.")
         .read(|options, value| set(&mut options.answers, Ok(Some(value.to_owned())))),
+    attribute("write", "text", "none")
+        .allowed("the number of an exercise, all, or nothing for the next one")
+        .help("Shows Write Raft instead of a playground. Only `for` and `theme` apply to it.")
+        // www/element.js reads it before it mounts a playground.
+        .read(|_, _| Ok(())),
     attribute("link", "text", "none")
         .allowed("a link from the Share dialog, or the part after its #")
         .help("The shared moment to open, instead of a lesson.")
@@ -450,7 +455,7 @@ mod tests {
         check(
             "utm_source=x",
             &[
-                "“utm_source” is not a setting. Use one of scenario, for, answers, link, start, pin, autoplay, \
+                "“utm_source” is not a setting. Use one of scenario, for, answers, write, link, start, pin, autoplay, \
                 paused, present, speed, seed, servers, load, panels, controls, theme, lang",
             ],
         );

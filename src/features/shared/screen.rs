@@ -81,6 +81,7 @@ impl Screen {
             Cue::Chose if self.tab == Tab::Scenario => self.tab = self.panels.first_tab(),
             Cue::Reopened(source, view) => self.view_as(view, source.is_again()),
             Cue::Answered(order, answer) => self.effects.push(SideEffect::Answer(*order, answer.clone())),
+            Cue::AskedOfGuests(statements) => self.effects.push(SideEffect::AskOfGuests(statements.clone())),
             Cue::Learned => self.remember_progress(player),
             _ => {}
         }

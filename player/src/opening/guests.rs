@@ -1,0 +1,87 @@
+//! The run of a learner's servers in *Write Raft*. They run in a sandbox, and the player only replays their log. So it doesn't
+//! carry out an action itself: it asks for it, and gets the log of a run with that action.
+
+use experiment::Destination;
+use raft::{ServerId, Time};
+use scenario::Instruction;
+use sim::Mistake;
+
+use super::log::{goes_wrong, mistakes, replay};
+use crate::Player;
+use crate::cue::Cue;
+
+impl Player {
+    /// Shows the run in this log at a time, or else at its first wrong decision.
+    ///
+    /// # Errors
+    ///
+    /// If the log can't be read. The learner's code may have tampered with it.
+    pub fn show_guests(&mut self, log: &str, at: Option<Time>, plays: bool) -> Result<(), String> {
+        let file = trace::read(log.as_bytes()).map_err(|problem| problem.to_string())?;
+        let mut run = replay("Your servers", &file.runs[0]);
+        while run.step() {}
+        let wrong = goes_wrong(&run).map(Destination::Moment);
+        self.reopen(run);
+        self.opening.follow(self.runs);
+        self.opening.has_guests = true;
+        self.go(at.map(Destination::Time).or(wrong).unwrap_or(Destination::End));
+        while self.is_under_way() {
+            self.frame(0, &mut |_| {});
+        }
+        self.set_playing(plays);
+        Ok(())
+    }
+
+    /// Whether the run is that of a learner's servers.
+    pub fn has_guests(&self) -> bool {
+        self.opening.has_guests
+    }
+
+    /// The learner's server that has just made a mistake, and the mistake.
+    pub fn mistaken_guest(&self) -> Option<(ServerId, Mistake)> {
+        let (world, here) = (self.has_guests().then(|| self.world())?, self.run.moment());
+        let harmless = || world.harmless_mistakes().iter().find(|made| made.at == here.at);
+        let wrong = mistakes(&self.run).find(|wrong| wrong.moment == here);
+        wrong
+            .map(|wrong| (wrong.server, wrong.mistake))
+            .or_else(|| harmless().map(|made| (made.server, made.mistake)))
+    }
+
+    /// Asks for a run in which these actions happen now.
+    pub(crate) fn ask_of_guests(&mut self, actions: impl IntoIterator<Item = sim::Action>) {
+        let statements = actions.into_iter().map(|action| Instruction::from(&action).to_string());
+        self.cues.push(Cue::AskedOfGuests(statements.collect()));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use raft::LogIndex;
+    use sim::{Action, ServerAction, Setup};
+
+    use super::*;
+    use crate::Commits;
+
+    /// S1 is alone, so our server in its place would commit the entry at once. Then it deletes the entry.
+    const LOG: &str = r#"{"run":"a","servers":1}
+        {"time":0,"server":1,"event":"start","state":"follower","currentTerm":0,"votedFor":null,"log":[],"commitIndex":0}
+        {"time":1,"server":1,"state":"leader","currentTerm":1,"votedFor":1,"log":[],"commitIndex":0}
+        {"time":2,"server":1,"state":"leader","currentTerm":1,"votedFor":1,"log":[1],"commitIndex":0}
+        {"time":9,"server":1,"state":"leader","currentTerm":1,"votedFor":1,"log":[],"commitIndex":0}"#;
+
+    #[test]
+    fn a_learners_run_opens_at_its_mistake_shows_what_they_committed_and_is_not_acted_on() {
+        let (mut player, server) = (Player::new(Setup::default()), ServerId::new(1));
+        player.show_guests(LOG, None, false).unwrap();
+        assert!(matches!(player.mistaken_guest(), Some((_, Mistake::RewroteOwnLog { .. }))));
+
+        player.show_guests(LOG, Some(Time::from_micros(5_000)), false).unwrap();
+        let leader = player.world().host(server).and_then(sim::Host::server).unwrap();
+        assert_eq!(Commits::of(&player.run).known_to(leader), LogIndex::ZERO);
+
+        player.act(Action::Server(server, ServerAction::Crash));
+        assert!(player.world().is_replaying());
+        assert!(matches!(player.cues.last(), Some(Cue::AskedOfGuests(asked)) if *asked == ["crash S1"]));
+        assert!(player.show_guests("<img>", None, false).is_err());
+    }
+}

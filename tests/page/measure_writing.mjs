@@ -1,0 +1,47 @@
+// Measures Write Raft for docs/write.md (after cargo xtask dist, on a quiet computer):
+//
+//     node tests/page/measure_writing.mjs
+import { EXERCISES } from "../../www/write/exercises.js";
+import { start } from "./visit.mjs";
+import { RAFT, learner, plain, result, write } from "./writing.mjs";
+
+/** In the page: when the next Ctrl+Enter is pressed, when the words follow, and when the picture does. */
+function takeTimes() {
+  const root = document.querySelector("raft-playground").shadowRoot;
+  const [words, picture] = [".result", ".servers"].map((selector) => root.querySelector(selector));
+  const next = (listen) => new Promise((resolve) => listen(() => requestAnimationFrame(() => resolve(performance.now()))));
+  window.times = Promise.all([
+    new Promise((resolve) => root.addEventListener("keydown", ({ key, timeStamp }) => key === "Enter" && resolve(timeStamp), true)),
+    next((done) => new MutationObserver(done).observe(words, { childList: true })),
+    next((done) => addEventListener("result", () => picture.addEventListener("change", done))),
+  ]).then(([key, ...later]) => later.map((at) => Math.round(at - key)));
+}
+
+const { browser, site, stop } = await start();
+const [words, pictures, named] = [[], [], []];
+for (const [at, { solution, mistakes }] of EXERCISES.entries()) {
+  const { page, close } = await learner(browser, `${site.url}?write=${at + 1}`);
+  await result(page);
+  await page.locator(".servers.there").waitFor();
+  for (const { change, reply } of mistakes) {
+    await page.evaluate(takeTimes);
+    named.push((await write(page, solution.replace(...change))).words.includes(plain(reply)));
+    const times = await page.evaluate(() => window.times);
+    [words, pictures].forEach((all, at) => all.push(times[at]));
+  }
+  await close();
+}
+console.log(`${named.filter(Boolean).length} of ${named.length} mistakes get their reply`);
+for (const [name, times, goal] of [["words", words, 300], ["picture", pictures, 1_000]]) {
+  times.sort((one, other) => one - other);
+  console.log(`${name}: median ${times[times.length >> 1]} ms, most ${times.at(-1)} ms, ${times.filter((ms) => ms <= goal).length} within ${goal} ms`);
+}
+for (const [task, code, runs] of [["12", EXERCISES[11].solution, 60], ["all", RAFT, 1_000]]) {
+  const { page, close } = await learner(browser, `${site.url}?write=${task}`);
+  await result(page);
+  await page.locator("textarea").evaluate((area) => area.addEventListener("keydown", ({ timeStamp }) => (window.pressed = timeStamp)));
+  const seconds = ((await write(page, code)).at - (await page.evaluate(() => window.pressed))) / 1_000;
+  console.log(`write=${task}: ${runs} runs in ${seconds.toFixed(1)} s, ${Math.round(runs / seconds)} a second`);
+  await close();
+}
+await stop();

@@ -1,0 +1,183 @@
+// Write Raft, as a learner and a lecturer use it. write_exercises.test.mjs has the exercises, and write_sandbox.test.mjs the guards.
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { EXERCISES } from "../../www/write/exercises.js";
+import { DIST, serveDist } from "./serve.mjs";
+import { axeFindings, control, holds, saved, start, state } from "./visit.mjs";
+import { RAFT, learner, result, write } from "./writing.mjs";
+
+const { browser, site, stop } = await start();
+after(stop);
+
+const open = (path, options) => learner(browser, site.url + path, options);
+const solution = (number) => EXERCISES[number - 1].solution;
+
+test("it is two clicks from the start page, loads nothing before, and opens at what goes wrong", async () => {
+  const { page, context, errors, close } = await open("", { firstVisit: true });
+  const asked = [];
+  context.on("request", (request) => asked.push(request.url()));
+  await page.reload();
+  await holds(page, () => true);
+  await page.getByText("I've written Raft").click();
+  assert.deepEqual(asked.filter((address) => address.includes("/write/")), []);
+  await page.getByRole("link", { name: "Write Raft" }).click();
+  const { exercise, message } = await result(page);
+  assert.equal(exercise, "1");
+  await page.locator(".columns[data-wrong]").waitFor();
+  assert.equal(await page.locator(".headline").textContent(), message);
+  assert.deepEqual(await axeFindings(page), []);
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("by keyboard, a pause runs the code and Tab leaves it, and the code stays for the next exercise and the next day", async () => {
+  const { page, errors, close } = await open("?write=7");
+  await result(page);
+  const area = page.locator("textarea");
+  while (!(await area.evaluate((area) => area.matches(":focus")))) await page.keyboard.press("Tab");
+  await page.keyboard.press("Control+a");
+  const mine = "return prevLogIndex <= lastIndex() && log[prevLogIndex].term === prevLogTerm;";
+  await page.keyboard.type(mine);
+  await result(page, ({ result }) => result === "passed");
+  assert.match(await page.locator(".work > [role=status]").textContent(), /^Your servers followed Raft/);
+  for (const _ of ["Run", "Watch", "Start again", "the result", "Next"]) await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  await page.waitForURL(/write=8/);
+  assert.equal(await page.locator(".own").textContent(), mine);
+  await page.goto(`${site.url}?write=7`);
+  assert.equal(await area.inputValue(), mine);
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("an error in JavaScript names the learner's line, and so does an endless loop", async () => {
+  const { page, close } = await open("?write=1");
+  const first = RAFT.split("\n").findIndex((line) => line.startsWith("function vote(")) + 2;
+  assert.match((await write(page, "\nreturn votedfor;")).message, new RegExp(`^Line ${first + 1}: .*votedfor`));
+  assert.match((await write(page, "return 1 +* 2;")).message, new RegExp(`^Line ${first}: SyntaxError`));
+  assert.match((await write(page, "if (term) {\nreturn true;")).words, /more \{ than \}/);
+  assert.match((await write(page, "while (true) {}")).words, new RegExp(`never comes to its end[^]*loop in line ${first}`));
+  await page.locator("textarea").press("Control+Enter");
+  await page.getByRole("button", { name: "Stop" }).click();
+  assert.equal((await result(page)).result, "stopped");
+  assert.equal((await write(page, "return false;")).result, "wrong", "it still works");
+  await close();
+});
+
+test("a click acts on the learner's servers, also in the past", async () => {
+  const { page, errors, close } = await open("?write=3");
+  await write(page, solution(3));
+  const seek = async (moment, us) => {
+    await page.evaluate((moment) => document.querySelector("raft-playground").seek(moment), moment);
+    await holds(page, ({ now_us }, us) => now_us === us, us);
+  };
+  await seek("2s", 2_000_000);
+  const { leader } = await state(page);
+  await page.locator(`[data-server="${leader}"] .body`).click();
+  await control(page, "crash").click();
+  await holds(page, ({ servers }, leader) => !servers[leader - 1].running, leader);
+  await seek("4s", 4_000_000);
+  assert.ok(![null, leader].includes((await state(page)).leader), "the learner's code has elected another leader");
+  await control(page, "restart").click();
+  await holds(page, ({ servers }) => servers.every(({ running }) => running));
+  await seek("1500ms", 1_500_000);
+  await page.keyboard.press("x");
+  await holds(page, ({ cut }) => 0 < cut.length);
+  await seek("3s", 3_000_000);
+  assert.ok((await state(page)).servers.every(({ running }) => running), "the crash belonged to another future");
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("the logs show what the learner's leader has committed, not what ours would have", async () => {
+  const { page, close } = await open("?write=10");
+  assert.equal((await result(page)).message, "S1 never commits entry 1");
+  await page.locator('[data-server="1"] .body').click();
+  assert.match(await page.locator(".card").innerText(), /commitIndex\s+0/);
+  await close();
+});
+
+test("on a phone, the lines of the solution can be chosen", async () => {
+  const { page, errors, close } = await open("?write=11", { viewport: { width: 390, height: 844 }, hasTouch: true });
+  for (const line of solution(11).split("\n")) await page.locator(".choices").getByText(line.trim(), { exact: true }).tap();
+  await result(page, ({ result }) => result === "passed");
+  assert.ok(await page.locator(".halves").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
+  assert.deepEqual(await axeFindings(page), []);
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("a course page on another site shows one exercise, as an element and in an iframe", async () => {
+  const [files, course] = [await serveDist({ headers: { "access-control-allow-origin": "*" } }), await serveDist()];
+  const address = files.url.replace("127.0.0.1", "localhost");
+  course.pages.set("/a.html", `<script type=module src="${address}raft-playground.js"></script><raft-playground write="4"></raft-playground>`);
+  course.pages.set("/b.html", `<iframe src="${address}?write=4" width="1200" height="700"></iframe>`);
+  const { page, errors, close } = await learner(browser, `${course.url}a.html`);
+  const { exercise, message } = await result(page);
+  assert.deepEqual([exercise, message], ["4", "There are elections, but no leader"]);
+  assert.equal(await page.locator("nav").count(), 0);
+  await page.goto(`${course.url}b.html`);
+  assert.equal((await result(page.frames()[1])).message, message);
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("it works under our policy as a header and from a disk, and says why if a policy forbids its frame", async () => {
+  const page = await (await fetch(site.url)).text();
+  const [, policy] = page.match(/Content-Security-Policy"\s+content="([^"]+)"/);
+  const under = async (policy) => (await serveDist({ headers: { "content-security-policy": policy } })).url;
+  for (const address of [await under(policy), pathToFileURL(`${DIST}raft-playground.html`)]) {
+    const { page, errors, close } = await learner(browser, `${address}?write=3`);
+    assert.equal((await result(page)).message, "No server ever asks for votes");
+    await page.locator(".servers.there").waitFor();
+    assert.deepEqual(errors, []);
+    await close();
+  }
+  const strict = await learner(browser, `${await under("frame-src 'none'")}?write=3`);
+  assert.equal((await result(strict.page)).result, "error");
+  assert.match(await strict.page.locator(".result").innerText(), /frame-src/);
+  await strict.close();
+});
+
+test("an exercise can be homework, and check.html runs the code again", async () => {
+  const { page, errors, close } = await open("homework.html");
+  await page.getByText("Write Raft", { exact: true }).click();
+  await page.getByLabel("The consistency check").last().check();
+  await page.locator("#make").click();
+  await page.goto(await page.locator("#made a").first().getAttribute("href"));
+  await page.locator("#number").fill("4711");
+  await page.keyboard.press("Enter");
+  await write(page, solution(7));
+  await page.locator("#next").click();
+  const code = await page.locator("#code").inputValue();
+  const unsolved = await page.evaluate(async () => (await (await import("./files.js")).loadWhole()).written_code("7", "4712", "return true;"));
+  await page.goto(`${site.url}check.html`);
+  await page.locator("#codes").fill(`4711,${code}\n4712,${unsolved}`);
+  await page.getByRole("button", { name: "Check", exact: true }).click();
+  await page.locator("#results").waitFor();
+  assert.deepEqual(await page.locator("#points td:nth-child(2)").allTextContents(), ["1", "0"]);
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("all of Raft begins with an empty file, and ends with a picture, a link and a code", async () => {
+  const { page, context, errors, close } = await open("?write=all", { permissions: ["clipboard-read", "clipboard-write"] });
+  assert.equal((await result(page)).message, "No server ever asks for votes");
+  assert.equal((await write(page, RAFT)).message, "My Raft survived 1,000 runs");
+  const { bytes } = await saved(page, () => page.getByText("Save picture").click());
+  assert.equal(bytes.toString("latin1", 1, 4), "PNG");
+  await page.getByText("Hand it in as homework").click();
+  await page.getByLabel("Your student number").fill("4711");
+  await page.keyboard.press("Enter");
+  assert.match(await page.locator("output code").textContent(), /^raft1\.write-all\.4711\./);
+  await page.getByText("Copy link").click();
+  await page.getByText("Copied").waitFor();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  const other = await context.newPage();
+  await other.goto(link);
+  await other.getByText("This code came with a link").waitFor();
+  assert.equal(await other.locator("textarea").inputValue(), RAFT);
+  assert.deepEqual(errors, []);
+  await close();
+});

@@ -1,0 +1,171 @@
+// Runs a learner's code without any rights: in a worker, in a frame without an origin whose policy allows no request. Whatever
+// comes back is text from a stranger.
+import * as files from "./files.js";
+import { programOf } from "./program.js";
+
+/** The worker says something after each run. A busy computer has needed two seconds for one. */
+const SILENCE_MS = 4_000;
+/** The frame has loaded, and only has to say so. */
+const GREETING_MS = 1_500;
+const LONGEST_NEWS = 20_000_000;
+
+const NO_FRAME =
+  "The sandbox for your code can't start, because this page doesn't allow its frame. The author of the page can allow it with frame-src in its Content Security Policy.";
+
+export async function fetched(address) {
+  // These files belong together, so none may be older than the others.
+  const answer = await fetch(address, { cache: "no-cache" });
+  if (!answer.ok) throw new Error(`${address}: ${answer.status} ${answer.statusText}`);
+  // The playground in a single file has the program compressed.
+  const isPacked = String(address).startsWith("data:application/gzip");
+  return isPacked ? new Response(answer.body.pipeThrough(new DecompressionStream("gzip"))) : answer;
+}
+
+export class Sandbox {
+  #parent;
+  /** Promises of our scripts, and of the frame. */
+  #ours = null;
+  #frame = null;
+  /** The worker for the latest code: its port, and the jobs that wait for it. */
+  #worker = null;
+  #jobs = 0;
+
+  /** The frame becomes a child of `parent`. */
+  constructor(parent) {
+    this.#parent = parent;
+  }
+
+  /** Starts a worker with this code, instead of the one before. */
+  load(code) {
+    this.stop();
+    const [work, control] = [new MessageChannel(), new MessageChannel()];
+    const worker = (this.#worker = { code, port: work.port1, jobs: new Map(), offset: 0, wrong: null });
+    const fail = (wrong) => this.#fail(worker, wrong);
+    work.port1.onmessage = ({ data }) => this.#hear(worker, data);
+    control.port1.onmessage = ({ data: { message, line } }) => {
+      const headline = String(message || "This browser can't start a worker in the sandbox.").replace(/^Uncaught /, "");
+      fail({ sign: worker.offset < line ? "Syntax" : "Broken", headline, line: line - worker.offset });
+    };
+    worker.started = this.#prepare().then(([ours, frame]) => {
+      if (worker !== this.#worker) return;
+      const { program, offset } = programOf(ours, code);
+      worker.offset = offset;
+      frame.contentWindow.postMessage({ program }, "*", [work.port2, control.port2]);
+    }, ({ message }) => fail({ sign: "Broken", headline: message, isUnavailable: true }));
+  }
+
+  /** Ends the worker. Its jobs end with `null`. */
+  stop() {
+    const worker = this.#worker;
+    if (!worker) return;
+    this.#fail(worker, null);
+    this.#worker = null;
+    this.#frame?.then((frame) => frame.contentWindow?.postMessage({}, "*"), () => {});
+  }
+
+  remove() {
+    this.stop();
+    this.#frame?.then((frame) => frame.remove(), () => {});
+    this.#frame = null;
+  }
+
+  /**
+   * Does a job of runner.js. `hear` gets the news on the way.
+   *
+   * @returns {Promise<object | null>} the last news; null if it was stopped
+   */
+  async do(job, hear = () => {}) {
+    const worker = this.#worker;
+    await worker?.started;
+    if (!worker || worker !== this.#worker) return null;
+    if (worker.wrong) return { wrong: worker.wrong };
+    const id = (this.#jobs += 1);
+    const last = await new Promise((end) => {
+      worker.jobs.set(id, { hear, end });
+      worker.port.postMessage({ id, ...job });
+      this.#expect(worker);
+    });
+    if (last?.wrong?.sign !== "Endless" || worker !== this.#worker) return last;
+    // A frame whose worker is stuck may be stuck, too.
+    this.remove();
+    if (job.isLoud) return last;
+    this.load(worker.code);
+    return this.do({ ...job, isLoud: true }, hear);
+  }
+
+  #expect(worker) {
+    clearTimeout(worker.deadline);
+    const ms = worker.calling ? SILENCE_MS / 2 : SILENCE_MS;
+    if (worker.jobs.size) worker.deadline = setTimeout(() => this.#fail(worker, { sign: "Endless", name: worker.calling }), ms);
+  }
+
+  #hear(worker, text) {
+    let news;
+    try {
+      news = text.length < LONGEST_NEWS && JSON.parse(text);
+    } catch {
+      // It isn't from runner.js.
+    }
+    const job = worker.jobs.get(news?.id);
+    if (!job) return;
+    if (news.wrong?.stack) {
+      const lines = [...String(news.wrong.stack).matchAll(/:(\d+):\d+\)?$/gm)].map(([, line]) => line - worker.offset);
+      news.wrong.lines = lines.filter((line) => 0 < line && line <= worker.code.split("\n").length);
+    }
+    worker.calling = news.calling ?? worker.calling;
+    if (news.isDone) worker.jobs.delete(news.id);
+    this.#expect(worker);
+    if (!news.calling) (news.isDone ? job.end : job.hear)(news);
+  }
+
+  #fail(worker, wrong) {
+    clearTimeout(worker.deadline);
+    worker.wrong ??= wrong;
+    worker.port.close();
+    for (const { end } of worker.jobs.values()) end(wrong && { wrong });
+    worker.jobs.clear();
+  }
+
+  #prepare() {
+    this.#ours ??= Promise.all([
+      Promise.all(files.scripts.map(async (address) => (await fetched(address)).text())),
+      fetched(files.simulation).then((answer) => answer.arrayBuffer()),
+    ]).catch(({ message }) => {
+      this.#ours = null;
+      throw new Error(`The simulation could not be loaded (${message}). Check your connection, and run the code again.`);
+    });
+    this.#frame ??= Promise.all([this.#open(), this.#ours]).then(
+      ([frame, [, bytes]]) => (frame.contentWindow.postMessage({ bytes }, "*"), frame),
+      (error) => {
+        this.#parent.querySelector("iframe")?.remove();
+        this.#frame = null;
+        throw error;
+      },
+    );
+    return Promise.all([this.#ours.then(([scripts]) => scripts), this.#frame]);
+  }
+
+  async #open() {
+    const frame = Object.assign(document.createElement("iframe"), { hidden: true, title: "Sandbox" });
+    // Never allow-same-origin.
+    frame.setAttribute("sandbox", "allow-scripts");
+    const address = String(files.frame);
+    // The playground in a single file has no other page.
+    if (address.startsWith("data:")) frame.srcdoc = await (await fetched(address)).text();
+    else frame.src = address;
+    const listening = new AbortController();
+    try {
+      return await new Promise((resolve, reject) => {
+        const hear = ({ source, data }) => source === frame.contentWindow && data === "raft-sandbox" && resolve(frame);
+        addEventListener("message", hear, { signal: listening.signal });
+        const refuse = () => reject(new Error(NO_FRAME));
+        frame.addEventListener("load", () => setTimeout(refuse, GREETING_MS));
+        // Firefox doesn't load a frame that the policy forbids.
+        addEventListener("securitypolicyviolation", ({ effectiveDirective, disposition }) => effectiveDirective === "frame-src" && disposition === "enforce" && setTimeout(refuse, GREETING_MS), { signal: listening.signal });
+        this.#parent.append(frame);
+      });
+    } finally {
+      listening.abort();
+    }
+  }
+}

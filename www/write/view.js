@@ -1,0 +1,89 @@
+// Write Raft: the view that the element shows instead of a playground if it has the setting `write` (docs/write.md).
+import { button, fill, make, paragraph } from "./dom.js";
+import { style } from "./files.js";
+import { codeIn } from "./link.js";
+import { pictureOf } from "./picture.js";
+import { Sandbox, fetched } from "./sandbox.js";
+import { storeOf } from "./store.js";
+import { NAMES, WHOLE, passes, taskOf } from "./tasks.js";
+import { workOn } from "./work.js";
+
+// For homework.html and check.html.
+export { NAMES, Sandbox, passes, taskOf };
+
+/** The view's style sheet. */
+export const sheet = async () => new CSSStyleSheet().replace(await (await fetched(style)).text());
+
+/**
+ * Shows the view in `place`.
+ *
+ * @param {object} how
+ * @param {string} how.asked the value of the setting: a task, or nothing for the first one that isn't solved
+ * @param {boolean} how.ownsAddress whether it is the whole page, with all tasks
+ * @returns the playground with the learner's servers, and a function that cleans up
+ */
+export async function mount(place, { asked, ownsAddress, student, theme, page, tag, programOf, codeFor, tell }) {
+  const store = storeOf(student);
+  const sandbox = new Sandbox(place);
+  const isSolved = (name) => store.solved(name) !== undefined;
+  const nav = make("nav", { "aria-label": "Exercises" });
+  const notice = make("div", { className: "notice", role: "alert" });
+  const left = make("div", { className: "left" });
+  let work = null;
+  const picture = pictureOf({ tag, theme, programOf, play: (film) => work.play(film), changed: (news) => work.changed(news) });
+
+  function list(here) {
+    const link = (name) => {
+      const label = `${name === WHOLE ? "" : `${name}. `}${taskOf(name).title}${isSolved(name) ? ", solved" : ""}`;
+      const onclick = (event) => event.ctrlKey || event.metaKey || event.shiftKey || (event.preventDefault(), go(name));
+      const properties = { href: `?write=${name}`, title: label, className: isSolved(name) ? "solved" : "", onclick };
+      return make("a", { ...properties, "aria-label": label, "aria-current": name === here ? "page" : undefined }, name === WHOLE ? "★" : name);
+    };
+    fill(nav, NAMES.map(link));
+  }
+
+  function open(name, linked) {
+    work?.end();
+    const following = NAMES[NAMES.indexOf(name) + 1];
+    const next = ownsAddress && following && button(`Next: ${taskOf(following).title}`, () => go(following), { className: "main" });
+    work = workOn(name, { store, sandbox, picture, student, linked, page, next, tell, codeFor, solved: () => list(name) });
+    list(name);
+    fill(left, work.element);
+    work.begin();
+  }
+
+  function go(name) {
+    history.pushState(null, "", `?write=${name}`);
+    fill(notice);
+    open(name);
+    work.focus();
+    main.scrollTop = 0;
+  }
+
+  /** Opens what the setting or the address names. */
+  async function arrive(asked) {
+    const complain = (message) => (fill(notice, paragraph(message)), tell("error", { message }));
+    fill(notice);
+    if (asked && !NAMES.includes(asked)) complain(`write=${asked.slice(0, 20)}: choose a number from 1 to ${NAMES.length - 1}, or ${WHOLE}.`);
+    const linked = await (ownsAddress && codeIn(location.hash).catch(() => void complain("The code in this link is damaged or too long. Ask for the link again.")));
+    open(NAMES.includes(asked) ? asked : (NAMES.find((name) => !isSolved(name)) ?? WHOLE), linked === false ? undefined : linked);
+  }
+
+  const header = make("header", {}, make("a", { href: location.pathname, className: "home" }, "Raft Playground"), make("b", {}, "Write Raft"), nav);
+  const right = make("div", { className: "right" }, make("p", {}, "Your five servers appear here when your code runs."), picture.element);
+  const main = make("div", { className: "halves" }, left, right);
+  place.append(make("div", { className: "writing", role: "group", "aria-label": "Write Raft", lang: "en" }, ownsAddress && header, notice, main));
+  const listening = new AbortController();
+  if (ownsAddress) addEventListener("popstate", () => arrive(new URLSearchParams(location.search).get("write")), { signal: listening.signal });
+  await arrive(asked);
+
+  return {
+    servers: picture.element,
+    stop() {
+      listening.abort();
+      work.end();
+      picture.stop();
+      sandbox.remove();
+    },
+  };
+}
