@@ -25,9 +25,9 @@ extern "C" {
     fn tell(this: &LearnersServers, server: u8, line: &str) -> Result<String, JsValue>;
     #[wasm_bindgen(method)]
     fn stop(this: &LearnersServers, server: u8);
-    /// The wall-clock time in milliseconds.
-    #[wasm_bindgen(method)]
-    fn now(this: &LearnersServers) -> f64;
+    /// How often the learner's functions were called, in all runs.
+    #[wasm_bindgen(method, getter)]
+    fn work(this: &LearnersServers) -> f64;
 }
 
 struct Functions<'a>(&'a LearnersServers);
@@ -121,10 +121,10 @@ impl JudgedRun {
         matches!(self.0.outcome.failure, Some(TrialFailure::Stuck { .. }))
     }
 
-    /// The run with as few actions as can be found within this time.
-    pub fn shortened(self, servers: &LearnersServers, within_ms: f64) -> JudgedRun {
-        let end = servers.now() + within_ms;
-        JudgedRun(guests::with_fewer_actions(self.0, &|| end < servers.now(), &mut Functions(servers)))
+    /// The run with as few actions as can be found with this many calls.
+    pub fn shortened(self, servers: &LearnersServers, calls: f64) -> JudgedRun {
+        let end = servers.work() + calls;
+        JudgedRun(guests::with_fewer_actions(self.0, &|| end < servers.work(), &mut Functions(servers)))
     }
 
     /// Its actions up to its end, for [`play`].

@@ -2,8 +2,8 @@
 // after server.js and the glue code of the simulation, and sends the jobs.
 
 const SECOND = 1_000_000;
-/** How long the search for a shorter run may delay the picture. */
-const SHORTEN_MS = 450;
+/** The search for a shorter run ends after this many calls, in about half a second. A time would give each computer another run. */
+const SHORTEN_CALLS = 12_000;
 /** How long a run goes on after what it shows. */
 const AFTERWARDS = 5 * SECOND;
 
@@ -16,6 +16,8 @@ const requests = (from, until) => Array.from({ length: (until - from) / 400 + 1 
  */
 const SCENES = [
   { about: "There are no faults in this run.", isCalm: true, acts: requests(1_000, 2_200), end: 3 * SECOND },
+  // Two candidates in one term are rare otherwise.
+  { about: "In this run, messages are slow at first.", acts: ["0 latency 60ms", `${0.6 * SECOND} latency 5ms`, ...requests(1_600, 2_000)], end: 2.6 * SECOND },
   { about: "In this run, S4 and S5 are down.", acts: ["0 crash S4", "0 crash S5", ...requests(1_000, 2_200)], end: 3 * SECOND },
   {
     about: "In this run, S5 misses some entries and an election, and then the network is healed.",
@@ -125,7 +127,7 @@ function serve(port, create) {
       const wrong = wrongIn(run, servers, isStrict);
       if (wrong) {
         tell(id, { wrong, runs: seed });
-        const short = isBrief ? run : run.shortened(servers, SHORTEN_MS);
+        const short = isBrief ? run : run.shortened(servers, SHORTEN_CALLS);
         const [acts, end] = using(short, () => [short.acts().split("\n").filter(Boolean), short.end()]);
         const until = Math.min(end, wrong.at ?? end);
         // Without what happens after a harmless mistake. After a repair, clients ask as in the check.

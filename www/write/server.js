@@ -31,6 +31,8 @@ class Servers {
   constructor(create) {
     this.create = create;
     this.beforeCall = () => {};
+    /** The number of those calls. */
+    this.work = 0;
   }
 
   begin() {
@@ -65,10 +67,6 @@ class Servers {
 
   stop(number) {
     this.all[number] = undefined;
-  }
-
-  now() {
-    return performance.now();
   }
 
   guarded(work) {
@@ -198,6 +196,7 @@ class Server {
     Server.current = this;
     this.call = { name, server: this.me, ...about, before: this.seen, printed: [], sent: [] };
     this.number = this.servers.calls.push(this.call) - 1;
+    this.servers.work += 1;
     this.servers.beforeCall(name);
     if (MOST_CALLS < this.number) throw new Misuse(`The servers have handled more than ${MOST_CALLS} messages. Does each reply lead to new requests?`);
   }
