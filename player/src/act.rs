@@ -1,6 +1,7 @@
 //! Actions of the visitor on the world.
 
 use raft::{Change, ChangeRefusal, Leader, ServerId, State, TransferRefusal};
+use scenario::Instruction;
 use sim::{ClusterAction, Host, Operation, Refused, World};
 
 use crate::Player;
@@ -85,7 +86,8 @@ impl Player {
     /// Carries out several actions that are undone together. Stops before the first one that is rejected.
     pub fn act_all(&mut self, actions: impl IntoIterator<Item = sim::Action>) -> Result<(), sim::Refused> {
         if self.has_guests() {
-            self.ask_of_guests(actions);
+            let statements = actions.into_iter().map(|action| Instruction::from(&action).to_string());
+            self.cues.push(Cue::AskedOfGuests(statements.collect()));
             return Ok(());
         }
         self.stop();

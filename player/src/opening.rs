@@ -28,8 +28,6 @@ pub(crate) struct Intake {
     arriving: Option<Arriving>,
     /// The log of another implementation that is open, and which of its runs is shown.
     log: Option<(Rc<OpenLog>, usize)>,
-    /// Whether the run is that of a learner's servers.
-    has_guests: bool,
     /// Where the next session starts.
     start: Option<Outset>,
 }

@@ -38,6 +38,8 @@ pub struct Reading {
     pub(crate) code: Option<(String, Option<Task>)>,
     /// Whether its last step was reached.
     pub(crate) is_finished: bool,
+    /// Whether there is the run of a learner's servers instead of a scenario.
+    pub(crate) has_guests: bool,
 }
 
 /// Where a lesson is.

@@ -3,12 +3,11 @@
 
 use experiment::Destination;
 use raft::{ServerId, Time};
-use scenario::Instruction;
 use sim::Mistake;
 
 use super::log::{goes_wrong, mistakes, replay};
 use crate::Player;
-use crate::cue::Cue;
+use crate::playback::Jump;
 
 impl Player {
     /// Shows the run in this log at a time, or else at its first wrong decision.
@@ -22,19 +21,10 @@ impl Player {
         while run.step() {}
         let wrong = goes_wrong(&run).map(Destination::Moment);
         self.reopen(run);
-        self.opening.follow(self.runs);
-        self.opening.has_guests = true;
-        self.go(at.map(Destination::Time).or(wrong).unwrap_or(Destination::End));
-        while self.is_under_way() {
-            self.frame(0, &mut |_| {});
-        }
-        self.set_playing(plays);
+        self.reading.has_guests = true;
+        let destination = at.map(Destination::Time).or(wrong).unwrap_or(Destination::End);
+        self.set_out(destination, Jump { plays_on: plays, ..Jump::default() });
         Ok(())
-    }
-
-    /// Whether the run is that of a learner's servers.
-    pub fn has_guests(&self) -> bool {
-        self.opening.has_guests
     }
 
     /// The learner's server that has just made a mistake, and the mistake.
@@ -46,12 +36,6 @@ impl Player {
             .map(|wrong| (wrong.server, wrong.mistake))
             .or_else(|| harmless().map(|made| (made.server, made.mistake)))
     }
-
-    /// Asks for a run in which these actions happen now.
-    pub(crate) fn ask_of_guests(&mut self, actions: impl IntoIterator<Item = sim::Action>) {
-        let statements = actions.into_iter().map(|action| Instruction::from(&action).to_string());
-        self.cues.push(Cue::AskedOfGuests(statements.collect()));
-    }
 }
 
 #[cfg(test)]
@@ -60,7 +44,7 @@ mod tests {
     use sim::{Action, ServerAction, Setup};
 
     use super::*;
-    use crate::Commits;
+    use crate::{Commits, Cue};
 
     /// S1 is alone, so our server in its place would commit the entry at once. Then it deletes the entry.
     const LOG: &str = r#"{"run":"a","servers":1}

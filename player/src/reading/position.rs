@@ -155,6 +155,11 @@ impl Player {
         self.scene != Scene::Full || self.presents || self.has_guests()
     }
 
+    /// Whether the run is that of a learner's servers.
+    pub fn has_guests(&self) -> bool {
+        self.reading.has_guests
+    }
+
     /// Whether any server has an entry.
     pub fn has_entry(&self) -> bool {
         self.world().hosts().iter().any(|host| host.log().last_index() != LogIndex::ZERO)
