@@ -6,7 +6,7 @@ const VARIABLES = ["currentTerm", "votedFor", "log", "state", "commitIndex"];
 const ifThere = (name) => `${name}: typeof ${name} === "undefined" ? undefined : ${name}`;
 
 /** wasm-bindgen writes a module, but a worker in a frame without an origin can only be a script. */
-const asScript = (module) => module.replace(/^export (\{.*\};)?/gm, "").replaceAll("import.meta.url", '""');
+const asScript = (module) => module.replace(/^export (\{.*\};)?/gm, "").replace(/import\.meta\.url/g, '""');
 
 /**
  * @param {string[]} ours the glue code of the simulation, server.js and runner.js
