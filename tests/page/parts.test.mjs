@@ -162,7 +162,7 @@ test("if a function is missing nevertheless, the playground starts again with th
   const { page, release, close } = await openWithoutRest("", { firstVisit: true });
   await isAlive(page);
   // Only check.html needs this.
-  await page.evaluate((address) => import(address).then((program) => program.check_codes(new Uint8Array(), "")).catch(() => {}), PROGRAM);
+  await page.evaluate((address) => import(address).then((program) => program.check_codes(new Uint8Array(), "", new Uint8Array())).catch(() => {}), PROGRAM);
   await page.getByText("Loading Raft Playground").waitFor();
   release();
   await ready(page);
