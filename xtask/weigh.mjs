@@ -19,6 +19,7 @@ const GROUPS = [
   ["explore", has("explore")],
   ["swarm", has("swarm")],
   ["trace", has("trace")],
+  ["incident", has("incident")],
   ["lessons", has("lessons")],
   ["experiment", has("experiment")],
   ["scenario", has("scenario")],

@@ -9,7 +9,7 @@ use trials::{Question, Survey};
 
 use crate::own::ADAPTERS;
 use crate::swarm::Quarry;
-use crate::{catch, codes, explore, measure, own, run, swarm, trace};
+use crate::{catch, codes, explore, incident, measure, own, run, swarm, trace};
 
 /// A parsed command.
 #[derive(Debug, PartialEq, Eq)]
@@ -37,6 +37,8 @@ pub(crate) enum Portable {
     Help(String),
     /// Replay logs of other implementations.
     Trace(trace::Options),
+    /// Read the logs of a real cluster.
+    Incident(incident::Options),
     /// Try servers of another implementation.
     Try(own::Options),
     /// Print the adapter for this language.
@@ -53,6 +55,7 @@ raft-lab check-codes FILE  check the completion codes of a class (raft-lab check
 ";
 
 const PORTABLE_USAGE: &str = "\
+raft-lab incident FILE…    see why a real cluster lost its leader (raft-lab incident --help)
 raft-lab trace FILE…       find the first mistake in the log of your own Raft (raft-lab trace --help)
 raft-lab try -- PROGRAM    try your own Raft under simulated faults (raft-lab try --help)
 raft-lab adapter LANGUAGE  print what your program needs for that
@@ -84,6 +87,7 @@ pub(crate) fn parse(words: &[String]) -> Result<Subcommand, String> {
 pub(crate) fn parse_portable(words: &[&str], others: &str) -> Result<Portable, String> {
     match words {
         ["trace", words @ ..] => parse_trace(words),
+        ["incident", words @ ..] => parse_incident(words),
         ["try", words @ ..] => parse_try(words),
         ["adapter", words @ ..] => parse_adapter(words),
         ["help" | "--help" | "-h"] => Ok(Portable::Help(format!("{others}{PORTABLE_USAGE}"))),
@@ -238,6 +242,33 @@ fn parse_trace(words: &[&str]) -> Result<Portable, String> {
         );
     }
     Ok(Portable::Trace(options))
+}
+
+fn parse_incident(words: &[&str]) -> Result<Portable, String> {
+    let mut options = incident::Options::default();
+    let mut words = Arguments::new(words);
+    while let Some(word) = words.next()? {
+        match word {
+            Argument::Plain(file) => options.files.push(file.to_owned()),
+            Argument::Option("--json") => options.json = true,
+            Argument::Option("--svg") => options.svg = Some(words.value("--svg")?.to_owned()),
+            Argument::Option("--invent-names") => options.invents_names = true,
+            Argument::Option("--region") => options.region = Some(words.number("--region", 0..=u64::MAX)?),
+            Argument::Option("--help" | "-h") => return Ok(Portable::Help(incident::HELP.to_owned())),
+            Argument::Option(other) => {
+                return Err(format!(
+                    "unknown option `{other}`: `incident` takes --json, --svg FILE, --invent-names, --region N and --help"
+                ));
+            }
+        }
+    }
+    if options.files.is_empty() {
+        return Err(
+            "`incident` needs a FILE, or `-` for standard input, as in `raft-lab incident etcd-*.log`"
+                .to_owned(),
+        );
+    }
+    Ok(Portable::Incident(options))
 }
 
 fn parse_try(words: &[&str]) -> Result<Portable, String> {

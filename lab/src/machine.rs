@@ -1,4 +1,4 @@
-//! What the commands for your own Raft need from the machine that they run on.
+//! What the commands for logs and for your own Raft need from the machine that they run on.
 
 use std::io::{self, Read};
 use std::ops::Range;

@@ -1,15 +1,12 @@
 //! The `trace` command: replays the logs of another implementation, and names its first wrong decision.
 
-mod gzip;
-
-use std::io::Read;
-
 use experiment::{Experiment, MarkKind, TimelineMark};
 use raft::{ServerId, Time};
 use scenario::{Scenario, Sentence};
 use serde::Serialize;
 use trace::{File, Names, Opened, Problem, Run};
 
+use crate::files::content;
 use crate::machine::Machine;
 use crate::screen::{Terminal, Tone, harmless};
 
@@ -119,7 +116,7 @@ pub(crate) fn trace(options: &Options, machine: &dyn Machine, screen: &mut Termi
     let mut all_is_well = true;
     let mut files: Vec<(&str, Vec<u8>)> = Vec::new();
     for name in &options.files {
-        match read(name, machine) {
+        match content(name, machine) {
             Ok(bytes) => files.push((name, bytes)),
             Err(problem) => {
                 all_is_well = false;
@@ -150,13 +147,6 @@ pub(crate) fn trace(options: &Options, machine: &dyn Machine, screen: &mut Termi
         }
     }
     all_is_well
-}
-
-fn read(name: &str, machine: &dyn Machine) -> Result<Vec<u8>, String> {
-    let mut bytes = Vec::new();
-    let read = machine.open(name).and_then(|mut source| source.read_to_end(&mut bytes));
-    read.map_err(|why| format!("can't read this file: {why}"))?;
-    gzip::unpacked(bytes)
 }
 
 fn complain<'a>(

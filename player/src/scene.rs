@@ -9,6 +9,8 @@ pub enum Scene {
     Lessons,
     /// What there is for one kind of visitor.
     For(Audience),
+    /// What the logs of a real cluster show.
+    Incident,
     /// A lesson, or a cluster to play with.
     Simple,
     /// All tools.
@@ -41,6 +43,7 @@ impl Scene {
             Scene::For(Audience::Implementers) => "implementers",
             Scene::For(Audience::Operators) => "operators",
             Scene::For(Audience::Lecturers) => "lecturers",
+            Scene::Incident => "incident",
             Scene::Simple => "simple",
             Scene::Full => "full",
         }
@@ -48,12 +51,12 @@ impl Scene {
 
     /// The one with this name.
     pub fn named(name: &str) -> Option<Scene> {
-        let others = [Scene::Welcome, Scene::Lessons, Scene::Simple, Scene::Full];
+        let others = [Scene::Welcome, Scene::Lessons, Scene::Incident, Scene::Simple, Scene::Full];
         others.into_iter().chain(Audience::ALL.map(Scene::For)).find(|scene| scene.name() == name)
     }
 
-    /// Whether it is a list to choose from, without a cluster.
+    /// Whether it is something to read or to choose from, without our cluster.
     pub fn is_list(self) -> bool {
-        matches!(self, Scene::Lessons | Scene::For(_))
+        matches!(self, Scene::Lessons | Scene::For(_) | Scene::Incident)
     }
 }

@@ -131,7 +131,8 @@ fn open(file: &web_sys::File, on: &Callback<Command>) {
     yew::platform::spawn_local(async move {
         let (name, size) = (file.name(), file.size());
         let mut from = 0.0;
-        if read(&file, 0.0, 2.0).await.is_some_and(|bytes| bytes == GZIP) {
+        let is_tar = |head: &[u8]| head.ends_with(b"ustar");
+        if read(&file, 0.0, 262.0).await.is_some_and(|head| head.starts_with(&GZIP) || is_tar(&head)) {
             let part = whole(&file).await.map(opening::Command::OpenPart);
             return on.emit(part.map_or_else(unreadable, Command::from));
         }

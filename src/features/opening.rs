@@ -1,5 +1,6 @@
 //! Opening links and files.
 
+mod cluster_logs;
 mod command;
 mod fields;
 pub(crate) mod overlay;
@@ -11,6 +12,7 @@ use player::Arriving;
 
 use crate::features::prelude::*;
 
+use cluster_logs::PartlyRead;
 use fields::Unknown;
 
 pub use command::Command;
@@ -28,6 +30,8 @@ const DIALOG: &str = "fields";
 pub struct State {
     /// A log whose fields aren't known yet.
     unknown: Option<Unknown>,
+    /// A large file that may be the log of a real cluster.
+    cluster: Option<PartlyRead>,
     /// What the fields are called in the visitor's logs.
     names: Names,
     /// Whether a file is being dragged over the page.

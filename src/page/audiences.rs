@@ -5,7 +5,7 @@ use player::Audience;
 use crate::features::prelude::*;
 use crate::features::scenarios::ScenarioTab;
 use crate::features::shared::draw::worded;
-use crate::features::{look, scenarios, share};
+use crate::features::{incidents, look, scenarios, share};
 
 /// Something that the playground has for an audience: its name, what it does, and how to get there.
 type Offering = (&'static str, &'static str, Reach);
@@ -44,7 +44,7 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<Offering>);
     match audience {
         Audience::Implementers => ("Find out whether your Raft is right.", [
             ("Test your code", vec![
-                ("Open your own log", "See the first decision that Raft doesn't allow, and the rule that it breaks. The file never leaves this computer.",
+                ("Open logs", "See the first decision that Raft doesn't allow, and the rule that it breaks. The file never leaves this computer.",
                     Does(share::Command::PickFile.into())),
                 ("Run it under faults", "In a terminal, raft-lab runs your program with crashes, partitions and slow disks, and shortens the run that fails. It has adapters for Go, Python, JavaScript, Java and Rust.",
                     Types("raft-lab try --help")),
@@ -56,17 +56,20 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<Offering>);
                 ("Watch Figure 2", "Each rule of the paper lights up when a server follows it.", panel(Tab::FigureTwo)),
             ]),
         ]),
-        Audience::Operators => ("See what can happen to your cluster, before it does.", [
+        Audience::Operators => ("See what has happened to your cluster, and what can.", [
+            ("With your own cluster", vec![
+                ("Open logs", "Why did it lose its leader? See it in the ordinary logs of etcd, Consul, Nomad, Vault or TiKV. They never leave this computer.",
+                    Does(look::Command::Show(Scene::Incident).into())),
+                ("See an incident", "An example from a real etcd cluster: 13.6 s without a leader.", Does(incidents::Command::Example.into())),
+                ("Set up a cluster", "Enter your latencies and timeouts, switch on pre-vote, and then break something.", panel(Tab::World)),
+                ("Measure it", "Find out in many runs how long a crashed leader is missing.", panel(Tab::Experiments)),
+            ]),
             ("Two minutes each", vec![
                 ("How long without a leader?", "What the election timeout means for your clients.", lesson("clock-without-leader")),
                 ("Servers around the world", "Which timeouts must change when messages take longer.", lesson("timing-far-apart")),
                 ("One broken link", "How one server can unseat a healthy leader again and again.", lesson("bug-one-broken-link")),
                 ("Adding a server", "Why it should catch up before it votes.", lesson("membership-empty-voter")),
                 ("Before maintenance", "How a leader hands over to another server.", lesson("election-transfer")),
-            ]),
-            ("With your own numbers", vec![
-                ("Set up a cluster", "Enter your latencies and timeouts, switch on pre-vote, and then break something.", panel(Tab::World)),
-                ("Measure it", "Find out in many runs how long a crashed leader is missing.", panel(Tab::Experiments)),
             ]),
         ]),
         Audience::Lecturers => ("Let your class predict, and the cluster decide.", [

@@ -35,6 +35,8 @@ Serve, test, measure and release Raft Playground
                            serve the page at http://127.0.0.1:8080/ and rebuild it on change
   cargo xtask run FILE…    run scenarios and report whether they pass (cargo xtask run --help)
   cargo xtask swarm        test random clusters under random faults (cargo xtask swarm --help)
+  cargo xtask incident FILE…
+                           see why a real cluster lost its leader (cargo xtask incident --help)
   cargo xtask trace FILE…  find the first mistake in the log of your own Raft (cargo xtask trace --help)
   cargo xtask try -- PROGRAM
                            try your own Raft under simulated faults (cargo xtask try --help)
@@ -94,7 +96,7 @@ fn obey(words: &[&str], caller: &Path) -> Result<ExitCode> {
     match words {
         ["serve", options @ ..] => serve::serve(&serve::Options::parse(options)?),
         [
-            "run" | "swarm" | "experiment" | "explore" | "trace" | "try" | "adapter" | "catch"
+            "run" | "swarm" | "experiment" | "explore" | "trace" | "incident" | "try" | "adapter" | "catch"
             | "check-codes",
             ..,
         ] => lab::obey(&Toolbox::new(), caller, words),

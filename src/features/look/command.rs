@@ -76,6 +76,10 @@ const SCENES: &[(Scene, Control)] = &[
         Scene::For(Audience::Lecturers),
         button("for-lecturers", "I teach", "See what there is for lectures and homework").always(),
     ),
+    (
+        Scene::Incident,
+        button("incident", "Your logs", "See an incident in the logs of your cluster").always(),
+    ),
     (Scene::Simple, button("let-me-play", "Let me play", "Play with the cluster").always()),
     (Scene::Full, button("all-tools", "All tools", "Show all tools").always()),
 ];
@@ -153,7 +157,7 @@ impl Does<State> for Command {
             Command::Show(scene) => {
                 player.show_scene(scene);
                 match scene {
-                    Scene::For(_) => screen.focus(Focus::Turn),
+                    Scene::For(_) | Scene::Incident => screen.focus(Focus::Turn),
                     _ => (own.last_scene, screen.has_new_habit) = (Some(scene), true),
                 }
             }

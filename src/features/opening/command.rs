@@ -40,7 +40,11 @@ impl Does<State> for Command {
         match self {
             Command::OpenPart(part) => own.open_part(&part, player, screen),
             Command::OpenFile(text) => open_file("this file", text, player, screen),
-            Command::OpenFiles(files) => own.open_files(files, player, screen),
+            Command::OpenFiles(files) => {
+                if !own.open_cluster(&files, "these files", player, screen) {
+                    own.open_files(files, player, screen);
+                }
+            }
             Command::SayField(place, known) => own.say_field(place, known),
             Command::OpenWithNames => own.open_with_names(player, screen),
             Command::CopyNames => screen.effects.extend(own.names_line().map(SideEffect::Copy)),

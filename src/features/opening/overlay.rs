@@ -6,18 +6,25 @@ use crate::features::prelude::*;
 
 /// Both, as long as there is a use for them.
 pub(crate) fn overlay(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let what = if room.is_opening_log() { "Opening the log … " } else { "Replaying to this moment … " };
+    let cluster = room.own.percent_of_cluster();
+    let what = if room.is_opening_log() || cluster.is_some() {
+        "Opening the log … "
+    } else {
+        "Replaying to this moment … "
+    };
     html! {
         <>
-            if let Some(percent) = room.percent_opened().or_else(|| room.percent_sought()) {
+            if let Some(percent) = room.percent_opened().or_else(|| room.percent_sought()).or(cluster) {
                 <div class="opening" role="alert">
                     { what }
                     <progress max="100" value={percent.to_string()} aria-hidden="true" />
-                    { button(look::Command::Close, None, on) }
+                    if cluster.is_none() {
+                        { button(look::Command::Close, None, on) }
+                    }
                 </div>
             }
             if room.own.is_dragged {
-                <p class="drop">{ "Drop a session, a scenario or the log of your own Raft. It stays on this computer" }</p>
+                <p class="drop">{ "Drop logs, a session or a scenario. They stay on this computer" }</p>
             }
         </>
     }

@@ -14,23 +14,28 @@ use crate::text::short;
 impl State {
     pub(super) fn open_part(&mut self, part: &FilePart, player: &mut Player, screen: &mut Screen) {
         if 0 < part.from {
-            return player.read_on(part);
+            player.read_on(part);
+            return self.read_cluster(part, player, screen);
         }
         let (arriving, name) = (Arriving::new(part), short(&part.name));
         let is_short = part.size <= 2 * Session::MAX_BYTES as u64;
         let text = || scenario::text_of(&part.bytes);
         let is_known = |text: String| Session::is_meant(&text) || Scenario::parse(&text).is_ok();
+        let is_ours = is_short && text().is_ok_and(is_known);
+        if !is_ours && self.open_cluster(std::slice::from_ref(part), &name, player, screen) {
+            return;
+        }
         // The last line may have no end, and a scenario can contain a log.
         let read = is_short.then(|| trace::read(&part.bytes));
         let is_log = arriving.has_events() || matches!(read, Some(Ok(_)));
         if let Some(Err(trace::Problem::NoEvents { fields, .. })) = &read
             && !fields.is_empty()
             && part.bytes.len() as u64 == part.size
-            && !text().is_ok_and(is_known)
+            && !is_ours
         {
             return self.open_files(vec![part.clone()], player, screen);
         }
-        if is_short && (!is_log || text().is_ok_and(is_known)) || !is_log && !scenario::is_text(&part.bytes) {
+        if is_ours || is_short && !is_log || !is_log && !scenario::is_text(&part.bytes) {
             return open_file(&name, text(), player, screen);
         }
         screen.close_dialog(player);
@@ -125,4 +130,4 @@ fn open_scenario(name: &str, text: &str, player: &mut Player, screen: &mut Scree
 
 /// What visitors can open.
 pub(in crate::features) const OPENABLE: &str =
-    "You can open a scenario, a saved session, saved progress, or the log of your own Raft";
+    "You can open a scenario, a saved session, saved progress, or the logs of a cluster or of your own Raft";

@@ -47,7 +47,7 @@ fn also(address: &str, on: &Callback<Command>) -> Html {
         <div class="also">
             <p>{ "Do you know Raft already?" }</p>
             { worded(scenarios::Command::Show(scenarios::ScenarioTab::Catch), "Catch the bug", on) }
-            { worded(share::Command::PickFile, "Open your own log", on) }
+            { worded(share::Command::PickFile, "Open logs", on) }
             if !address.is_empty() {
                 <a href={format!("{address}?write")}>{ "Write Raft" }</a>
             }

@@ -23,7 +23,7 @@ commands! {
         /// Save the session as a file.
         SaveFile = button("save-session", "Save file", "Save this session as a file");
         /// Let the visitor choose a file to open.
-        PickFile = button("pick-file", "Open file", "Open a session, a scenario or the log of your own Raft");
+        PickFile = button("pick-file", "Open file", "Open a session, a scenario, or the logs of a cluster or of your own Raft");
         /// Save the stage as SVG.
         SaveSvg = button("save-svg", "Save SVG", "Save the picture of the cluster as SVG");
         /// Save the stage as PNG.

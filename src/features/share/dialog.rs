@@ -39,7 +39,7 @@ pub(crate) fn share(room: &Room<State>, on: &Callback<Command>) -> Html {
                 <summary>{ "Files, pictures and embedding" }</summary>
                 <div>
                     <p class="row">{ room.present([SaveFile, PickFile, PutAddress], on) }</p>
-                    <p>{ "A file has room for any session. You can also open the log of your own Raft, which never leaves this computer." }</p>
+                    <p>{ "A file has room for any session. You can also open the logs of a cluster or of your own Raft, which never leave this computer." }</p>
                     <p class="row">{ room.present([SaveSvg, SavePng], on) }{ room.present([embed::Command::Open], on) }</p>
                     <p>{ "Save a picture of the cluster, or embed this moment in your own page." }</p>
                 </div>

@@ -1,13 +1,28 @@
-//! Unpacks compressed logs.
+//! Reads logs, which may be compressed.
+
+use std::io::Read;
 
 use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZFlush, MZStatus};
 
+use crate::machine::Machine;
+
 /// The most bytes of an unpacked log.
 const MAX: usize = 2_000_000_000;
 
-/// The content of a file, unpacked if it is compressed. Files that were joined are read as one.
-pub(super) fn unpacked(file: Vec<u8>) -> Result<Vec<u8>, String> {
+/// The content of a file; `-` is standard input.
+pub(crate) fn content(name: &str, machine: &dyn Machine) -> Result<Vec<u8>, String> {
+    let mut bytes = Vec::new();
+    let read = machine.open(name).and_then(|mut source| source.read_to_end(&mut bytes));
+    read.map_err(|why| format!("can't read this file: {why}"))?;
+    match incident::other_packing(name, &bytes) {
+        Some(why) => Err(why),
+        None => unpacked(bytes),
+    }
+}
+
+/// A file, unpacked if it is compressed. Files that were joined are read as one.
+fn unpacked(file: Vec<u8>) -> Result<Vec<u8>, String> {
     if !file.starts_with(b"\x1f\x8b") {
         return Ok(file);
     }

@@ -1,0 +1,149 @@
+//! What a line of a log proves, whichever system wrote it.
+
+use crate::wall::Millis;
+
+/// What a line says about the server that wrote it. *The other* and *the term* are those of its [`Clue`].
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum ClueKind {
+    /// It starts, with the term from its disk.
+    Starts,
+    /// It is shut down.
+    Stops,
+    /// It finds that its data is gone.
+    LostData,
+    /// It becomes a follower in the term.
+    Follows,
+    /// It asks whether it could win the term (thesis 9.6).
+    PreCampaigns,
+    /// It asks for votes in the term, and hashicorp/raft doesn't say whether for real ones.
+    MayCampaign,
+    /// It votes for itself in the term, and asks the others.
+    Campaigns,
+    /// It becomes the leader of the term.
+    Wins,
+    /// It stops leading at this moment.
+    Resigns,
+    /// The same, because it hears no majority (thesis 6.2).
+    LacksQuorum,
+    /// It leads the term, and hands over to the other (thesis 3.10).
+    HandsOver,
+    /// The other leads the term, and tells it to take over.
+    TakesOver,
+    /// The other leads the term.
+    SeesLeader,
+    /// The other was its leader, not long ago.
+    HadLeader,
+    /// Its election timer fires, and the other was its leader.
+    MissesLeader,
+    /// It leaves this term of its own, because the other has the term.
+    Overtaken(u64),
+    /// It answers the other's request for a vote in the term. A pre-vote has no term.
+    Answers(Ballot),
+    /// It gets the other's answer to its request in the term.
+    Counts,
+    /// It can't reach the other.
+    Misses(Silence),
+    /// Its request for a vote doesn't reach the other.
+    AsksInVain(Silence),
+    /// It reaches the other again.
+    Reaches,
+    /// The other is a member.
+    Knows,
+    /// The other is added. A server repeats this when it starts.
+    Adds,
+    /// The other is removed. A server repeats this when it starts.
+    Removes,
+    /// Something took this long.
+    Waits(Delay, Millis),
+    /// The other's clock differs by this much.
+    Drifts(Millis),
+    /// How it is set up.
+    Uses(Tuning),
+}
+
+/// An answer to a request for a vote.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Ballot {
+    Yes,
+    /// The candidate's log is not up to date (§5.4.1).
+    Behind,
+    /// One vote in each term (§5.2).
+    HasVoted,
+    /// Thesis 4.2.3.
+    HasLeader,
+    NoMember,
+    /// The line gives no reason.
+    No,
+}
+
+/// How a server fails to reach another.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Silence {
+    /// An open connection ends at this moment.
+    Closed,
+    /// Nothing listens at the port.
+    Refused,
+    /// There is no answer in time.
+    Timeout,
+    /// The gossip of Consul and Nomad, which also talks about clients, or an error that we don't know.
+    Other,
+}
+
+/// What can take too long.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Delay {
+    Write,
+    Heartbeat,
+    Request,
+}
+
+/// A setting of a server.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Tuning {
+    ElectionTimeout(Millis),
+    Heartbeat(Millis),
+    PreVote(bool),
+    /// The product, with its default election timeout.
+    Product(&'static str, Millis),
+}
+
+/// One thing that a line proves. `S` stands for a server: first as the line calls it, later as its number.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Clue<S> {
+    pub(crate) kind: ClueKind,
+    pub(crate) other: Option<S>,
+    pub(crate) term: Option<u64>,
+}
+
+/// A clue with its server and its time.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Proof {
+    pub(crate) at: Millis,
+    /// The latest time that it can really have.
+    pub(crate) latest: Millis,
+    pub(crate) by: usize,
+    pub(crate) kind: ClueKind,
+    pub(crate) other: Option<usize>,
+    pub(crate) term: Option<u64>,
+    /// Its place among the lines that were kept.
+    pub(crate) line: usize,
+}
+
+impl Proof {
+    pub(crate) fn is_campaign(&self) -> bool {
+        matches!(self.kind, ClueKind::PreCampaigns | ClueKind::Campaigns)
+    }
+
+    pub(crate) fn silence(&self) -> Option<Silence> {
+        match self.kind {
+            ClueKind::Misses(silence) | ClueKind::AsksInVain(silence) => Some(silence),
+            _ => None,
+        }
+    }
+}
+
+/// Those between two times, of proofs in the order of time.
+pub(crate) fn between(proofs: &[Proof], from: Millis, to: Millis) -> &[Proof] {
+    let begin = proofs.partition_point(|proof| proof.at < from);
+    &proofs[begin..proofs.partition_point(|proof| proof.at <= to).max(begin)]
+}

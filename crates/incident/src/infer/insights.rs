@@ -1,0 +1,393 @@
+//! A sentence for each thing that an engineer on call should know.
+
+use super::elections::{Candidacy, refusal};
+use super::gaps::Succession;
+use super::leaders::Tenure;
+use super::losses::{Diagnosis, about_stall, diagnosis, which_files, why_stopped};
+use super::{Dossier, count, distinct, lines, shortened};
+use crate::clue::{Ballot, ClueKind, Tuning};
+use crate::model::{Episode, EpisodeKind, Insight, InsightKind};
+use crate::read::Library;
+use crate::staging::{Mishap, Staging};
+use crate::wall::{Millis, SECOND, at_least, duration};
+
+/// Collects insights, and tells of each trouble once.
+struct Teller<'a> {
+    known: &'a Dossier,
+    successions: &'a [Succession<'a>],
+    insights: Vec<Insight>,
+    /// The first insights are the changes of leader, in the order of time. This is their number.
+    losses: usize,
+    /// For each trouble, whether it is told.
+    told: Vec<bool>,
+}
+
+pub(super) fn insights(
+    known: &Dossier,
+    successions: &[Succession<'_>],
+    rounds: &[Candidacy],
+) -> Vec<Insight> {
+    let mut teller = Teller {
+        known,
+        successions,
+        insights: Vec::new(),
+        losses: 0,
+        told: vec![false; known.troubles.all.len()],
+    };
+    // Vault restarts its Raft while a cluster is set up.
+    let is_setup = |one: &Succession<'_>, next: &Tenure| {
+        one.leader.server == next.server && one.leader.win.is_some_and(|win| next.first.at - win.at < SECOND)
+    };
+    for succession in
+        successions.iter().filter(|one| one.next.map_or(one.end.is_some(), |next| !is_setup(one, next)))
+    {
+        teller.loss(succession, diagnosis(known, succession, rounds), rounds);
+    }
+    teller.losses = teller.insights.len();
+    for server in 0..known.members.len() {
+        // The first election is no trouble.
+        let begun =
+            successions.first().filter(|first| first.leader.win.is_some()).map(|first| first.leader.first.at);
+        let is_first =
+            |round: &Candidacy| begun.is_some_and(|begun| (begun - 20 * SECOND..=begun).contains(&round.at));
+        let is_told =
+            |round: &Candidacy| teller.losses(round.at - SECOND, round.at + SECOND).next().is_some();
+        let own: Vec<&Candidacy> = rounds
+            .iter()
+            .filter(|round| round.server == server && !is_told(round) && !is_first(round))
+            .collect();
+        own.chunk_by(|one, two| two.at - one.at <= 30 * SECOND).for_each(|rounds| teller.campaign(rounds));
+    }
+    for (place, trouble) in known.troubles.all.iter().enumerate() {
+        if !teller.told[place] {
+            teller.trouble(trouble);
+        }
+    }
+    teller.drifts();
+    if teller.insights.is_empty() {
+        teller.calm();
+    }
+    teller.insights.sort_by_key(|insight| insight.from);
+    teller.insights
+}
+
+impl<'a> Teller<'a> {
+    fn add(
+        &mut self,
+        kind: InsightKind,
+        (from, to): (Millis, Millis),
+        detail: String,
+        diagnosis: Diagnosis<'_>,
+    ) {
+        let Diagnosis { words: headline, advice, causes, troubles, lines, mishaps, .. } = diagnosis;
+        for place in troubles.iter().filter_map(|trouble| self.known.troubles.all.element_offset(trouble)) {
+            self.told[place] = true;
+        }
+        // A trouble's first and last line say the most.
+        let ends =
+            troubles.iter().flat_map(|trouble| trouble.lines.first().into_iter().chain(trouble.lines.last()));
+        let lines = shortened(ends.copied().chain(lines).collect());
+        let staging = self.staging(from, mishaps);
+        self.insights.push(Insight { kind, from, to, headline, detail, advice, causes, lines, staging });
+    }
+
+    fn losses(&self, from: Millis, to: Millis) -> impl Iterator<Item = &Insight> {
+        let losses = &self.insights[..self.losses];
+        losses[losses.partition_point(|loss| loss.to < from)..].iter().take_while(move |loss| loss.from <= to)
+    }
+
+    fn leader_at(&self, at: Millis) -> Option<&'a Succession<'a>> {
+        let begun = self.successions.partition_point(|one| one.leader.since() < at);
+        self.successions.get(begun.saturating_sub(1))
+    }
+
+    fn staging(&self, at: Millis, mishaps: Vec<(Mishap, Millis, Millis)>) -> Option<Staging> {
+        let (known, leader) = (self.known, self.leader_at(at)?.leader);
+        let timeout = known.election_timeout();
+        let heartbeat = known
+            .settings
+            .iter()
+            .find_map(|setting| if let Tuning::Heartbeat(ms) = setting { Some(*ms) } else { None });
+        let default = known
+            .product()
+            .map_or(if known.library == Library::Tikv { 10 * SECOND } else { SECOND }, |(_, timeout)| {
+                timeout
+            });
+        let election_timeout = timeout.unwrap_or(default).clamp(10, 60 * SECOND);
+        let mishaps = mishaps
+            .into_iter()
+            .map(|(mishap, from, to)| (mishap, from.max(leader.since()), to))
+            .collect::<Vec<_>>();
+        (!mishaps.is_empty() && known.members.len() <= 9).then(|| Staging {
+            servers: known.members.len().max(3),
+            leader: leader.server,
+            election_timeout,
+            heartbeat: heartbeat.unwrap_or(election_timeout / 10).clamp(1, election_timeout / 2),
+            is_timeout_logged: timeout.is_some(),
+            pre_vote: known.settings.contains(&Tuning::PreVote(true)),
+            mishaps,
+        })
+    }
+
+    fn loss(&mut self, succession: &Succession<'_>, mut cause: Diagnosis<'_>, rounds: &[Candidacy]) {
+        let known = self.known;
+        let (at, term) = (succession.end.as_ref().map(|end| end.at), |term: Option<u64>| {
+            term.map(|term| format!(" in term {term}")).unwrap_or_default()
+        });
+        let news = succession.next.map(|next| {
+            let verb = if next.win.is_some() { "became leader" } else { "was the leader" };
+            let when = if next.proven.is_some() { "at" } else { "before" };
+            (
+                format!("{} {verb}", known.name(next.server)),
+                term(next.term),
+                format!("{when} {}", known.time(next.first.at)),
+            )
+        });
+        let outage = succession
+            .outage(known)
+            .filter(|_| !cause.is_planned || succession.gap().is_some_and(|(from, to)| SECOND <= to - from));
+        let is_news = |trouble: &&&Episode| match trouble.kind {
+            EpisodeKind::Stopped | EpisodeKind::Restarts => true,
+            EpisodeKind::SlowDisk | EpisodeKind::StandsStill => {
+                trouble.server != Some(succession.leader.server)
+            }
+            _ => false,
+        };
+        let mut detail: Vec<String> =
+            cause.troubles.iter().filter(is_news).map(|trouble| trouble.text.clone()).collect();
+        let to = succession.next.map_or(known.end, |next| next.first.at);
+        let from = at.unwrap_or(to).min(to);
+        let failed = rounds[rounds.partition_point(|round| round.at < from - SECOND)..]
+            .iter()
+            .take_while(|round| round.at <= to);
+        let failed = failed.filter(|round| round.is_lost).count();
+        detail.extend(
+            (0 < failed)
+                .then(|| format!("The logs show {}.", count(failed, "failed election", "failed elections"))),
+        );
+        let what = match (outage, news) {
+            (Some(outage), None) if !succession.is_direct => {
+                detail.push(format!("{outage}."));
+                format!("{} lost the lead at {}", known.name(succession.leader.server), known.time(from))
+            }
+            (Some(outage), news) => {
+                detail.extend(news.map(|(who, term, when)| format!("{who}{term} {when}.")));
+                outage
+            }
+            (None, Some((who, _, when))) => format!("{who} {when}"),
+            (None, None) => return,
+        };
+        let kind = if cause.is_planned { InsightKind::Planned } else { InsightKind::LeaderLost };
+        cause.words = format!("{what}: {}.", cause.words);
+        cause.lines.extend(succession.lines().into_iter().chain(succession.next.map(|next| next.first.line)));
+        self.add(kind, (from, to), detail.join(" "), cause);
+    }
+
+    /// Campaigns of one server that cost no leader.
+    fn campaign(&mut self, rounds: &[&Candidacy]) {
+        let (known, server) = (self.known, rounds[0].server);
+        let (from, to, name) = (rounds[0].at, rounds[rounds.len() - 1].at, known.name(server));
+        let lines: Vec<usize> = rounds.iter().flat_map(|round| round.lines.clone()).collect();
+        if self.losses(to - 30 * SECOND, to + 30 * SECOND).any(|loss| loss.causes.contains(&server)) {
+            return;
+        }
+        // After a leader is gone, a follower still refuses one or two campaigns.
+        let refusals = |voter: usize| {
+            rounds.iter().filter(|round| round.refusals.contains(&(voter, Some(Ballot::HasLeader)))).count()
+        };
+        let hearing: Vec<usize> = (0..known.members.len()).filter(|voter| 3 <= refusals(*voter)).collect();
+        let is_own = |episode: &&Episode| {
+            matches!(episode.kind, EpisodeKind::NoContact(other) if other == server || episode.server == Some(server))
+                && episode.touches(from, to + 6 * SECOND)
+        };
+        let troubles: Vec<&Episode> =
+            known.troubles.between(from, to + 6 * SECOND).into_iter().filter(is_own).collect();
+        let silent = distinct(troubles.iter().filter_map(|episode| match episode.kind {
+            EpisodeKind::NoContact(other) if other != server => Some(other),
+            _ => episode.server,
+        }));
+        let times = if rounds.len() == 1 { "once".to_owned() } else { format!("{} times", rounds.len()) };
+        if hearing.is_empty() {
+            let mut answers: Vec<(usize, Option<Ballot>)> =
+                rounds.iter().flat_map(|round| round.refusals.clone()).collect();
+            answers.sort_unstable();
+            answers.dedup();
+            let detail: Vec<String> =
+                answers.into_iter().map(|(voter, answer)| refusal(known, voter, name, answer)).collect();
+            let contact = if silent.is_empty() {
+                String::new()
+            } else {
+                format!(": there was no contact with {}", known.names(&silent))
+            };
+            let words = format!("{name} heard no leader, and asked for votes {times}{contact}.");
+            let all: Vec<usize> = (0..known.members.len()).collect();
+            let advice = which_files(known, &all).unwrap_or(match all.len() {
+                1 => "Add the logs of the other servers, which should say why.".to_owned(),
+                _ => format!("Look at the network and the load of {name}."),
+            });
+            return self.add(
+                InsightKind::Campaign,
+                (from, to),
+                detail.join(" "),
+                Diagnosis { words, advice, troubles, lines, ..Diagnosis::default() },
+            );
+        }
+        let leader =
+            self.leader_at(from).map(|one| one.leader.server).filter(|leader| silent.contains(leader));
+        let leader_name = leader.map_or("the leader", |leader| known.name(leader));
+        let others: Vec<usize> = hearing.into_iter().filter(|voter| Some(*voter) != leader).collect();
+        let although = if others.is_empty() {
+            String::new()
+        } else {
+            format!(", although {} did", known.names(&others))
+        };
+        let cause = Diagnosis {
+            words: format!("{name} didn't hear {leader_name} for {}{although}.", at_least(to - from)),
+            advice: format!("Look at the link between {name} and {leader_name}."),
+            causes: distinct([server].into_iter().chain(leader)),
+            mishaps: leader
+                .map(|leader| (Mishap::Cut(server, leader), from - SECOND, to + SECOND))
+                .into_iter()
+                .collect(),
+            troubles,
+            lines,
+            is_planned: false,
+        };
+        self.add(
+            InsightKind::Link,
+            (from, to),
+            format!("{name} asked for votes {times}.{}", self.calm_since(from, to)),
+            cause,
+        );
+    }
+
+    /// *The logs show no change of leader*, if that is so.
+    fn calm_since(&self, from: Millis, to: Millis) -> &'static str {
+        self.losses(from - SECOND, to + SECOND)
+            .next()
+            .map_or(" The logs show no change of leader then.", |_| "")
+    }
+
+    fn trouble(&mut self, trouble: &'a Episode) {
+        let (known, Some(server)) = (self.known, trouble.server) else { return };
+        let (name, span) = (known.name(server), (trouble.from, trouble.to));
+        let mut cause = Diagnosis {
+            words: trouble.text.clone(),
+            causes: vec![server],
+            lines: trouble.lines.clone(),
+            troubles: vec![trouble],
+            ..Diagnosis::default()
+        };
+        let kind = match trouble.kind {
+            EpisodeKind::LostData => {
+                cause.advice = format!(
+                    "Raft can't take it back like this. Remove {name} from the cluster, and add it as a new member."
+                );
+                InsightKind::LostData
+            }
+            EpisodeKind::SlowDisk | EpisodeKind::StandsStill => {
+                let mishap;
+                (cause.advice, mishap) = about_stall(known, trouble, server);
+                cause.mishaps.push((mishap, trouble.from, trouble.to));
+                if trouble.kind == EpisodeKind::SlowDisk {
+                    InsightKind::SlowDisk
+                } else {
+                    InsightKind::Absent
+                }
+            }
+            EpisodeKind::Stopped => {
+                cause.advice = why_stopped(known, &[trouble]).unwrap_or_default();
+                InsightKind::Absent
+            }
+            EpisodeKind::NoContact(other) => return self.silence(trouble, other),
+            EpisodeKind::Slow => {
+                cause.advice = format!("Look at the disk and the load of {name}.");
+                InsightKind::Slow
+            }
+            EpisodeKind::Joins | EpisodeKind::Removed => {
+                cause.causes.clear();
+                return self.add(InsightKind::Planned, span, String::new(), cause);
+            }
+            _ => return,
+        };
+        self.add(kind, span, self.calm_since(span.0, span.1).trim().to_owned(), cause);
+    }
+
+    /// All who miss the same server at that time are one insight.
+    fn silence(&mut self, first: &'a Episode, other: usize) {
+        let known = self.known;
+        let is_same = |episode: &&Episode| {
+            episode.kind == first.kind && episode.touches(first.from, first.perhaps_to + 6 * SECOND)
+        };
+        let troubles: Vec<&Episode> =
+            known.troubles.between(first.from, first.to + 30 * SECOND).into_iter().filter(is_same).collect();
+        let (from, to) = (first.from, troubles.iter().map(|episode| episode.to).max().unwrap_or(first.to));
+        // A connection that is back at once, or a server that is still starting, isn't worth a sentence.
+        if first.perhaps_to.max(to) - from < 3 * SECOND && first.perhaps_to < known.end {
+            return;
+        }
+        let deaf = known.names(&distinct(troubles.iter().filter_map(|episode| episode.server)));
+        let name = known.name(other);
+        let advice = which_files(known, &[other])
+            .unwrap_or(format!("Find out whether {name} crashed, hung or lost its network."));
+        let words = format!("{deaf} had no contact with {name} at {}.", known.time(from));
+        self.add(
+            InsightKind::Absent,
+            (from, to),
+            self.calm_since(from, to).trim().to_owned(),
+            Diagnosis { words, advice, troubles, ..Diagnosis::default() },
+        );
+    }
+
+    fn drifts(&mut self) {
+        let known = self.known;
+        let drifts: Vec<_> =
+            known.proofs.iter().filter(|proof| matches!(proof.kind, ClueKind::Drifts(_))).collect();
+        if let Some(worst) = drifts.iter().max_by_key(|proof| proof.kind)
+            && let (ClueKind::Drifts(by), Some(other)) = (worst.kind, worst.other)
+        {
+            let words = format!(
+                "{} measured that the clock of {} differed by {}.",
+                known.name(worst.by),
+                known.name(other),
+                duration(by)
+            );
+            let advice = "Check their time synchronization. A slow link also looks like this.".to_owned();
+            let span = (drifts[0].at, drifts[drifts.len() - 1].at);
+            self.add(
+                InsightKind::Slow,
+                span,
+                String::new(),
+                Diagnosis { words, advice, lines: lines(drifts), ..Diagnosis::default() },
+            );
+        }
+    }
+
+    fn calm(&mut self) {
+        let known = self.known;
+        let span = (known.proofs.first().map_or(0, |first| first.at), known.end);
+        let (words, lines) = match self.successions.last().map(|only| only.leader) {
+            Some(Tenure { server, win: Some(win), lines, .. }) => (
+                format!(
+                    "{} became leader at {}: the logs show no leader before it, and no trouble.",
+                    known.name(*server),
+                    known.time(win.at)
+                ),
+                lines.clone(),
+            ),
+            Some(only) => (
+                format!("The logs show one leader, {}, and no trouble.", known.name(only.server)),
+                only.lines.clone(),
+            ),
+            None => ("The logs show no leader, and no cause.".to_owned(), lines(&known.proofs)),
+        };
+        let advice =
+            "If there was trouble, add the logs of all servers from a few minutes before it.".to_owned();
+        self.add(
+            InsightKind::Calm,
+            span,
+            String::new(),
+            Diagnosis { words, advice, lines, ..Diagnosis::default() },
+        );
+    }
+}

@@ -1,0 +1,49 @@
+//! Finds the troubles at a time. The logs of a month may have tens of thousands.
+
+use crate::model::{Episode, EpisodeKind};
+use crate::wall::{MINUTE, Millis};
+
+/// Most troubles are shorter.
+const SHORT: Millis = 5 * MINUTE;
+
+/// All episodes but leaders, gaps and elections.
+#[derive(Default)]
+pub(super) struct TroubleIndex {
+    /// In the order of time.
+    pub(super) all: Vec<Episode>,
+    /// The places of the long ones.
+    long: Vec<usize>,
+    /// The additions and removals, which last.
+    pub(super) changes: Vec<Episode>,
+}
+
+impl TroubleIndex {
+    pub(super) fn new(mut all: Vec<Episode>) -> TroubleIndex {
+        all.sort_by_key(|episode| episode.from);
+        let long = (0..all.len()).filter(|place| SHORT < all[*place].perhaps_to - all[*place].from).collect();
+        let is_change =
+            |episode: &&Episode| matches!(episode.kind, EpisodeKind::Joins | EpisodeKind::Removed);
+        TroubleIndex { changes: all.iter().filter(is_change).cloned().collect(), all, long }
+    }
+
+    /// Those that may overlap a time, in order.
+    pub(super) fn between(&self, from: Millis, to: Millis) -> Vec<&Episode> {
+        let first = self.all.partition_point(|episode| episode.from < from - SHORT);
+        let long = self.long.iter().take_while(|place| **place < first).map(|place| &self.all[*place]);
+        let all = long.chain(&self.all[first..]).take_while(|episode| episode.from <= to);
+        all.filter(|episode| from <= episode.perhaps_to).collect()
+    }
+
+    /// The first one of a server and a kind that is proven at some of this time.
+    pub(super) fn find(
+        &self,
+        kind: EpisodeKind,
+        server: usize,
+        from: Millis,
+        to: Millis,
+    ) -> Option<&Episode> {
+        let is_it =
+            |episode: &&Episode| (episode.kind, episode.server) == (kind, Some(server)) && from <= episode.to;
+        self.between(from, to).into_iter().find(is_it)
+    }
+}

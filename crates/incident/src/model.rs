@@ -1,0 +1,224 @@
+//! What the logs of a Raft group show.
+
+use crate::staging::Staging;
+use crate::wall::{Millis, WallClock};
+
+/// What the logs of a Raft group show.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Incident {
+    /// *etcd*, *Consul*, or *TiKV, region 2*.
+    pub system: String,
+    /// The servers. Elsewhere, a server is a place in this list.
+    pub members: Vec<Member>,
+    /// What is worth a sentence, in the order of time. There is at least one.
+    pub insights: Vec<Insight>,
+    /// What is in the picture, in the order of time.
+    pub episodes: Vec<Episode>,
+    /// How the logs were read, and what they lack.
+    pub notes: Vec<String>,
+    /// The servers whose clocks no line compares with the others. Their times are taken as they are.
+    pub unchecked_clocks: Vec<usize>,
+    /// Writes times in the zone of the logs.
+    pub clock: WallClock,
+    /// The time of the first line that proves something.
+    pub from: Millis,
+    /// The time of the last one.
+    pub to: Millis,
+}
+
+/// A server.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Member {
+    /// What people call it.
+    pub name: String,
+    /// Its ID or address in Raft, unless no line has it.
+    pub id: Option<String>,
+    /// Whether its own log is there. Otherwise, others only mention it.
+    pub has_log: bool,
+}
+
+/// A line of a file.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Quote<'a> {
+    /// The name of the file.
+    pub file: &'a str,
+    /// Its number, from 1.
+    pub number: u64,
+    /// Its text.
+    pub text: &'a str,
+}
+
+/// Something in the picture.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Episode {
+    /// What it is.
+    pub kind: EpisodeKind,
+    /// The server in whose lane it is. A time without a leader has none.
+    pub server: Option<usize>,
+    /// The lines prove it from this time on.
+    pub from: Millis,
+    /// And until this time.
+    pub to: Millis,
+    /// It may have gone on until this time: no line says otherwise.
+    pub perhaps_to: Millis,
+    /// What it is, in sentences.
+    pub text: String,
+    /// The lines that prove it, for [`ClusterLogs::quote`](crate::ClusterLogs::quote). Of many, the first and the last ones.
+    pub lines: Vec<usize>,
+}
+
+/// What can be in the picture.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum EpisodeKind {
+    /// The server leads, in this term if the lines have it.
+    Leads(Option<u64>),
+    /// The server has led until about then, and no line says since when.
+    HadLed(Option<u64>),
+    /// No server can have been the leader.
+    NoLeader,
+    /// No leader is in the logs, but there may have been one.
+    NoLeaderSeen,
+    /// The server asks for votes, and doesn't win.
+    Loses,
+    /// The server asks for votes, and the logs don't show how that ends.
+    Asks,
+    /// The server doesn't run.
+    Stopped,
+    /// The server starts again.
+    Restarts,
+    /// The server's process runs, but does nothing.
+    StandsStill,
+    /// The server doesn't hear this one.
+    NoContact(usize),
+    /// The server's disk is slow.
+    SlowDisk,
+    /// The server's heartbeats or requests are late.
+    Slow,
+    /// The server has lost its data.
+    LostData,
+    /// The server is added to the cluster.
+    Joins,
+    /// The server is removed from it.
+    Removed,
+}
+
+/// Something that is worth a sentence.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Insight {
+    /// What it is.
+    pub kind: InsightKind,
+    /// When it begins.
+    pub from: Millis,
+    /// When it ends.
+    pub to: Millis,
+    /// What happened and why, in one sentence.
+    pub headline: String,
+    /// What else the lines prove about it. It may be empty.
+    pub detail: String,
+    /// What to look at next. It may be empty.
+    pub advice: String,
+    /// The servers that caused it, as far as the lines prove that.
+    pub causes: Vec<usize>,
+    /// The lines that prove it.
+    pub lines: Vec<usize>,
+    pub(crate) staging: Option<Staging>,
+}
+
+/// What can be worth a sentence, from the least to the most serious.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum InsightKind {
+    /// The logs show no trouble.
+    Calm,
+    /// A server was added or removed, or a leader handed over.
+    Planned,
+    /// Heartbeats or requests were late, or clocks differ.
+    Slow,
+    /// A server was gone, but the logs show no change of leader.
+    Absent,
+    /// The same for a slow disk.
+    SlowDisk,
+    /// The same for a link.
+    Link,
+    /// A server asked for votes in vain.
+    Campaign,
+    /// A leader was lost.
+    LeaderLost,
+    /// A server has lost its data.
+    LostData,
+}
+
+impl Incident {
+    /// The places of the most serious insights, in the order of time. Of equal ones, the longer is more serious.
+    #[must_use]
+    pub fn most_serious(&self, number: usize) -> Vec<usize> {
+        let mut places: Vec<usize> = (0..self.insights.len()).collect();
+        places.sort_by_key(|place| {
+            let Insight { kind, from, to, .. } = self.insights[*place];
+            std::cmp::Reverse((kind, to - from))
+        });
+        places.truncate(number);
+        places.sort_unstable();
+        places
+    }
+
+    /// The place of the most serious one.
+    #[must_use]
+    pub fn worst(&self) -> usize {
+        self.most_serious(1)[0]
+    }
+
+    /// A time of day, with its date if the logs have several.
+    #[must_use]
+    pub fn moment(&self, at: Millis) -> String {
+        let (clock, time) = (self.clock, self.clock.time(at));
+        if clock.date(self.from) == clock.date(self.to) { time } else { format!("{} {time}", clock.date(at)) }
+    }
+
+    /// The sentence of that insight.
+    #[must_use]
+    pub fn headline(&self) -> &str {
+        &self.insights[self.worst()].headline
+    }
+}
+
+impl EpisodeKind {
+    /// Its name in JSON.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            EpisodeKind::Leads(_) => "leads",
+            EpisodeKind::HadLed(_) => "had-led",
+            EpisodeKind::NoLeader => "no-leader",
+            EpisodeKind::NoLeaderSeen => "no-leader-seen",
+            EpisodeKind::Loses => "loses-election",
+            EpisodeKind::Asks => "asks-for-votes",
+            EpisodeKind::Stopped => "stopped",
+            EpisodeKind::Restarts => "restarts",
+            EpisodeKind::StandsStill => "stands-still",
+            EpisodeKind::NoContact(_) => "no-contact",
+            EpisodeKind::SlowDisk => "slow-disk",
+            EpisodeKind::Slow => "slow",
+            EpisodeKind::LostData => "lost-data",
+            EpisodeKind::Joins => "joins",
+            EpisodeKind::Removed => "removed",
+        }
+    }
+}
+
+impl InsightKind {
+    /// Its name in JSON.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            InsightKind::Calm => "calm",
+            InsightKind::Planned => "planned",
+            InsightKind::Slow => "slow",
+            InsightKind::Absent => "absent",
+            InsightKind::SlowDisk => "slow-disk",
+            InsightKind::Link => "link",
+            InsightKind::Campaign => "campaign",
+            InsightKind::LeaderLost => "leader-lost",
+            InsightKind::LostData => "lost-data",
+        }
+    }
+}

@@ -1,0 +1,250 @@
+//! Reads files, and keeps the lines that prove something.
+
+mod etcd;
+mod finder;
+mod hashicorp;
+mod roster;
+mod split;
+mod wording;
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use crate::clue::{Clue, ClueKind};
+use crate::model::Quote;
+use crate::wall::Timestamp;
+use finder::Finder;
+pub(crate) use roster::Roster;
+use split::Splitter;
+pub use split::other_packing;
+pub(crate) use wording::Library;
+use wording::Mention;
+
+/// One Raft group: a whole cluster, or a region of TiKV.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct RaftGroup {
+    pub(crate) library: Library,
+    /// TiKV's region, or CockroachDB's range.
+    pub region: Option<u64>,
+}
+
+impl fmt::Display for RaftGroup {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (name, group) = match self.library {
+            Library::Etcd => ("etcd", ""),
+            Library::Hashicorp => ("hashicorp/raft", ""),
+            Library::Tikv => ("TiKV", "region"),
+            Library::Cockroach => ("CockroachDB", "range"),
+        };
+        out.write_str(name)?;
+        self.region.map_or(Ok(()), |region| write!(out, ", {group} {region}"))
+    }
+}
+
+/// What the servers are called.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Naming {
+    /// As in the logs.
+    Own,
+    /// *server-1*, *server-2*, and so on.
+    Invented,
+}
+
+/// A word for a server, and whether it is a name.
+type Alias = (String, bool);
+
+/// A line that proves something.
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct UsefulLine {
+    /// Its file, and the host that its prefix names: a place in `sources`.
+    source: usize,
+    number: u64,
+    text: String,
+    time: Timestamp,
+    group: RaftGroup,
+    /// Servers are places in `words`.
+    own: Vec<usize>,
+    clues: Vec<Clue<usize>>,
+}
+
+/// The logs of a cluster.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct ClusterLogs {
+    files: Vec<String>,
+    splitter: Splitter,
+    lines: Vec<UsefulLine>,
+    /// Each source is a file and a host.
+    sources: Interned<(usize, String)>,
+    words: Interned<Alias>,
+    /// Words for the same server, in the order of the logs.
+    aliases: Vec<(usize, usize)>,
+    /// The number of all lines in the files that are complete.
+    count: u64,
+    /// Whether there are lines of Raft without a time.
+    lacks_times: bool,
+    is_cockroach: bool,
+}
+
+/// Gives each value a number.
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct Interned<T> {
+    numbers: BTreeMap<T, usize>,
+    values: Vec<T>,
+}
+
+impl<T> Default for Interned<T> {
+    fn default() -> Interned<T> {
+        Interned { numbers: BTreeMap::new(), values: Vec::new() }
+    }
+}
+
+impl<T: Ord + Clone> Interned<T> {
+    fn number(&mut self, value: T) -> usize {
+        *self.numbers.entry(value).or_insert_with_key(|value| {
+            self.values.push(value.clone());
+            self.values.len() - 1
+        })
+    }
+}
+
+impl ClusterLogs {
+    /// Lines of a real etcd cluster, in which two of three servers are shut down.
+    #[must_use]
+    pub fn example() -> ClusterLogs {
+        let mut logs = ClusterLogs::default();
+        logs.add("example.log", include_bytes!("../example.log"));
+        logs
+    }
+
+    /// Reads a whole file, or all files in a tar archive.
+    pub fn add(&mut self, name: &str, bytes: &[u8]) {
+        for (name, bytes) in split::untarred(bytes).unwrap_or_else(|| vec![(name.to_owned(), bytes)]) {
+            self.begin(&name);
+            self.push(bytes, true);
+        }
+    }
+
+    /// Begins a file that comes in parts.
+    pub fn begin(&mut self, name: &str) {
+        self.files.push(name.to_owned());
+        self.splitter = Splitter::default();
+    }
+
+    /// Reads the next part of that file.
+    pub fn push(&mut self, part: &[u8], is_last: bool) {
+        let (finder, mut splitter) = (Finder::default(), std::mem::take(&mut self.splitter));
+        // Its name is in the paths of its source files, and in the first lines of each log.
+        let head = &part[..part.len().min(20_000)];
+        self.is_cockroach |=
+            ["CockroachDB", " ⋮ ["].iter().any(|mark| memchr::memmem::find(head, mark.as_bytes()).is_some());
+        let mut each = |line: &[u8], number| {
+            if finder.knows(line) {
+                self.read(&finder, &split::plain(line), number);
+            }
+        };
+        splitter.push(part, &mut each);
+        if is_last {
+            splitter.finish(&mut each);
+            self.count += splitter.count;
+        }
+        self.splitter = splitter;
+    }
+
+    fn read(&mut self, finder: &Finder, text: &str, number: u64) {
+        let Some(hit) = finder.read(text) else { return };
+        let mut word = |mention| {
+            let (Mention::Id(word) | Mention::Name(word)) = mention;
+            self.words.number((word.to_owned(), matches!(mention, Mention::Name(_))))
+        };
+        for (address, other) in &hit.aliases {
+            self.aliases.push((word(Mention::Id(address)), word(*other)));
+        }
+        let own = hit.own.iter().copied().map(&mut word).collect();
+        let clue = |&Clue { kind, other, term }| Clue { kind, other: other.map(&mut word), term };
+        let clues = hit.clues.iter().map(clue).collect();
+        let Some((time, host)) = split::time_and_host(text, hit.before.len()) else {
+            self.lacks_times |= !hit.own.is_empty();
+            return;
+        };
+        let source = self.sources.number((self.files.len() - 1, host.to_owned()));
+        let group = RaftGroup { library: hit.library, region: hit.region };
+        self.lines.push(UsefulLine { source, number, text: text.to_owned(), time, group, own, clues });
+    }
+
+    /// Adds logs that were read on their own.
+    pub fn join(&mut self, other: ClusterLogs) {
+        let words: Vec<usize> = other.words.values.into_iter().map(|word| self.words.number(word)).collect();
+        let source = |(file, host)| self.sources.number((self.files.len() + file, host));
+        let sources: Vec<usize> = other.sources.values.into_iter().map(source).collect();
+        self.aliases.extend(other.aliases.into_iter().map(|(one, two)| (words[one], words[two])));
+        for mut line in other.lines {
+            line.source = sources[line.source];
+            let others = line.clues.iter_mut().flat_map(|clue| &mut clue.other);
+            line.own.iter_mut().chain(others).for_each(|word| *word = words[*word]);
+            self.lines.push(line);
+        }
+        self.files.extend(other.files);
+        self.count += other.count;
+    }
+
+    /// Whether both mention the same server, by its ID or address.
+    #[must_use]
+    pub fn is_of_same_cluster(&self, other: &ClusterLogs) -> bool {
+        other.words.values.iter().any(|word| !word.1 && self.words.numbers.contains_key(word))
+    }
+
+    /// The Raft groups in the logs, first the one with the most elections.
+    #[must_use]
+    pub fn groups(&self) -> Vec<RaftGroup> {
+        let mut groups: BTreeMap<RaftGroup, usize> = BTreeMap::new();
+        // A line about a whole server of TiKV is in all its regions.
+        let is_group = |group: RaftGroup| group.region.is_some() || group.library <= Library::Hashicorp;
+        for line in self.lines.iter().filter(|line| is_group(line.group)) {
+            for clue in &line.clues {
+                use ClueKind::{Adds, Campaigns, Knows, MayCampaign, PreCampaigns, Stops, Uses, Wins};
+                match clue.kind {
+                    // Other programs have these words, too.
+                    Stops | Adds | Knows | Uses(_) => {}
+                    Wins | Campaigns | MayCampaign | PreCampaigns => {
+                        *groups.entry(line.group).or_default() += 1
+                    }
+                    _ => _ = groups.entry(line.group).or_default(),
+                }
+            }
+        }
+        let mut groups: Vec<(usize, RaftGroup)> =
+            groups.into_iter().map(|(group, count)| (usize::MAX - count, group)).collect();
+        groups.sort_unstable();
+        groups.into_iter().map(|(_, group)| group).collect()
+    }
+
+    /// Why there is no group, and what to do, if these are the logs of a cluster all the same.
+    #[must_use]
+    pub fn advice(&self) -> Option<&'static str> {
+        if self.lacks_times {
+            Some("its lines have no times. Copy them with their times, or use kubectl logs --timestamps")
+        } else if self.is_cockroach {
+            Some(
+                "CockroachDB prints nothing about elections by default. Start it with --vmodule=raft=2, and open the \
+                 logs after the next incident",
+            )
+        } else if self.lines.iter().any(|line| line.group.library == Library::Tikv) {
+            Some("this log of TiKV has no line of Raft. TiKV prints them at the log level info")
+        } else {
+            None
+        }
+    }
+
+    /// A line that an [`Episode`](crate::Episode) or an [`Insight`](crate::Insight) comes from.
+    #[must_use]
+    pub fn quote(&self, line: usize) -> Option<Quote<'_>> {
+        let UsefulLine { source, number, text, .. } = self.lines.get(line)?;
+        Some(Quote { file: &self.files[self.sources.values[*source].0], number: *number, text })
+    }
+
+    /// The number of files, of their lines, and of the lines that prove something.
+    #[must_use]
+    pub fn size(&self) -> (usize, u64, usize) {
+        (self.files.len(), self.count, self.lines.len())
+    }
+}

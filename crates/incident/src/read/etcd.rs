@@ -1,0 +1,270 @@
+//! The lines of etcd 3.1 to 3.6. TiKV and CockroachDB have ports of its Raft, with nearly the same words.
+
+use super::wording::{Hit, Library, Mention, Wording, number, silence, word};
+use crate::clue::ClueKind::*;
+use crate::clue::{Ballot, ClueKind, Delay, Silence, Tuning};
+use crate::wall::go_duration;
+
+#[rustfmt::skip]
+pub(super) const WORDINGS: &[Wording] = &[
+    // Raft.
+    ("became follower at term ", |hit| in_term(hit, Follows, 0)),
+    ("became pre-candidate at term ", |hit| in_term(hit, PreCampaigns, 1)),
+    ("became candidate at term ", |hit| in_term(hit, Campaigns, 0)),
+    ("is starting a new election at term ", |hit| in_term(hit, MayCampaign, 1)),
+    ("became leader at term ", |hit| in_term(hit, Wins, 0)),
+    ("stepped down to follower since quorum", |hit| speaker(hit)?.says(LacksQuorum, None)),
+    ("elected leader ", |hit| about_next(hit, SeesLeader)),
+    ("changed leader from ", changed_leader),
+    ("lost leader ", lost_leader),
+    ("message with higher term from ", higher_term),
+    ("starts to transfer leadership to ", |hit| about_next(hit, HandsOver)),
+    ("received MsgTimeoutNow from ", |hit| about_next(hit, TakesOver)),
+    ("] sent MsgVote request to ", asked), ("] sent MsgPreVote request to ", asked), ("] sent vote request to ", asked),
+    ("] sent request to ", asked),
+    ("received MsgVoteResp from ", counted), ("received vote from ", counted),
+    ("] cast Msg", granted), ("] cast vote for ", granted), ("] voted for ", granted),
+    ("] rejected ", rejected),
+    ("] ignored ", ignored),
+    ("is out of range [last", lost_data),
+    ("newRaft ", restarted), ("[newRaft]", restarted),
+    ("switched to configuration voters=()", |hit| speaker(hit)?.says(Starts, None)),
+    // The server around it.
+    ("etcd Version: ", |hit| hit.says(Starts, None)),
+    ("starting an etcd server", configured),
+    ("starting local member", started), ("restarting local member", started),
+    ("etcdserver: starting member ", started), ("etcdserver: restarting member ", started),
+    ("embed: name = ", named), ("etcdserver: name = ", named),
+    (": election = ", |hit| hit.says(Uses(Tuning::ElectionTimeout(go_duration(hit.after)?)), None)),
+    (": heartbeat = ", |hit| hit.says(Uses(Tuning::Heartbeat(go_duration(hit.after)?)), None)),
+    (": initial cluster = ", |hit| initial_cluster(hit, hit.after)),
+    ("published {Name:", named),
+    ("signal, shutting down", |hit| hit.says(Stops, None)), ("signal; shutting down", |hit| hit.says(Stops, None)),
+    ("closing etcd server", |hit| hit.says(Stops, None)), ("skipped leadership transfer for stopping", |hit| hit.says(Stops, None)),
+    ("has already been bootstrapped", bootstrapped),
+    ("added member", added),
+    ("removed member", |hit| hit.about(Removes, hit.field("removed-remote-peer-id").or(hex(hit.after))?, None)),
+    ("became active", |hit| hit.about(Reaches, hit.field("peer-id").or(last_hex(hit.before))?, None)),
+    ("peer became inactive", |hit| missed(hit, "peer-id")),
+    ("lost TCP streaming connection", |hit| missed(hit, "remote-peer-id")),
+    ("prober detected unhealthy status", |hit| probed(hit, hit.field("remote-peer-id")?)),
+    ("health check for peer ", |hit| probed(hit, hex(hit.after)?)),
+    ("rafthttp: failed to read ", |hit| hit.about(Misses(silence(hit.after)?), hex(hit.after)?, None)),
+    ("rafthttp: failed to dial ", |hit| hit.about(Misses(silence(hit.line)?), hex(hit.after)?, None)),
+    ("slow fdatasync", |hit| hit.says(Waits(Delay::Write, hit.duration("took")?), None)),
+    ("sync duration of ", |hit| hit.says(Waits(Delay::Write, go_duration(hit.after)?), None)),
+    ("failed to send out heartbeat on time", late_heartbeat),
+    ("apply request took too long", |hit| hit.says(Waits(Delay::Request, hit.duration("took")?), None)),
+    ("took too long (", |hit| hit.says(Waits(Delay::Request, go_duration(hit.after).filter(|_| hit.after.contains("to execute"))?), None)),
+    ("prober found high clock drift", |hit| hit.about(Drifts(hit.duration("clock-drift")?), hit.field("remote-peer-id")?, None)),
+    ("clock difference against peer ", |hit| hit.about(Drifts(go_duration(hit.after.split_once('[')?.1)?), hex(hit.after)?, None)),
+    ("Welcome to TiKV", |hit| of(hit, Library::Tikv).says(Starts, None)),
+    ("stop raft store thread", |hit| of(hit, Library::Tikv).says(Stops, None)),
+    ("CockroachDB node starting", |hit| of(hit, Library::Cockroach).says(Starts, None)),
+];
+
+fn of<'h, 'a>(hit: &'h mut Hit<'a>, library: Library) -> &'h mut Hit<'a> {
+    hit.library = library;
+    hit
+}
+
+fn is_hex(word: &&str) -> bool {
+    (1..=16).contains(&word.len()) && word.bytes().all(|byte| byte.is_ascii_hexdigit())
+}
+
+fn hex(text: &str) -> Option<&str> {
+    Some(word(text.trim_start())).filter(is_hex)
+}
+
+fn last_hex(text: &str) -> Option<&str> {
+    text.trim_end_matches([' ', '›']).rsplit(|c: char| !c.is_alphanumeric()).next().filter(is_hex)
+}
+
+/// Notes which server and which group a line of Raft is of. Without that, it is the line of another program.
+fn speaker<'h, 'a>(hit: &'h mut Hit<'a>) -> Option<&'h mut Hit<'a>> {
+    if let Some(region) = hit.number("region_id") {
+        hit.own.push(Mention::Id(hit.field("raft_id").or(hit.field("peer_id"))?));
+        hit.region = Some(region);
+        return Some(of(hit, Library::Tikv));
+    }
+    // The ID comes first, and what is in brackets may follow it.
+    let head =
+        hit.before.rsplit_once(" [term").or(hit.before.rsplit_once(" [logterm: ")).map(|(head, _)| head);
+    let id = if hit.line[hit.before.len()..].starts_with("newRaft") {
+        hex(hit.after)
+    } else {
+        last_hex(head.unwrap_or(hit.before))
+    }?;
+    hit.region = hit.before.match_indices(",r").find_map(|(at, _)| number(&hit.before[at + 2..]));
+    hit.own.push(Mention::Id(id));
+    if hit.region.is_some() {
+        return Some(of(hit, Library::Cockroach));
+    }
+    // etcd's IDs are hashes. Student projects that use its words count 1, 2, 3.
+    (8 <= id.len()).then_some(hit)
+}
+
+/// A clue about the term right after the known words, or about a later one.
+fn in_term(hit: &mut Hit<'_>, kind: ClueKind, later: u64) -> Option<()> {
+    let term = number(hit.after)? + later;
+    speaker(hit)?.says(kind, Some(term))
+}
+
+/// The term of the server that writes.
+fn term(hit: &Hit<'_>) -> Option<u64> {
+    let before = || ["[term: ", "[term "].iter().find_map(|words| number(hit.before.rsplit_once(words)?.1));
+    hit.behind(" at term ").and_then(number).or_else(before).or_else(|| hit.number("term"))
+}
+
+fn about_next(hit: &mut Hit<'_>, kind: ClueKind) -> Option<()> {
+    let (other, term) = (word(hit.after), term(hit));
+    speaker(hit)?.about(kind, other, term)
+}
+
+fn asked(hit: &mut Hit<'_>) -> Option<()> {
+    about_next(hit, Knows)
+}
+
+fn counted(hit: &mut Hit<'_>) -> Option<()> {
+    about_next(hit, Counts)
+}
+
+fn lost_leader(hit: &mut Hit<'_>) -> Option<()> {
+    let (leader, term) = (word(hit.after), term(hit));
+    let is_own = speaker(hit)?.own == [Mention::Id(leader)];
+    if is_own { hit.says(Resigns, None) } else { hit.about(MissesLeader, leader, term) }
+}
+
+fn changed_leader(hit: &mut Hit<'_>) -> Option<()> {
+    let (old, new, term) = (word(hit.after), hit.behind(" to ")?, term(hit));
+    speaker(hit)?.about(HadLeader, old, None);
+    hit.about(SeesLeader, new, term)
+}
+
+fn higher_term(hit: &mut Hit<'_>) -> Option<()> {
+    let (sender, own) = (word(hit.after), term(hit)?);
+    let higher = hit.behind("[term: ").and_then(number).or(hit.number("message_term"))?;
+    let message = hit.field("msg type").or(hit.before.split_whitespace().next_back())?;
+    speaker(hit)?.about(Overtaken(own), sender, Some(higher));
+    // Only a leader sends these.
+    if matches!(message, "MsgHeartbeat" | "MsgApp" | "MsgAppend" | "MsgSnap" | "MsgSnapshot") {
+        hit.about(SeesLeader, sender, Some(higher));
+    }
+    Some(())
+}
+
+fn answered(hit: &mut Hit<'_>, ballot: Ballot) -> Option<()> {
+    let candidate = hit.after.split_once(" [log")?.0.rsplit(' ').next()?;
+    // In these cases, the term in the line is the voter's own, not that of the election.
+    let term = term(hit).filter(|_| !hit.line.contains("PreVote") && ballot != Ballot::HasLeader);
+    if hit.line.contains("PreVote") {
+        hit.says(Uses(Tuning::PreVote(true)), None);
+    }
+    speaker(hit)?.about(Answers(ballot), candidate, term)
+}
+
+fn granted(hit: &mut Hit<'_>) -> Option<()> {
+    answered(hit, Ballot::Yes)
+}
+
+fn ignored(hit: &mut Hit<'_>) -> Option<()> {
+    hit.after.contains("lease is not expired").then(|| answered(hit, Ballot::HasLeader))?
+}
+
+/// The line gives no reason, but it has both logs and the voter's vote.
+fn rejected(hit: &mut Hit<'_>) -> Option<()> {
+    let last_entry =
+        |text: &str| Some((number(text.split_once("term: ")?.1)?, number(text.split_once("index: ")?.1)?));
+    let own = hit.before.rsplit_once("[log")?.1;
+    let ballot = match () {
+        () if last_entry(hit.after)? < last_entry(own)? => Ballot::Behind,
+        () if !own.ends_with("vote: 0") && !hit.line.contains("PreVote") => Ballot::HasVoted,
+        () => Ballot::No,
+    };
+    answered(hit, ballot)
+}
+
+fn lost_data(hit: &mut Hit<'_>) -> Option<()> {
+    let is_tikv = hit.before.contains("to_commit ");
+    if is_tikv {
+        // Its panic has the fields in another form.
+        let field = |name| Some(word(hit.after.split_once(name)?.1));
+        (hit.region, hit.library) = (field("region_id: ").and_then(number), Library::Tikv);
+        hit.own.extend(field("raft_id: ").map(Mention::Id));
+    }
+    (hit.region.is_some() || hit.before.contains("tocommit(")).then(|| hit.says(LostData, None))?
+}
+
+fn bootstrapped(hit: &mut Hit<'_>) -> Option<()> {
+    hit.own.push(Mention::Id(last_hex(hit.before)?));
+    hit.says(LostData, None)
+}
+
+fn restarted(hit: &mut Hit<'_>) -> Option<()> {
+    let term = hit.behind(" term: ").and_then(number).or(hit.number("term"));
+    // TiKV makes a new Raft for each new peer of a region, too.
+    let kind = if speaker(hit)?.region.is_some() { Follows } else { Starts };
+    hit.says(kind, term)
+}
+
+fn named(hit: &mut Hit<'_>) -> Option<()> {
+    hit.own.push(Mention::Name(word(hit.after)));
+    Some(())
+}
+
+fn started(hit: &mut Hit<'_>) -> Option<()> {
+    hit.own.push(Mention::Id(hit.field("local-member-id").or(hex(hit.after))?));
+    hit.says(Starts, None)
+}
+
+fn configured(hit: &mut Hit<'_>) -> Option<()> {
+    hit.own.extend(hit.field("name").map(Mention::Name));
+    let settings = [
+        hit.duration("election-timeout").map(Tuning::ElectionTimeout),
+        hit.duration("heartbeat-interval").map(Tuning::Heartbeat),
+        hit.field("pre-vote").map(|value| Tuning::PreVote(value == "true")),
+    ];
+    for setting in settings.into_iter().flatten() {
+        hit.says(Uses(setting), None);
+    }
+    initial_cluster(hit, hit.field("initial-cluster").unwrap_or_default());
+    hit.says(Starts, None)
+}
+
+/// The address in a URL.
+fn address(text: &str) -> Option<String> {
+    Some(word(text.split_once("://")?.1).to_owned())
+}
+
+/// `node-1=http://10.0.0.1:2380,…` names the members whose logs are missing, too.
+fn initial_cluster<'a>(hit: &mut Hit<'a>, list: &'a str) -> Option<()> {
+    let member = |member: &'a str| Some((address(member)?, Mention::Name(member.split_once('=')?.0)));
+    hit.aliases.extend(list.split(',').filter_map(member));
+    Some(())
+}
+
+fn added(hit: &mut Hit<'_>) -> Option<()> {
+    let id = hit.field("added-peer-id").or(hex(hit.after))?;
+    hit.aliases.extend(address(hit.after).map(|address| (address, Mention::Id(id))));
+    hit.about(Adds, id, None)
+}
+
+fn missed(hit: &mut Hit<'_>, peer: &str) -> Option<()> {
+    hit.own.extend(hit.field("local-member-id").map(Mention::Id));
+    hit.about(Misses(silence(hit.field("error")?)?), hit.field(peer)?, None)
+}
+
+/// The prober repeats an old error, so this isn't the moment when a connection ends.
+fn probed<'a>(hit: &mut Hit<'a>, peer: &'a str) -> Option<()> {
+    let how = silence(hit.after)?;
+    hit.about(Misses(if how == Silence::Closed { Silence::Other } else { how }), peer, None)
+}
+
+fn late_heartbeat(hit: &mut Hit<'_>) -> Option<()> {
+    let late =
+        hit.duration("exceeded-duration").or_else(|| go_duration(hit.after.split_once("timeout for ")?.1))?;
+    // It counts from the second heartbeat that was due, and the first one was missing, too.
+    let interval =
+        hit.duration("heartbeat-interval").or_else(|| go_duration(hit.after.split_once("the ")?.1));
+    hit.says(Waits(Delay::Heartbeat, late + interval.unwrap_or(0)), None)
+}

@@ -1,0 +1,127 @@
+//! Takes a line with known words apart.
+
+use crate::clue::{Clue, ClueKind, Silence};
+use crate::wall::{Millis, go_duration};
+
+/// The implementations of Raft whose logs are read.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Library {
+    Etcd,
+    Hashicorp,
+    Tikv,
+    Cockroach,
+}
+
+/// What a line calls a server.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Mention<'a> {
+    /// Its ID, or its address, which has a colon.
+    Id(&'a str),
+    Name(&'a str),
+}
+
+/// Words that a line has, and what reads such a line.
+pub(super) type Wording = (&'static str, fn(&mut Hit<'_>) -> Option<()>);
+
+/// A line with known words, and what is read from it.
+pub(super) struct Hit<'a> {
+    pub(super) line: &'a str,
+    /// What stands before the words, and after them.
+    pub(super) before: &'a str,
+    pub(super) after: &'a str,
+    pub(super) library: Library,
+    /// The region or range, if a server is in many Raft groups.
+    pub(super) region: Option<u64>,
+    /// What the line calls the server that wrote it.
+    pub(super) own: Vec<Mention<'a>>,
+    pub(super) clues: Vec<Clue<Mention<'a>>>,
+    /// Two words for one server.
+    pub(super) aliases: Vec<(String, Mention<'a>)>,
+}
+
+impl<'a> Hit<'a> {
+    /// Adds a clue about the server itself.
+    pub(super) fn says(&mut self, kind: ClueKind, term: Option<u64>) -> Option<()> {
+        self.clues.push(Clue { kind, other: None, term });
+        Some(())
+    }
+
+    /// Adds a clue about another server.
+    pub(super) fn about(&mut self, kind: ClueKind, other: &'a str, term: Option<u64>) -> Option<()> {
+        (!matches!(other, "" | "0"))
+            .then(|| self.clues.push(Clue { kind, other: Some(Mention::Id(other)), term }))
+    }
+
+    /// The value of a field in any of the forms `"a":"b"`, `"a": 5`, `a=b`, `a="b c"`, `[a=b]` and `["a b"=c]`.
+    pub(super) fn field(&self, name: &str) -> Option<&'a str> {
+        field(self.line, name)
+    }
+
+    pub(super) fn number(&self, name: &str) -> Option<u64> {
+        number(self.field(name)?)
+    }
+
+    pub(super) fn duration(&self, name: &str) -> Option<Millis> {
+        go_duration(self.field(name)?)
+    }
+
+    /// The word after these ones, behind the known words.
+    pub(super) fn behind(&self, words: &str) -> Option<&'a str> {
+        Some(word(self.after.split_once(words)?.1))
+    }
+}
+
+pub(super) fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
+    text.match_indices(name).find_map(|(at, _)| {
+        let is_whole = !text[..at].ends_with(|c: char| c.is_alphanumeric() || "-_".contains(c));
+        let rest = &text[at + name.len()..];
+        let value = ["\": ", "\":", "\"=", "="].iter().find_map(|sign| rest.strip_prefix(sign));
+        value.filter(|_| is_whole).map(|value| match value.as_bytes() {
+            [b'"', ..] => value[1..].split('"').next().unwrap_or_default(),
+            [b'{', ..] => value.split_inclusive('}').next().unwrap_or_default(),
+            _ => word(value),
+        })
+    })
+}
+
+/// The word at the beginning of a text: a number, an ID, an address or a name.
+pub(super) fn word(text: &str) -> &str {
+    let text = text.trim_start_matches(['"', '‹']);
+    // An IPv6 address is in brackets.
+    let host = if text.starts_with('[') { text.find("]:").map_or(0, |end| end + 1) } else { 0 };
+    let is_end = |c: char| !c.is_alphanumeric() && !"-_.:".contains(c);
+    let end = text[host..].find(is_end).map_or(text.len(), |end| host + end);
+    text[..end].trim_end_matches([':', '.'])
+}
+
+pub(super) fn number(text: &str) -> Option<u64> {
+    word(text).parse().ok().filter(|number| *number < u64::MAX / 2)
+}
+
+/// What an error of Go's network library means. A server that gives up a connection itself proves nothing.
+pub(super) fn silence(error: &str) -> Option<Silence> {
+    let has = |words: &[&str]| words.iter().any(|words| error.contains(words));
+    Some(match () {
+        () if has(&["canceled", "use of closed", "transport shutdown", "permanently removed"]) => {
+            return None;
+        }
+        () if has(&["refused"]) => Silence::Refused,
+        () if has(&["timeout", "deadline", "timed out"]) => Silence::Timeout,
+        () if has(&["EOF", "reset by peer"]) && !has(&["dial"]) => Silence::Closed,
+        () => Silence::Other,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_field_is_read_in_every_form_and_only_by_its_whole_name() {
+        for line in [r#"{"term":"5"}"#, r#"{"term": 5}"#, "last-term=4 term=5", r#"[msg_term=4] ["term"=5]"#]
+        {
+            assert_eq!(field(line, "term"), Some("5"), "{line}");
+        }
+        assert_eq!(field("from=[fd00::1]:8300 leader=", "from"), Some("[fd00::1]:8300"));
+    }
+}

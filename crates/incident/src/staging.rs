@@ -1,0 +1,27 @@
+//! The situation of an incident, as far as our cluster can be put into it.
+
+use crate::wall::Millis;
+
+/// What happens to a server of the incident.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Mishap {
+    Crash(usize),
+    Pause(usize),
+    /// Each write takes this long.
+    Disk(usize, Millis),
+    Cut(usize, usize),
+}
+
+/// The situation of an incident.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Staging {
+    pub(crate) servers: usize,
+    pub(crate) leader: usize,
+    /// The shortest one. The longest is twice that, in all these systems.
+    pub(crate) election_timeout: Millis,
+    pub(crate) heartbeat: Millis,
+    pub(crate) is_timeout_logged: bool,
+    pub(crate) pre_vote: bool,
+    /// Each from one time to another.
+    pub(crate) mishaps: Vec<(Mishap, Millis, Millis)>,
+}

@@ -1,0 +1,285 @@
+//! Wall-clock time: how logs write it, and how we do.
+
+/// Milliseconds: a duration, or a time since 1970 in UTC.
+pub type Millis = i64;
+
+pub(crate) const SECOND: Millis = 1_000;
+pub(crate) const MINUTE: Millis = 60 * SECOND;
+pub(crate) const HOUR: Millis = 60 * MINUTE;
+pub(crate) const DAY: Millis = 24 * HOUR;
+
+const MONTHS: [&str; 12] =
+    ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+/// The year of times that have none. It has a 29th of February.
+const NO_YEAR: i64 = 2000;
+
+/// The time in a line.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Timestamp {
+    /// Without a zone, it is taken as UTC.
+    pub(crate) at: Millis,
+    /// How much later it may really be: some logs have whole seconds.
+    pub(crate) slack: Millis,
+    /// How far its zone is ahead of UTC.
+    pub(crate) zone: Option<Millis>,
+    pub(crate) has_year: bool,
+}
+
+impl Timestamp {
+    /// All times in a line, each with where it begins and ends.
+    pub(crate) fn all_in(line: &str) -> impl Iterator<Item = (usize, usize, Timestamp)> {
+        let bytes = line.as_bytes();
+        memchr::memchr_iter(b':', bytes).filter_map(move |colon| {
+            if bytes[..colon].ends_with(b"\"ts\"") { epoch(bytes, colon + 1) } else { calendar(bytes, colon) }
+        })
+    }
+
+    /// The time itself, or without a year, that day in the year that is closest to `other`.
+    pub(crate) fn near(self, other: Millis) -> Millis {
+        if self.has_year {
+            return self.at;
+        }
+        let ((year, ..), (_, month, day)) = (date_of(other), date_of(self.at));
+        let times =
+            [year - 1, year, year + 1].map(|year| days(year, month, day) * DAY + self.at.rem_euclid(DAY));
+        times.into_iter().min_by_key(|at| (at - other).abs()).unwrap_or(self.at)
+    }
+}
+
+fn digits(bytes: &[u8]) -> Option<i64> {
+    bytes
+        .iter()
+        .try_fold(0, |number, byte| byte.is_ascii_digit().then(|| 10 * number + i64::from(byte - b'0')))
+}
+
+/// The fraction of a second at this place, if there is one, and where it ends.
+fn fraction(bytes: &[u8], at: usize) -> (Option<Millis>, usize) {
+    let after = bytes.get(at + 1..).unwrap_or_default();
+    let length = after.iter().take_while(|byte| byte.is_ascii_digit()).count();
+    if length == 0 || !matches!(bytes[at], b'.' | b',') {
+        return (None, at);
+    }
+    let known = length.min(3);
+    (digits(&after[..known]).map(|number| number * 10_i64.pow(3 - known as u32)), at + 1 + length)
+}
+
+/// `1797998615.057`
+fn epoch(bytes: &[u8], at: usize) -> Option<(usize, usize, Timestamp)> {
+    let (seconds, (Some(ms), end)) = (digits(bytes.get(at..at + 10)?)?, fraction(bytes, at + 10)) else {
+        return None;
+    };
+    Some((at, end, Timestamp { at: seconds * SECOND + ms, slack: 0, zone: Some(0), has_year: true }))
+}
+
+/// A date and a time of day, around the colon after the hour.
+fn calendar(bytes: &[u8], colon: usize) -> Option<(usize, usize, Timestamp)> {
+    let two = |at: usize| digits(bytes.get(at..at + 2)?);
+    let space = colon.checked_sub(3).filter(|_| bytes.get(colon + 3) == Some(&b':'))?;
+    let time = two(colon - 2)? * HOUR + two(colon + 1)? * MINUTE + two(colon + 4)? * SECOND;
+    let (begin, year, month, day) =
+        date_before(&bytes[..space]).filter(|_| matches!(bytes[space], b' ' | b'T'))?;
+    if !(1..=12).contains(&month) || !(1..=31).contains(&day) {
+        return None;
+    }
+    let (ms, mut end) = fraction(bytes, colon + 6);
+    let sign = end + usize::from(bytes.get(end) == Some(&b' '));
+    let minutes = sign + 3 + usize::from(bytes.get(sign + 3) == Some(&b':'));
+    let zone = match (bytes.get(sign), two(sign + 1), two(minutes)) {
+        (Some(b'Z'), ..) if sign == end => {
+            end += 1;
+            Some(0)
+        }
+        (Some(sign @ (b'+' | b'-')), Some(hours), Some(rest)) => {
+            end = minutes + 2;
+            Some((hours * HOUR + rest * MINUTE) * if *sign == b'+' { 1 } else { -1 })
+        }
+        _ => None,
+    };
+    let at = days(year.unwrap_or(NO_YEAR), month, day) * DAY + time + ms.unwrap_or(0) - zone.unwrap_or(0);
+    let slack = if ms.is_some() { 0 } else { SECOND - 1 };
+    Some((begin, end, Timestamp { at, slack, zone, has_year: year.is_some() }))
+}
+
+/// Where the date at the end of a text begins, and its year, month and day.
+fn date_before(text: &[u8]) -> Option<(usize, Option<i64>, i64, i64)> {
+    let last = |length: usize| Some((text.len().checked_sub(length)?, &text[text.len() - length..]));
+    if let Some((begin, date @ [_, _, _, _, b'-' | b'/', _, _, b'-' | b'/', _, _])) = last(10) {
+        return Some((begin, Some(digits(&date[..4])?), digits(&date[5..7])?, digits(&date[8..])?));
+    }
+    // CockroachDB: I261223.
+    if let Some((begin, [b'I' | b'W' | b'E' | b'F', date @ ..])) = last(7)
+        && let Some(date) = digits(date)
+    {
+        return Some((begin, Some(2000 + date / 10_000), date / 100 % 100, date % 100));
+    }
+    // Syslog and journald: Dec 23. Web pages drop the second space before a short day.
+    [6, 5].into_iter().filter_map(last).find_map(|(begin, date)| {
+        let month = MONTHS.iter().position(|month| date[..3].eq_ignore_ascii_case(month.as_bytes()))?;
+        Some((begin, None, month as i64 + 1, digits(date[3..].trim_ascii())?))
+    })
+}
+
+/// The days since 1970. Counting from March puts the leap day last.
+fn days(year: i64, month: i64, day: i64) -> i64 {
+    let (year, month) = if month <= 2 { (year - 1, month + 9) } else { (year, month - 3) };
+    365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 719_469
+}
+
+fn date_of(at: Millis) -> (i64, i64, i64) {
+    let day = at.div_euclid(DAY);
+    let guess = 1970 + day * 400 / 146_097;
+    let year = [guess + 1, guess].into_iter().find(|year| days(*year, 1, 1) <= day).unwrap_or(guess - 1);
+    let month = (1..=12).rfind(|month| days(year, *month, 1) <= day).unwrap_or(1);
+    (year, month, day - days(year, month, 1) + 1)
+}
+
+/// A duration as Go writes it, such as `1m2.5s` or `505.97ms`.
+pub(crate) fn go_duration(text: &str) -> Option<Millis> {
+    let (mut rest, mut sum) = (text, None);
+    while rest.starts_with(|c: char| c.is_ascii_digit()) {
+        let whole = rest.bytes().take_while(u8::is_ascii_digit).count();
+        let (part, end) = fraction(rest.as_bytes(), whole);
+        let units = [("ms", 1), ("µs", 0), ("us", 0), ("ns", 0), ("s", SECOND), ("m", MINUTE), ("h", HOUR)];
+        let (name, unit) = units.into_iter().find(|(name, _)| rest[end..].starts_with(name))?;
+        let whole = i64::from(rest[..whole].parse::<u32>().ok()?);
+        sum = Some((sum.unwrap_or(0) + whole * unit + part.unwrap_or(0) * unit / 1000).min(365 * DAY));
+        rest = &rest[end + name.len()..];
+    }
+    sum
+}
+
+/// A duration for people: *120 ms*, *13.6 s*, *2 min 5 s*.
+pub(crate) fn duration(ms: Millis) -> String {
+    let two = |large: Millis, large_name: &str, small: Millis, small_name: &str| match ms % large / small {
+        0 => format!("{} {large_name}", ms / large),
+        rest => format!("{} {large_name} {rest} {small_name}", ms / large),
+    };
+    match ms {
+        ..950 => format!("{ms} ms"),
+        950..100_000 => format!("{}.{} s", (ms + 50) / 1000, (ms + 50) / 100 % 10),
+        100_000..HOUR => two(MINUTE, "min", SECOND, "s"),
+        _ => two(HOUR, "h", MINUTE, "min"),
+    }
+}
+
+/// The same for a lower bound, which must not be rounded up.
+pub(crate) fn at_least(ms: Millis) -> String {
+    format!("at least {}", duration(if ms < SECOND { ms.min(900) } else { ms - ms % 100 }))
+}
+
+/// Writes times in the zone of the logs.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub struct WallClock {
+    /// How far it is ahead of UTC, if the logs say.
+    pub(crate) zone: Option<Millis>,
+    pub(crate) has_year: bool,
+}
+
+impl WallClock {
+    pub(crate) fn local(self, at: Millis) -> Millis {
+        at + self.zone.unwrap_or(0)
+    }
+
+    /// *05:04:23*
+    #[must_use]
+    pub fn time(self, at: Millis) -> String {
+        let time = self.local(at).rem_euclid(DAY);
+        format!("{:02}:{:02}:{:02}", time / HOUR, time / MINUTE % 60, time / SECOND % 60)
+    }
+
+    /// *05:04:23.482*
+    #[must_use]
+    pub fn exact(self, at: Millis) -> String {
+        format!("{}.{:03}", self.time(at), at.rem_euclid(SECOND))
+    }
+
+    /// *2026-12-23*, or *Dec 23* if the logs have no year.
+    #[must_use]
+    pub fn date(self, at: Millis) -> String {
+        match date_of(self.local(at)) {
+            (year, month, day) if self.has_year => format!("{year}-{month:02}-{day:02}"),
+            (_, month, day) => format!("{} {day}", MONTHS[month as usize - 1]),
+        }
+    }
+
+    /// *UTC* or *UTC+09:00*, if the logs say.
+    #[must_use]
+    pub fn zone(self) -> Option<String> {
+        self.zone.map(|zone| if zone == 0 { "UTC".to_owned() } else { format!("UTC{}", offset(zone)) })
+    }
+
+    /// RFC 3339, without the parts that the logs don't have: *--12-23T05:04:23.000* has no year and no zone.
+    #[must_use]
+    pub fn standard(self, at: Millis) -> String {
+        let (year, month, day) = date_of(self.local(at));
+        let year = if self.has_year { year.to_string() } else { "-".to_owned() };
+        let zone = self.zone.map(|zone| if zone == 0 { "Z".to_owned() } else { offset(zone) });
+        format!("{year}-{month:02}-{day:02}T{}{}", self.exact(at), zone.unwrap_or_default())
+    }
+
+    /// *2026-12-23, 05:04:23 to 05:04:37 UTC*
+    #[must_use]
+    pub fn span(self, from: Millis, to: Millis) -> String {
+        let until = match (self.date(to) == self.date(from), self.time(to) == self.time(from)) {
+            (true, true) => String::new(),
+            (true, false) => format!(" to {}", self.time(to)),
+            (false, _) => format!(" to {}, {}", self.date(to), self.time(to)),
+        };
+        let zone = self.zone().map(|zone| format!(" {zone}")).unwrap_or_default();
+        format!("{}, {}{until}{zone}", self.date(from), self.time(from))
+    }
+}
+
+fn offset(zone: Millis) -> String {
+    format!("{}{:02}:{:02}", if zone < 0 { '-' } else { '+' }, zone.abs() / HOUR, zone.abs() / MINUTE % 60)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const UTC: WallClock = WallClock { zone: Some(0), has_year: true };
+
+    fn read(line: &str) -> Timestamp {
+        Timestamp::all_in(line).next().expect(line).2
+    }
+
+    #[test]
+    fn every_form_of_a_time_means_the_same_moment() {
+        for line in [
+            "2026-12-23T05:03:35.057Z",
+            "2026-12-23 05:03:35.057123 I | raft",
+            "2026-12-23T14:03:35.057+0900",
+            "[2026/12/22 23:33:35.057 -05:30]",
+            "I261223 05:03:35.057000 14 raft.go",
+            r#"{"ts":1798002215.057,"#,
+        ] {
+            assert_eq!(UTC.standard(read(line).at), "2026-12-23T05:03:35.057Z", "{line}");
+        }
+    }
+
+    #[test]
+    fn a_time_without_a_year_follows_the_others_over_new_year() {
+        let eve = read("2026-12-31T23:59:59Z").at;
+        for line in ["Jan  1 00:00:01 host", "Jan 1 00:00:01 host", "jan 01 00:00:01 host"] {
+            assert_eq!(read(line).near(eve) - eve, 2 * SECOND, "{line}");
+        }
+    }
+
+    #[test]
+    fn every_day_has_its_own_date() {
+        for day in 0..40_000 {
+            let (year, month, date) = date_of(day * DAY);
+            assert_eq!(days(year, month, date), day);
+            assert!((1..=31).contains(&date));
+        }
+    }
+
+    #[test]
+    fn durations_are_read_as_go_writes_them_and_a_lower_bound_is_rounded_down() {
+        let read = ["1m2.5s", "505.97023ms", "9.828274448s,", "12µs", "soon"].map(go_duration);
+        assert_eq!(read, [Some(62_500), Some(505), Some(9_828), Some(0), None]);
+        assert_eq!([13_590, 125_000, 5 * HOUR].map(duration), ["13.6 s", "2 min 5 s", "5 h"]);
+        assert_eq!([13_590, 990].map(at_least), ["at least 13.5 s", "at least 900 ms"]);
+    }
+}

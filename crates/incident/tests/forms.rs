@@ -1,0 +1,148 @@
+//! Logs say the same in every form in which people save and post them.
+
+use incident::{ClusterLogs, Naming};
+use raft::Dice;
+
+use crate::recordings::{LogFiles, all, logs, named, read};
+
+const PLAIN: [&str; 5] = [
+    "etcd-json-quorum-lost",
+    "etcd-text-killed",
+    "etcd-3.6-console-killed-tokyo",
+    "consul-killed",
+    "nomad-paused",
+];
+
+/// Checks that this form of some recordings has their headline.
+fn same(form: impl Fn(&LogFiles) -> LogFiles) {
+    for recording in PLAIN.map(named) {
+        assert_eq!(
+            read(&form(&recording.files)).expect(recording.name).headline(),
+            recording.headline,
+            "{}",
+            recording.name
+        );
+    }
+}
+
+/// One file with all lines, each changed with its server and its number.
+fn in_one_file(files: &LogFiles, change: impl Fn(&str, usize, &str) -> String) -> LogFiles {
+    let lines = files.iter().flat_map(|(name, text)| {
+        text.lines().enumerate().map(move |(number, line)| (name.trim_end_matches(".log"), number + 1, line))
+    });
+    vec![(
+        "pasted text".to_owned(),
+        lines.map(|(server, number, line)| change(server, number, line) + "\n").collect(),
+    )]
+}
+
+fn each_file(files: &LogFiles, change: impl Fn(&str) -> String) -> LogFiles {
+    files.iter().map(|(name, text)| (name.clone(), change(text))).collect()
+}
+
+#[test]
+fn prefixes_name_the_server_and_change_nothing_else() {
+    same(|files| in_one_file(files, |server, _, line| format!("[pod/{server}/main] {line}")));
+    same(|files| in_one_file(files, |server, _, line| format!("\x1b[36m{server}  |\x1b[0m {line}")));
+    same(|files| in_one_file(files, |server, number, line| format!("logs/{server}.log:{number}:{line}")));
+    same(|files| in_one_file(files, |server, _, line| format!("Dec 23 14:00:00 {server} daemon[7]: {line}")));
+}
+
+#[test]
+fn files_may_be_glued_together() {
+    same(|files| in_one_file(files, |_, _, line| line.to_owned()));
+    same(|files| each_file(files, |text| text.replace("}\n{", "}{")));
+}
+
+#[test]
+fn the_newest_line_may_come_first() {
+    same(|files| each_file(files, |text| text.lines().rev().map(|line| format!("{line}\n")).collect()));
+}
+
+#[test]
+fn lines_may_end_in_any_way_and_have_a_number_or_dockers_json_around_them() {
+    same(|files| each_file(files, |text| format!("\u{feff}{}", text.replace('\n', "\r\n"))));
+    same(|files| each_file(files, |text| text.replace('\n', "\r")));
+    same(|files| {
+        each_file(files, |text| {
+            (1..).zip(text.lines()).map(|(number, line)| format!("\tLine {number}: {line}\n")).collect()
+        })
+    });
+    let wrapped = |line: &str| {
+        format!(
+            "{{\"log\":\"{}\\n\",\"stream\":\"stderr\"}}\n",
+            line.replace('"', "\\\"").replace('\t', "\\t")
+        )
+    };
+    same(|files| each_file(files, |text| text.lines().map(wrapped).collect()));
+}
+
+#[test]
+fn a_rotated_log_may_come_in_any_order_and_a_file_twice() {
+    same(|files| {
+        let halves = |(name, text): &(String, String)| {
+            let (older, newer) = text.split_at(text[..text.len() * 2 / 3].rfind('\n').unwrap());
+            [(name.clone(), newer.to_owned()), (format!("{name}.1"), older.to_owned())]
+        };
+        files.iter().flat_map(halves).collect()
+    });
+    same(|files| [&files[..], &files[..]].concat());
+}
+
+#[test]
+fn a_file_may_come_in_parts_as_utf_16_or_in_a_tar_archive() {
+    let recording = named("etcd-json-quorum-lost");
+    let (mut parts, mut wide, mut archive) = (ClusterLogs::default(), ClusterLogs::default(), Vec::new());
+    for (name, text) in &recording.files {
+        parts.begin(name);
+        text.as_bytes().chunks(77).for_each(|part| parts.push(part, false));
+        parts.push(&[], true);
+        wide.add(
+            name,
+            &format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>(),
+        );
+        let header =
+            format!("{name:\0<124}{:011o}\0{:\0<20}0{:\0<100}ustar{:\0<250}", text.len(), "", "", "");
+        archive.extend(header.bytes().chain(text.bytes()));
+        archive.resize(archive.len().next_multiple_of(512), 0);
+    }
+    let mut tar = ClusterLogs::default();
+    tar.add("logs.tar", &archive);
+    for logs in [parts, wide, tar] {
+        assert_eq!(Some(logs.incident(logs.groups()[0], Naming::Own)), read(&recording.files));
+    }
+}
+
+#[test]
+fn logs_that_are_added_later_count_as_if_they_had_come_together() {
+    let (recording, other) = (named("etcd-json-quorum-lost"), logs(&named("etcd-json-killed").files));
+    let (mut first, rest) = (logs(&recording.files[..1]), logs(&recording.files[1..]));
+    assert!(first.is_of_same_cluster(&rest) && !first.is_of_same_cluster(&other));
+    first.join(rest);
+    assert_eq!(Some(first.incident(first.groups()[0], Naming::Own)), read(&recording.files));
+}
+
+#[test]
+fn damaged_lines_cause_no_panic() {
+    let junk =
+        ["", "é", "\"", "{", "[", ":", " ", "99999999999999999999", "9223372036854775806", "0", "\u{1b}"];
+    for (seed, recording) in (0..).zip(all()) {
+        let mut dice = Dice::keyed(seed, &[]);
+        for _ in 0..10 {
+            let mut damage = |line: &str| {
+                let from = line.floor_char_boundary(dice.below(line.len() as u64 + 1) as usize);
+                let to = line.floor_char_boundary(from + dice.below(4) as usize);
+                format!("{}{}{}\n", &line[..from], junk[dice.below(junk.len() as u64) as usize], &line[to..])
+            };
+            let files: LogFiles = recording
+                .files
+                .iter()
+                .map(|(name, text)| (name.clone(), text.lines().map(&mut damage).collect()))
+                .collect();
+            if let Some(incident) = read(&files) {
+                assert!(!incident.svg(incident.worst(), incident.window(None)).is_empty());
+                assert!(!incident.cluster(incident.to).children.is_empty());
+            }
+        }
+    }
+}

@@ -1,0 +1,82 @@
+//! What `lab incident` says about the logs of a real cluster.
+
+use std::process::Command;
+
+use serde_json::{Value, json};
+
+/// The exit status, the output and the errors, in a folder of recorded logs.
+fn incident(folder: &str, words: &[&str]) -> (Option<i32>, String, String) {
+    let folder = format!("{}/../crates/incident/tests/logs/{folder}", env!("CARGO_MANIFEST_DIR"));
+    let output = Command::new(env!("CARGO_BIN_EXE_lab"))
+        .arg("incident")
+        .args(words)
+        .current_dir(folder)
+        .output()
+        .unwrap();
+    let text = |bytes| String::from_utf8(bytes).expect("it writes UTF-8");
+    (output.status.code(), text(output.stdout), text(output.stderr))
+}
+
+const FILES: [&str; 3] = ["node-1.log", "node-2.log", "node-3.log"];
+
+#[test]
+fn the_headline_comes_first_and_a_table_of_the_findings_follows() {
+    let (status, text, _) = incident("etcd-json-quorum-lost", &FILES);
+    assert_eq!(status, Some(0));
+    assert!(text.starts_with(
+        "No leader for 13.6 s: node-1 and node-3 had stopped.\netcd, 2026-12-23, 05:04:23 to 05:04:37 UTC\n"
+    ));
+    assert!(
+        text.contains(
+            "\n  05:04:18  node-1 became leader at 05:04:18: node-3 handed over, and was shut down.\n"
+        ),
+        "{text}"
+    );
+}
+
+#[test]
+fn json_has_the_times_the_causes_and_the_lines_of_each_finding() {
+    let (_, text, _) = incident("etcd-json-killed", &[&FILES[..], &["--json"]].concat());
+    let finding = &serde_json::from_str::<Value>(&text).unwrap()["findings"][0];
+    assert_eq!(
+        ["kind", "from", "to", "causes"].map(|field| &finding[field]),
+        [
+            &json!("leader-lost"),
+            &json!("2026-12-23T05:03:34.063Z"),
+            &json!("2026-12-23T05:03:35.060Z"),
+            &json!(["node-2"])
+        ]
+    );
+    assert_eq!(finding["lines"][0]["file"], "node-1.log");
+}
+
+#[test]
+fn with_invented_names_neither_the_json_nor_the_picture_has_a_name_of_the_logs() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("incident.svg");
+    let words = ["--json", "--invent-names", "--svg", file.to_str().unwrap()];
+    let (_, json, _) = incident("etcd-json-killed", &[&FILES[..], &words].concat());
+    for text in [json, std::fs::read_to_string(file).unwrap()] {
+        assert!(text.contains("server-2 had stopped") && !text.contains("node-"));
+    }
+}
+
+#[test]
+fn a_region_can_be_chosen_and_an_error_lists_the_others() {
+    let region = |number| incident("form-tikv-regions", &["tikv-3.log", "--region", number]);
+    assert!(region("44").1.contains("TiKV, region 44, 2026-12-23"));
+    let error = "tikv-3.log: no line is of region 7. The logs have TiKV, region 2; TiKV, region 44\n";
+    assert_eq!(region("7"), (Some(1), String::new(), error.to_owned()));
+}
+
+#[test]
+fn a_file_that_is_missing_or_no_log_of_a_cluster_is_an_error_and_the_others_are_still_read() {
+    let (status, text, errors) = incident("etcd-json-killed", &["node-3.log", "node-9.log"]);
+    assert!(
+        status == Some(1)
+            && text.starts_with("node-3 became leader")
+            && errors.starts_with("node-9.log: can't read")
+    );
+    let (status, _, errors) = incident("", &["truth.txt"]);
+    assert!(status == Some(1) && errors.contains("use the command `trace`"), "{errors}");
+}
