@@ -59,7 +59,7 @@ impl Insight {
             let source = if staging.is_timeout_logged { "as logged" } else { "the default, because the logs don't have it" };
             format!(
                 "Simulated with our Raft: the middle one of {RUNS} runs, with an election timeout of {} ({source}). A leader \
-                 counts only while a majority follows it, which ends earlier than the logs show. Faults last a minute at most.",
+                 counts only while a majority follows it, so the figures differ from the logs. Faults last a minute at most.",
                 duration(staging.election_timeout)
             )
         })
@@ -126,7 +126,7 @@ impl Incident {
                     })
                 }
                 Mishap::Pause(one) => {
-                    [("pause S_", "stands still"), ("resume S_", "goes on")].map(|(line, words)| {
+                    [("pause S_", "freezes"), ("resume S_", "goes on")].map(|(line, words)| {
                         (line.replace('_', &(one + 1).to_string()), format!("{} {words}.", name(one)))
                     })
                 }
@@ -180,7 +180,7 @@ impl Staging {
             format!("With a timeout of {}", duration(changed.election_timeout))
         };
         let name = match remedy {
-            Remedy::AsItWas => "As it was".to_owned(),
+            Remedy::AsItWas => "Simulated as it was".to_owned(),
             Remedy::ShorterTimeouts => scale(1, 2),
             Remedy::LongerTimeouts => scale(5, 1),
             Remedy::PreVote => {

@@ -124,7 +124,7 @@ impl Reality {
         };
         let kinds: &[(&str, &[&str])] = &[
             ("had stopped", &["stopped"]),
-            ("stood still", &["frozen", "slow"]),
+            ("froze for", &["frozen", "slow"]),
             ("cut off", &["cut"]),
             ("didn't hear", &["cut"]),
             ("had not heard", &["cut"]),

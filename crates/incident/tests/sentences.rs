@@ -118,7 +118,7 @@ fn tikv_says_who_deposed_a_leader_and_why_a_vote_was_refused() {
     ];
     assert_eq!(
         read(&pasted(&log.concat())).unwrap().headline(),
-        "peer 4 lost the lead at 05:00:30: peer 5 had not heard peer 4, and came back with a higher term."
+        "peer 4 lost the lead at 05:00:30: peer 5 had not heard peer 4, and forced an election when it did again."
     );
 }
 

@@ -39,6 +39,26 @@ fn logs_of_the_same_cluster_are_added_and_those_of_another_one_replace_them() {
 }
 
 #[test]
+fn no_recorded_file_is_taken_for_the_log_of_an_own_raft() {
+    let folders =
+        std::fs::read_dir("crates/incident/tests/logs").unwrap().map(|folder| folder.unwrap().path());
+    for file in folders.filter_map(|folder| folder.read_dir().ok()).flatten() {
+        let (mut page, path) = (page(), file.unwrap().path());
+        let bytes = std::fs::read(&path).unwrap();
+        run(
+            &mut page,
+            opening::Command::OpenPart(FilePart {
+                name: "a.log".to_owned(),
+                size: bytes.len() as u64,
+                from: 0,
+                bytes,
+            }),
+        );
+        assert_eq!(page.scene, Scene::Incident, "{}", path.display());
+    }
+}
+
+#[test]
 fn a_large_log_is_recognized_although_its_first_part_has_no_line_of_raft() {
     let (mut page, log) = (page(), file("etcd-json-quorum-lost", "node-2"));
     let noise = "Dec 23 05:00:00 host kernel: nothing new\n".repeat(200_000).into_bytes();

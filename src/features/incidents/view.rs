@@ -94,7 +94,7 @@ fn opened(room: &Room<State>, open: &OpenIncident, on: &Callback<Command>) -> Ht
                 <div class="incident-acts">
                     { room.buttons([incidents::Command::Previous, incidents::Command::Next], on) }
                     { choice(incidents::Command::Whole, open.is_whole, on) }
-                    <small>{ "★ leader · ✕ failed election · ○ asked for votes · ▶ started · pale: not proven" }</small>
+                    <small>{ "★ leader · ✕ failed election · ○ asked for votes · ▶ started · pale: presumably, but no line confirms it" }</small>
                 </div>
             </div>
             <div key="moment" class="incident-moment" role="img" aria-label={incident.cluster_in_words(open.moment)}>

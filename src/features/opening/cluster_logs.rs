@@ -15,11 +15,10 @@ pub(super) struct PartlyRead {
     size: u64,
 }
 
-/// The log of an own Raft has its events from the beginning, whatever else it has.
+/// The log of an own Raft has decisions from the beginning, whatever else it has. Other JSON may have a field `server`, too.
 fn is_own(file: &FilePart) -> bool {
-    let mut reader = trace::Reader::new();
-    reader.push(&file.bytes[..file.bytes.len().min(1_000_000)]);
-    reader.has_events()
+    let head = trace::read(&file.bytes[..file.bytes.len().min(1_000_000)]);
+    head.is_ok_and(|head| head.runs.iter().any(|run| run.trace.has_decisions()))
 }
 
 /// Shows these logs, or says what they lack. False if they aren't those of a cluster.

@@ -68,7 +68,9 @@ pub(super) fn lanes(incident: &Incident, window: Window, width: i64) -> (Vec<Svg
         // Marks are on top of bars.
         on_line.sort_by_key(|placed| layer(placed.episode.kind));
         front.extend(base_line(&on_line, y, width, member.has_log));
-        front.extend(on_line.iter().map(|placed| on_the_line(*placed, y, width)));
+        // Its label stands where that of a stop would.
+        let has_lost_data = on_line.iter().any(|placed| placed.episode.kind == EpisodeKind::LostData);
+        front.extend(on_line.iter().map(|placed| on_the_line(*placed, y, width, !has_lost_data)));
         // Each band goes into the first row that has room for it.
         let mut rows: Vec<i64> = Vec::new();
         for placed in bands {
@@ -111,6 +113,7 @@ fn layer(kind: EpisodeKind) -> u8 {
     match kind {
         EpisodeKind::Leads(_) | EpisodeKind::HadLed(_) => 0,
         EpisodeKind::Stopped | EpisodeKind::StandsStill => 1,
+        EpisodeKind::LostData => 3,
         _ => 2,
     }
 }
@@ -157,7 +160,7 @@ fn fitting(labels: &[String], room: i64) -> Option<String> {
     labels.iter().find(|label| width_of(label) + 10 <= room).cloned()
 }
 
-fn on_the_line(placed: Placed<'_>, y: i64, width: i64) -> SvgNode {
+fn on_the_line(placed: Placed<'_>, y: i64, width: i64, names_stops: bool) -> SvgNode {
     let Placed { left, right, far, .. } = placed;
     let sign = |path: &str, paint| {
         node("path", &[("stroke-width", 2)])
@@ -201,8 +204,9 @@ fn on_the_line(placed: Placed<'_>, y: i64, width: i64) -> SvgNode {
         }
         kind @ (EpisodeKind::Stopped | EpisodeKind::StandsStill) => {
             let (label, dashes) =
-                if kind == EpisodeKind::Stopped { ("stopped", "2 5") } else { ("stood still", "9 4") };
+                if kind == EpisodeKind::Stopped { ("stopped", "2 5") } else { ("frozen", "9 4") };
             let label = fitting(&[label.to_owned()], far - left)
+                .filter(|_| names_stops)
                 .map(|label| words(((left + far) / 2, y - 8), label, INK).centered());
             let dashed =
                 |from, to, paint| line((from, y), (to, y), 2, paint).with("stroke-dasharray", dashes);
@@ -221,7 +225,8 @@ fn on_the_line(placed: Placed<'_>, y: i64, width: i64) -> SvgNode {
             vec![sign("m0-5l8 5l-8 5z", INK).with("stroke-linejoin", "round").paint("fill", INK)]
         }
         EpisodeKind::LostData => {
-            vec![sign("m0-7l7 7l-7 7l-7-7z", BAD).paint("fill", BAD), named("data lost", BAD)]
+            let diamonds = format!("m0-7l7 7l-7 7l-7-7zM{right} {y}m0-7l7 7l-7 7l-7-7z");
+            vec![sign(&diamonds, BAD).paint("fill", BAD), named("no data", BAD)]
         }
         EpisodeKind::Joins => vec![sign("m0-7v14", INK), named("added", INK)],
         _ => vec![sign("m0-7v14", INK), named("removed", INK)],

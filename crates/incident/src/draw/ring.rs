@@ -25,9 +25,9 @@ fn condition(incident: &Incident, server: usize, at: Millis) -> Option<(EpisodeK
         let perhaps = if at <= episode.to { "" } else { "probably " };
         Some(match episode.kind {
             EpisodeKind::Removed => (0, "removed".to_owned()),
-            EpisodeKind::LostData => (1, "data lost".to_owned()),
+            EpisodeKind::LostData => (1, "no data".to_owned()),
             EpisodeKind::Stopped => (2, format!("{perhaps}stopped")),
-            EpisodeKind::StandsStill => (3, "stands still".to_owned()),
+            EpisodeKind::StandsStill => (3, "frozen".to_owned()),
             EpisodeKind::Leads(_) | EpisodeKind::HadLed(_) => (4, format!("{perhaps}leader")),
             EpisodeKind::Loses | EpisodeKind::Asks => (5, "asks for votes".to_owned()),
             EpisodeKind::Restarts => (6, "starts".to_owned()),

@@ -156,7 +156,7 @@ fn delays(known: &Dossier, server: usize) -> Vec<Episode> {
         .partition(|(_, took)| SECOND <= *took);
     for freeze in freezes.chunk_by(|(one, _), (two, _)| two.at - one.at < SECOND / 2) {
         all.push(episode(EpisodeKind::StandsStill, freeze, &|longest| {
-            format!("{name} stood still for {longest}.")
+            format!("{name} froze for {longest}.")
         }));
     }
     all.sort_by_key(|episode| episode.from);
@@ -199,7 +199,7 @@ fn late_resignation(known: &Dossier, leader: &Tenure, next: &Tenure) -> Option<E
     } else {
         2 * known.election_timeout().unwrap_or(5 * SECOND)
     };
-    let text = format!("{} stood still for {}.", known.name(server), at_least(first.at - from));
+    let text = format!("{} froze for {}.", known.name(server), at_least(first.at - from));
     let lines =
         lines([&next.first].into_iter().chain(witnesses.into_iter().flat_map(<[_; 2]>::from)).chain([woken]));
     (is_on_time && soon + 2 * SECOND < first.at - from)
@@ -209,18 +209,18 @@ fn late_resignation(known: &Dossier, leader: &Tenure, next: &Tenure) -> Option<E
 fn lost_data(known: &Dossier, server: usize) -> Vec<Episode> {
     let signs: Vec<&Proof> = known.own[server].iter().filter(|proof| proof.kind == LostData).collect();
     let episode = |signs: &[&Proof]| {
+        let (first, last) = (signs[0].at, signs[signs.len() - 1].at);
+        let again = if SECOND < last - first {
+            format!(", and failed again at {}", known.time(last))
+        } else {
+            String::new()
+        };
         let text = format!(
-            "{} had lost its data when it started at {}.",
+            "{} had lost its data when it started at {}{again}.",
             known.name(server),
-            known.time(signs[0].at)
+            known.time(first)
         );
-        Episode::new(
-            EpisodeKind::LostData,
-            server,
-            (signs[0].at, signs[signs.len() - 1].at),
-            text,
-            lines(signs.iter().copied()),
-        )
+        Episode::new(EpisodeKind::LostData, server, (first, last), text, lines(signs.iter().copied()))
     };
     signs.chunk_by(|one, two| two.at - one.at <= 600 * SECOND).map(episode).collect()
 }

@@ -135,8 +135,11 @@ impl<'a> Teller<'a> {
             term.map(|term| format!(" in term {term}")).unwrap_or_default()
         });
         let news = succession.next.map(|next| {
-            let verb = if next.win.is_some() { "became leader" } else { "was the leader" };
-            let when = if next.proven.is_some() { "at" } else { "before" };
+            let (verb, when) = match (next.win, next.proven) {
+                (Some(_), _) => ("became leader", "at"),
+                _ if next.server == succession.leader.server => ("was elected again", "by"),
+                (_, proven) => ("was the leader", if proven.is_some() { "at" } else { "before" }),
+            };
             (
                 format!("{} {verb}", known.name(next.server)),
                 term(next.term),
@@ -161,10 +164,10 @@ impl<'a> Teller<'a> {
             .iter()
             .take_while(|round| round.at <= to);
         let failed = failed.filter(|round| round.is_lost).count();
-        detail.extend(
-            (0 < failed)
-                .then(|| format!("The logs show {}.", count(failed, "failed election", "failed elections"))),
-        );
+        detail.extend(cause.detail.take());
+        detail.extend((0 < failed && from < to).then(|| {
+            format!("The logs show {} in that time.", count(failed, "failed election", "failed elections"))
+        }));
         let what = match (outage, news) {
             (Some(outage), None) if !succession.is_direct => {
                 detail.push(format!("{outage}."));
@@ -174,7 +177,13 @@ impl<'a> Teller<'a> {
                 detail.extend(news.map(|(who, term, when)| format!("{who}{term} {when}.")));
                 outage
             }
-            (None, Some((who, _, when))) => format!("{who} {when}"),
+            (None, Some((who, _, when))) => {
+                detail.extend(
+                    (!cause.is_planned)
+                        .then(|| "The logs don't show how long there was no leader.".to_owned()),
+                );
+                format!("{who} {when}")
+            }
             (None, None) => return,
         };
         let kind = if cause.is_planned { InsightKind::Planned } else { InsightKind::LeaderLost };
@@ -251,7 +260,7 @@ impl<'a> Teller<'a> {
                 .collect(),
             troubles,
             lines,
-            is_planned: false,
+            ..Diagnosis::default()
         };
         self.add(
             InsightKind::Link,
@@ -281,7 +290,7 @@ impl<'a> Teller<'a> {
         let kind = match trouble.kind {
             EpisodeKind::LostData => {
                 cause.advice = format!(
-                    "Raft can't take it back like this. Remove {name} from the cluster, and add it as a new member."
+                    "{name} can't join again without its data. Check its data directory and its mount. If the data is gone, remove the member and add it anew."
                 );
                 InsightKind::LostData
             }

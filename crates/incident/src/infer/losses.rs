@@ -14,6 +14,8 @@ use crate::wall::{Millis, SECOND};
 pub(super) struct Diagnosis<'a> {
     /// What follows the colon in the headline.
     pub(super) words: String,
+    /// A sentence about how long the cause lasted.
+    pub(super) detail: Option<String>,
     pub(super) advice: String,
     pub(super) causes: Vec<usize>,
     pub(super) is_planned: bool,
@@ -196,6 +198,7 @@ impl<'a> Downfall<'a> {
                 .flatten()
                 .map(|(_, episode)| episode)
                 .collect(),
+            detail: Some(format!("{} still asked for votes at {}.", self.name, self.known.time(to - SECOND))),
             lines: lines([ran, alone[0]]),
             mishaps: others.map(|other| (Mishap::Cut(self.leader, other), self.at - SECOND, to)).collect(),
             ..Diagnosis::default()
@@ -219,11 +222,12 @@ impl<'a> Downfall<'a> {
         let (first, name) = (rounds.first()?, self.known.name(other));
         let silences = [self.silences(true), self.silences(false)].concat();
         Some(Diagnosis {
-            words: format!("{name} had not heard {}, and came back with a higher term", self.name),
+            words: format!("{name} had not heard {}, and forced an election when it did again", self.name),
             advice: format!(
                 "Look at the link between {name} and {}. With pre-vote, the leader would have stayed.",
                 self.name
             ),
+            detail: Some(format!("{name} had asked for votes in vain since {}.", self.known.time(first.at))),
             causes: distinct([other, self.leader]),
             troubles: silences
                 .into_iter()
@@ -307,11 +311,10 @@ impl<'a> Downfall<'a> {
         let near = between(&self.known.proofs, self.at - SECOND, self.at + SECOND).iter();
         Diagnosis {
             words: match self.succession.next {
-                Some(next) if next.server == self.leader => {
-                    "the logs don't say why it had lost the lead".to_owned()
+                Some(next) if next.server != self.leader => {
+                    format!("the logs don't say why {} lost the lead", self.name)
                 }
-                Some(_) => format!("the logs don't say why {} lost the lead", self.name),
-                None => "the logs don't say why".to_owned(),
+                _ => "the logs don't say why".to_owned(),
             },
             troubles: self
                 .known
@@ -346,7 +349,7 @@ pub(super) fn about_stall(known: &Dossier, trouble: &Episode, server: usize) -> 
     let name = known.name(server);
     if trouble.kind == EpisodeKind::StandsStill {
         let advice = format!(
-            "The logs show no slow write then. Look for a pause of the machine or the process of {name}, swapping, or a CPU limit."
+            "No slow disk is logged, so look for a pause of the machine or the process of {name}, swapping, or a CPU limit."
         );
         return (advice, Mishap::Pause(server));
     }
