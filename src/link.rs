@@ -82,6 +82,35 @@ fn digit(letter: u32) -> Option<u32> {
     DIGITS.iter().position(|digit| u32::from(*digit) == letter).map(|place| place as u32)
 }
 
+/// Settings as a query.
+pub fn query<'a>(settings: impl Iterator<Item = (&'static str, &'a str)>) -> String {
+    let mut query = String::new();
+    for (name, value) in settings {
+        if !query.is_empty() {
+            query.push('&');
+        }
+        query.push_str(name);
+        if !value.is_empty() {
+            query.push('=');
+            encode(value, &mut query);
+        }
+    }
+    query
+}
+
+/// Adds a text to a query. Harmless characters are not encoded, to keep it readable.
+pub(crate) fn encode(text: &str, out: &mut String) {
+    for byte in text.bytes() {
+        match byte {
+            b' ' => out.push('+'),
+            b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b'/' | b':' | b',' => {
+                out.push(char::from(byte));
+            }
+            _ => *out += &format!("%{byte:02X}"),
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

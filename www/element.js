@@ -36,7 +36,7 @@ const TEXT = ':scope > script[type="text/raft"]';
 /** The settings that are also properties; `lang` exists on every element. A test compares them with the program. */
 const SETTINGS = [
   "seed", "servers", "speed", "load", "paused", "scenario", "for", "answers", "autoplay", "present", "panels", "controls", "theme", "start",
-  "pin", "link", "write",
+  "pin", "link", "write", "plan",
 ];
 
 /**

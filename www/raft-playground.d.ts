@@ -83,6 +83,8 @@ export interface RaftPlaygroundSettings {
   answers: string | null;
   /** Shows Write Raft instead of a playground: the number of an exercise, `all`, or nothing for the next one. */
   write: string | null;
+  /** Shows Plan a cluster: a plan from its link, or nothing for the example. */
+  plan: string | null;
   /** The starting moment. */
   start: RaftPlaygroundMoment | (string & {}) | null;
   /** A fingerprint of the starting moment, from the Share dialog. */

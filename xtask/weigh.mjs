@@ -20,6 +20,7 @@ const GROUPS = [
   ["swarm", has("swarm")],
   ["trace", has("trace")],
   ["incident", has("incident")],
+  ["planner", has("planner")],
   ["lessons", has("lessons")],
   ["experiment", has("experiment")],
   ["scenario", has("scenario")],

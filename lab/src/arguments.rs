@@ -4,12 +4,13 @@ use std::ops::RangeInclusive;
 
 use guests::FAULTS;
 use homework::Number;
+use planner::FormField;
 use raft::Flaw;
 use trials::{Question, Survey};
 
 use crate::own::ADAPTERS;
 use crate::swarm::Quarry;
-use crate::{catch, codes, explore, incident, measure, own, run, swarm, trace};
+use crate::{catch, codes, explore, incident, measure, own, plan, run, swarm, trace};
 
 /// A parsed command.
 #[derive(Debug, PartialEq, Eq)]
@@ -39,6 +40,8 @@ pub(crate) enum Portable {
     Trace(trace::Options),
     /// Read the logs of a real cluster.
     Incident(incident::Options),
+    /// Simulate a planned cluster.
+    Plan(plan::Options),
     /// Try servers of another implementation.
     Try(own::Options),
     /// Print the adapter for this language.
@@ -56,6 +59,7 @@ raft-lab check-codes FILE  check the completion codes of a class (raft-lab check
 
 const PORTABLE_USAGE: &str = "\
 raft-lab incident FILE…    see why a real cluster lost its leader (raft-lab incident --help)
+raft-lab plan              simulate a cluster that you plan (raft-lab plan --help)
 raft-lab trace FILE…       find the first mistake in the log of your own Raft (raft-lab trace --help)
 raft-lab try -- PROGRAM    try your own Raft under simulated faults (raft-lab try --help)
 raft-lab adapter LANGUAGE  print what your program needs for that
@@ -88,6 +92,7 @@ pub(crate) fn parse_portable(words: &[&str], others: &str) -> Result<Portable, S
     match words {
         ["trace", words @ ..] => parse_trace(words),
         ["incident", words @ ..] => parse_incident(words),
+        ["plan", words @ ..] => parse_plan(words),
         ["try", words @ ..] => parse_try(words),
         ["adapter", words @ ..] => parse_adapter(words),
         ["help" | "--help" | "-h"] => Ok(Portable::Help(format!("{others}{PORTABLE_USAGE}"))),
@@ -269,6 +274,28 @@ fn parse_incident(words: &[&str]) -> Result<Portable, String> {
         );
     }
     Ok(Portable::Incident(options))
+}
+
+fn parse_plan(words: &[&str]) -> Result<Portable, String> {
+    let mut options = plan::Options::default();
+    let mut words = Arguments::new(words);
+    while let Some(word) = words.next()? {
+        match word {
+            Argument::Option("--json") => options.json = true,
+            Argument::Option("--svg") => options.svg = Some(words.value("--svg")?.to_owned()),
+            Argument::Option("--scenario") => options.scenario = Some(words.value("--scenario")?.to_owned()),
+            Argument::Option("--help" | "-h") => return Ok(Portable::Help(plan::help())),
+            Argument::Option(other) | Argument::Plain(other) => {
+                let field =
+                    FormField::ALL.into_iter().find(|field| other.strip_prefix("--") == Some(field.name()));
+                let field = field.ok_or_else(|| {
+                    format!("unknown argument `{other}`: `raft-lab plan --help` lists the options")
+                })?;
+                options.form = options.form.with(field, words.value(other)?);
+            }
+        }
+    }
+    Ok(Portable::Plan(options))
 }
 
 fn parse_try(words: &[&str]) -> Result<Portable, String> {

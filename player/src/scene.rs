@@ -11,6 +11,8 @@ pub enum Scene {
     For(Audience),
     /// What the logs of a real cluster show.
     Incident,
+    /// A cluster that is planned.
+    Plan,
     /// A lesson, or a cluster to play with.
     Simple,
     /// All tools.
@@ -44,6 +46,7 @@ impl Scene {
             Scene::For(Audience::Operators) => "operators",
             Scene::For(Audience::Lecturers) => "lecturers",
             Scene::Incident => "incident",
+            Scene::Plan => "plan",
             Scene::Simple => "simple",
             Scene::Full => "full",
         }
@@ -51,12 +54,13 @@ impl Scene {
 
     /// The one with this name.
     pub fn named(name: &str) -> Option<Scene> {
-        let others = [Scene::Welcome, Scene::Lessons, Scene::Incident, Scene::Simple, Scene::Full];
+        let others =
+            [Scene::Welcome, Scene::Lessons, Scene::Incident, Scene::Plan, Scene::Simple, Scene::Full];
         others.into_iter().chain(Audience::ALL.map(Scene::For)).find(|scene| scene.name() == name)
     }
 
     /// Whether it is something to read or to choose from, without our cluster.
     pub fn is_list(self) -> bool {
-        matches!(self, Scene::Lessons | Scene::For(_) | Scene::Incident)
+        matches!(self, Scene::Lessons | Scene::For(_) | Scene::Incident | Scene::Plan)
     }
 }

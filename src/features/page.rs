@@ -9,7 +9,7 @@ use scenario::Scenario;
 use super::prelude::*;
 use super::shared::locks::locked;
 use super::shared::options::Options;
-use super::{Features, Page, opening, scenarios, time};
+use super::{Features, Page, opening, plan, scenarios, time};
 use crate::features::shared::offer::Offered;
 use crate::features::shared::screen::Redraw;
 
@@ -34,6 +34,9 @@ impl Page {
             options.text.as_ref().filter(|text| !is_open && screen.can_edit() && Scenario::is_meant(text))
         {
             screen.then(scenarios::Command::Correct(text.clone()));
+        }
+        if let Some(form) = &options.plan {
+            screen.then(plan::Command::Open(form.clone()));
         }
         page.change(|_| {});
         page

@@ -61,6 +61,8 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<Offering>);
                 ("Open logs", "Why did it lose its leader? See it in the ordinary logs of etcd, Consul, Nomad, Vault or TiKV. They never leave this computer.",
                     Does(look::Command::Show(Scene::Incident).into())),
                 ("See an incident", "An example from a real etcd cluster: 13.6 s without a leader.", Does(incidents::Command::Example.into())),
+                ("Plan a cluster", "Choose regions and a disk. See how slow a write is, how long a crashed leader is missing, and which settings fit.",
+                    Does(look::Command::Show(Scene::Plan).into())),
                 ("Set up a cluster", "Enter your latencies and timeouts, switch on pre-vote, and then break something.", panel(Tab::World)),
                 ("Measure it", "Find out in many runs how long a crashed leader is missing.", panel(Tab::Experiments)),
             ]),

@@ -1,4 +1,4 @@
-//! `run`, `swarm`, `experiment`, `explore`, `trace`, `incident` and `check-codes`, which are commands of `lab/`. It is built in release mode,
+//! `run`, `swarm`, `experiment`, `explore`, `trace`, `incident`, `plan` and `check-codes`, which are commands of `lab/`. It is built in release mode,
 //! because it runs long experiments.
 
 use std::io;

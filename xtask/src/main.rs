@@ -37,6 +37,7 @@ Serve, test, measure and release Raft Playground
   cargo xtask swarm        test random clusters under random faults (cargo xtask swarm --help)
   cargo xtask incident FILE…
                            see why a real cluster lost its leader (cargo xtask incident --help)
+  cargo xtask plan         simulate a cluster that you plan (cargo xtask plan --help)
   cargo xtask trace FILE…  find the first mistake in the log of your own Raft (cargo xtask trace --help)
   cargo xtask try -- PROGRAM
                            try your own Raft under simulated faults (cargo xtask try --help)
@@ -96,7 +97,7 @@ fn obey(words: &[&str], caller: &Path) -> Result<ExitCode> {
     match words {
         ["serve", options @ ..] => serve::serve(&serve::Options::parse(options)?),
         [
-            "run" | "swarm" | "experiment" | "explore" | "trace" | "incident" | "try" | "adapter" | "catch"
+            "run" | "swarm" | "experiment" | "explore" | "trace" | "incident" | "plan" | "try" | "adapter" | "catch"
             | "check-codes",
             ..,
         ] => lab::obey(&Toolbox::new(), caller, words),

@@ -121,7 +121,8 @@ impl Candidate {
     ) -> Option<MajorityOutcome> {
         let RequestVoteReply { vote_granted, pre_vote, asked } = reply;
         // A Pre-Vote granted earlier may no longer hold: that server may hear from a leader now (thesis 9.6).
-        if (pre_vote, asked) != (self.pre_vote, self.asked) {
+        let is_late = asked != self.asked && !(pre_vote && state.config.late_pre_votes);
+        if pre_vote != self.pre_vote || is_late {
             turn.explain(Reason::IgnoredStaleReply { from, term: state.current_term });
             return None;
         }

@@ -41,6 +41,16 @@ pub struct Config {
     pub lease_reads: bool,
     /// The maximum difference between the rates of two clocks, in thousandths.
     pub clock_drift_bound_permille: u32,
+    /// Time passes in ticks of one heartbeat interval, and each new term starts the election timer with a timeout that
+    /// stays for the whole term, as in etcd.
+    pub ticks: bool,
+    /// With `check_quorum`, a leader looks for a majority in fixed windows of the shortest election timeout, as in etcd.
+    pub quorum_windows: bool,
+    /// A leader sends entries while it writes them, but then sends and commits nothing until its own write is done, as in
+    /// etcd. The thesis lets it go on (10.2.1).
+    pub leader_waits: bool,
+    /// A Pre-Vote counts even if it answers an earlier request, as in etcd.
+    pub late_pre_votes: bool,
     /// Deliberate bugs.
     pub flaws: Flaws,
 }
@@ -65,6 +75,10 @@ impl Default for Config {
             max_sessions: 1_000,
             lease_reads: false,
             clock_drift_bound_permille: 100,
+            ticks: false,
+            quorum_windows: false,
+            leader_waits: false,
+            late_pre_votes: false,
             flaws: Flaws::NONE,
         }
     }
@@ -83,6 +97,22 @@ impl Config {
             leader_stickiness: true,
             sessions: true,
             ..Config::default()
+        }
+    }
+
+    /// etcd 3.5 with its default flags.
+    #[must_use]
+    pub fn like_etcd() -> Config {
+        Config {
+            election_timeout_min: Duration::from_millis(1_000),
+            election_timeout_max: Duration::from_millis(2_000),
+            heartbeat_interval: Duration::from_millis(100),
+            sessions: false,
+            ticks: true,
+            quorum_windows: true,
+            leader_waits: true,
+            late_pre_votes: true,
+            ..Config::complete()
         }
     }
 
@@ -118,6 +148,9 @@ impl Config {
         if self.lease_reads && !self.leader_stickiness {
             return Err(ConfigError::LeaseWithoutStickiness);
         }
+        if self.lease_reads && self.ticks {
+            return Err(ConfigError::LeaseWithTicks);
+        }
         Ok(())
     }
 }
@@ -152,6 +185,8 @@ pub enum ConfigError {
     /// Leases rely on `leader_stickiness`: followers must not vote for another server while they hear from
     /// the leader.
     LeaseWithoutStickiness,
+    /// Leases rely on the shortest election timeout, and in ticks a timer can fire before it.
+    LeaseWithTicks,
 }
 
 impl fmt::Display for ConfigError {
@@ -167,6 +202,9 @@ impl fmt::Display for ConfigError {
             ConfigError::NothingMaySend => "max_batch, max_in_flight and snapshot_chunk must be at least 1",
             ConfigError::NoSessionFits => "max_sessions is 0: make it at least 1",
             ConfigError::LeaseWithoutStickiness => "lease-reads needs leader-stickiness (thesis 6.4.1)",
+            ConfigError::LeaseWithTicks => {
+                "lease-reads needs ticks off: a timer could fire while a lease holds"
+            }
         })
     }
 }

@@ -93,6 +93,7 @@ mod types;
 
 mod server;
 mod state;
+mod ticks;
 mod turn;
 
 mod append_entries;

@@ -144,7 +144,8 @@ impl Server {
         if old == config {
             return;
         }
-        let bounds = |config: &Config| (config.election_timeout_min, config.election_timeout_max);
+        let bounds =
+            |config: &Config| (config.election_timeout_min, config.election_timeout_max, config.ticks);
         match &mut self.role {
             Role::Leader(leader) => leader.reconfigure(&self.state, now),
             Role::Follower(Follower { timer, .. }) | Role::Candidate(Candidate { timer, .. }) => {
@@ -326,7 +327,10 @@ impl Server {
         let within = self.state.config.election_timeout_min;
         match &self.role {
             Role::Leader(leader) => leader.has_recent_quorum(&self.state, now, within),
-            _ => self.state.leader_heard.is_some_and(|heard| now.since(heard) < within),
+            _ => self.state.leader_heard.is_some_and(|heard| {
+                now.since(heard)
+                    < self.state.ticker.map_or(within, |ticker| ticker.shortest(heard, &self.state.config))
+            }),
         }
     }
 
@@ -345,6 +349,9 @@ impl Server {
         turn.explain(Reason::HigherTerm { from: message.from, old, new });
         self.state.enter_term(new, turn);
         self.become_follower(turn);
+        if let (true, Role::Follower(follower)) = (self.state.config.ticks, &mut self.role) {
+            follower.timer = self.state.election_timer(turn.now);
+        }
     }
 
     /// Becomes a follower without a known leader. Only a leader needs a new election timer. The others keep

@@ -5,6 +5,7 @@ use alloc::vec::Vec;
 
 use crate::session::Admission;
 use crate::snapshot::Incoming;
+use crate::ticks::Ticker;
 use crate::turn::Turn;
 use crate::{
     AppendEntries, Body, Chunked, ClientCommand, ClientId, ClientReply, Command, Config, Dice, DiskWrite,
@@ -39,6 +40,8 @@ pub struct State {
     /// The last write known to be durable.
     pub(crate) durable: Mark,
     pub(crate) dice: Dice,
+    /// Only with [`Config::ticks`].
+    pub(crate) ticker: Option<Ticker>,
 }
 
 /// What a server finds on its disk when it starts: the persistent state of Figure 2 and the latest snapshot.
@@ -119,6 +122,7 @@ impl State {
             vote_written: Mark::NONE,
             durable: Mark::NONE,
             dice: Dice::new(seed),
+            ticker: None,
         }
     }
 
@@ -208,7 +212,10 @@ impl State {
     /// Starts an election timer. Timeouts are random to make split votes rare and short (§5.2).
     pub(crate) fn election_timer(&mut self, now: Time) -> ElectionTimer {
         let Config { election_timeout_min: min, election_timeout_max: max, .. } = self.config;
-        ElectionTimer { since: now, timeout: self.dice.between(min, max) }
+        self.ticker =
+            self.config.ticks.then(|| Ticker::in_term(self.ticker, self.current_term, &mut self.dice));
+        let timeout = self.ticker.map(|ticker| ticker.timeout(now, &self.config));
+        ElectionTimer { since: now, timeout: timeout.unwrap_or_else(|| self.dice.between(min, max)) }
     }
 
     // ── Disk writes ──
@@ -275,7 +282,9 @@ impl State {
 
     /// Sends a message that requires only the term and vote to be durable.
     pub(crate) fn send(&self, to: ServerId, body: Body, turn: &mut Turn<'_>) {
-        self.send_after(self.vote_written, to, body, turn);
+        let earlier = Mark(self.written.0 - u64::from(turn.has_written));
+        let after = if self.config.leader_waits { earlier.max(self.vote_written) } else { self.vote_written };
+        self.send_after(after, to, body, turn);
     }
 
     /// Sends a reply, once everything written so far is durable (Figure 2: "Updated on stable storage before

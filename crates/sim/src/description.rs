@@ -126,6 +126,16 @@ describe! {
         "the time between automatic client requests";
     CompactAfter(Option<u32>) = "compact-after", Count, (1, 1_000), "",
         "a server takes a snapshot after applying this many entries";
+    Ticks(bool) = "ticks", Switch, (1, 1), "§5.2", "timeouts are whole heartbeat intervals, drawn once in a term";
+    QuorumWindows(bool) = "quorum-windows", Switch, (1, 1), "thesis 6.2",
+        "check-quorum counts in fixed windows of the shortest election timeout";
+    LeaderWaits(bool) = "leader-waits", Switch, (1, 1), "thesis 10.2.1",
+        "a leader sends no heartbeats and commits nothing while it waits for its own disk";
+    LatePreVotes(bool) = "late-pre-votes", Switch, (1, 1), "thesis 9.6", "a Pre-Vote counts even if it answers an earlier request";
+    InOrder(bool) = "in-order", Switch, (1, 1), "§5.1", "no message between two servers overtakes another, as with TCP";
+    ClientLatency(Option<Span>) = "client-latency", Span, (MS / 10, S), "",
+        "how long a message takes between a client and a server, which is half of a ping";
+    DiskTail(Option<Duration>) = "disk-tail", Duration, (MS, 10 * S), "", "one write in a hundred takes longer than this";
 }
 
 impl SettingKind {

@@ -1,6 +1,6 @@
 //! The links between servers and clients, and the messages in flight.
 
-use raft::{ClientId, Dice, Duration, ServerId};
+use raft::{ClientId, Dice, Duration, ServerId, Time};
 
 use crate::interception::Rules;
 use crate::{Endpoint, Flight, Links, MessageId, Permille, Setup, Span, purpose};
@@ -18,6 +18,8 @@ pub struct Link {
     pub duplication: Permille,
     /// The probability that a message takes up to four times as long, so that later ones overtake it.
     pub reordering: Permille,
+    /// When the latest message arrives. Only kept with [`Setup::in_order`].
+    last_arrival: Time,
     latency_dice: Dice,
     /// Separate from the latency, so that losing some messages does not change when the others arrive.
     fault_dice: Dice,
@@ -121,6 +123,7 @@ impl Link {
             loss: Permille::ZERO,
             duplication: Permille::ZERO,
             reordering: Permille::ZERO,
+            last_arrival: Time::ZERO,
             latency_dice: dice(purpose::LINK),
             fault_dice: dice(purpose::FAULT),
         }
@@ -137,6 +140,12 @@ impl Link {
             );
         }
         travels
+    }
+
+    /// When a message arrives that may not overtake an earlier one.
+    pub(crate) fn behind_the_last(&mut self, arrives: Time) -> Time {
+        self.last_arrival = self.last_arrival.max(arrives);
+        self.last_arrival
     }
 
     /// Whether a fault with this probability affects the next message.

@@ -53,6 +53,20 @@ pub enum Setting {
     CompactAfter(Option<u32>),
     /// [`Setup::client_attempts`](crate::Setup::client_attempts).
     ClientAttempts(Option<u32>),
+    /// [`Config::ticks`](raft::Config::ticks).
+    Ticks(bool),
+    /// [`Config::quorum_windows`](raft::Config::quorum_windows).
+    QuorumWindows(bool),
+    /// [`Config::leader_waits`](raft::Config::leader_waits).
+    LeaderWaits(bool),
+    /// [`Config::late_pre_votes`](raft::Config::late_pre_votes).
+    LatePreVotes(bool),
+    /// [`Setup::in_order`](crate::Setup::in_order).
+    InOrder(bool),
+    /// [`Setup::client_latency`](crate::Setup::client_latency).
+    ClientLatency(Option<Span>),
+    /// [`Setup::disk_tail`](crate::Setup::disk_tail).
+    DiskTail(Option<Duration>),
 }
 
 impl Setting {
@@ -69,6 +83,7 @@ impl Setting {
                 | Setting::ClientPatience(_)
                 | Setting::ClientAttempts(_)
                 | Setting::LoadInterval(_)
+                | Setting::InOrder(_)
         )
     }
 

@@ -18,6 +18,12 @@ pub struct Setup {
     pub latency: Span,
     /// The latency of disk writes. All writes of one step count as one.
     pub disk_latency: Span,
+    /// One write in a hundred takes longer than this: one in fifty takes up to twice as long. If none, there is no such tail.
+    pub disk_tail: Option<Duration>,
+    /// The latency between a client and a server. If none, it is that of all messages.
+    pub client_latency: Option<Span>,
+    /// Whether messages between two servers arrive in the order in which they were sent, as over TCP.
+    pub in_order: bool,
     /// How long a client waits for an answer before it tries another server.
     pub client_patience: Duration,
     /// How many attempts a client makes before it gives up. If none, it never does.
@@ -45,6 +51,9 @@ impl Default for Setup {
             config: Config::default(),
             latency: Span::millis(10, 20),
             disk_latency: Span::millis(1, 3),
+            disk_tail: None,
+            client_latency: None,
+            in_order: false,
             client_patience: Duration::from_millis(300),
             client_attempts: None,
             load_interval: None,
@@ -60,6 +69,11 @@ impl Setup {
     pub const MAX_SERVERS: u8 = MOST_SERVERS;
     /// The maximum of any duration: one hour.
     pub const LONGEST: Duration = LONGEST;
+
+    /// Makes the servers and their connections those of etcd.
+    pub fn make_like_etcd(&mut self) {
+        (self.config, self.in_order) = (Config { flaws: self.config.flaws, ..Config::like_etcd() }, true);
+    }
 
     /// Changes a setting for all servers, including those with a value of their own.
     pub fn set(&mut self, setting: Setting) {
@@ -87,6 +101,13 @@ impl Setup {
             Setting::LoadInterval(interval) => self.load_interval = interval,
             Setting::CompactAfter(entries) => self.compact_after = entries,
             Setting::ClientAttempts(attempts) => self.client_attempts = attempts,
+            Setting::Ticks(on) => config.ticks = on,
+            Setting::QuorumWindows(on) => config.quorum_windows = on,
+            Setting::LeaderWaits(on) => config.leader_waits = on,
+            Setting::LatePreVotes(on) => config.late_pre_votes = on,
+            Setting::InOrder(on) => self.in_order = on,
+            Setting::ClientLatency(latency) => self.client_latency = latency,
+            Setting::DiskTail(tail) => self.disk_tail = tail,
         }
     }
 
@@ -116,6 +137,13 @@ impl Setup {
             SettingKind::ClientAttempts => self.client_attempts?.into(),
             SettingKind::LoadInterval => self.load_interval?.into(),
             SettingKind::CompactAfter => self.compact_after?.into(),
+            SettingKind::Ticks => switch(config.ticks)?,
+            SettingKind::QuorumWindows => switch(config.quorum_windows)?,
+            SettingKind::LeaderWaits => switch(config.leader_waits)?,
+            SettingKind::LatePreVotes => switch(config.late_pre_votes)?,
+            SettingKind::InOrder => switch(self.in_order)?,
+            SettingKind::ClientLatency => self.client_latency?.into(),
+            SettingKind::DiskTail => self.disk_tail?.into(),
         })
     }
 
@@ -193,10 +221,16 @@ impl Setup {
         }
         self.latency.validate()?;
         self.disk_latency.validate()?;
+        self.client_latency.map_or(Ok(()), Span::validate)?;
         self.config.validate().map_err(SetupError::Config)?;
         let Config { election_timeout_max, heartbeat_interval, .. } = self.config;
         let lengths = [election_timeout_max, heartbeat_interval, self.client_patience];
-        match lengths.into_iter().chain(self.load_interval).find(|length| Setup::LONGEST < *length) {
+        match lengths
+            .into_iter()
+            .chain(self.load_interval)
+            .chain(self.disk_tail)
+            .find(|length| Setup::LONGEST < *length)
+        {
             Some(length) => Err(SetupError::TooLong(length)),
             None => Ok(()),
         }

@@ -306,8 +306,13 @@ impl World {
 
     fn schedule_sync(&mut self, server: ServerId, mark: Mark) {
         let (now, usual) = (self.now, self.setup.disk_latency);
+        let tail = self.setup.of(server).disk_tail;
         let host = self.host_mut(server);
-        let took = host.disk_latency.unwrap_or(usual).roll(&mut host.disk_dice);
+        let mut took = host.disk_latency.unwrap_or(usual).roll(&mut host.disk_dice);
+        if let Some(tail) = tail.filter(|_| host.disk_dice.below(50) == 0) {
+            took =
+                took.max(host.disk_dice.between(Duration::ZERO, Duration::from_micros(2 * tail.as_micros())));
+        }
         let done = host.disk().busy_until.max(now) + took;
         host.disk_mut().busy_until = done;
         let boot = host.boot;

@@ -109,7 +109,7 @@ impl ClusterTrial {
         let violations = self.cluster.judges().violations();
         let is_broken = |property: &Property| violations.iter().any(|verdict| verdict.property == *property);
         let in_vain = watched.waits_in_vain().map(|(leader, to)| TrialFailure::WaitsInVain { leader, to });
-        let late = watched.late_pre_vote();
+        let late = watched.late_pre_vote().filter(|_| !world.setup().config.late_pre_votes);
         let late = late.map(|(candidate, voter)| TrialFailure::LatePreVote { candidate, voter });
         TrialOutcome {
             setup: self.cluster.history().setup().clone(),

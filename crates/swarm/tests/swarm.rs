@@ -38,6 +38,23 @@ fn correct_raft_violates_nothing_and_recovers_when_disks_fill_up() {
 }
 
 #[test]
+fn the_options_of_etcd_violate_nothing_alone_or_together_and_the_cluster_recovers() {
+    for mut plan in (2_000_000..2_000_200).map(plan).filter(|plan| !plan.setup.config.lease_reads) {
+        let setup = &mut plan.setup;
+        let [ticks, windows, waits, late, in_order] = [0, 1, 2, 3, 4].map(|bit| setup.seed >> bit & 1 == 1);
+        setup.config = raft::Config {
+            ticks,
+            quorum_windows: windows,
+            leader_waits: waits,
+            late_pre_votes: late,
+            ..setup.config
+        };
+        setup.in_order = in_order;
+        assert_eq!(plan.run().failure, None, "seed {}", plan.setup.seed);
+    }
+}
+
+#[test]
 fn a_seed_determines_the_outcome() {
     assert_eq!(plan(7).run(), plan(7).run());
     assert_ne!(plan(7).run().digest, plan(8).run().digest);

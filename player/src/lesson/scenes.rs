@@ -46,7 +46,7 @@ impl Player {
         }
         self.play_on_after_lesson(scene == Scene::Simple);
         self.set_playing(match scene {
-            Scene::Lessons | Scene::For(_) | Scene::Incident => false,
+            Scene::Lessons | Scene::For(_) | Scene::Incident | Scene::Plan => false,
             Scene::Welcome => true,
             Scene::Simple => self.is_free(),
             Scene::Full => self.is_playing(),

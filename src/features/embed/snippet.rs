@@ -1,5 +1,7 @@
 //! The code that embeds a playground in another page.
 
+pub use crate::link::query;
+
 /// An embedded playground.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Snippet {
@@ -138,22 +140,6 @@ impl Snippet {
     }
 }
 
-/// Settings as a query.
-pub fn query<'a>(settings: impl Iterator<Item = (&'static str, &'a str)>) -> String {
-    let mut query = String::new();
-    for (name, value) in settings {
-        if !query.is_empty() {
-            query.push('&');
-        }
-        query.push_str(name);
-        if !value.is_empty() {
-            query.push('=');
-            encode(value, &mut query);
-        }
-    }
-    query
-}
-
 /// Whether a text can be placed in a script element, where nothing can be escaped.
 pub fn fits(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
@@ -171,19 +157,6 @@ fn markdown(text: &str) -> String {
     let is_plain = |letter: char| !letter.is_ascii_punctuation() || ".,:;'\"-/?".contains(letter);
     let escaped = |letter| if is_plain(letter) { letter.to_string() } else { format!("\\{letter}") };
     text.chars().map(escaped).collect()
-}
-
-/// Adds a text to a query. Harmless characters are not encoded, to keep it readable.
-fn encode(text: &str, out: &mut String) {
-    for byte in text.bytes() {
-        match byte {
-            b' ' => out.push('+'),
-            b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b'/' | b':' | b',' => {
-                out.push(char::from(byte));
-            }
-            _ => *out += &format!("%{byte:02X}"),
-        }
-    }
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]

@@ -80,6 +80,7 @@ const SCENES: &[(Scene, Control)] = &[
         Scene::Incident,
         button("incident", "Your logs", "See an incident in the logs of your cluster").always(),
     ),
+    (Scene::Plan, button("plan", "Your plan", "Plan a cluster").always()),
     (Scene::Simple, button("let-me-play", "Let me play", "Play with the cluster").always()),
     (Scene::Full, button("all-tools", "All tools", "Show all tools").always()),
 ];
@@ -157,7 +158,7 @@ impl Does<State> for Command {
             Command::Show(scene) => {
                 player.show_scene(scene);
                 match scene {
-                    Scene::For(_) | Scene::Incident => screen.focus(Focus::Turn),
+                    Scene::For(_) | Scene::Incident | Scene::Plan => screen.focus(Focus::Turn),
                     _ => (own.last_scene, screen.has_new_habit) = (Some(scene), true),
                 }
             }

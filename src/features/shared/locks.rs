@@ -107,7 +107,8 @@ fn of_setup(setup: &Setup, known: [&Setup; 3]) -> Needs {
     let Config { flaws, .. } = setup.config;
     differs(&|known| known.config.flaws == flaws, of_setting(Setting::Flaw(Flaw::VoteTwice, true)));
     differs(&|known| Config { flaws, ..known.config } == setup.config, of_setting(Setting::PreVote(true)));
-    let world = |setup: &Setup| (setup.latency, setup.disk_latency);
+    differs(&|known| known.in_order == setup.in_order, of_setting(Setting::InOrder(true)));
+    let world = |setup: &Setup| (setup.latency, setup.disk_latency, setup.client_latency, setup.disk_tail);
     differs(&|known| world(known) == world(setup), any![dial()]);
     let clients = |setup: &Setup| (setup.client_patience, setup.client_attempts);
     differs(&|known| clients(known) == clients(setup), any![dial()]);

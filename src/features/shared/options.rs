@@ -4,6 +4,7 @@
 
 use homework::Number;
 use lessons::Lesson;
+use planner::PlanForm;
 use player::{Outset, Pin, Place, Player, Speed};
 use raft::Duration;
 use sim::Setup;
@@ -24,6 +25,8 @@ pub struct Options {
     pub answers: Option<String>,
     /// The text of a scenario to open instead. It comes from the host page, never from a query.
     pub text: Option<String>,
+    /// The plan to show instead.
+    pub plan: Option<PlanForm>,
     /// The fragment of a link with a session to open instead.
     pub link: Option<String>,
     /// The starting moment.
@@ -53,6 +56,7 @@ pub struct Options {
 impl Default for Options {
     fn default() -> Options {
         Options {
+            plan: None,
             scenario: None,
             student: None,
             answers: None,
@@ -123,7 +127,7 @@ impl Attribute {
 type Complaint = Option<String>;
 
 /// All settings, in the order of the reference.
-pub const ATTRIBUTES: [Attribute; 18] = [
+pub const ATTRIBUTES: [Attribute; 19] = [
     attribute("scenario", "name", "free play")
         .allowed("the name of a lesson")
         .help("The lesson to open. A lesson for beginners shows only the cluster and its text, unless you name panels. \
@@ -143,6 +147,10 @@ pub const ATTRIBUTES: [Attribute; 18] = [
         .help("Shows Write Raft instead of a playground. Only `for` and `theme` apply to it.")
         // www/element.js reads it before it mounts a playground.
         .read(|_, _| Ok(())),
+    attribute("plan", "text", "none")
+        .allowed("a plan from Copy link, or nothing for the example")
+        .help("Shows Plan a cluster.")
+        .read(|options, value| set(&mut options.plan, PlanForm::from_line(value).map(Some).map_err(Some))),
     attribute("link", "text", "none")
         .allowed("a link from the Share dialog, or the part after its #")
         .help("The shared moment to open, instead of a lesson.")
@@ -455,7 +463,7 @@ mod tests {
         check(
             "utm_source=x",
             &[
-                "“utm_source” is not a setting. Use one of scenario, for, answers, write, link, start, pin, autoplay, \
+                "“utm_source” is not a setting. Use one of scenario, for, answers, write, plan, link, start, pin, autoplay, \
                 paused, present, speed, seed, servers, load, panels, controls, theme, lang",
             ],
         );

@@ -11,7 +11,8 @@ use crate::features::shared::draw::menu;
 use crate::features::world;
 
 /// Settings that are rarely changed.
-const MORE: [(SettingKind, [&str; 3]); 5] = [
+const MORE: [(SettingKind, [&str; 3]); 6] = [
+    (ClientLatency, ["client-latency", "client latency", "to a server: half of a ping"]),
     (ClientPatience, ["patience", "client timeout", "before it asks another server"]),
     (ClientAttempts, ["attempts", "client attempts", "before it gives up"]),
     (CompactAfter, ["compact-after", "snapshot after", "applied entries"]),
@@ -34,6 +35,7 @@ pub(super) fn machines(room: &Room<State>, on: &Callback<Command>) -> Html {
                     { disks(servers, whose, on) }
                 </div>
                 { slider(room, Dial::Disk(whose), ["disk", "write latency", &of_disk], on) }
+                { slider(room, Dial::Of(DiskTail), ["disk-tail", "slow writes", "one in a hundred takes longer"], on) }
             </section>
             <section class="clocks">
                 <h3>{ "Clocks" }<small>{ "100 % is normal speed" }</small></h3>

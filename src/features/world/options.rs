@@ -8,8 +8,20 @@ use crate::features::shared::draw::switch;
 use crate::features::world;
 
 /// The switches, in their order on the page.
-const OPTIONS: [SettingKind; 7] =
-    [PreVote, CheckQuorum, LeaderStickiness, NoOp, Backtracking, Sessions, LeaseReads];
+const OPTIONS: [SettingKind; 12] = [
+    PreVote,
+    CheckQuorum,
+    LeaderStickiness,
+    NoOp,
+    Backtracking,
+    Sessions,
+    LeaseReads,
+    Ticks,
+    QuorumWindows,
+    LeaderWaits,
+    LatePreVotes,
+    InOrder,
+];
 
 /// The section.
 pub(super) fn options(hall: &Hall, on: &Callback<Command>) -> Html {
@@ -22,7 +34,7 @@ pub(super) fn options(hall: &Hall, on: &Callback<Command>) -> Html {
         <section class="options">
             <div class="heading">
                 <h3>{ "Raft options" }</h3>
-                { hall.button(world::Command::Complete, on) }
+                { hall.buttons([world::Command::Complete, world::Command::LikeEtcd], on) }
             </div>
             if !are_locked {
                 <ul class="switches">{ for OPTIONS.map(|option| row(hall, option, on)) }</ul>

@@ -2,7 +2,7 @@
 
 use crate::features::lesson::step::dots;
 use crate::features::prelude::*;
-use crate::features::{incidents, look, scenarios, share};
+use crate::features::{incidents, look, plan, scenarios, share};
 
 /// The header.
 pub(crate) fn simple(hall: &Hall, on: &Callback<Command>) -> Html {
@@ -24,7 +24,9 @@ pub(crate) fn simple(hall: &Hall, on: &Callback<Command>) -> Html {
             if hall.scene == Scene::Simple && hall.screen.has_address {
                 { hall.button(share::Command::Open, on) }
             }
-            if hall.scene == Scene::Simple && hall.enter::<incidents::State>().own.has_logs() {
+            if hall.scenario_title() == Some(planner::TITLE) && hall.scene == Scene::Simple && hall.enter::<plan::State>().own.has_plan() {
+                { show(Scene::Plan) }
+            } else if hall.scene == Scene::Simple && hall.enter::<incidents::State>().own.has_logs() {
                 { show(Scene::Incident) }
             } else if hall.scene != Scene::Lessons && hall.screen.has_address {
                 { show(Scene::Lessons) }

@@ -18,8 +18,8 @@ use transfer::Transfer;
 use crate::turn::Turn;
 use crate::{
     AppendEntriesReply, AppendOutcome, ClientCommand, ClientId, Command, Corner, Entries, Entry, Flaw,
-    InstallOutcome, InstallSnapshotReply, LogIndex, Reason, Round, ServerId, ServerSet, State, Term, Time,
-    Timer,
+    InstallOutcome, InstallSnapshotReply, LogIndex, Mark, Reason, Round, ServerId, ServerSet, State, Term,
+    Time, Timer,
 };
 
 /// A server that accepts commands from clients and replicates them.
@@ -31,10 +31,12 @@ pub struct Leader {
     round: Round,
     reads: Reads,
     transfer: Transfer,
-    /// When it became leader, or when its options last changed.
+    /// When it became leader, when its options last changed, or when the current window of `quorum_windows` began.
     since: Time,
     /// The last index that it could not commit and has explained why.
     withheld: LogIndex,
+    /// With `leader_waits`: the last durable write at the previous heartbeat, if a later one was under way.
+    waits_after: Option<Mark>,
 }
 
 impl Leader {
@@ -48,6 +50,7 @@ impl Leader {
             transfer: Transfer::default(),
             since: turn.now,
             withheld: LogIndex::ZERO,
+            waits_after: None,
         };
         // Leader Append-Only: "a leader never overwrites or deletes entries in its log" (§5.3).
         if state.has(Flaw::LeaderDropsUncommitted) && state.commit_index < state.log.last_index() {
@@ -307,7 +310,8 @@ impl Leader {
         let mut best: Option<(LogIndex, ServerSet)> = None;
         let indexes = self.followers.iter().map(|(_, progress)| progress.match_index).chain([own]);
         for index in indexes {
-            if index <= state.commit_index || best.is_some_and(|(found, _)| index <= found) {
+            let waits = state.config.leader_waits && own < index;
+            if waits || index <= state.commit_index || best.is_some_and(|(found, _)| index <= found) {
                 continue;
             }
             let mut holders = self.who(|progress| index <= progress.match_index);
@@ -349,7 +353,19 @@ impl Leader {
 
     /// "A leader steps down if an election timeout elapses without a successful round of heartbeats
     /// to a majority of its cluster" (thesis 6.2).
-    fn lost_quorum(&self, state: &State, now: Time) -> bool {
+    fn lost_quorum(&mut self, state: &State, now: Time) -> bool {
+        // A leader that has waited for one write since its last heartbeat has asked no follower.
+        let waits_after =
+            (state.config.leader_waits && state.durable < state.written).then_some(state.durable);
+        if core::mem::replace(&mut self.waits_after, waits_after) == waits_after && waits_after.is_some() {
+            self.since = now;
+        }
+        if state.config.check_quorum && state.config.quorum_windows {
+            let window = now.since(self.since);
+            let is_over = state.config.election_timeout_min <= window;
+            self.since = if is_over { now } else { self.since };
+            return is_over && !self.has_recent_quorum(state, now, window);
+        }
         let timeout = state.config.election_timeout_max;
         let is_due = state.config.check_quorum && timeout <= now.since(self.since);
         is_due && !self.has_recent_quorum(state, now, timeout)

@@ -11,6 +11,9 @@ use super::words::{Wish, Words};
 use crate::names::{self, value_of};
 use crate::{ScenarioError, Text};
 
+/// The words that set several options at once.
+const PRESETS: [&str; 2] = ["complete", "like-etcd"];
+
 /// The setup so far.
 #[derive(Default)]
 pub(super) struct Header {
@@ -94,6 +97,7 @@ impl Header {
             "option" if words.take("complete") => {
                 self.setup.config = Config { flaws: self.setup.config.flaws, ..Config::complete() };
             }
+            "option" if words.take("like-etcd") => self.setup.make_like_etcd(),
             "option" => self.setup.set(words.option()?),
             _ => self.setup.set(words.flaw()?),
         }
@@ -131,11 +135,11 @@ impl Words<'_> {
     pub(super) fn option(&mut self) -> Result<Setting, ScenarioError> {
         let name = |kind: &SettingKind| kind.description().name;
         let Some(kind) = self.take_if(|word| SettingKind::ALL.iter().find(|kind| name(kind) == word)) else {
-            if self.peek().text == "complete" {
+            if PRESETS.contains(&self.peek().text) {
                 let word = self.next();
                 return Err(self.wrong_at(word, "this belongs in the setup, before the first statement"));
             }
-            let names: Vec<_> = ["complete"].into_iter().chain(SettingKind::ALL.iter().map(name)).collect();
+            let names: Vec<_> = PRESETS.into_iter().chain(SettingKind::ALL.iter().map(name)).collect();
             return Err(self.wrong("unknown option").with_words(&names));
         };
         let Description { unit, can_be_off, .. } = *kind.description();

@@ -12,7 +12,9 @@ impl World {
         let usual = self.setup.latency;
         let (from, to) = (packet.from(), packet.to());
         let (Endpoint::Server(from), Endpoint::Server(to)) = (from, to) else {
-            let arrives = now + self.network.roll_client_latency(from, to, usual);
+            let ((Endpoint::Server(server), _) | (_, Endpoint::Server(server))) = (from, to) else { return };
+            let latency = self.setup.of(server).client_latency.unwrap_or(usual);
+            let arrives = now + self.network.roll_client_latency(from, to, latency);
             self.launch(packet, arrives, false, None, out);
             return;
         };
@@ -23,6 +25,7 @@ impl World {
             return;
         }
         let arrives = now + link.roll_latency(usual);
+        let arrives = if self.setup.in_order { link.behind_the_last(arrives) } else { arrives };
         let doomed = link.happens(link.loss);
         let again = link.happens(link.duplication).then(|| now + link.roll_latency(usual));
         let copy = again.map(|arrives| (packet.clone(), arrives));

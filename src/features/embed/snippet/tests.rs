@@ -188,7 +188,7 @@ proptest! {
         for form in Form::ALL {
             let found = read_again(form, &snippet.write(form));
             let mut expected = String::from("scenario=");
-            encode(&value, &mut expected);
+            crate::link::encode(&value, &mut expected);
             prop_assert_eq!(found, expected);
         }
     }

@@ -1,0 +1,63 @@
+//! A cluster that is planned.
+
+use crate::product::{Product, Timeouts};
+
+/// A cluster that is planned. All its times are in microseconds.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Blueprint {
+    /// What it runs.
+    pub product: Product,
+    /// The names of the places where its members and clients are.
+    pub sites: Vec<String>,
+    /// The round trip from each site to each, also to itself.
+    pub round_trips: Vec<Vec<u64>>,
+    /// The site of each member.
+    pub members: Vec<usize>,
+    /// The sites with clients.
+    pub clients: Vec<usize>,
+    /// How long a write to disk usually takes.
+    pub disk: u64,
+    /// One write in a hundred takes longer than this.
+    pub disk_tail: u64,
+    /// Its settings.
+    pub timeouts: Timeouts,
+}
+
+impl Blueprint {
+    /// The round trip between two members.
+    pub(crate) fn between(&self, one: usize, two: usize) -> u64 {
+        self.round_trips[self.members[one]][self.members[two]]
+    }
+
+    pub(crate) fn longest_round_trip(&self) -> u64 {
+        let all = 0..self.members.len();
+        all.clone().flat_map(|one| all.clone().map(move |two| self.between(one, two))).max().unwrap_or(0)
+    }
+
+    /// The first member in each site: the places where the leader may be.
+    pub(crate) fn leaders(&self) -> Vec<usize> {
+        (0..self.members.len())
+            .filter(|member| !self.members[..*member].contains(&self.members[*member]))
+            .collect()
+    }
+
+    pub(crate) fn site_of(&self, member: usize) -> &str {
+        &self.sites[self.members[member]]
+    }
+
+    /// How many members may fail.
+    pub(crate) fn spare(&self) -> usize {
+        (self.members.len() - 1) / 2
+    }
+
+    /// The sites without which there is no majority.
+    pub(crate) fn vital_sites(&self) -> Vec<&str> {
+        let size =
+            |leader: &usize| self.members.iter().filter(|site| **site == self.members[*leader]).count();
+        self.leaders()
+            .into_iter()
+            .filter(|leader| self.spare() < size(leader))
+            .map(|leader| self.site_of(leader))
+            .collect()
+    }
+}

@@ -1,0 +1,162 @@
+//! Collects many runs of a planned cluster, a few at a time.
+
+use crate::blueprint::Blueprint;
+use crate::product::Timeouts;
+use crate::runs::{Stability, Takeover};
+
+/// Each round adds to every figure. After the first there is a report, and after the last it is final.
+const ROUNDS: u64 = 25;
+/// The crashes in a round, spread over the members.
+const CRASHES: u64 = 36;
+
+/// The runs with some settings.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Study {
+    pub(crate) name: String,
+    pub(crate) blueprint: Blueprint,
+    /// From the shortest outage to the longest.
+    pub(crate) takeovers: Vec<Takeover>,
+    pub(crate) calm: Stability,
+    /// The same with a disk that takes no time. It is only run if leaders are lost.
+    pub(crate) without_disk: Stability,
+}
+
+/// What is known about a planned cluster so far. The result doesn't depend on how the work is divided.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Forecast {
+    /// The plan's own settings, and then others.
+    pub(crate) studies: Vec<Study>,
+    /// For each place of the leader and each of the clients, from the fastest to the slowest.
+    pub(crate) writes: Vec<Vec<u64>>,
+    round: u64,
+    step: usize,
+}
+
+impl Forecast {
+    /// A forecast for the plan's settings, and for others that are worth trying.
+    #[must_use]
+    pub fn new(blueprint: Blueprint) -> Forecast {
+        let (product, own) = (blueprint.product, blueprint.timeouts);
+        let (distance, default) = (blueprint.longest_round_trip().div_ceil(1_000), product.defaults());
+        // A leader must hear a majority within one timeout, and its heartbeats wait for its slowest write.
+        let enough = (3 * distance).max(3 * blueprint.disk_tail / 1_000);
+        let others = [
+            (format!("{}'s default", product.name()), Some(default)),
+            (
+                "Longer timeouts".to_owned(),
+                product.at_least(enough).filter(|_| own.election.max(default.election) < enough),
+            ),
+            // A heartbeat for each round trip, and a timeout of ten.
+            (
+                "etcd's tuning guide".to_owned(),
+                product.at_least(10 * distance).filter(|_| product.is_measured() && 100 < distance),
+            ),
+        ];
+        let mut forecast = Forecast::alone(blueprint);
+        for (name, timeouts) in others {
+            if let Some(timeouts) = timeouts
+                .filter(|timeouts| forecast.studies.iter().all(|study| study.blueprint.timeouts != *timeouts))
+            {
+                forecast.studies.push(Study::new(name, forecast.blueprint(), timeouts));
+            }
+        }
+        forecast
+    }
+
+    /// A forecast for the plan's settings only.
+    #[must_use]
+    pub fn alone(blueprint: Blueprint) -> Forecast {
+        let writes = vec![Vec::new(); blueprint.leaders().len() * blueprint.clients.len()];
+        Forecast {
+            studies: vec![Study::new("Your settings".to_owned(), &blueprint, blueprint.timeouts)],
+            writes,
+            round: 0,
+            step: 0,
+        }
+    }
+
+    /// The plan.
+    #[must_use]
+    pub fn blueprint(&self) -> &Blueprint {
+        &self.studies[0].blueprint
+    }
+
+    /// How much of the work is done. There is a report once it is more than 0.
+    #[must_use]
+    pub fn percent(&self) -> u64 {
+        100 * self.round / ROUNDS
+    }
+
+    /// Does a little more, and returns how many events that took: 0 if all is done.
+    pub fn sharpen(&mut self) -> u64 {
+        if self.round == ROUNDS {
+            return 0;
+        }
+        let (mut work, cells) = (1, self.writes.len());
+        if let Some(step) = self.step.checked_sub(cells) {
+            let study = &mut self.studies[step / 2];
+            if step % 2 == 0 { study.crash(self.round, &mut work) } else { study.rest(self.round, &mut work) }
+        } else {
+            let blueprint = self.blueprint();
+            let (leader, clients) =
+                (self.step / blueprint.clients.len(), self.step % blueprint.clients.len());
+            let times = blueprint.writes(
+                blueprint.leaders()[leader],
+                blueprint.clients[clients],
+                self.round,
+                &mut work,
+            );
+            self.writes[self.step].extend(times);
+            self.writes[self.step].sort_unstable();
+        }
+        self.step = (self.step + 1) % (cells + 2 * self.studies.len());
+        self.round += u64::from(self.step == 0);
+        work
+    }
+
+    /// The scenario of the crash with the median outage, if the cluster survives one.
+    #[must_use]
+    pub fn typical_crash(&self) -> Option<String> {
+        let Takeover { crashed, seed, .. } =
+            quantile(&self.studies[0].takeovers, 50).filter(|run| run.next.is_some())?;
+        Some(self.blueprint().crash(crashed, seed))
+    }
+}
+
+impl Study {
+    fn new(name: String, blueprint: &Blueprint, timeouts: Timeouts) -> Study {
+        let (takeovers, calm, without_disk) = Default::default();
+        Study { name, blueprint: Blueprint { timeouts, ..blueprint.clone() }, takeovers, calm, without_disk }
+    }
+
+    fn crash(&mut self, round: u64, work: &mut u64) {
+        // Without a majority, nothing follows.
+        for seed in (round * CRASHES..(round + 1) * CRASHES).filter(|_| 0 < self.blueprint.spare()) {
+            self.takeovers.push(self.blueprint.takeover(
+                seed as usize % self.blueprint.members.len(),
+                seed,
+                work,
+            ));
+        }
+        self.takeovers.sort_unstable();
+    }
+
+    fn rest(&mut self, seed: u64, work: &mut u64) {
+        // With very fast heartbeats, a long run would block the page.
+        let lines = format!(
+            "option load-interval 200ms\nwait {}ms",
+            (500 * self.blueprint.timeouts.heartbeat).min(20_000)
+        );
+        let calm = self.blueprint.stability(&lines, seed, work);
+        self.calm += calm;
+        if 0 < calm.losses {
+            self.without_disk +=
+                Blueprint { disk: 0, disk_tail: 0, ..self.blueprint.clone() }.stability(&lines, seed, work);
+        }
+    }
+}
+
+/// The value that this percentage of sorted values doesn't exceed.
+pub(crate) fn quantile<T: Copy>(sorted: &[T], percent: usize) -> Option<T> {
+    sorted.get((sorted.len() * percent).div_ceil(100).checked_sub(1)?).copied()
+}

@@ -1,0 +1,30 @@
+//! Says how long a planned cluster is without a leader, and how slow a write is (`docs/plan.md`).
+//!
+//! A [`PlanForm`] has what people enter. It becomes a [`Blueprint`], and a [`Forecast`] simulates that, piece by piece:
+//!
+//! ```
+//! let blueprint = planner::PlanForm::default().read().unwrap();
+//! let mut forecast = planner::Forecast::new(blueprint);
+//! while forecast.report().is_none() {
+//!     forecast.sharpen();
+//! }
+//! assert!(forecast.report().unwrap().headline.starts_with("After a crash"));
+//! ```
+
+mod blueprint;
+mod forecast;
+mod form;
+mod ping;
+mod product;
+mod regions;
+mod report;
+mod runs;
+mod svg;
+
+pub use blueprint::Blueprint;
+pub use forecast::Forecast;
+pub use form::{FormField, PlanForm};
+pub use product::{Product, Timeouts};
+pub use regions::regions;
+pub use report::{PlanReport, ReportSection};
+pub use runs::{Stability, TITLE, Takeover};

@@ -1,0 +1,272 @@
+//! A forecast in sentences and tables, for the page, the terminal and the picture.
+
+use crate::blueprint::Blueprint;
+use crate::forecast::{Forecast, Study, quantile};
+use crate::runs::{Stability, Takeover};
+
+/// What a forecast says.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct PlanReport {
+    /// The two figures that matter most.
+    pub headline: String,
+    /// The cluster, in a sentence.
+    pub cluster: String,
+    /// Writes, crashes, what may fail, and settings.
+    pub sections: Vec<ReportSection>,
+    /// The settings of each row of the last section, as the product wants them.
+    pub settings: Vec<String>,
+    /// What the figures are, and what they leave out.
+    pub method: String,
+}
+
+/// A part of a report.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ReportSection {
+    /// Its title.
+    pub title: String,
+    /// Its table, with the names of the columns first. It may be empty.
+    pub rows: Vec<Vec<String>>,
+    /// Its sentences.
+    pub text: String,
+}
+
+/// The name of a figure, and its value for a plan.
+type ComparedFigure = (&'static str, fn(&Forecast) -> String);
+
+/// *2.7 ms*, *152 ms*, *1.8 s*
+fn time(micros: u64) -> String {
+    let tenths = |unit: u64| (10 * micros + unit / 2) / unit;
+    match micros {
+        ..9_950 => format!("{}.{} ms", tenths(1_000) / 10, tenths(1_000) % 10),
+        9_950..999_500 => format!("{} ms", (micros + 500) / 1_000),
+        _ => format!("{}.{} s", tenths(1_000_000) / 10, tenths(1_000_000) % 10),
+    }
+}
+
+fn listed(names: &[impl AsRef<str>]) -> String {
+    match names.iter().map(AsRef::as_ref).collect::<Vec<&str>>().split_last() {
+        Some((last, others @ [_, ..])) => format!("{} and {last}", others.join(", ")),
+        all => all.map_or("", |(only, _)| only).to_owned(),
+    }
+}
+
+/// The outage at a quantile, or that there is no end to it.
+fn outage(takeovers: &[Takeover], percent: usize) -> String {
+    match quantile(takeovers, percent) {
+        Some(Takeover { outage, next: Some(_), .. }) => time(outage),
+        Some(Takeover { outage, .. }) => format!("more than {}", time(outage)),
+        None => "until it is back".to_owned(),
+    }
+}
+
+/// *none in 8 min*, *12 a minute*
+fn needless(Stability { losses, length, led, .. }: Stability) -> String {
+    let (seconds, each_hour) = (length / 1_000_000, losses * 3_600_000_000 / length.max(1));
+    match losses {
+        0 if led == 0 => "no leader at all".to_owned(),
+        0 if seconds < 120 => format!("none in {seconds} s"),
+        0 => format!("none in {} min", seconds / 60),
+        _ if each_hour < 120 => format!("{each_hour} an hour"),
+        _ => format!("{} a minute", (each_hour + 30) / 60),
+    }
+}
+
+fn row(cells: &[&str]) -> Vec<String> {
+    cells.iter().map(|cell| (*cell).to_owned()).collect()
+}
+
+impl Forecast {
+    /// What is known so far, once every figure has a value.
+    #[must_use]
+    pub fn report(&self) -> Option<PlanReport> {
+        let (own, blueprint) = (self.studies.first().filter(|_| 0 < self.percent())?, self.blueprint());
+        let Blueprint { product, disk, disk_tail, .. } = *blueprint;
+        let crash = match blueprint.spare() {
+            _ if 2 * own.calm.led < own.calm.length => {
+                "This cluster has no leader most of the time".to_owned()
+            }
+            0 => "One crash stops this cluster".to_owned(),
+            _ => format!("After a crash, no leader for {}", outage(&own.takeovers, 50)),
+        };
+        let sites: Vec<&str> =
+            blueprint.leaders().into_iter().map(|member| blueprint.site_of(member)).collect();
+        let standing = if product.is_measured() {
+            "etcd's behavior, which was measured".to_owned()
+        } else {
+            format!("{}'s timeouts. Not measured: no real cluster of it was compared", product.name())
+        };
+        Some(PlanReport {
+            headline: format!("{crash}. A write takes {}.", self.write_range()),
+            cluster: format!(
+                "{}{}: {} in {}, up to {} apart. A write to disk takes {}, and one in a hundred {}.",
+                product.name(),
+                if product.is_measured() { "" } else { " (not measured)" },
+                members(blueprint.members.len()),
+                listed(&sites),
+                time(blueprint.longest_round_trip()),
+                time(disk),
+                time(disk_tail)
+            ),
+            sections: vec![
+                self.about_writes(),
+                self.about_crashes(),
+                about_failures(blueprint),
+                self.about_settings(),
+            ],
+            settings: self.studies.iter().map(|study| product.write(study.blueprint.timeouts)).collect(),
+            method: format!(
+                "Simulated with {standing}. {} crashes, and {} single writes for each figure, by clients that ask the leader. Load, \
+                 lost packets and pauses of the machines are not simulated, so leave a margin.",
+                own.takeovers.len(),
+                self.writes.iter().map(Vec::len).max().unwrap_or(0),
+            ),
+        })
+    }
+
+    /// From the lowest median to the highest.
+    fn write_range(&self) -> String {
+        let medians = || self.writes.iter().filter_map(|times| quantile(times, 50));
+        match (medians().min().map(time), medians().max().map(time)) {
+            (Some(least), Some(most)) if least != most => format!("{least} to {most}"),
+            (least, _) => least.unwrap_or_else(|| "longer than a leader lasts".to_owned()),
+        }
+    }
+
+    fn about_writes(&self) -> ReportSection {
+        let blueprint = self.blueprint();
+        let clients = blueprint.clients.iter().map(|site| format!("from {}", blueprint.sites[*site]));
+        let mut rows = vec![["leader in".to_owned()].into_iter().chain(clients).collect()];
+        let cell = |times: &Vec<u64>| match quantile(times, 50).zip(quantile(times, 99)) {
+            Some((median, worst)) => format!("{} ({})", time(median), time(worst)),
+            None => "fails".to_owned(),
+        };
+        for (leader, cells) in
+            blueprint.leaders().into_iter().zip(self.writes.chunks(blueprint.clients.len()))
+        {
+            rows.push(
+                [blueprint.site_of(leader).to_owned()].into_iter().chain(cells.iter().map(cell)).collect(),
+            );
+        }
+        let text = "The median, and in brackets the worst in a hundred. Any member may become the leader."
+            .to_owned();
+        ReportSection { title: "How long a write takes".to_owned(), rows, text }
+    }
+
+    fn about_crashes(&self) -> ReportSection {
+        let (blueprint, all) = (self.blueprint(), &self.studies[0].takeovers);
+        let mut rows = vec![row(&["leader in", "median", "worst in 100", "leads next"])];
+        for leader in blueprint.leaders() {
+            let is_there = |member: usize, like: usize| blueprint.members[member] == blueprint.members[like];
+            let runs: Vec<Takeover> =
+                all.iter().copied().filter(|run| is_there(run.crashed, leader)).collect();
+            let share = |next: usize| {
+                let won = runs.iter().filter(|run| run.next.is_some_and(|won| is_there(won, next))).count();
+                (0 < won).then(|| {
+                    format!(
+                        "{} {}\u{a0}%",
+                        blueprint.site_of(next),
+                        (100 * won + runs.len() / 2) / runs.len()
+                    )
+                })
+            };
+            let next: Vec<String> = blueprint.leaders().into_iter().filter_map(share).collect();
+            rows.push(row(&[
+                blueprint.site_of(leader),
+                &outage(&runs, 50),
+                &outage(&runs, 99),
+                &next.join(", "),
+            ]));
+        }
+        let text = "From the crash until a new leader has committed an entry.".to_owned();
+        ReportSection { title: "How long there is no leader after a crash".to_owned(), rows, text }
+    }
+
+    fn about_settings(&self) -> ReportSection {
+        let own = &self.studies[0];
+        let mut rows =
+            vec![row(&["settings", "heartbeat, timeout", "after a crash", "needless changes of leader"])];
+        for Study { name, blueprint: Blueprint { timeouts, .. }, takeovers, calm, .. } in &self.studies {
+            let times = format!("{}, {}", time(1_000 * timeouts.heartbeat), time(1_000 * timeouts.election));
+            rows.push(row(&[name, &times, &outage(takeovers, 50), &needless(*calm)]));
+        }
+        let mut text = vec![match (own.calm.losses, own.without_disk.losses) {
+            _ if own.calm.led == 0 => "With your settings, no leader is ever elected.".to_owned(),
+            (0, _) => "With your settings, no leader is lost while nothing fails.".to_owned(),
+            (all, rest) => {
+                let cause = if 2 * rest < all {
+                    "The disks are the cause: with fast ones, most of that stops"
+                } else {
+                    "Distance is the cause: faster disks don't help"
+                };
+                format!(
+                    "With your settings, leaders are lost while nothing fails, and there is one {}\u{a0}% of the time. {cause}.",
+                    100 * own.calm.led / own.calm.length.max(1)
+                )
+            }
+        }];
+        for other in &self.studies[1..] {
+            let (from, to) = (outage(&own.takeovers, 50), outage(&other.takeovers, 50));
+            let change = match quantile(&own.takeovers, 50).zip(quantile(&other.takeovers, 50)) {
+                _ if from == to => "the outage stays the same".to_owned(),
+                Some((before, after)) if after < before => format!("the outage shortens from {from} to {to}"),
+                _ => format!("the outage lengthens from {from} to {to}"),
+            };
+            let calm = match (own.calm.losses, other.calm.losses) {
+                _ if other.calm.led == 0 => "no leader is elected",
+                _ if own.calm.led == 0 => "a leader is elected",
+                (0, 0) => "no change of leader is prevented",
+                (_, 0) => "the needless changes stop",
+                (0, _) => "leaders change without need",
+                _ => "leaders still change without need",
+            };
+            text.push(format!("With {}, {change}, and {calm}.", other.name.replace("Longer", "longer")));
+        }
+        ReportSection { title: "Settings".to_owned(), rows, text: text.join(" ") }
+    }
+
+    /// The main figures of this plan and of another one, once both have them.
+    #[must_use]
+    pub fn compared(&self, name: &str, other: &Forecast) -> Option<ReportSection> {
+        let figures: [ComparedFigure; 6] = [
+            ("a write", Forecast::write_range),
+            ("no leader after a crash", |plan| outage(&plan.studies[0].takeovers, 50)),
+            ("worst in 100 crashes", |plan| outage(&plan.studies[0].takeovers, 99)),
+            ("members that may fail", |plan| plan.blueprint().spare().to_string()),
+            ("must not fail", |plan| {
+                Some(listed(&plan.blueprint().vital_sites()))
+                    .filter(|sites| !sites.is_empty())
+                    .unwrap_or("–".to_owned())
+            }),
+            ("needless changes of leader", |plan| needless(plan.studies[0].calm)),
+        ];
+        let mut rows = vec![row(&["figure", "your plan", name])];
+        rows.extend(figures.map(|(figure, of)| row(&[figure, &of(self), &of(other)])));
+        (0 < self.percent().min(other.percent())).then(|| ReportSection {
+            title: format!("What if: {name}"),
+            rows,
+            text: String::new(),
+        })
+    }
+}
+
+fn members(number: usize) -> String {
+    format!("{number} member{}", if number == 1 { "" } else { "s" })
+}
+
+fn about_failures(blueprint: &Blueprint) -> ReportSection {
+    let (all, vital) = (blueprint.members.len(), blueprint.vital_sites());
+    let mut text = match blueprint.spare() {
+        0 => "No member may fail: a majority needs all of them.".to_owned(),
+        spare if vital.is_empty() => {
+            format!("Any {spare} of the {all} members may fail, and so may any one region or site.")
+        }
+        spare => format!(
+            "Any {spare} of the {all} members may fail. But without {}, there is no majority.",
+            vital.join(" or without ")
+        ),
+    };
+    if all % 2 == 0 {
+        text += &format!(" With {}, just as many may fail.", members(all - 1));
+    }
+    ReportSection { title: "What may fail".to_owned(), rows: Vec::new(), text }
+}

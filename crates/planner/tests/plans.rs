@@ -1,0 +1,210 @@
+//! What people enter, and what they are told.
+
+use planner::FormField::{Clients, Disk, DiskTail, Flags, Members, Ping};
+use planner::{Forecast, FormField, PlanForm, PlanReport, Product, regions};
+
+fn form(fields: &[(FormField, &str)]) -> PlanForm {
+    fields.iter().fold(PlanForm::default(), |form, (field, text)| form.with(*field, *text))
+}
+
+/// The forecast with this much of its work done.
+fn forecast(form: &PlanForm, percent: u64) -> Forecast {
+    let mut forecast = Forecast::new(form.read().unwrap());
+    while forecast.percent() < percent {
+        forecast.sharpen();
+    }
+    forecast
+}
+
+fn report(fields: &[(FormField, &str)]) -> PlanReport {
+    forecast(&form(fields), 12).report().unwrap()
+}
+
+fn milliseconds(ping: &str) -> Vec<Vec<u64>> {
+    let table = form(&[(Ping, ping)]).read().unwrap().round_trips;
+    table.iter().map(|row| row.iter().map(|time| time / 1_000).collect()).collect()
+}
+
+#[test]
+fn a_write_needs_the_way_to_the_leader_and_to_its_nearest_follower() {
+    let report = report(&[(Ping, "20 100 80")]);
+    let medians: Vec<&str> =
+        report.sections[0].rows[1][1..].iter().map(|cell| cell.split(" (").next().unwrap()).collect();
+    assert_eq!(medians, ["24 ms", "43 ms", "124 ms"]);
+}
+
+#[test]
+fn at_150_ms_the_tuning_guide_lengthens_the_outage_and_prevents_nothing() {
+    let report = report(&[(Ping, "150")]);
+    let text = &report.sections[3].text;
+    assert!(
+        text.contains("With etcd's tuning guide, the outage lengthens from")
+            && text.ends_with("no change of leader is prevented."),
+        "{text}"
+    );
+    assert_eq!(report.settings[1], "--heartbeat-interval=150 --election-timeout=1500");
+}
+
+#[test]
+fn needless_changes_are_blamed_on_distance_or_on_the_disks_and_longer_timeouts_stop_them() {
+    for (field, cause) in
+        [((Ping, "1200"), "Distance is the cause"), ((DiskTail, "3s"), "The disks are the cause")]
+    {
+        let text = report(&[field]).sections.remove(3).text;
+        assert!(text.contains(cause), "{text}");
+        assert!(
+            text.split("With longer timeouts").nth(1).unwrap().contains("the needless changes stop"),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn a_region_with_a_majority_must_not_fail() {
+    let says = |members| forecast(&form(&[(Members, members)]), 1).report().unwrap().sections.remove(2).text;
+    assert_eq!(
+        says("eastus, westus, UK South"),
+        "Any 1 of the 3 members may fail, and so may any one region or site."
+    );
+    assert_eq!(
+        says("eastus, eastus, westus"),
+        "Any 1 of the 3 members may fail. But without East US, there is no majority."
+    );
+    assert_eq!(
+        says("eastus, westus"),
+        "No member may fail: a majority needs all of them. With 1 member, just as many may fail."
+    );
+}
+
+#[test]
+fn ping_is_read_as_linux_macos_and_windows_print_it() {
+    let text = "64 bytes from a: icmp_seq=1 ttl=64 time=99 ms\nrtt min/avg/max/mdev = 19.1/20.5/22.0/0.4 ms\n\
+                round-trip min/avg/max/stddev = 29.1/30.5/32.0/0.4 ms\r\n    Minimum = 39ms, Maximum = 42ms, Average = 40ms\r\n";
+    assert_eq!(milliseconds(text), [[1, 20, 30], [20, 1, 40], [30, 40, 1]]);
+    assert_eq!(milliseconds("20 ms, 30 ms"), [[1, 20, 30], [20, 1, 30], [30, 30, 1]]);
+    assert_eq!(milliseconds("12 13 14 15 23 24 25 34 35 45")[3], [14, 24, 34, 1, 45]);
+}
+
+#[test]
+fn settings_are_read_from_flags_yaml_and_the_environment_and_as_we_write_them() {
+    for flags in [
+        "etcd --name a --heartbeat-interval 250 --election-timeout=2500",
+        "heartbeat-interval: 250\nelection-timeout: '2500'",
+        "ETCD_HEARTBEAT_INTERVAL=\"250\"\nETCD_ELECTION_TIMEOUT=2500",
+    ] {
+        let timeouts = form(&[(Flags, flags)]).read().unwrap().timeouts;
+        assert_eq!((timeouts.heartbeat, timeouts.election), (250, 2_500), "{flags}");
+    }
+    let timeouts = planner::Timeouts { heartbeat: 300, election: 3_000, pre_vote: true };
+    for product in Product::ALL {
+        assert_eq!(
+            form(&[(FormField::Product, product.name()), (Flags, &product.write(timeouts))])
+                .read()
+                .unwrap()
+                .timeouts,
+            timeouts
+        );
+    }
+}
+
+#[test]
+fn a_wrong_field_is_named_with_what_to_write() {
+    for (field, text, advice) in [
+        (Members, "Atlantis", "choose from East US"),
+        (Members, ",", "name 1 to 9 regions"),
+        (Clients, "a,b,c,d,e,f", "name 1 to 5 regions"),
+        (Ping, "Request timeout for icmp_seq 0", "Paste its last line"),
+        (Ping, "1 2 3 4 5", "these are 5 round trips"),
+        (Disk, "fast", "write 2 ms"),
+        (Flags, "--election-timeout=1s", "write milliseconds"),
+        (Flags, "--heartbeat-interval=500", "at least five times"),
+        (Flags, "raft_multiplier = 2", "nothing here changes the timing of etcd"),
+    ] {
+        let (wrong, why) = form(&[(field, text)]).read().unwrap_err();
+        assert!(wrong == field && why.contains(advice), "{text}: {why}");
+    }
+}
+
+#[test]
+fn a_link_keeps_the_plan_without_the_names_of_hosts() {
+    let ping = "--- db1.example ping statistics ---\nrtt min/avg/max/mdev = 19.1/20.512/22.0/0.4 ms";
+    let form = form(&[
+        (Ping, ping),
+        (Flags, "etcd --name db1 --election-timeout 3000 --pre-vote=false"),
+        (Disk, "5ms"),
+    ]);
+    assert!(!form.line().contains("db1"));
+    assert_eq!(PlanForm::from_line(&form.line()).unwrap().read(), form.read());
+    // Links of today must mean the same for ever.
+    let old = PlanForm::from_line("product:k3s;members:East US, UK South, West US;disk-tail:20ms")
+        .unwrap()
+        .read()
+        .unwrap();
+    assert_eq!((old.product, old.clients.len(), old.disk, old.disk_tail), (Product::K3s, 3, 2_000, 20_000));
+}
+
+#[test]
+fn products_with_hashicorp_raft_say_that_they_are_not_measured() {
+    let report = report(&[(FormField::Product, "consul")]);
+    assert!(report.cluster.starts_with("Consul (not measured)") && report.svg().contains("not measured"));
+}
+
+#[test]
+fn each_what_if_changes_the_cluster_and_keeps_the_clients() {
+    let what_ifs = PlanForm::default().what_ifs();
+    assert_eq!(what_ifs.len(), 3);
+    for (name, changed) in &what_ifs {
+        assert_ne!(changed.read().unwrap(), PlanForm::default().read().unwrap(), "{name}");
+        assert_eq!(changed.list(Clients), PlanForm::default().list(Clients), "{name}");
+    }
+    let table = forecast(&PlanForm::default(), 1).compared("5", &forecast(&what_ifs[0].1, 1)).unwrap();
+    assert_eq!(table.rows[4], ["members that may fail", "1", "2"]);
+}
+
+#[test]
+fn the_crash_that_is_played_is_the_one_with_the_median() {
+    let forecast = forecast(&PlanForm::default(), 8);
+    let mut run = experiment::Experiment::guided(
+        scenario::Scenario::parse(&forecast.typical_crash().unwrap()).unwrap(),
+    )
+    .unwrap();
+    let mut crash = None;
+    run.finish(|now| {
+        crash = crash.or(now
+            .world()
+            .hosts()
+            .iter()
+            .any(|host| host.server().is_none())
+            .then(|| now.world().now()))
+    });
+    let tenths = (run.world().now().since(crash.unwrap()).as_millis() + 50) / 100;
+    assert!(forecast.report().unwrap().headline.contains(&format!("for {}.{} s.", tenths / 10, tenths % 10)));
+}
+
+#[test]
+fn extreme_plans_get_a_report() {
+    let nine = ["Australia East", "Brazil South", "Japan East"].repeat(3).join(",");
+    for fields in [
+        &[(Members, "East US")][..],
+        &[(Members, &nine), (Clients, "UK South")],
+        &[(Ping, "0"), (Disk, "0"), (DiskTail, "0")],
+        &[(Ping, "10000"), (Disk, "10 s"), (DiskTail, "10 s")],
+        &[(Flags, "--heartbeat-interval=1 --election-timeout=5"), (Clients, "UK South")],
+        &[(Flags, "--heartbeat-interval=10000 --election-timeout=50000")],
+    ] {
+        assert!(
+            forecast(&form(fields), 1).report().is_some_and(|report| report.svg().ends_with("</svg>\n")),
+            "{fields:?}"
+        );
+    }
+}
+
+#[test]
+fn the_table_has_a_round_trip_for_each_pair_of_regions() {
+    for (one, two) in
+        regions().flat_map(|one| regions().map(move |two| (one, two))).filter(|(one, two)| one != two)
+    {
+        let round_trip = form(&[(Members, &format!("{one},{two}"))]).read().unwrap().round_trips[0][1];
+        assert!((5_000..400_000).contains(&round_trip), "{one}, {two}");
+    }
+}

@@ -1,0 +1,118 @@
+//! What people enter about their cluster.
+
+use planner::{FormField, PlanForm, Product, regions};
+
+use super::State;
+use crate::features::plan;
+use crate::features::prelude::*;
+use crate::features::shared::draw::menu;
+use crate::ui::typed_in;
+
+pub(super) fn form(own: &State, on: &Callback<Command>) -> Html {
+    let form = &own.form;
+    let enter = |field, text: &str| Command::from(plan::Command::Enter(field, text.to_owned()));
+    let product = Product::ALL
+        .into_iter()
+        .find(|product| product.name().eq_ignore_ascii_case(form.value(FormField::Product)));
+    let product = product.unwrap_or(Product::Etcd);
+    let item = |product: Product| {
+        let name = if product.is_measured() {
+            product.name().to_owned()
+        } else {
+            format!("{} (not measured)", product.name())
+        };
+        (name, enter(FormField::Product, product.name()))
+    };
+    let has_ping = !form.value(FormField::Ping).is_empty();
+    html! {
+        <div class="plan-form" role="group" aria-label="Your cluster">
+            <h3>{ "What you run" }</h3>
+            { menu("product", "Product", Product::ALL.map(item).into(), enter(FormField::Product, product.name()), on) }
+            { error(own, FormField::Product) }
+            { field(own, FormField::Flags, "Your flags, if any", &product.write(product.defaults()), on) }
+            <h3>{ "Members" }</h3>
+            { places(own, FormField::Members, has_ping, on) }
+            { field(own, FormField::Ping, "Or paste what ping printed: 1–2, 1–3, 2–3", "rtt min/avg/max/mdev = …", on) }
+            if !has_ping {
+                <h3>{ "Clients" }</h3>
+                { places(own, FormField::Clients, false, on) }
+            }
+            <h3>{ "A write to disk" }</h3>
+            <div class="pair">
+                { field(own, FormField::Disk, "Usually", FormField::Disk.example(), on) }
+                { field(own, FormField::DiskTail, "Worst in 100", FormField::DiskTail.example(), on) }
+            </div>
+        </div>
+    }
+}
+
+/// A menu for each member or client. With round trips from ping, only their number counts.
+fn places(own: &State, field: FormField, is_count: bool, on: &Callback<Command>) -> Html {
+    let (one, most) = if field == FormField::Members {
+        ("member", PlanForm::MOST_MEMBERS)
+    } else {
+        ("region", PlanForm::MOST_CLIENTS)
+    };
+    let list = own.form.list(field);
+    let with = |change: &dyn Fn(&mut Vec<&str>)| {
+        let mut changed = list.clone();
+        change(&mut changed);
+        plan::Command::Enter(field, changed.join(", "))
+    };
+    let row = |place: usize| {
+        let items =
+            regions().map(|region| (region.to_owned(), with(&|list| list[place] = region).into())).collect();
+        menu(
+            field.name(),
+            if field == FormField::Members { "Region of a member" } else { "Region with clients" },
+            items,
+            with(&|_| {}),
+            on,
+        )
+    };
+    let count = |words: String, is_possible: bool, command: plan::Command| {
+        let onclick = is_possible.then(|| click(command, on));
+        html! { <button type="button" aria-disabled={(!is_possible).then_some("true")} {onclick}>{ words }</button> }
+    };
+    html! {
+        <>
+            if is_count {
+                <p>{ text::count(list.len() as u64, "member", "members") }{ ", spread over the sites" }</p>
+            } else {
+                <div class="pair">{ for (0..list.len().min(most)).map(row) }</div>
+            }
+            <div class="pair">
+                { count(format!("Add a {one}"), list.len() < most, with(&|list| list.push(list.first().copied().unwrap_or("East US")))) }
+                { count(format!("Remove a {one}"), 1 < list.len(), with(&|list| _ = list.pop())) }
+            </div>
+            { error(own, field) }
+        </>
+    }
+}
+
+fn field(own: &State, field: FormField, label: &'static str, example: &str, on: &Callback<Command>) -> Html {
+    let oninput = on.reform(move |event| plan::Command::Enter(field, typed_in(event)).into());
+    let (value, placeholder) = (own.form.entered(field).to_owned(), example.to_owned());
+    let is_wrong = own.error.as_ref().is_some_and(|(wrong, _)| *wrong == field).to_string();
+    html! {
+        <div>
+            <label>
+                <span>{ label }</span>
+                if matches!(field, FormField::Ping | FormField::Flags) {
+                    <textarea rows="2" {value} {placeholder} spellcheck="false" aria-invalid={is_wrong} {oninput} />
+                } else {
+                    <input {value} {placeholder} autocomplete="off" spellcheck="false" aria-invalid={is_wrong} {oninput} />
+                }
+            </label>
+            { error(own, field) }
+        </div>
+    }
+}
+
+fn error(own: &State, field: FormField) -> Html {
+    html! {
+        if let Some((_, why)) = own.error.as_ref().filter(|(wrong, _)| *wrong == field) {
+            <p class="error" role="alert">{ why }</p>
+        }
+    }
+}

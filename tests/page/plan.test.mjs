@@ -1,0 +1,70 @@
+// Plan a cluster: the form, the answer, and what leads on from it.
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { installRuler } from "./layout.mjs";
+import { ONLY_COLOURS, appears, axeFindings, control, holds, saved, shows, start } from "./visit.mjs";
+
+const { open, stop } = await start();
+after(stop);
+
+const says = (page, text) => appears(page, page.getByText(text).first());
+const isSharp = (page) => shows(page, (root) => root.querySelector(".compared table") && root.querySelector(".plan progress").value === 100);
+
+test("with the keyboard alone, a visitor plans a cluster, compares it, watches the crash, and comes back", async () => {
+  const { page, errors, close } = await open("", { firstVisit: true });
+  const press = (name) => page.getByRole("button", { name }).press("Enter");
+  for (const name of ["I run a cluster", "Plan a cluster"]) await press(name);
+  await says(page, "After a crash, no leader for");
+  await page.getByLabel("Or paste what ping printed").fill("rtt min/avg/max/mdev = 149.1/150.0/152.0/0.4 ms");
+  await says(page, "With etcd's tuning guide, the outage lengthens");
+  await press("5 members");
+  await says(page, "What if: 5 members");
+  await press("Use this plan");
+  await says(page, "Any 2 of the 5 members may fail");
+  await press("Watch the crash");
+  await holds(page, ({ servers }) => servers.length === 5);
+  await press("Your plan");
+  await says(page, "Any 2 of the 5 members may fail");
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("a link has a plan, a reload keeps a change, and the picture has the figures", async () => {
+  const { page, close } = await open("?plan=product:Consul;members:eastus,eastus,uksouth");
+  await says(page, "Consul (not measured)");
+  await says(page, "But without East US, there is no majority.");
+  const { bytes } = await saved(page, () => control(page, "plan-save").click());
+  assert.match(bytes.toString(), /^<svg[^]*raft_multiplier = 5/);
+  await close();
+
+  const again = await open("", { firstVisit: true });
+  for (const name of ["I run a cluster", "Plan a cluster"]) await again.page.getByRole("button", { name }).click();
+  await again.page.getByLabel("Region of a member").first().selectOption("Japan East");
+  await again.page.reload();
+  await says(again.page, "3 members in Japan East");
+  await again.close();
+});
+
+test("a wrong field says what to write, and the figures stay", async () => {
+  const { page, close } = await open("?plan");
+  await says(page, "After a crash");
+  await page.getByLabel("Your flags").fill("--heartbeat-interval=500");
+  await page.getByRole("alert").getByText("at least five times the heartbeat-interval").waitFor();
+  await says(page, "After a crash");
+  await close();
+});
+
+for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
+  test(`a plan fits ${viewport.width} pixels, and axe finds nothing in light and dark`, async () => {
+    const { page, close } = await open("?plan", { viewport });
+    await says(page, "What if?");
+    await page.getByRole("button", { name: "a disk four times as fast" }).click();
+    await isSharp(page);
+    await page.evaluate(installRuler, { letters: 12, target: 24 });
+    assert.deepEqual(await page.evaluate(() => window.ruler.faults()), []);
+    assert.deepEqual(await axeFindings(page), []);
+    await page.emulateMedia({ colorScheme: "dark" });
+    assert.deepEqual(await axeFindings(page, ONLY_COLOURS), []);
+    await close();
+  });
+}
