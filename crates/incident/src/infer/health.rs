@@ -236,6 +236,7 @@ fn membership(known: &Dossier, server: usize, tenures: &[Tenure]) -> Vec<Episode
                 .iter()
                 .any(|own| matches!(own.kind, Starts | Follows))
         };
+        let leader = leader.filter(|leader| leader.proven.is_some_and(|(_, last)| proof.at <= last + SECOND));
         leader.is_some_and(|leader| leader.server == proof.by && proof.by != server && !has_started(leader))
     };
     let added = mentions
