@@ -97,8 +97,8 @@ fn obey(words: &[&str], caller: &Path) -> Result<ExitCode> {
     match words {
         ["serve", options @ ..] => serve::serve(&serve::Options::parse(options)?),
         [
-            "run" | "swarm" | "experiment" | "explore" | "trace" | "incident" | "plan" | "try" | "adapter" | "catch"
-            | "check-codes",
+            "run" | "swarm" | "experiment" | "explore" | "trace" | "incident" | "plan" | "try" | "adapter"
+            | "catch" | "check-codes",
             ..,
         ] => lab::obey(&Toolbox::new(), caller, words),
         ["test", parts @ ..] => test::test(parts),
