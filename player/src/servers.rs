@@ -23,8 +23,13 @@ pub fn is_any_cut(world: &World) -> bool {
 /// The leader's configuration; without a leader, the latest one in any log.
 pub fn membership(world: &World) -> Membership {
     let leader = world.leader().and_then(|leader| world.host(leader));
-    let latest = || world.hosts().iter().max_by_key(|host| (host.log().last_term(), host.log().last_index()));
+    let latest = || world.hosts().iter().max_by_key(|host| host.log().end());
     leader.or_else(latest).map(Host::membership).unwrap_or_default()
+}
+
+/// The leader's configuration, or else this server's.
+pub fn membership_for(host: &Host, world: &World) -> Membership {
+    world.leader().and_then(|leader| world.host(leader)).unwrap_or(host).membership()
 }
 
 /// The sets of servers that can reach each other; none if all can.

@@ -85,12 +85,10 @@ pub fn search(phrase: &str) -> Vec<&'static Lesson> {
         return found;
     }
     let hits = |lesson: &Lesson| {
-        let count = |text: &str| {
-            let known = stems(text);
-            wanted.iter().filter(|word| known.contains(word)).count()
-        };
+        let (searched, known) = (stems(&lesson.searched()), stems(&lesson.known()));
+        let found = wanted.iter().filter(|word| searched.contains(word) || known.contains(word));
         // Of lessons with as many, those are better that say it in their title or description.
-        (count(&format!("{} {}", lesson.searched(), lesson.known())), count(&lesson.searched()))
+        (found.count(), wanted.iter().filter(|word| searched.contains(word)).count())
     };
     let hits: Vec<_> = LESSONS.iter().map(hits).collect();
     let best = hits.iter().max().filter(|(most, _)| wanted.len() <= 2 * most);

@@ -204,6 +204,12 @@ impl State {
             && self.log.memberships_from(self.commit_index).any(|membership| membership.is_voter(self.id))
     }
 
+    /// Whether it has committed entries that it hasn't applied yet.
+    #[must_use]
+    pub fn is_applying(&self) -> bool {
+        self.last_applied < self.commit_index
+    }
+
     pub(crate) fn is_witness(&self) -> bool {
         self.config.witnesses.contains(self.id)
     }
@@ -323,7 +329,7 @@ impl State {
     /// All Servers 1: "If commitIndex > lastApplied: increment lastApplied, apply
     /// log\[lastApplied\] to state machine" (§5.3). False if there is nothing to apply.
     pub(crate) fn apply_next(&mut self, leads: bool, turn: &mut Turn<'_>) -> bool {
-        if self.commit_index <= self.last_applied {
+        if !self.is_applying() {
             return false;
         }
         let Some(entry) = self.log.entry(self.last_applied.next()).cloned() else {

@@ -53,6 +53,9 @@ macro_rules! verbs {
     (@value $value:ident $kind:ident) => { OperandValue::$kind(*$value) };
 }
 
+/// The danger of a new cluster.
+const NO_MAJORITY: &str = "No majority has agreed to this, so Raft guarantees nothing. If the other servers return, there are two clusters.";
+
 verbs! {
     TimeOut = ["timeout", ""], ["'s election timer expires", ""];
     Campaign = ["campaign", ""], [" is told to start an election", ""];
@@ -70,11 +73,9 @@ verbs! {
     Compact = ["compact", ""], [" is told to compact its log", ""];
     FillDisk = ["disk", "full"], ["'s disk is full", "It can still read, but its next write will fail."];
     FreeDisk = ["disk", "free"], ["'s disk has room again", ""];
-    ForceNewCluster = ["force-new-cluster", ""], [" is forced to start a new cluster",
-        "No majority has agreed to this, so Raft guarantees nothing. If the other servers return, there are two clusters."];
+    ForceNewCluster = ["force-new-cluster", ""], [" is forced to start a new cluster", NO_MAJORITY];
     BackUp = ["backup", ""], ["'s data is backed up", "The backup has what it has applied so far. Restoring it loses every later write."];
-    Restore = ["restore", ""], [" starts a new cluster from the backup",
-        "No majority has agreed to this, so Raft guarantees nothing. If the other servers return, there are two clusters."];
+    Restore = ["restore", ""], [" starts a new cluster from the backup", NO_MAJORITY];
     Prefer = ["prefer", ""], [" is now a preferred leader",
         "Other leaders hand over once it has caught up. Clients wait during each handover, so a server that keeps failing costs time."];
     StopPreferring = ["prefer", "off"], [" is no longer a preferred leader", ""];

@@ -87,9 +87,13 @@ impl Disk {
     }
 
     /// A corrupt entry is no trouble once it is deleted, or a snapshot covers it.
+    fn recheck_corrupt(&mut self) {
+        self.corrupt = self.corrupt.and_then(|index| self.entry_at(Some(index)));
+    }
+
     fn store(&mut self, write: DiskWrite) {
         self.held.write(write);
-        self.corrupt = self.corrupt.and_then(|index| self.entry_at(Some(index)));
+        self.recheck_corrupt();
     }
 
     pub(crate) fn truncate_at_corrupt(&mut self) {
@@ -181,7 +185,7 @@ impl Disk {
             Some(BeforeWrite::Other(held)) => self.held = *held,
             None => {}
         }
-        self.corrupt = self.corrupt.and_then(|index| self.entry_at(Some(index)));
+        self.recheck_corrupt();
     }
 
     /// Discards the torn record when the server restarts.

@@ -57,6 +57,12 @@ impl<'a> HostLog<'a> {
         self.term_at(self.last_index()).unwrap_or_default()
     }
 
+    /// The last term and index. Of two logs, the one with the greater end is more up-to-date (§5.4.1).
+    #[must_use]
+    pub fn end(self) -> (Term, LogIndex) {
+        (self.last_term(), self.last_index())
+    }
+
     /// The entry at `index`, if the log contains it.
     #[must_use]
     pub fn entry(self, index: LogIndex) -> Option<&'a Entry> {

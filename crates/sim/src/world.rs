@@ -321,9 +321,8 @@ impl World {
 
     /// Lets a slow state machine work on its next entry, if there is one. A faster one also speeds up the entry that it's at.
     fn schedule_apply(&mut self, server: ServerId) {
-        let is_behind = |server: &Server| server.state().last_applied() < server.state().commit_index();
         let host = self.host_mut(server);
-        if host.paused || !host.server().is_some_and(is_behind) {
+        if host.paused || !host.server().is_some_and(|server| server.state().is_applying()) {
             host.applies_at = None;
         } else if let Some(time) = self.setup.of(server).apply_time {
             let (done, host) = (self.now + time, self.host_mut(server));

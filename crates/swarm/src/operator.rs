@@ -37,10 +37,10 @@ impl Recovery {
 
 fn new_cluster(world: &World) -> Option<Vec<Action>> {
     use ServerAction::{ForceNewCluster, FreeDisk, Repair, Restore, WipeDisk};
-    let end = |host: &&Host| (host.log().last_term(), host.log().last_index());
-    let best = world.hosts().iter().filter(|host| !host.is_witness()).max_by_key(end)?;
-    let is_complete =
-        world.backup().is_some_and(|backup| (backup.meta.last_included_term, backup.index()) == end(&best));
+    let best = world.hosts().iter().filter(|host| !host.is_witness()).max_by_key(|host| host.log().end())?;
+    let is_complete = world
+        .backup()
+        .is_some_and(|backup| (backup.meta.last_included_term, backup.index()) == best.log().end());
     let old = world.flights().filter(|(_, flight)| matches!(flight.packet, Packet::Raft(_)));
     let start = [FreeDisk, Repair, if is_complete { Restore } else { ForceNewCluster }];
     let others = world.hosts().iter().map(Host::id).filter(|other| *other != best.id());

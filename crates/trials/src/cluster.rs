@@ -145,7 +145,7 @@ fn members(world: &World) -> Vec<Statement> {
 
 /// The newest configuration.
 fn membership(world: &World) -> Membership {
-    let newest = || world.hosts().iter().max_by_key(|host| (host.log().last_term(), host.log().last_index()));
+    let newest = || world.hosts().iter().max_by_key(|host| host.log().end());
     let host = world.leader().and_then(|leader| world.host(leader)).or_else(newest);
     host.map(Host::membership).unwrap_or_default()
 }

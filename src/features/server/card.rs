@@ -1,7 +1,7 @@
 //! The card of a server: its state, its timers, and the actions on it.
 
 use player::Commits;
-use player::servers::is_cut_off;
+use player::servers::{is_cut_off, membership_for};
 use raft::{Candidate, DiskWrite, Entries, Leader, LogIndex, Role, Snapshot, Timer};
 use sim::ServerAction::{Crash, Pause, Restart, Resume, TimeOut};
 use sim::{ClockRate, ServerAction};
@@ -109,8 +109,7 @@ fn more(room: &Room<State>, host: &Host, on: &Callback<Command>) -> Html {
     // A task has no panel for the members.
     if room.is_readers_turn() {
         use cluster::Command::{AddLearner, AddVoter, Promote, Remove};
-        let (id, world) = (host.id(), room.world());
-        let members = world.leader().and_then(|leader| world.host(leader)).unwrap_or(host).membership();
+        let (id, members) = (host.id(), membership_for(host, room.world()));
         let changes = match members.is_voter(id) {
             true => vec![Remove(id)],
             false if members.learners.contains(id) => vec![Promote(id), Remove(id)],

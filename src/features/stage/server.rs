@@ -2,7 +2,7 @@
 //! log.
 
 use player::Commits;
-use player::servers::is_cut_off;
+use player::servers::{is_cut_off, membership_for};
 use raft::{Entry, Membership, Progress, Role, Term};
 use sim::{ClockRate, Status};
 
@@ -38,7 +38,7 @@ const SHOWN: usize = 6;
 pub(super) fn view(host: &Host, ring: Ring, gaze: Gaze<'_>) -> ServerView {
     let world = gaze.run.world();
     let (id, status, term, place) = (host.id(), host.status(), host.term(), ring.place(host.id()));
-    let membership = membership(host, world);
+    let membership = membership_for(host, world);
     let is_selected = gaze.selection == Some(Selected::Server(id));
     let is_outside = !membership.all().contains(id);
     let class = classes!(
@@ -140,14 +140,9 @@ fn what(host: &Host, membership: Membership) -> &'static str {
     }
 }
 
-/// The leader's configuration, or else its own.
-fn membership(host: &Host, world: &World) -> Membership {
-    world.leader().and_then(|leader| world.host(leader)).unwrap_or(host).membership()
-}
-
 /// Its unusual settings, in a few words.
 pub(super) fn notes(host: &Host, world: &World) -> String {
-    let (id, membership, mut notes) = (host.id(), membership(host, world), Vec::new());
+    let (id, membership, mut notes) = (host.id(), membership_for(host, world), Vec::new());
     match (membership.outgoing.contains(id), membership.voters.contains(id)) {
         (true, true) => notes.push("old + new".to_owned()),
         (true, false) => notes.push("old".to_owned()),

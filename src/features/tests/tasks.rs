@@ -2,19 +2,16 @@ use player::Scene;
 use scenario::QuizAnswer;
 use sim::{Action, ServerAction};
 
+use super::update;
 use crate::features::shared::options::Options;
-use crate::features::{Command, Page, lesson, look, scenarios, time};
+use crate::features::{Page, lesson, look, scenarios, time};
 
 const TASK: &str = "servers 3\nelect S1\nsay Make S3 the leader, without a crash.\nnever not all is running\ngoal S3 leads\n\
                     hint First\nhint Second\nsolution\ntimeout S3\nuntil S3 leads\nsay Done";
 
-fn act(page: &mut Page, command: impl Into<Command>) {
-    page.update(command, &mut Vec::new());
-}
-
 fn play(page: &mut Page) {
     for _ in 0..100 {
-        act(page, time::Command::Pass(16_667));
+        update(page, time::Command::Pass(16_667));
     }
 }
 
@@ -28,7 +25,7 @@ fn start_page(today: u32, progress: &str) -> Page {
 
 fn at_task() -> Page {
     let mut page = start_page(0, "");
-    act(&mut page, scenarios::Command::OpenText(TASK.to_owned()));
+    update(&mut page, scenarios::Command::OpenText(TASK.to_owned()));
     read(&mut page, |_| None);
     assert!(page.is_readers_turn() && page.is_at_task());
     page
@@ -41,9 +38,9 @@ fn read(page: &mut Page, answer: impl Fn(&Page) -> Option<QuizAnswer>) -> usize 
         if page.waits_for_answer() {
             asked += 1;
             let command = answer(page).map_or(lesson::Command::ShowMe, lesson::Command::Answer);
-            act(page, command);
+            update(page, command);
         } else {
-            act(page, lesson::Command::Next);
+            update(page, lesson::Command::Next);
         }
         play(page);
     }
@@ -63,7 +60,7 @@ fn right(page: &Page) -> Option<QuizAnswer> {
 
 fn on(page: &mut Page, server: u8, action: ServerAction) {
     page.act(Action::Server(raft::ServerId::new(server), action));
-    act(page, time::Command::Play);
+    update(page, time::Command::Play);
     play(page);
 }
 
@@ -71,10 +68,10 @@ fn on(page: &mut Page, server: u8, action: ServerAction) {
 fn the_turn_of_the_reader_begins_with_the_sentence_that_gives_the_task() {
     for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.text().contains("\ngoal ")) {
         let mut page = start_page(0, "");
-        act(&mut page, scenarios::Command::Open(lesson.name));
+        update(&mut page, scenarios::Command::Open(lesson.name));
         while !page.is_readers_turn() {
             let next = page.next_without_answer();
-            act(&mut page, next);
+            update(&mut page, next);
             play(&mut page);
         }
         assert_eq!(page.sentence(), Some(page.sentences().count() - 1), "{}", lesson.name);
@@ -87,10 +84,10 @@ fn hints_come_one_after_the_other_and_stay_after_starting_over() {
     let hint = |page: &Page| page.hint().map(ToString::to_string);
     assert_eq!(hint(&page), None);
     for expected in ["First", "Second", "Second"] {
-        act(&mut page, lesson::Command::Hint);
+        update(&mut page, lesson::Command::Hint);
         assert_eq!(hint(&page).as_deref(), Some(expected));
     }
-    act(&mut page, lesson::Command::StartOver);
+    update(&mut page, lesson::Command::StartOver);
     play(&mut page);
     assert_eq!(hint(&page).as_deref(), Some("Second"));
 }
@@ -101,7 +98,7 @@ fn a_goal_is_not_reached_by_breaking_a_rule_and_the_rule_ends_with_the_task() {
     on(&mut page, 1, ServerAction::Crash);
     on(&mut page, 3, ServerAction::TimeOut);
     assert!(page.is_off_course() && !page.has_reached_goals());
-    act(&mut page, lesson::Command::StartOver);
+    update(&mut page, lesson::Command::StartOver);
     play(&mut page);
     assert!(!page.is_off_course() && page.is_at_task());
     on(&mut page, 3, ServerAction::TimeOut);
@@ -123,14 +120,14 @@ fn a_request_does_not_wait_behind_one_that_gets_no_answer() {
 #[test]
 fn a_wrong_answer_comes_back_the_next_day_with_other_servers_and_a_right_one_does_not() {
     let mut page = start_page(100, "");
-    act(&mut page, scenarios::Command::Open("log-three-indexes"));
+    update(&mut page, scenarios::Command::Open("log-three-indexes"));
     let first = page.reading.text().cloned();
     assert_eq!(read(&mut page, |page| right(page).filter(|_| page.predicted().1 == 0)), 2);
     assert_eq!(page.progress.reviews.due(), []);
 
     let mut page = start_page(101, &page.progress.text());
     assert_eq!(page.progress.reviews.due().len(), 1);
-    act(&mut page, lesson::Command::Review);
+    update(&mut page, lesson::Command::Review);
     assert!(page.lesson() == Some("log-three-indexes") && page.reading.text().cloned() != first);
     assert_eq!(read(&mut page, right), 1);
     assert_eq!(page.progress.reviews.due(), []);
@@ -142,7 +139,7 @@ fn a_round_ends_after_five_questions() {
     let missed: String = lessons::basics().map(|lesson| format!("done {} missed\n", lesson.name)).collect();
     let (mut page, mut asked) = (start_page(100, &missed), 0);
     while asked == 0 || page.reviews_left() != 0 {
-        act(&mut page, lesson::Command::Review);
+        update(&mut page, lesson::Command::Review);
         asked += read(&mut page, right);
     }
     assert_eq!(asked, 5);
@@ -151,17 +148,17 @@ fn a_round_ends_after_five_questions() {
 #[test]
 fn a_wrong_answer_in_practice_brings_another_question_of_its_kind() {
     let mut page = start_page(100, "");
-    act(&mut page, lesson::Command::Practice(lessons::Practice::Read));
+    update(&mut page, lesson::Command::Practice(lessons::Practice::Read));
     read(&mut page, |_| None);
     let mut page = start_page(101, &page.progress.text());
-    act(&mut page, lesson::Command::Review);
+    update(&mut page, lesson::Command::Review);
     assert_eq!(page.practice(), Some(lessons::Practice::Read));
 }
 
 #[test]
 fn a_lesson_about_a_bug_leads_to_its_level() {
     let mut page = start_page(0, "");
-    act(&mut page, look::Command::Show(Scene::Simple));
-    act(&mut page, crate::features::catch::Command::Open(raft::Flaw::VoteTwice));
+    update(&mut page, look::Command::Show(Scene::Simple));
+    update(&mut page, crate::features::catch::Command::Open(raft::Flaw::VoteTwice));
     assert_eq!(page.scene, Scene::Full);
 }

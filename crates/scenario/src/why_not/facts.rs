@@ -247,7 +247,7 @@ fn is_slow(world: &World, candidate: ServerId, voter: &Host) -> bool {
 /// The end of the log with which a server takes part in elections.
 pub(super) fn last(host: &Host) -> (Term, LogIndex) {
     let log = if host.has_failed_write() { HostLog::OnDisk(host.disk().held()) } else { host.log() };
-    (log.last_term(), log.last_index())
+    log.end()
 }
 
 /// Whether a request or reply is in flight between two servers.
@@ -409,8 +409,7 @@ pub(super) fn left(world: &World, host: &Host, deadline: Time) -> Duration {
 /// When a server's election timer runs out. A paused server's timer waits, and a failed write ends it.
 pub(super) fn times_out(world: &World, host: &Host, server: &Server) -> Option<Prediction> {
     // A slow state machine may lead to a snapshot at any time.
-    let is_applying = server.state().last_applied() < server.state().commit_index();
-    let will_stop = host.is_disk_full() && (0 < host.disk().writing() || is_applying);
+    let will_stop = host.is_disk_full() && (0 < host.disk().writing() || server.state().is_applying());
     let deadline = server.deadline().filter(|_| !host.is_paused() && !will_stop)?;
     Some(Prediction::TimesOut { server: host.id(), at: when(world, host, deadline) })
 }

@@ -79,15 +79,17 @@ fn warn_of_two_clusters(told: &mut Vec<Sentence>) {
     told.truncate(MOST - 1);
     for sentence in told.iter_mut() {
         sentence.predictions.retain(|prediction| {
-            let is_about_logs = matches!(
+            !matches!(
                 prediction,
-                Stays { .. } | NextLeaderHas { .. } | NoLeaderHas { .. } | Replaces { .. }
-            );
-            !is_about_logs
-                && !matches!(
-                    prediction,
-                    LeadsAlone { .. } | Needs { .. } | NeedsBoth { .. } | CommitsWith { .. }
-                )
+                Stays { .. }
+                    | NextLeaderHas { .. }
+                    | NoLeaderHas { .. }
+                    | Replaces { .. }
+                    | LeadsAlone { .. }
+                    | Needs { .. }
+                    | NeedsBoth { .. }
+                    | CommitsWith { .. }
+            )
         });
     }
     let detail = "If servers of the old one still run, they can use the same terms and entry numbers. Then Raft's guarantees don't \

@@ -56,9 +56,12 @@ impl World {
 
     /// The first and the last entry that a log lacks of the most up-to-date one. Any of them may be committed (§5.4.1).
     fn missing_in(&self, own: HostLog<'_>) -> Option<(LogIndex, LogIndex)> {
-        let rank = |log: &HostLog<'_>| (log.last_term(), log.last_index());
-        let best =
-            self.hosts.iter().map(Host::log).max_by_key(rank).filter(|best| rank(&own) < rank(best))?;
+        let best = self
+            .hosts
+            .iter()
+            .map(Host::log)
+            .max_by_key(|log| log.end())
+            .filter(|best| own.end() < best.end())?;
         // A snapshot doesn't tell the terms of its entries, so nothing is claimed about those.
         let shares =
             |index: &LogIndex| *index < best.base_index() || own.term_at(*index) == best.term_at(*index);
