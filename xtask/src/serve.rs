@@ -112,7 +112,7 @@ fn trunk_arguments(options: &Options) -> Vec<String> {
     arguments.extend(["--port", &port, "--dist", FOLDER]);
     // Otherwise trunk lists every host name of this machine.
     arguments.extend(["--disable-address-lookup", "true", "--no-autoreload=false"]);
-    arguments.extend(options.release.then_some("--release"));
+    arguments.push(if options.release { "--release" } else { "--cargo-profile=serve" });
     arguments.extend(options.open.then_some("--open"));
     arguments.into_iter().map(str::to_owned).collect()
 }
