@@ -1,4 +1,4 @@
-//! The benchmark that every measured implementation of Raft runs.
+//! The benchmark of an implementation of Raft.
 //!
 //! Five servers in one thread exchange messages in memory, in order. The first one leads all the time. Clients keep a
 //! window of 16-byte commands outstanding. Disk writes complete at once.

@@ -1,5 +1,0 @@
-//! Times a scenario natively.
-
-fn main() {
-    harness::time(raft_rival::run);
-}
