@@ -33,6 +33,18 @@ async fn the_page_mounts_and_a_leader_appears() {
 }
 
 #[wasm_bindgen_test]
+async fn a_timeout_by_click_elects_that_server() {
+    let page = Page::open(&[("seed", "1"), ("speed", "1"), ("paused", "")]).await;
+    assert_eq!(highest_term(&page.state()), 0, "no election has begun");
+    page.click(".server[data-server='4']").await;
+    page.click("[data-control='time-out']").await;
+    page.click("[data-control='play']").await;
+    let state = page.until("a leader appears", |state| state["leader"].is_u64()).await;
+    assert_eq!((state["leader"].as_u64(), highest_term(&state)), (Some(4), 1));
+    page.close().await;
+}
+
+#[wasm_bindgen_test]
 async fn a_timeout_of_a_follower_starts_a_new_term() {
     let page = Page::open(&[("seed", "2"), ("speed", "1")]).await;
     let state = page.until("a leader appears", |state| state["leader"].is_u64()).await;
@@ -48,7 +60,7 @@ async fn a_timeout_of_a_follower_starts_a_new_term() {
 }
 
 #[wasm_bindgen_test]
-async fn a_request_is_committed_in_all_five_logs() {
+async fn a_request_by_click_is_committed_on_all_five_servers() {
     let page = Page::open(&[("seed", "3"), ("speed", "1")]).await;
     let state = page.until("a leader appears", |state| state["leader"].is_u64()).await;
     page.click(&format!(".server[data-server='{}']", state["leader"])).await;
@@ -59,6 +71,23 @@ async fn a_request_is_committed_in_all_five_logs() {
         })
         .await;
     assert_eq!(servers(&state).filter(|server| server["log"][0]["index"] == 1).count(), 5);
+    page.close().await;
+}
+
+#[wasm_bindgen_test]
+async fn a_lesson_can_be_embedded_and_answered() {
+    let page = Page::open(&[("scenario", "basics-1-crash"), ("speed", "1")]).await;
+    while page.all(".quiz").is_empty() {
+        page.click("[data-control='next-sentence']").await;
+        page.until("the step has ended", |state| state["playing"] == false).await;
+    }
+    let answers = page.all(".quiz [data-control='answer']");
+    assert_eq!(answers[1].text_content().as_deref(), Some("That x has no value"));
+    answers[1].unchecked_ref::<HtmlElement>().click();
+    page.until_drawn("the answer is shown", ".asked .right").await;
+    let text = |selector| page.all(selector)[0].text_content().unwrap_or_default();
+    assert_eq!(text(".asked .right"), "That x is 7.");
+    assert!(text(".said-reply").contains("S1 didn't answer until another server had saved x = 7"));
     page.close().await;
 }
 
