@@ -1,7 +1,9 @@
 //! Tools from Debian's packages, mainly browsers and their drivers.
 
 use std::env;
+use std::io::{self, BufRead, IsTerminal, Write};
 use std::process::Command;
+use std::sync::OnceLock;
 
 use crate::Result;
 use crate::run;
@@ -13,7 +15,8 @@ pub fn need_chromium(tools: &mut Toolbox) -> Result<()> {
     if !has_chromium() {
         install(tools, &["chromium", "chromium-driver"], "Chromium and its driver (chromedriver)")?;
         if run::answer(Command::new("apt-cache").args(["show", HEADLESS])).is_some() {
-            install(tools, &[HEADLESS], "headless Chromium")?;
+            // The tests also work without it.
+            let _ = install(tools, &[HEADLESS], "headless Chromium");
         }
     }
     let path = chromium()
@@ -73,22 +76,36 @@ pub fn need_other_browsers(tools: &mut Toolbox) -> Result<()> {
 
 /// Installs Debian packages, or returns an error that explains how to install them.
 pub fn install(tools: &Toolbox, packages: &[&str], what: &str) -> Result<()> {
+    let names = packages.join(" ");
     let by_hand = format!(
-        "{what} can't be found; run `apt-get install {}` as root, or install it with your system's \
-         package manager, and run this command again.",
-        packages.join(" ")
+        "{what} can't be found; run `apt-get install {names}` as root, or install it with your system's \
+         package manager, and run this command again."
     );
     if run::on_path("apt-get").is_none() || !(is_root() || may_sudo()) {
         return Err(by_hand);
     }
+    let terminal = (!is_root() && io::stdin().is_terminal()).then(|| io::stdin().lock());
+    if !is_allowed(&names, terminal, io::stderr()) {
+        return Err(by_hand);
+    }
     let log = setup::log(packages[0])?;
-    run::logged(apt(tools).arg("update"), "updating Debian's package list", &log)
+    let update = || run::logged(apt(tools).arg("update"), "updating Debian's package list", &log);
+    static UPDATED: OnceLock<Result<()>> = OnceLock::new();
+    let install = ["install", "--yes", "--no-install-recommends"];
+    (UPDATED.get_or_init(update).clone())
         .and_then(|()| {
-            let install = ["install", "--yes", "--no-install-recommends"];
-            let mut apt = apt(tools);
-            run::logged(apt.args(install).args(packages), &format!("installing {what}"), &log)
+            run::logged(apt(tools).args(install).args(packages), &format!("installing {what}"), &log)
         })
         .map_err(|problem| format!("{problem} To install it by hand: {by_hand}"))
+}
+
+/// Names the packages, and asks for permission if there is a terminal to answer in.
+fn is_allowed(names: &str, terminal: Option<impl BufRead>, mut screen: impl Write) -> bool {
+    let _ = writeln!(screen, "These system packages will be installed with apt-get: {names}");
+    let Some(mut terminal) = terminal else { return true };
+    let _ = write!(screen, "Continue? [y/N] ").and_then(|()| screen.flush());
+    let mut answer = String::new();
+    terminal.read_line(&mut answer).is_ok() && ["y", "yes"].contains(&answer.trim().to_lowercase().as_str())
 }
 
 fn apt(tools: &Toolbox) -> Command {
@@ -111,4 +128,26 @@ fn is_root() -> bool {
 
 fn may_sudo() -> bool {
     run::answer(Command::new("sudo").args(["-n", "true"])).is_some()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_allowed;
+
+    #[test]
+    fn packages_are_named_first_and_a_terminal_must_say_yes() {
+        let answers =
+            [(None, true), (Some("y\n"), true), (Some("n\n"), false), (Some("\n"), false), (Some(""), false)];
+        for (answer, expected) in answers {
+            let mut screen = Vec::new();
+            assert_eq!(
+                is_allowed("hugo npm", answer.map(str::as_bytes), &mut screen),
+                expected,
+                "{answer:?}"
+            );
+            let screen = String::from_utf8(screen).unwrap();
+            assert!(screen.contains("apt-get: hugo npm\n"), "{screen}");
+            assert_eq!(screen.ends_with("[y/N] "), answer.is_some());
+        }
+    }
 }
