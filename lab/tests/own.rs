@@ -204,7 +204,10 @@ fn with_each_adapter_a_server_keeps_what_it_has_saved() {
         for command in compile {
             let words: Vec<&str> = command.split(' ').collect();
             let compiled = Command::new(words[0]).args(&words[1..]).current_dir(&folder).status();
-            assert!(compiled.expect("the tests need it").success(), "{command}");
+            assert!(
+                compiled.unwrap_or_else(|why| panic!("this test needs {}: {why}", words[0])).success(),
+                "{command}"
+            );
         }
         let options = ["--servers", "1", "--seeds", "3", "--seconds", "4", "--faults", "crashes,disks"];
         let (is_fine, told) = try_in(&folder, &options, &words(run, &folder));

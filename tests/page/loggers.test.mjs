@@ -31,7 +31,7 @@ after(() => rm(folder, { recursive: true }));
 
 describe("the logging function prints whole, valid events", { concurrency: true }, () => {
   for (const [language, [driver, ...commands]] of Object.entries(LANGUAGES)) {
-    test(`in ${language}`, async (context) => {
+    test(`in ${language}`, async () => {
       const cwd = join(folder, language);
       await writeProgram(language, driver, cwd);
       let printed;
@@ -45,7 +45,7 @@ describe("the logging function prints whole, valid events", { concurrency: true 
           });
         } catch (error) {
           if (error.code !== "ENOENT") throw error;
-          return context.skip(`${program} is not installed`);
+          assert.fail(`this test needs ${program}; install it, and put it on the PATH`);
         }
       }
       check(language === "javascript" ? printed.stderr : printed.stdout);

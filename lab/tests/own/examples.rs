@@ -91,7 +91,10 @@ impl Language {
         if let Some(command) = self.compile {
             let words = words(command, &folder);
             let compiled = Command::new(words[0]).args(&words[1..]).current_dir(&folder).status();
-            assert!(compiled.expect("the tests need it").success(), "{command}");
+            assert!(
+                compiled.unwrap_or_else(|why| panic!("this test needs {}: {why}", words[0])).success(),
+                "{command}"
+            );
         }
         folder
     }

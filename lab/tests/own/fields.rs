@@ -34,8 +34,8 @@ impl Server {
         let words = words(self.0.run, &self.1);
         let mut command = Command::new(words[0]);
         command.args(&words[1..]).current_dir(&self.1).env("RAFT_LAB_FIELDS", fields);
-        let mut child =
-            command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("the tests need it");
+        let child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn();
+        let mut child = child.unwrap_or_else(|why| panic!("this test needs {}: {why}", words[0]));
         child.stdin.take().expect("it is a pipe").write_all(input.as_bytes()).expect("it reads");
         let output = child.wait_with_output().expect("it ends with its input");
         let text = String::from_utf8_lossy(&output.stdout);
