@@ -162,20 +162,14 @@ fn found(flaw: Flaw) -> TrialOutcome {
 
 #[test]
 #[ignore = "slow"]
-fn every_flaw_does_harm_that_disappears_without_it() {
-    for hunt in Hunt::all() {
-        found(hunt.flaw);
-    }
-}
-
-#[test]
-#[ignore = "slow"]
-fn every_flaw_breaks_something_that_people_notice_within_two_hundred_runs() {
-    for hunt in Hunt::all() {
-        let found = (1..=200).map(|seed| hunt.plan_until_harm(seed).run()).find(|run| run.failure.is_some());
-        let name = found.unwrap_or_else(|| panic!("{:?} is not found", hunt.flaw)).failure.unwrap().name();
-        let is_rare = matches!(hunt.flaw, Flaw::TrustStaleAcknowledgement | Flaw::SnapshotGoesBack);
-        assert!(is_rare || !["durability", "quorum", "monotonic"].contains(&name), "{:?}: {name}", hunt.flaw);
+fn every_flaw_does_harm_that_people_notice_within_two_hundred_runs_and_that_disappears_without_it() {
+    for hunt @ Hunt { flaw } in Hunt::all() {
+        let harm = |seed| Some((seed, hunt.plan_until_harm(seed).run().failure?.name()));
+        let (seed, name) = (1..=200).find_map(harm).unwrap_or_else(|| panic!("{flaw:?} is not found"));
+        let is_rare = matches!(flaw, Flaw::TrustStaleAcknowledgement | Flaw::SnapshotGoesBack);
+        assert!(is_rare || !["durability", "quorum", "monotonic"].contains(&name), "{flaw:?}: {name}");
+        assert!(hunt.plan(seed).run().failure.is_some(), "{flaw:?}: `swarm --flaws` must find it, too");
+        assert_eq!(hunt.plan_without(seed).run().failure, None, "{flaw:?}: the run must not fail without it");
     }
 }
 
