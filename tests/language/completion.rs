@@ -64,6 +64,7 @@ fn is_open(word: &str, before: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_statement_can_be_written_with_completions_only() {
     let mut seen = 0;
     for line in lines() {

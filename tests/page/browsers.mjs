@@ -1,9 +1,9 @@
 // Tests the built page in Firefox and WebKit (after cargo xtask dist):
 //
-//     node tests/page/browsers.mjs [firefox] [webkit]
+//     node tests/page/browsers.mjs [--brief] [firefox] [webkit]
 //
 // The main tests run in Chromium. These check that a visitor's first steps work in other browsers, too. The script
-// prints a summary, and exits with 1 if a test failed.
+// prints a summary, and exits with 1 if a test failed. --brief runs only the last test.
 import assert from "node:assert/strict";
 import { EXERCISES } from "../../www/write/exercises.js";
 import { serveDist } from "./serve.mjs";
@@ -166,7 +166,7 @@ const JOURNEYS = {
   },
 };
 
-const names = process.argv.slice(2);
+const names = process.argv.slice(2).filter((word) => word !== "--brief");
 const unknown = names.filter((name) => !(name in BROWSERS));
 if (unknown.length) {
   console.error(`Unknown browser: ${unknown.join(", ")}. Use ${Object.keys(BROWSERS).join(" or ")}.`);
@@ -190,7 +190,7 @@ async function goThrough(setting) {
   console.log(`\n${browser.name}`);
   try {
     await browser.resize(1280, 900);
-    for (const [sentence, journey] of Object.entries(JOURNEYS)) {
+    for (const [sentence, journey] of Object.entries(JOURNEYS).slice(process.argv.includes("--brief") ? -1 : 0)) {
       try {
         await journey(browser, site);
         passed += 1;

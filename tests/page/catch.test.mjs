@@ -58,7 +58,7 @@ test("tests for all bugs in one text make a completion code that the lecturer ca
   await until(page, () => /2 of 25 caught/.test(document.querySelector("raft-playground").shadowRoot.textContent));
   await page.getByRole("textbox", { name: "Your student number" }).fill("4711");
   const code = await page.locator(".completion code").innerText();
-  const checked = execFileSync(process.env.LAB, ["check-codes", "-"], { input: `${code}\n`, encoding: "utf8" });
+  const checked = execFileSync(process.env.BUILT_LAB, ["check-codes", "-"], { input: `${code}\n`, encoding: "utf8" });
   assert.match(checked, /\t4711\tcatch\tvalid\t25\t2\t/);
   assert.deepEqual(errors, []);
   await close();

@@ -35,7 +35,7 @@ async function check(page, student) {
   await page.locator(".notice", { hasText: "Copied to the clipboard" }).waitFor();
   const code = await page.evaluate(() => navigator.clipboard.readText());
   assert.equal(code, await look(page, (root) => root.querySelector(".completion code").textContent));
-  const [program, ...words] = process.env.LAB ? [process.env.LAB] : ["cargo", "xtask"];
+  const [program, ...words] = process.env.BUILT_LAB ? [process.env.BUILT_LAB] : ["cargo", "xtask"];
   const { stdout } = spawnSync(program, [...words, "check-codes", "-"], { input: `${student},${code}\n`, encoding: "utf8" });
   return stdout.split("\n")[1];
 }

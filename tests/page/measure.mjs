@@ -1,31 +1,32 @@
 // Measures the built page in Chromium, each figure beside its budget (after cargo xtask dist):
 //
-//     node tests/page/measure.mjs [phone] [load] [frames] [diagram] [hour] [share] [embed]
+//     node tests/page/measure.mjs [--brief] [load] [frames] [diagram] [hour] [share] [embed]
 //
-// The figures depend on the machine and its load. So only `phone` fails if a figure is too high.
+// The figures depend on the machine and its load. So a figure that is too high is marked, but is no failure. --brief
+// does everything once and for a moment, only to show that it still works.
 import { readdir } from "node:fs/promises";
 import { loadavg } from "node:os";
-import { fileURLToPath } from "node:url";
 import { harness } from "./harness.mjs";
-import { PROGRAM, launch, serveDist } from "./serve.mjs";
+import { DIST, PROGRAM, launch, serveDist } from "./serve.mjs";
+import { openPanel } from "./visit.mjs";
 
-const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
+const IS_BRIEF = process.argv.includes("--brief");
 const DESKTOP = { viewport: { width: 1280, height: 800 } };
 /** A phone with a weak signal: 1.6 Mbit/s, 150 ms latency, and a quarter of this processor's speed. */
-const SLOW_NET = { offline: false, latency: 150, downloadThroughput: 1_600_000 / 8, uploadThroughput: 750_000 / 8 };
-const SLOW_CPU = 4;
-const LOADS = 7;
-/** So soon the program runs on such a phone, even if this machine is busy. */
-const PHONE = { loads: 3, limitMs: 3_500 };
-const SECONDS_OF_FRAMES = 10;
-/** The panel that is open at first, and others that change as time passes. */
+const SLOW_NET = { offline: false, latency: 150, downloadThroughput: IS_BRIEF ? -1 : 1_600_000 / 8, uploadThroughput: 750_000 / 8 };
+const SLOW_CPU = IS_BRIEF ? 1 : 4;
+const LOADS = IS_BRIEF ? 1 : 7;
+const SECONDS_OF_FRAMES = IS_BRIEF ? 0.3 : 10;
+/** How long a page gets to calm down before it is measured. */
+const CALMING_MS = IS_BRIEF ? 0 : 1_000;
+/** The panels that change as time passes. */
 const PANELS = ["why", "figure-2", "space-time", "clients", "world", "scenario"];
-const MINUTE_US = 60e6;
+const MINUTE_US = IS_BRIEF ? 1e6 : 60e6;
 /** When the memory is measured during the hour, in virtual minutes. */
 const LOOKS = [1, 10, 20, 30, 40, 50, 60];
-const SECONDS_OF_SCRUBBING = 5;
+const SECONDS_OF_SCRUBBING = IS_BRIEF ? 0.3 : 5;
 /** The session that is shared. */
-const SHARED = { minutes: 10, actions: 60, rounds: 5 };
+const SHARED = { minutes: 10, actions: IS_BRIEF ? 2 : 60, rounds: IS_BRIEF ? 1 : 5 };
 
 const SCRIPT = '<script type="module" src="/raft-playground.js"></script>';
 /** The ways to embed playgrounds: what goes into the page's head, and the code for each playground. */
@@ -42,23 +43,23 @@ const WAYS = {
   "one file": { head: "", one: (seed) => `<iframe src="/raft-playground.html?seed=${seed}" width="900" height="600"></iframe>` },
 };
 /** How many playgrounds are on a page, and how often each page is loaded. */
-const EMBEDDED = { counts: [1, 6], loads: 3 };
+const EMBEDDED = IS_BRIEF ? { counts: [1], loads: 1 } : { counts: [1, 6], loads: 3 };
 /** How many playgrounds are added and removed before the first and the last memory measurement. */
-const MOUNTS = { few: 1, many: 100 };
+const MOUNTS = { few: 1, many: IS_BRIEF ? 2 : 100 };
 
-const PARTS = { phone, load, frames, diagram, hour, share, embed };
+const PARTS = { load, frames, diagram, hour, share, embed };
 
 const quantile = (values, q) => [...values].sort((a, b) => a - b)[Math.min(values.length - 1, Math.floor(q * values.length))];
 const median = (values) => quantile(values, 0.5);
 
-const names = process.argv.slice(2);
+const names = process.argv.slice(2).filter((word) => word !== "--brief");
 const unknown = names.filter((name) => !(name in PARTS));
 if (unknown.length) {
   console.error(`Unknown part: ${unknown.join(", ")}. Use one of ${Object.keys(PARTS).join(", ")}.`);
   process.exit(2);
 }
 // Files are cached for a while, as with a well-configured web server.
-const site = await serveDist({ brotli: true, headers: { "cache-control": "max-age=600" } });
+const site = await serveDist({ brotli: !IS_BRIEF, headers: { "cache-control": "max-age=600" } });
 const browser = await launch();
 try {
   console.log(`Chromium ${browser.version()}; this machine's load before: ${loadavg()[0].toFixed(1)}\n`);
@@ -76,14 +77,6 @@ function say(what, value, unit, budget, more = "") {
   console.log(`${what.padEnd(64)}${shown.padStart(12)}  ${limit}${more && `  (${more})`}`);
 }
 
-/** The time until the program runs on a slow phone: the only limit to the size of the program. */
-async function phone() {
-  const { live } = await loadSlowly(PHONE.loads, ["live"]);
-  const soonest = Math.min(...live);
-  say("the program runs on a slow phone after", soonest, "ms", PHONE.limitMs);
-  if (soonest > PHONE.limitMs) process.exitCode = 1;
-}
-
 /** From navigation to the first picture of the cluster, and to the running cluster, on a slow phone. */
 async function load() {
   const times = await loadSlowly(LOADS, ["pictured", "moving", "live", "complete", "led"]);
@@ -93,7 +86,7 @@ async function load() {
   console.log("at 1.6 Mbit/s, 150 ms, 4× CPU slowdown, brotli, nothing cached, from navigation on:");
   tell("  a picture of the cluster is painted", "pictured", 600);
   tell("  something moves, and a click is not lost", "moving", 800);
-  tell("  the program has taken over", "live", 2_200);
+  tell("  the program has taken over", "live");
   tell("  every control works", "complete");
   tell("  a leader is seen, at the default speed", "led");
 }
@@ -157,8 +150,8 @@ async function frames() {
     await page.waitForFunction(() => document.querySelector("raft-playground").state?.leader, null, { timeout: 60_000 });
     console.log(`main thread, ${servers} servers, default speed, by the panel that is open:`);
     for (const panel of PANELS) {
-      await page.locator(`[data-control="open-${panel}"]`).click();
-      await page.waitForTimeout(1_000);
+      await openPanel(page, panel);
+      await page.waitForTimeout(CALMING_MS);
       const busy = await traced(page);
       const perSecond = busy.reduce((sum, ms) => sum + ms, 0) / SECONDS_OF_FRAMES;
       const frames = `p95 ${quantile(busy, 0.95).toFixed(1)} ms, longest ${Math.max(...busy).toFixed(1)} ms`;
@@ -205,7 +198,7 @@ async function diagram() {
   for (let zoom = 0; zoom < 8; zoom += 1) await page.keyboard.press("{");
   const words = page.locator(".strip-words");
   await words.filter({ hasText: "messages shown as" }).waitFor({ timeout: 60_000 });
-  await page.waitForTimeout(3_000);
+  await page.waitForTimeout(3 * CALMING_MS);
   const { x, y, width, height } = await page.locator("[data-strip]").boundingBox();
   const at = (part) => [x + 20 + part * (width - 40), y + height - 20];
   await page.mouse.move(...at(0));

@@ -114,7 +114,7 @@ test("an mdBook", async () => {
   await write(book, "src/part/more.md", "# More\n");
   await writeAll(book, "mdbook");
   await cp(DIST, join(book, "src/raft-playground"), { recursive: true });
-  // `cargo xtask test page` installs it, and puts it on the PATH.
+  // `cargo xtask test release` installs it, and puts it on the PATH.
   await run("mdbook", ["build", book]);
   const { page, errors, close } = await open(join(book, "book"), "elections.html");
   await actsAsPrinted(page);
@@ -176,7 +176,7 @@ test("a Hugo site in a folder of its server", async () => {
   await write(site, "layouts/_default/single.html", '<!doctype html><html lang="en"><title>{{ .Title }}</title>{{ .Content }}</html>');
   await writeAll(site, "hugo");
   await cp(DIST, join(site, "static/raft-playground"), { recursive: true });
-  // `cargo xtask test page` installs it.
+  // `cargo xtask test release` installs it.
   await run("hugo", ["--minify", "--destination", "public/course"], { cwd: site });
   const { page, errors, close } = await open(join(site, "public"), "course/elections/");
   await actsAsPrinted(page);

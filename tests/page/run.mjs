@@ -1,25 +1,38 @@
-// Runs the page tests named (after cargo xtask dist):
+// Runs a group of the page tests, or the files named (after cargo xtask dist):
 //
-//     node tests/page/run.mjs tests/page/*.test.mjs
+//     node tests/page/run.mjs --debug | --release | tests/page/time.test.mjs …
 //
 // Each processor runs a few files in one process at a time, because a process takes a second to load Playwright.
 import { spawn } from "node:child_process";
+import { readdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, resolve } from "node:path";
 import { before } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { launchServer } from "./serve.mjs";
 
-/** These take longest, so they start first, and no processor is idle at the end. Each runs alone. */
-const LONG = ["write", "write_exercises", "layout", "axe", "course", "share", "recipes", "phone", "walk", "npm"];
-const FILES_TOGETHER = 6;
+/** `cargo xtask test` runs these in a debug build. `cargo xtask test release` runs all others in the page as it ships. */
+const DEBUG = ["logs", "time", "why", "partition", "verbs", "message", "crash", "question", "tasks"];
+/** These take longest, so they start first, in this order, and no processor is idle at the end. Each runs alone. */
+const LONG = ["commands", "layout", "write", "npm", "recipes", "axe", "course", "write_exercises", "share", "phone", "scorm", "walk"];
+const FILES_TOGETHER = 3;
 /** Far longer than any files take, even on a busy machine: one that waits in vain must not stop the others. */
 const LONGEST_MS = 900_000;
 const ONE_PROCESS = "--in-this-process";
 
 const [how, ...rest] = process.argv.slice(2);
 if (how === ONE_PROCESS) await load(rest);
-else await runAll([how, ...rest]);
+else await runAll(["--debug", "--release"].includes(how) ? group(how === "--debug") : [how, ...rest]);
+
+function nameOf(file) {
+  return basename(file, ".test.mjs");
+}
+
+function group(isDebug) {
+  const folder = fileURLToPath(new URL(".", import.meta.url));
+  const all = readdirSync(folder).filter((file) => file.endsWith(".test.mjs")).map(nameOf);
+  return (isDebug ? DEBUG : all.filter((name) => !DEBUG.includes(name))).map((name) => `${folder}${name}.test.mjs`);
+}
 
 /** Loads files with tests, which run one after the other when all are loaded. */
 async function load(files) {
@@ -31,9 +44,8 @@ async function load(files) {
 }
 
 async function runAll(files) {
-  const isLong = (file) => LONG.includes(basename(file, ".test.mjs"));
-  const waiting = files.filter(isLong).map((file) => [file]);
-  const short = files.filter((file) => !isLong(file));
+  const waiting = LONG.flatMap((name) => files.filter((file) => nameOf(file) === name)).map((file) => [file]);
+  const short = files.filter((file) => !LONG.includes(nameOf(file)));
   while (short.length) waiting.push(short.splice(0, FILES_TOGETHER));
   const work = async () => {
     // One browser for all processes would be slower, and one for each file, too.
@@ -41,7 +53,8 @@ async function runAll(files) {
     while (waiting.length) await run(waiting.shift(), browser.wsEndpoint());
     await browser.close();
   };
-  await Promise.all(Array.from({ length: availableParallelism() }, work));
+  // One more than there are processors, because some tests mostly wait.
+  await Promise.all(Array.from({ length: availableParallelism() + 1 }, work));
 }
 
 /** Runs the tests of these files, and then prints their results. */
@@ -53,7 +66,7 @@ async function run(files, browser) {
   for (const stream of [tests.stdout, tests.stderr]) stream.on("data", (bytes) => printed.push(bytes));
   const status = await new Promise((resolve) => tests.on("close", resolve));
   if (status !== 0) process.exitCode = 1;
-  const names = files.map((file) => basename(file, ".test.mjs")).join(", ");
+  const names = files.map(nameOf).join(", ");
   const seconds = ((performance.now() - begun) / 1000).toFixed(1);
   process.stdout.write(Buffer.concat([...printed, Buffer.from(`${seconds} s  ${names}\n\n`)]));
 }

@@ -2,13 +2,13 @@
 import { createServer } from "node:http";
 import { createRequire } from "node:module";
 import { readFile } from "node:fs/promises";
-import { extname, join, normalize } from "node:path";
+import { extname, join, normalize, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants } from "node:zlib";
 import { versionOf } from "../../xtask/version.mjs";
 
-/** The folder with the built page. */
-export const DIST = fileURLToPath(new URL("../../dist/", import.meta.url));
+/** The folder with the built page: dist/, unless `cargo xtask test` passes that of a debug build. */
+export const DIST = `${resolve(fileURLToPath(new URL("../../", import.meta.url)), process.env.BUILT_PAGE ?? "dist")}/`;
 /** The address of the program, relative to the page. */
 export const PROGRAM = `./${versionOf(DIST)}/playground.js`;
 const TYPES = {
@@ -74,7 +74,7 @@ export async function launch() {
   return started ? playwright().connect(started) : playwright().launch(BROWSER);
 }
 
-/** Starts a browser that several processes of tests can use. They end before optimised code would pay off. */
+/** Starts a browser that several processes of tests can use. They are short, so it optimizes only very hot wasm. */
 export async function launchServer() {
-  return playwright().launchServer({ ...BROWSER, args: [...BROWSER.args, "--js-flags=--liftoff-only"] });
+  return playwright().launchServer({ ...BROWSER, args: [...BROWSER.args, "--js-flags=--wasm-tiering-budget=130000000"] });
 }

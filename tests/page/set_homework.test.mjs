@@ -69,7 +69,7 @@ test("a lecturer makes one link, and a student hands in one code for all lessons
   await other.page.getByRole("button", { name: "Show my code" }).click();
   const code = await other.page.getByLabel("Hand in this code").inputValue();
   assert.match(code, /^raft1\.basics-1-crash\.0099887\.\S+\+raft1\.own-[0-9a-f]{8}\.0099887\.\S+$/);
-  const [program, ...words] = process.env.LAB ? [process.env.LAB] : ["cargo", "xtask"];
+  const [program, ...words] = process.env.BUILT_LAB ? [process.env.BUILT_LAB] : ["cargo", "xtask"];
   const { stdout } = spawnSync(program, [...words, "check-codes", "-"], { input: `0099887,${code.split("+")[0]}\n`, encoding: "utf8" });
   assert.match(stdout.split("\n")[1], /basics-1-crash,valid/);
   assert.deepEqual([...errors, ...other.errors], []);

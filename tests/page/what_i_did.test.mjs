@@ -12,8 +12,8 @@ const ROOT = new URL("../..", import.meta.url).pathname;
 
 /** What the terminal program prints for a scenario. */
 async function inTheTerminal(scenario) {
-  // `cargo xtask test` has already compiled it, and passes its path in LAB.
-  const [program, ...words] = process.env.LAB ? [process.env.LAB] : ["cargo", "xtask"];
+  // `cargo xtask test` has already compiled it, and passes its path in BUILT_LAB.
+  const [program, ...words] = process.env.BUILT_LAB ? [process.env.BUILT_LAB] : ["cargo", "xtask"];
   const running = promisify(execFile)(program, [...words, "run", "--json", "-"], { cwd: ROOT });
   running.child.stdin.end(scenario);
   return JSON.parse((await running).stdout);

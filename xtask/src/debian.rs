@@ -60,18 +60,26 @@ pub fn has_java() -> bool {
 
 /// Installs Firefox, WebKit and its driver, and a virtual screen, which WebKit needs.
 pub fn need_other_browsers(tools: &mut Toolbox) -> Result<()> {
-    let missing = |programs: &[&str]| programs.iter().any(|program| run::on_path(program).is_none());
-    if missing(&["firefox-esr"]) && missing(&["firefox"]) {
+    if !has_firefox() {
         install(tools, &["firefox-esr"], "Firefox")?;
     }
-    if missing(&["WebKitWebDriver", "xvfb-run", "xauth"]) {
-        install(
-            tools,
-            &["webkit2gtk-driver", "xvfb", "xauth"],
-            "WebKit with its driver, and a virtual screen",
-        )?;
+    if !has_webkit() {
+        install(tools, &["webkit2gtk-driver", "xvfb", "xauth"], "WebKit and a virtual screen")?;
     }
     setup::need_tool(tools, &setup::geckodriver())
+}
+
+/// Whether Firefox and WebKit are installed.
+pub fn has_other_browsers() -> bool {
+    has_firefox() && has_webkit()
+}
+
+fn has_firefox() -> bool {
+    run::on_path("firefox-esr").or(run::on_path("firefox")).is_some()
+}
+
+fn has_webkit() -> bool {
+    ["WebKitWebDriver", "xvfb-run", "xauth"].into_iter().all(|program| run::on_path(program).is_some())
 }
 
 /// Installs Debian packages, or returns an error that explains how to install them.

@@ -1,7 +1,7 @@
 //! Go, which builds the servers that `raft-lab try` is tested with.
 
 use std::env;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::Result;
@@ -13,7 +13,7 @@ use crate::setup::{self, Toolbox};
 const VERSION: &str = "1.25.10";
 const OLDEST: u32 = 21;
 
-/// Installs Go unless a recent one is on PATH. The tests find its path in GO. Debian's is often too old.
+/// Installs Go unless a recent one is on PATH. The tests find it on PATH and in GO. Debian's is often too old.
 pub fn need_go(tools: &mut Toolbox) -> Result<()> {
     if program(tools)?.is_none() {
         let what = format!("downloading Go {VERSION}");
@@ -21,6 +21,9 @@ pub fn need_go(tools: &mut Toolbox) -> Result<()> {
     }
     let program =
         program(tools)?.ok_or("Go doesn't work; install it from https://go.dev and set GO to its path.")?;
+    if let Some(folder) = Path::new(&program).parent().filter(|folder| folder.is_absolute()) {
+        tools.prefer(folder.to_owned());
+    }
     tools.set("GO", program);
     Ok(())
 }

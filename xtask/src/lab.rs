@@ -1,18 +1,25 @@
 //! `run`, `swarm`, `experiment`, `explore`, `trace`, `incident`, `plan` and `check-codes`, which are commands of `lab/`. It is built in release mode,
 //! because it runs long experiments.
 
+use std::env;
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 
 use crate::Result;
 use crate::run;
-use crate::setup::Toolbox;
+use crate::setup::{self, Toolbox, WASM};
+
+/// The variable with the path of a lab program that is already built. The tests set it.
+pub const BUILT: &str = "BUILT_LAB";
 
 /// Builds the lab program and runs `words` with it in the folder `caller`, so that relative file names work. Input,
 /// output and exit status are those of the lab program.
 pub fn obey(tools: &Toolbox, caller: &Path, words: &[&str]) -> Result<ExitCode> {
-    let mut lab = build(tools)?;
+    let mut lab = match env::var(BUILT) {
+        Ok(program) => tools.command(&program),
+        Err(_) => build(tools)?,
+    };
     hand_over(lab.current_dir(caller).args(words))
         .map_err(|why| format!("can't start the lab program: {why}."))
 }
@@ -30,14 +37,37 @@ fn hand_over(program: &mut Command) -> io::Result<ExitCode> {
 }
 
 /// Builds the lab program.
-pub fn build(tools: &Toolbox) -> Result<Command> {
-    let target = std::path::absolute(run::target_directory())
-        .map_err(|why| format!("can't find {}: {why}.", run::target_directory().display()))?;
-    let program = target.join("release").join("lab");
+fn build(tools: &Toolbox) -> Result<Command> {
+    let program = run::target_directory().join("release").join("lab");
     let mut cargo = tools.cargo();
-    cargo.args(["build", "--release", "--package", "raft-lab", "--target-dir"]).arg(&target);
+    cargo.args(["build", "--release", "--package", "raft-lab"]);
     // The first build takes a while, so it shows its progress.
     cargo.args(program.exists().then_some("--quiet"));
     run::pass_through(&mut cargo)?;
     Ok(tools.command(&program.to_string_lossy()))
+}
+
+/// Builds the lab program for Node.js, as the npm package has it, and returns its folder. For tests, it reuses the crates
+/// that `wasm-pack test` has compiled.
+pub fn build_for_node(tools: &Toolbox, for_release: bool) -> Result<PathBuf> {
+    let mut cargo = tools.cargo();
+    cargo.args([
+        "rustc",
+        "--locked",
+        "--package",
+        "raft-lab",
+        "--lib",
+        "--crate-type",
+        "cdylib",
+        "--target",
+        WASM,
+    ]);
+    run::pass_through(if for_release { cargo.arg("--profile=page") } else { setup::linting(&mut cargo) })?;
+    let built = run::target_directory().join(WASM).join(if for_release { "page" } else { "debug" });
+    let folder = run::target_directory().join("raft-lab");
+    let mut bindgen = tools.command("wasm-bindgen");
+    bindgen.args(["--target", "experimental-nodejs-module", "--no-typescript", "--remove-name-section"]);
+    bindgen.args(["--out-name", "command", "--out-dir"]).args([&folder, &built.join("raft_lab.wasm")]);
+    run::pass_through(&mut bindgen)?;
+    Ok(folder)
 }

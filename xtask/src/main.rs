@@ -31,7 +31,7 @@ type Result<T> = std::result::Result<T, String>;
 const USAGE: &str = "\
 Serve, test, measure and release Raft Playground
 
-  cargo xtask serve [--release] [--port N] [--open]
+  cargo xtask serve [--release | --profile NAME] [--port N] [--open]
                            serve the page at http://127.0.0.1:8080/ and rebuild it on change
   cargo xtask run FILE…    run scenarios and report whether they pass (cargo xtask run --help)
   cargo xtask swarm        test random clusters under random faults (cargo xtask swarm --help)
@@ -49,26 +49,29 @@ Serve, test, measure and release Raft Playground
   cargo xtask catch FILE   check which flaws your tests catch (cargo xtask catch --help)
   cargo xtask check-codes FILE
                            check the completion codes of a class (cargo xtask check-codes --help)
-  cargo xtask test quick   run the checks and fast tests; use it before a commit
-  cargo xtask test [PART…] run all tests, or only some parts (listed below)
+  cargo xtask test         run the lints, the native tests, and the page in Chromium
+  cargo xtask test release run all other tests, with the page as it ships
+  cargo xtask test quick   run only the lints and the native tests; use it before a commit
+  cargo xtask test PART…   run only these parts (listed below)
   cargo xtask dist [--url URL] [--npm] [--scorm[=LESSON,…]]
                            build the page for release into dist/ and print its size
                              --url  the address where you will host it, for links and previews
                              --npm  also build an npm package in dist/npm/
                              --scorm  also build a SCORM 1.2 package for Moodle and others, of all or these lessons
-  cargo xtask weigh        update docs/size.md, the size of each crate in the page
-  cargo xtask measure [PART…]
-                           measure the built page in Chromium: phone, load, frames, diagram, hour, share, embed
-  cargo xtask browsers     test the built page in Firefox and WebKit
+  cargo xtask measure [--brief] [PART…]
+                           measure the built page in Chromium: load, frames, diagram, hour, share, embed
+  cargo xtask browsers [--brief]
+                           test the built page in Firefox and WebKit
   cargo xtask walk [--browser NAME] [--from SEED] [--seeds N] [--steps N] [--minutes N]
                            use the built page at random, in chromium, firefox or webkit
   cargo xtask walk FILE    take the steps of a walk that failed again
-  cargo xtask bench        compare the core with the raft 0.7 crate, and measure the simulation
+  cargo xtask bench [--brief]
+                           measure the core and the simulation, natively and in wasm
+
+--brief only shows that a command works.
 
 Missing tools are installed first: the wasm target with rustup; trunk, wasm-bindgen and the tools for tests in
 ~/.cache/raft-playground, from conda-forge if you have conda; Chromium and Node.js from Debian's packages.
-
-Parts of `cargo xtask test`:
 ";
 
 fn main() -> ExitCode {
@@ -103,13 +106,13 @@ fn obey(words: &[&str], caller: &Path) -> Result<ExitCode> {
         ] => lab::obey(&Toolbox::new(), caller, words),
         ["test", parts @ ..] => test::test(parts),
         ["dist", options @ ..] => done(dist::dist(&mut Toolbox::new(), &dist::Options::parse(options)?)),
-        ["weigh"] => done(dist::weigh(&mut Toolbox::new())),
         ["measure", parts @ ..] => done(measure(&mut Toolbox::new(), parts)),
-        ["browsers"] => done(browsers(&mut Toolbox::new())),
+        ["browsers", options @ ..] => done(browsers(&mut Toolbox::new(), options)),
         ["walk", options @ ..] => {
             done(walk::walk(&mut Toolbox::new(), &walk::Options::parse(options, caller)?))
         }
-        ["bench"] => done(bench::bench(&mut Toolbox::new())),
+        ["bench"] => done(bench::bench(&Toolbox::new(), false)),
+        ["bench", "--brief"] => done(bench::bench(&Toolbox::new(), true)),
         ["allow-reload"] => done(serve::allow_reload()),
         ["announce", port, parent] => done(serve::announce(port, parent)),
         ["help" | "--help" | "-h"] => {
@@ -120,17 +123,9 @@ fn obey(words: &[&str], caller: &Path) -> Result<ExitCode> {
             complain(&usage());
             Ok(ExitCode::from(2))
         }
-        [command, ..] => {
+        _ => {
             complain(&usage());
-            complain(&format!(
-                "error: `cargo xtask {}`: {}.",
-                words.join(" "),
-                if is_command(command) {
-                    format!("`{command}` takes no arguments")
-                } else {
-                    format!("there is no command `{command}`")
-                },
-            ));
+            complain(&format!("error: There is no command `cargo xtask {}`.", words.join(" ")));
             Ok(ExitCode::from(2))
         }
     }
@@ -140,26 +135,25 @@ fn done(result: Result<()>) -> Result<ExitCode> {
     result.map(|()| ExitCode::SUCCESS)
 }
 
-fn is_command(word: &str) -> bool {
-    ["weigh", "browsers", "bench"].contains(&word)
+fn usage() -> String {
+    USAGE.to_owned() + &test::usage()
 }
 
-fn usage() -> String {
-    let parts =
-        test::PARTS.iter().chain([&test::QUICK]).map(|part| format!("  {:<24} {}\n", part.name, part.about));
-    USAGE.to_owned() + parts.collect::<String>().trim_end()
+/// Builds the page for release, unless `BUILT_PAGE` names one.
+fn need_page(tools: &mut Toolbox) -> Result<()> {
+    if env::var_os(test::BUILT_PAGE).is_some() { Ok(()) } else { dist::build(tools) }
 }
 
 /// Measures the built page in a browser.
 fn measure(tools: &mut Toolbox, parts: &[&str]) -> Result<()> {
-    dist::build_and_measure(tools)?;
+    need_page(tools)?;
     debian::need_chromium(tools)?;
     run::pass_through(tools.command("node").arg("tests/page/measure.mjs").args(parts))
 }
 
 /// Tests the built page in the browsers that `cargo xtask test` does not use.
-fn browsers(tools: &mut Toolbox) -> Result<()> {
-    dist::build(tools)?;
+fn browsers(tools: &mut Toolbox, options: &[&str]) -> Result<()> {
+    need_page(tools)?;
     debian::need_other_browsers(tools)?;
-    run::pass_through(tools.command("node").arg("tests/page/browsers.mjs"))
+    run::pass_through(tools.command("node").arg("tests/page/browsers.mjs").args(options))
 }

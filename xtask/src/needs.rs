@@ -35,27 +35,14 @@ pub enum Need {
     Hugo,
     /// The browser for the tests.
     Chromium,
+    /// Firefox and WebKit, with their drivers.
+    OtherBrowsers,
     /// The packages that the page tests import.
     NodePackages,
 }
 
 /// The tools to build the page.
 pub const TO_BUILD: [Need; 4] = [Need::Target, Need::Crates, Need::WasmBindgen, Need::Trunk];
-
-/// The tools to run all tests, in the order of installation.
-pub const TO_TEST: [Need; 11] = [
-    Need::Target,
-    Need::Crates,
-    Need::Trunk,
-    Need::WasmBindgenTests,
-    Need::Go,
-    Need::Java,
-    Need::WasmPack,
-    Need::MdBook,
-    Need::Hugo,
-    Need::Chromium,
-    Need::NodePackages,
-];
 
 /// Installs what is missing. That can take minutes, so it first prints an estimate, and then its progress.
 pub fn provide(tools: &mut Toolbox, needs: &[Need]) -> Result<()> {
@@ -76,7 +63,7 @@ pub fn provide(tools: &mut Toolbox, needs: &[Need]) -> Result<()> {
 }
 
 /// Prints how many tools are missing, and how long installing them takes.
-pub fn announce(missing: &[Need]) {
+fn announce(missing: &[Need]) {
     if !missing.is_empty() {
         let time = missing.iter().map(|need| need.usual_time()).sum();
         let tools =
@@ -96,7 +83,7 @@ impl Need {
             Need::Hugo => 10,
             Need::NodePackages => 15,
             Need::Go | Need::Java => 20,
-            Need::Chromium => 35,
+            Need::Chromium | Need::OtherBrowsers => 35,
             Need::Trunk | Need::WasmPack | Need::MdBook if conda::is_there() => 5,
             Need::WasmBindgen => 35,
             Need::WasmBindgenTests => 75,
@@ -118,6 +105,7 @@ impl Need {
             Need::Java => Ok(debian::has_java()),
             Need::Hugo => Ok(debian::has_hugo()),
             Need::Chromium => Ok(debian::has_chromium()),
+            Need::OtherBrowsers => Ok(debian::has_other_browsers() && setup::geckodriver().is_there(tools)?),
             Need::NodePackages => node::has_packages(),
         }
     }
@@ -135,6 +123,7 @@ impl Need {
             Need::Java => debian::need_java(tools),
             Need::Hugo => debian::need_hugo(tools),
             Need::Chromium => debian::need_chromium(tools),
+            Need::OtherBrowsers => debian::need_other_browsers(tools),
             Need::NodePackages => node::need_packages(tools),
         }
     }

@@ -37,9 +37,10 @@ pub fn usual(time: Duration) -> String {
     }
 }
 
-/// Cargo's target directory.
+/// Cargo's target directory, as an absolute path.
 pub fn target_directory() -> PathBuf {
-    env::var_os("CARGO_TARGET_DIR").map_or_else(|| PathBuf::from("target"), PathBuf::from)
+    let target = env::var_os("CARGO_TARGET_DIR").unwrap_or("target".into());
+    env::current_dir().unwrap_or_default().join(target)
 }
 
 /// The first program with this name on PATH.

@@ -25,6 +25,8 @@ const POLICY: &str = "<meta\n      http-equiv=\"Content-Security-Policy\"";
 #[derive(Debug, PartialEq, Eq)]
 pub struct Options {
     port: u16,
+    /// Cargo's profile, unless the page is built for release.
+    profile: String,
     release: bool,
     open: bool,
 }
@@ -32,7 +34,7 @@ pub struct Options {
 impl Options {
     /// Parses the arguments after `serve`.
     pub fn parse(words: &[&str]) -> Result<Options> {
-        let mut options = Options { port: 8080, release: false, open: false };
+        let mut options = Options { port: 8080, profile: "serve".to_owned(), release: false, open: false };
         let mut words = words.iter().flat_map(|word| match word.split_once('=') {
             Some((option, value)) => vec![option, value],
             None => vec![*word],
@@ -40,11 +42,12 @@ impl Options {
         while let Some(word) = words.next() {
             match word {
                 "--release" => options.release = true,
+                "--profile" => options.profile = words.next().ok_or("`--profile` needs a name.")?.to_owned(),
                 "--open" => options.open = true,
                 "--port" | "-p" => options.port = port(words.next())?,
                 other => {
                     return Err(format!(
-                        "`serve` has no option `{other}`; it takes --release, --port N and --open."
+                        "`serve` has no option `{other}`; it takes --release, --profile NAME, --port N and --open."
                     ));
                 }
             }
@@ -112,7 +115,11 @@ fn trunk_arguments(options: &Options) -> Vec<String> {
     arguments.extend(["--port", &port, "--dist", FOLDER]);
     // Otherwise trunk lists every host name of this machine.
     arguments.extend(["--disable-address-lookup", "true", "--no-autoreload=false"]);
-    arguments.push(if options.release { "--release" } else { "--cargo-profile=serve" });
+    arguments.extend(if options.release {
+        vec!["--release"]
+    } else {
+        vec!["--cargo-profile", &options.profile]
+    });
     arguments.extend(options.open.then_some("--open"));
     arguments.into_iter().map(str::to_owned).collect()
 }
@@ -199,7 +206,10 @@ mod tests {
     #[test]
     fn options_can_come_in_any_order() {
         let parsed = Options::parse(&["--port", "9000", "--release"]);
-        assert_eq!(parsed, Ok(Options { port: 9000, release: true, open: false }));
+        assert_eq!(
+            parsed,
+            Ok(Options { port: 9000, profile: "serve".to_owned(), release: true, open: false })
+        );
         assert_eq!(Options::parse(&["--port=9000"]).map(|options| options.port), Ok(9000));
     }
 

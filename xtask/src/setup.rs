@@ -50,7 +50,8 @@ impl Toolbox {
         self.variables.push((variable, value));
     }
 
-    fn prefer(&mut self, folder: PathBuf) {
+    /// Puts a folder first on the PATH of all programs that are started later.
+    pub fn prefer(&mut self, folder: PathBuf) {
         if !self.folders.contains(&folder) {
             self.folders.insert(0, folder);
         }
@@ -101,8 +102,12 @@ pub fn trunk() -> PinnedTool {
     tool("trunk", "0.21.14")
 }
 
-/// Generates the JavaScript that loads the wasm. Ours compiles in a third of the time.
+/// Generates the JavaScript that loads the wasm. Ours compiles in a third of the time, unless the other is there already.
 pub fn wasm_bindgen() -> Result<PinnedTool> {
+    let complete = wasm_bindgen_tests()?;
+    if complete.is_in(&complete.root()?) {
+        return Ok(complete);
+    }
     let version = wasm_bindgen_version()?;
     Ok(PinnedTool { program: "wasm-bindgen", version, package: "xtask/bindgen", conda: false, lean: false })
 }
@@ -139,7 +144,7 @@ pub fn mdbook() -> PinnedTool {
 
 /// Controls Firefox.
 pub fn geckodriver() -> PinnedTool {
-    tool("geckodriver", "0.37.0")
+    tool("geckodriver", "0.37.1")
 }
 
 fn tool(name: &'static str, version: &str) -> PinnedTool {
@@ -190,26 +195,12 @@ pub fn has_crates(tools: &Toolbox) -> bool {
     run::answer(tools.cargo().args(["fetch", "--locked", "--offline"])).is_some()
 }
 
-/// Builds a program of the workspace together with its tests. Cargo enables the features that tests need only when it
-/// builds a test. Building both at once compiles the shared crates only once.
-pub fn build_with_tests(tools: &Toolbox, program: &str) -> Result<Command> {
-    let target = std::path::absolute(run::target_directory())
-        .map_err(|why| format!("can't find {}: {why}.", run::target_directory().display()))?;
+/// The command that compiles and lints all native tests and programs. Cargo enables the features that tests need only when
+/// it builds a test, so building both at once compiles the shared crates only once.
+pub fn building_tests(tools: &Toolbox) -> Command {
     let mut build = tools.cargo();
-    build.args([
-        "build",
-        "--quiet",
-        "--locked",
-        "--workspace",
-        "--profile",
-        "test",
-        "--bin",
-        program,
-        "--test",
-        program,
-    ]);
-    run::pass_through(linting(&mut build).arg("--target-dir").arg(&target))?;
-    Ok(tools.command(&target.join("debug").join(program).to_string_lossy()))
+    linting(&mut build).args(["build", "--locked", "--workspace", "--tests", "--bins"]);
+    build
 }
 
 /// Lets clippy compile the project's crates. Unlike `cargo clippy`, the result can run, so lints and tests share a build.
@@ -287,9 +278,10 @@ fn fetch_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
     let what = format!("downloading {program} {version}");
     let mut ways = conda.into_iter().chain(is_published.then(binstall).flatten()).peekable();
     if is_published && ways.peek().is_none() {
+        let helpers = if tool.conda { "conda, micromamba or cargo-binstall" } else { "cargo-binstall" };
         run::say(&format!(
-            "{program} has to be compiled. To save that time, install conda, micromamba or cargo-binstall, or {program} \
-             {version} itself, for example with brew."
+            "{program} has to be compiled. To save that time, install {helpers}, or {program} {version} itself, for \
+             example with brew."
         ));
     }
     let log = log(&format!("{program}-download"))?;
@@ -314,7 +306,16 @@ fn compile_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
         install.args((tool.package != "wasm-bindgen-cli").then_some("--locked"));
     }
     // A debug build of trunk takes two minutes instead of eight, and is hardly slower to use.
-    install.arg("--debug").env("CARGO_PROFILE_DEV_DEBUG", "0").env_remove("RUSTFLAGS");
+    install.arg("--debug").env_remove("RUSTFLAGS");
+    // Without these, a tool compiles and runs faster.
+    for setting in ["DEBUG", "DEBUG_ASSERTIONS", "OVERFLOW_CHECKS", "INCREMENTAL"] {
+        install.env(format!("CARGO_PROFILE_DEV_{setting}"), "false");
+    }
+    install.env("CARGO_PROFILE_DEV_LTO", "off");
+    if tool.package == "wasm-bindgen-cli" {
+        // As in xtask/bindgen.
+        install.args(["--config", "profile.dev.package.walrus.opt-level=1"]);
+    }
     install.args(tool.lean.then_some("--no-default-features"));
     install.arg("--root").arg(root);
     // All tools share a directory, so that common crates compile once and an interrupted installation can

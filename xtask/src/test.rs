@@ -1,81 +1,112 @@
 //! Runs the tests and checks in parts and adds up the results.
 
 use std::env;
-use std::fs;
 use std::io::{self, Write};
 use std::process::{Child, Command, ExitCode};
 use std::time::{Duration, Instant};
 
 use crate::Result;
-use crate::debian;
-use crate::dist;
-use crate::go;
-use crate::needs;
+use crate::lab;
+use crate::needs::{self, Need};
 use crate::run::{self, say, usual};
 use crate::setup::{self, Toolbox, WASM};
 use crate::tally::Tally;
 
-const APP: &str = "raft-playground";
-const RIVAL: &str = "bench/rival/Cargo.toml";
-const PAGE_TESTS: &str = "tests/page";
-/// The test files that also run in a browser. The others behave the same natively.
-const WASM_TESTS: [&str; 4] = ["--test", "web", "--test", "determinism"];
+/// The variable that has the folder of a page that is already built, for the page tests and the commands that use one.
+pub const BUILT_PAGE: &str = "BUILT_PAGE";
+const XTASK: [&str; 2] = ["--manifest-path", "xtask/Cargo.toml"];
 
 /// A part of the tests that you can run separately.
-pub struct TestPart {
+struct TestPart {
     /// Its name on the command line.
-    pub name: &'static str,
+    name: &'static str,
     /// What it checks, in a few words.
-    pub about: &'static str,
-    /// How many seconds it takes on two cores if nothing has been compiled.
+    about: &'static str,
+    /// How many seconds it takes on two cores if only the parts before it have run.
     usual: u64,
-    run: fn(&mut Bench) -> Result<Tally>,
+    needs: &'static [Need],
+    run: fn(&mut Toolbox) -> Result<Tally>,
 }
 
-/// All parts. The fast ones come first, so that simple mistakes show up early.
-pub const PARTS: [TestPart; 11] = [
-    TestPart { name: "format", about: "code formatting (cargo fmt)", usual: 5, run: format },
-    TestPart { name: "clippy", about: "lints, while compiling the native tests", usual: 220, run: clippy },
-    TestPart { name: "clippy-wasm", about: "lints for the page as wasm", usual: 60, run: clippy_wasm },
-    TestPart { name: "rival", about: "lints for the benchmark of the raft crate", usual: 35, run: rival },
-    TestPart { name: "native", about: "all native tests", usual: 140, run: native },
-    TestPart { name: "doctest", about: "examples in the documentation", usual: 5, run: doctest },
-    TestPart { name: "doc", about: "the documentation builds without warnings", usual: 30, run: doc },
+/// The parts of `cargo xtask test`. The fast ones come first, so that simple mistakes show up early.
+const PARTS: [TestPart; 7] = [
+    TestPart { name: "format", about: "code formatting (cargo fmt)", usual: 5, needs: &[], run: format },
     TestPart {
-        name: "swarm",
-        about: "random faults break nothing, and every flaw is found",
-        usual: 15,
-        run: swarm,
+        name: "clippy",
+        about: "lints, while compiling the native tests",
+        usual: 220,
+        needs: &[],
+        run: clippy,
     },
-    TestPart { name: "browser", about: "tests in a browser (wasm-pack)", usual: 40, run: browser },
-    TestPart { name: "phone", about: "the page starts soon on a slow phone", usual: 50, run: phone },
-    TestPart { name: "page", about: "tests of the built page (Playwright)", usual: 780, run: page },
+    TestPart {
+        name: "native",
+        about: "the native tests, except slow ones",
+        usual: 110,
+        needs: &[],
+        run: native,
+    },
+    TestPart { name: "doctest", about: "examples in the documentation", usual: 5, needs: &[], run: doctest },
+    TestPart {
+        name: "clippy-wasm",
+        about: "lints for the page as wasm",
+        usual: 90,
+        needs: &[],
+        run: clippy_wasm,
+    },
+    TestPart {
+        name: "browser",
+        about: "tests in a browser (wasm-pack)",
+        usual: 25,
+        needs: &[Need::Chromium, Need::WasmPack, Need::WasmBindgenTests],
+        run: browser,
+    },
+    TestPart {
+        name: "page",
+        about: "the main tests of the page, in a debug build (Playwright)",
+        usual: 70,
+        needs: &[Need::Chromium, Need::NodePackages, Need::Trunk, Need::WasmBindgen],
+        run: page,
+    },
 ];
 
-/// The checks to run before a commit. `PARTS` cover all of them.
-pub const QUICK: TestPart =
-    TestPart { name: "quick", about: "format, clippy and the fast native tests", usual: 240, run: quick };
+/// How many of them `cargo xtask test quick` runs.
+const QUICK: usize = 3;
 
-/// State that the parts share.
-struct Bench {
-    tools: Toolbox,
-    /// Compiles the page's program for release while other parts run. It mostly uses one core.
-    ahead: Option<Child>,
-    /// The result of building dist/, if that has happened in this run.
-    built: Option<Result<()>>,
-}
-
-impl Bench {
-    /// Builds the page for release, once for all parts.
-    fn dist(&mut self) -> Result<()> {
-        if let Some(mut ahead) = self.ahead.take() {
-            // The build below reports any error.
-            let _ = ahead.wait();
-        }
-        let Bench { tools, built, .. } = self;
-        built.get_or_insert_with(|| dist::build_and_measure(tools)).clone()
-    }
-}
+/// The parts of `cargo xtask test release`. The page compiles while the first ones run.
+const RELEASE: [TestPart; 4] = [
+    TestPart {
+        name: "doc",
+        about: "the documentation builds without warnings",
+        usual: 50,
+        needs: &[],
+        run: doc,
+    },
+    TestPart {
+        name: "slow",
+        about: "the slow native tests, and those with Go and Java",
+        usual: 250,
+        needs: &[Need::Go, Need::Java],
+        run: slow,
+    },
+    TestPart { name: "swarm", about: "random faults break nothing", usual: 15, needs: &[], run: swarm },
+    TestPart {
+        name: "shipped",
+        about: "the other tests of the page, as it ships, and the README's commands",
+        usual: 650,
+        needs: &[
+            Need::Chromium,
+            Need::NodePackages,
+            Need::Trunk,
+            Need::WasmBindgen,
+            Need::Go,
+            Need::Java,
+            Need::MdBook,
+            Need::Hugo,
+            Need::OtherBrowsers,
+        ],
+        run: shipped,
+    },
+];
 
 /// The result of a part.
 struct TestPartResult {
@@ -84,56 +115,91 @@ struct TestPartResult {
     time: Duration,
 }
 
-/// Runs the given parts, or all of them. A failing part doesn't stop the others.
+/// The parts, for the help.
+pub fn usage() -> String {
+    let list = |parts: &[TestPart]| -> String {
+        parts.iter().map(|part| format!("\n  {:<24} {}", part.name, part.about)).collect()
+    };
+    format!(
+        "\nParts of `cargo xtask test`:{}\n\nParts of `cargo xtask test release`:{}",
+        list(&PARTS),
+        list(&RELEASE)
+    )
+}
+
+/// Runs the given parts. A failing part doesn't stop the others.
 pub fn test(names: &[&str]) -> Result<ExitCode> {
     let parts = choose(names)?;
-    let mut bench = Bench { tools: Toolbox::new(), ahead: None, built: None };
+    let mut tools = Toolbox::new();
     // It compiles the tests.
-    setup::need_component(&bench.tools, "clippy", "clippy")?;
-    if env::var_os("CI").is_some() {
-        // CI compiles everything once.
-        bench.tools.set("CARGO_INCREMENTAL", "0".to_owned());
+    setup::need_component(&tools, "clippy", "clippy")?;
+    needs::provide(&mut tools, &[Need::Target, Need::Crates])?;
+    let time = Duration::from_secs(parts.iter().map(|part| part.usual).sum());
+    say(&format!("This takes about {} on two cores, and less the next time.", usual(time)));
+    // Installing tools, and the end of a build, leave a core idle. Each part repeats its build, and reports any error.
+    let has = |name| parts.iter().any(|part| part.name == name);
+    let mut ahead = Vec::new();
+    if has("clippy") && has("browser") {
+        ahead.extend([setup::building_tests(&tools), building_wasm_tests(&tools)]);
     }
-    if names.is_empty() {
-        if let Err(problem) = needs::provide(&mut bench.tools, &needs::TO_TEST) {
-            // Only the parts that need the missing tool fail.
-            run::report(&problem);
+    if has("shipped") && env::var_os(BUILT_PAGE).is_none() {
+        ahead.extend([setup::building_page(&tools, true), building_sandbox(&tools)]);
+    }
+    let ahead: Vec<Child> = ahead.into_iter().filter_map(run::start_silently).collect();
+    let mut all_needs = Vec::new();
+    for need in parts.iter().flat_map(|part| part.needs) {
+        if !all_needs.contains(need) {
+            all_needs.push(*need);
         }
-        bench.ahead = run::start_silently(setup::building_page(&bench.tools, true));
     }
-    let time = parts.iter().map(|part| part.usual).sum();
-    say(&format!(
-        "\nThis takes about {} on two cores, and less the next time.",
-        usual(Duration::from_secs(time))
-    ));
+    if let Err(problem) = needs::provide(&mut tools, &all_needs) {
+        // Only the parts that need the missing tool fail.
+        run::report(&problem);
+    }
     let count = parts.len();
     let attempts = parts.into_iter().enumerate();
     let outcomes: Vec<TestPartResult> =
-        attempts.map(|(done, part)| attempt(part, &format!("{} of {count}", done + 1), &mut bench)).collect();
+        attempts.map(|(done, part)| attempt(part, &format!("{} of {count}", done + 1), &mut tools)).collect();
+    for mut build in ahead {
+        let _ = build.wait();
+    }
     setup::tidy_up();
     Ok(report(&outcomes))
 }
 
 fn choose(names: &[&str]) -> Result<Vec<&'static TestPart>> {
-    let all = || PARTS.iter().chain([&QUICK]);
-    if let Some(unknown) = names.iter().find(|name| all().all(|part| part.name != **name)) {
-        let known: Vec<&str> = all().map(|part| part.name).collect();
-        return Err(format!("There is no part `{unknown}`; choose from {}.", known.join(", ")));
+    let all = || PARTS.iter().chain(&RELEASE);
+    let mut chosen: Vec<&str> = Vec::new();
+    for name in names {
+        match *name {
+            "quick" => chosen.extend(PARTS[..QUICK].iter().map(|part| part.name)),
+            "release" => chosen.extend(RELEASE.iter().map(|part| part.name)),
+            name if all().any(|part| part.name == name) => chosen.push(name),
+            unknown => {
+                let known: Vec<&str> = all().map(|part| part.name).collect();
+                return Err(format!(
+                    "There is no part `{unknown}`; choose from quick, release, {}.",
+                    known.join(", ")
+                ));
+            }
+        }
     }
-    if names.is_empty() {
-        return Ok(PARTS.iter().collect());
-    }
-    Ok(all().filter(|part| names.contains(&part.name)).collect())
+    Ok(if names.is_empty() {
+        PARTS.iter().collect()
+    } else {
+        all().filter(|part| chosen.contains(&part.name)).collect()
+    })
 }
 
-fn attempt(part: &'static TestPart, place: &str, bench: &mut Bench) -> TestPartResult {
+fn attempt(part: &'static TestPart, place: &str, tools: &mut Toolbox) -> TestPartResult {
     let time = usual(Duration::from_secs(part.usual));
     say(&format!("\n== {} ({place}, usually {time}): {}", part.name, part.about));
     let begun = Instant::now();
-    let tally = (part.run)(bench).unwrap_or_else(|problem| {
-        run::report(&problem);
-        Tally::check(false)
-    });
+    let tally =
+        needs::provide(tools, part.needs).and_then(|()| (part.run)(tools)).unwrap_or_else(|problem| {
+            run::report(&problem);
+            Tally::check(false)
+        });
     let time = begun.elapsed();
     say(&format!("== {}: {}", part.name, shown(tally, time)));
     TestPartResult { part: part.name, tally, time }
@@ -156,24 +222,33 @@ fn shown(tally: Tally, time: Duration) -> String {
     format!("{} passed, {} failed, {:.1} s", tally.passed, tally.failed, time.as_secs_f64())
 }
 
-fn format(bench: &mut Bench) -> Result<Tally> {
-    setup::need_component(&bench.tools, "rustfmt", "fmt")?;
-    // Without `--all`, because that would check the whole project again through the shared harness.
-    let rival = check(bench.tools.cargo().args(["fmt", "--check", "--manifest-path", RIVAL]))?;
-    Ok(in_both(|manifest| check(bench.tools.cargo().args(["fmt", "--all", "--check"]).args(manifest)))?
-        + rival)
+fn format(tools: &mut Toolbox) -> Result<Tally> {
+    setup::need_component(tools, "rustfmt", "fmt")?;
+    let format = ["fmt", "--all", "--check"];
+    Ok(check(tools.cargo().args(format))? + check(tools.cargo().args(format).args(XTASK))?)
 }
 
 /// Compiles all native tests, so that the other parts only run them.
-fn clippy(bench: &mut Bench) -> Result<Tally> {
-    let build = ["test", "--workspace", "--tests", "--no-run"];
-    in_both(|manifest| lint(bench.tools.cargo().args(build).args(manifest)))
+fn clippy(tools: &mut Toolbox) -> Result<Tally> {
+    Ok(lint(&mut setup::building_tests(tools))? + lint(tools.cargo().args(["test", "--no-run"]).args(XTASK))?)
 }
 
-fn clippy_wasm(bench: &mut Bench) -> Result<Tally> {
-    setup::need_target(&bench.tools)?;
-    let build = ["test", "--no-run", "--package", APP, "--target", WASM];
-    lint(bench.tools.cargo().args(build).args(WASM_TESTS))
+fn clippy_wasm(tools: &mut Toolbox) -> Result<Tally> {
+    lint(&mut building_wasm_tests(tools))
+}
+
+/// The build that wasm-pack begins with.
+fn building_wasm_tests(tools: &Toolbox) -> Command {
+    let mut build = tools.cargo();
+    setup::linting(&mut build).args(["build", "--tests", "--target", WASM]);
+    build
+}
+
+/// The release build of the sandbox, as index.html describes it.
+fn building_sandbox(tools: &Toolbox) -> Command {
+    let mut build = tools.cargo();
+    build.args(["build", "--locked", "--package", "raft-sandbox", "--profile", "sandbox", "--target", WASM]);
+    build
 }
 
 /// Compiles with clippy. A warning doesn't stop the build, but fails the check.
@@ -183,98 +258,63 @@ fn lint(build: &mut Command) -> Result<Tally> {
     Ok(Tally::check(status.success() && !warned))
 }
 
-/// `bench/rival` has its own workspace and target directory, because only the benchmark needs it.
-fn rival(bench: &mut Bench) -> Result<Tally> {
-    let mut lint = bench.tools.cargo();
-    lint.args(["clippy", "--manifest-path", RIVAL, "--all-targets", "--target-dir"]);
-    lint.arg(run::target_directory().join("rival"));
-    check(lint.args(["--", "--deny", "warnings"]))
+fn native(tools: &mut Toolbox) -> Result<Tally> {
+    Ok(cargo_test(tools, &["--tests"])? + cargo_test(tools, &XTASK)?)
 }
 
-fn native(bench: &mut Bench) -> Result<Tally> {
-    go::need_go(&mut bench.tools)?;
-    debian::need_java(&bench.tools)?;
-    native_tests(bench, &["--", "--include-ignored", "--skip", "by_hand"])
+fn slow(tools: &mut Toolbox) -> Result<Tally> {
+    cargo_test(tools, &["--tests", "--", "--ignored", "--skip", "by_hand"])
 }
 
-fn native_tests(bench: &Bench, options: &[&str]) -> Result<Tally> {
-    let test = ["test", "--workspace", "--tests", "--no-fail-fast"];
-    in_both(|manifest| count(setup::linting(bench.tools.cargo().args(test).args(manifest).args(options))))
+fn doctest(tools: &mut Toolbox) -> Result<Tally> {
+    cargo_test(tools, &["--doc"])
 }
 
-fn quick(bench: &mut Bench) -> Result<Tally> {
-    Ok(format(bench)? + clippy(bench)? + native_tests(bench, &[])?)
+fn cargo_test(tools: &Toolbox, options: &[&str]) -> Result<Tally> {
+    count(setup::linting(tools.cargo().args(["test", "--workspace", "--no-fail-fast"]).args(options)))
 }
 
-fn doctest(bench: &mut Bench) -> Result<Tally> {
-    count(setup::linting(bench.tools.cargo().args(["test", "--workspace", "--doc", "--no-fail-fast"])))
+fn doc(tools: &mut Toolbox) -> Result<Tally> {
+    check(tools.cargo().args(["doc", "--workspace", "--no-deps"]).env("RUSTDOCFLAGS", "--deny warnings"))
 }
 
-fn doc(bench: &mut Bench) -> Result<Tally> {
-    let document = ["doc", "--workspace", "--no-deps"];
-    check(bench.tools.cargo().args(document).env("RUSTDOCFLAGS", "--deny warnings"))
+/// 2,000 seeds without a failure count as one test, and 300 long ones as another.
+fn swarm(tools: &mut Toolbox) -> Result<Tally> {
+    let lab = build_lab(tools)?;
+    let swarm =
+        |seeds, seconds| check(tools.command(&lab).args(["swarm", "--seeds", seeds, "--seconds", seconds]));
+    Ok(swarm("2000", "10")? + swarm("300", "60")?)
 }
 
-/// 2,000 seeds without a failure count as one test, 300 long ones as another, and so does each flaw that is
-/// found.
-fn swarm(bench: &mut Bench) -> Result<Tally> {
-    // The debug build that the tests use is fast enough and avoids another build.
-    let lab = || setup::build_with_tests(&bench.tools, "lab");
-    let seeds = check(lab()?.args(["swarm", "--seeds", "2000", "--seconds", "10"]))?;
-    let long = check(lab()?.args(["swarm", "--seeds", "300", "--seconds", "60"]))?;
-    Ok(seeds + long + count(lab()?.args(["swarm", "--flaws"]))?)
+/// The path of the lab program. The debug build of the tests is fast enough, and avoids another build.
+fn build_lab(tools: &Toolbox) -> Result<String> {
+    run::pass_through(setup::building_tests(tools).arg("--quiet"))?;
+    Ok(run::target_directory().join("debug/lab").to_string_lossy().into_owned())
 }
 
-fn browser(bench: &mut Bench) -> Result<Tally> {
-    let Bench { tools, .. } = bench;
-    setup::need_target(tools)?;
-    debian::need_chromium(tools)?;
-    setup::need_tool(tools, &setup::wasm_pack())?;
-    setup::need_tool(tools, &setup::wasm_bindgen_tests()?)?;
-    setup::need_crates(tools)?;
-    let mut pack = tools.command("wasm-pack");
-    pack.args(["test", "--headless", "--chrome", "--mode", "no-install", "."]);
-    pack.args(WASM_TESTS);
-    // The default of 20 seconds is too short for a debug build on a busy machine.
-    pack.env("WASM_BINDGEN_TEST_TIMEOUT", "120");
-    count(setup::linting(&mut pack))
+fn browser(tools: &mut Toolbox) -> Result<Tally> {
+    count(setup::linting(tools.command("wasm-pack").args(["test", "--headless", "--chrome"])))
 }
 
-fn phone(bench: &mut Bench) -> Result<Tally> {
-    bench.dist()?;
-    debian::need_chromium(&mut bench.tools)?;
-    check(bench.tools.command("node").args(["tests/page/measure.mjs", "phone"]))
+/// With the profile and the compiler of `browser`, trunk has little left to compile.
+fn page(tools: &mut Toolbox) -> Result<Tally> {
+    let folder = run::target_directory().join("tested-site");
+    let mut trunk = tools.command("trunk");
+    trunk.args(["build", "--offline=true", "--skip-version-check", "--dist"]).arg(&folder);
+    run::pass_through(setup::linting(&mut trunk))?;
+    count(page_tests(tools, "--debug")?.env(BUILT_PAGE, folder))
 }
 
-fn page(bench: &mut Bench) -> Result<Tally> {
-    bench.dist()?;
-    let Bench { tools, .. } = bench;
-    debian::need_chromium(tools)?;
-    setup::need_tool(tools, &setup::mdbook())?;
-    debian::need_hugo(tools)?;
-    let lab = setup::build_with_tests(tools, "lab")?;
+fn shipped(tools: &mut Toolbox) -> Result<Tally> {
+    let lab_for_node = lab::build_for_node(tools, false)?;
+    crate::need_page(tools)?;
+    count(page_tests(tools, "--release")?.env("LAB_FOR_NODE", lab_for_node))
+}
+
+fn page_tests(tools: &Toolbox, group: &str) -> Result<Command> {
     let mut node = tools.command("node");
-    node.env("LAB", lab.get_program()).env("LAB_FOR_NODE", dist::build_lab(tools)?);
-    count(node.arg("tests/page/run.mjs").args(page_tests()?))
-}
-
-fn page_tests() -> Result<Vec<String>> {
-    let folder = fs::read_dir(PAGE_TESTS).map_err(|why| format!("can't read {PAGE_TESTS}: {why}."))?;
-    let mut tests: Vec<String> = folder
-        .filter_map(|entry| entry.ok()?.file_name().into_string().ok())
-        .filter(|name| name.ends_with(".test.mjs"))
-        .map(|name| format!("{PAGE_TESTS}/{name}"))
-        .collect();
-    tests.sort();
-    if tests.is_empty() {
-        return Err(format!("{PAGE_TESTS} has no *.test.mjs files."));
-    }
-    Ok(tests)
-}
-
-/// Runs the same for the project and for xtask, which is a separate workspace.
-fn in_both(run: impl Fn([&'static str; 2]) -> Result<Tally>) -> Result<Tally> {
-    Ok(run(["--manifest-path", "Cargo.toml"])? + run(["--manifest-path", "xtask/Cargo.toml"])?)
+    node.args(["tests/page/run.mjs", group]).env(lab::BUILT, build_lab(tools)?);
+    Ok(node)
 }
 
 /// Runs a command that counts as one test.
@@ -298,7 +338,7 @@ fn count_on(command: &mut Command, screen: impl Write + Send + 'static) -> Resul
 
 #[cfg(test)]
 mod tests {
-    use super::{PARTS, choose, count_on};
+    use super::{PARTS, RELEASE, choose, count_on};
     use crate::tally::Tally;
     use std::io;
     use std::process::Command;
@@ -309,10 +349,11 @@ mod tests {
     }
 
     #[test]
-    fn all_parts_run_unless_some_are_named() {
-        assert_eq!(choose(&[]).unwrap().len(), PARTS.len());
-        let chosen = choose(&["page", "format"]).unwrap();
-        assert_eq!(chosen.iter().map(|part| part.name).collect::<Vec<_>>(), ["format", "page"]);
+    fn parts_are_chosen_by_their_names_or_by_those_of_their_groups() {
+        let chosen = |names: &[&str]| choose(names).unwrap().iter().map(|part| part.name).collect::<Vec<_>>();
+        assert_eq!(chosen(&[]).len(), PARTS.len());
+        assert_eq!(chosen(&["release"]).len(), RELEASE.len());
+        assert_eq!(chosen(&["page", "quick", "format"]), ["format", "clippy", "native", "page"]);
         assert!(choose(&["formt"]).is_err_and(|problem| problem.contains("`formt`")));
     }
 

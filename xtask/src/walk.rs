@@ -4,7 +4,6 @@ use std::path::Path;
 
 use crate::Result;
 use crate::debian;
-use crate::dist;
 use crate::run;
 use crate::setup::Toolbox;
 
@@ -57,7 +56,7 @@ impl Options {
 
 /// Walks through the built page at random, or takes the steps of an earlier walk again.
 pub fn walk(tools: &mut Toolbox, Options { browser, words }: &Options) -> Result<()> {
-    dist::build(tools)?;
+    crate::need_page(tools)?;
     if browser == BROWSERS[0] {
         debian::need_chromium(tools)?
     } else {

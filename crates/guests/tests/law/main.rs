@@ -106,11 +106,13 @@ fn events(log: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_correct_program_is_never_accused() {
     check_whole(0..70);
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_correct_program_is_never_accused_when_its_log_lacks_something() {
     check_damaged(0..20);
 }

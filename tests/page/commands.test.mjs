@@ -1,0 +1,91 @@
+// The commands that the README names, each run briefly.
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFile } from "node:fs/promises";
+import { createServer } from "node:net";
+import { test } from "node:test";
+import { launch } from "./serve.mjs";
+import { aLeader, newPage } from "./visit.mjs";
+
+const README = await readFile("README.md", "utf8");
+/** Its lines for a terminal, and the rows of its table of commands. */
+const NAMED = [...README.matchAll(/^cargo xtask ([^#\n]*[^#\s])|^\| `([a-z-]+)` \|/gm)].map(([, line, row]) => line ?? row);
+/** `cargo xtask test release` builds dist/, and `serve` has a test of its own. */
+const TESTED_ELSEWHERE = /^(test|dist|serve)\b/;
+
+/** Real files for the names in the README. */
+const FILES = {
+  "raft_lab.py my_raft.py": "lab/adapters/raft_lab.py lab/examples/raft.py",
+  "test.log": "tests/trace/correct-1.jsonl",
+  "etcd-*.log": "crates/incident/tests/logs/etcd-3.3-link-cut/*.log",
+  "tests.raft": "-",
+  "class.csv": "tests/released/codes.txt",
+};
+
+/** What `-` reads. */
+const INPUT = "title Votes survive a crash\nservers 3\nelect S1\ncrash S2\nexpect S2 vote S1\n";
+
+/** By how a command begins: the options that make it brief, what it prints, and its exit status. */
+const BRIEFLY = {
+  run: ["", /^passed at /m],
+  "swarm --flaws": ["--seeds 1 --seconds 1", /^vote-twice +durability /m, 1],
+  swarm: ["--seeds 5", /^# 5 seeds/m],
+  experiment: ["--trials 2", /^# How much randomness/m],
+  explore: ["--timeouts 1", /^No property can be broken/m],
+  try: ["--seeds 1 --seconds 1", /^nothing went wrong in 1 run/m],
+  trace: ["", /268 events of S1/],
+  incident: ["", /^The logs show no leader for 1\.9 s/m],
+  plan: ["", /^After a crash, no leader for /m],
+  catch: ["", /^caught +vote-twice /m],
+  "check-codes": ["", /\tbasics-1-crash\tvalid\t/],
+  measure: ["--brief", /a picture of the cluster[^]*scenario: each second[^]*panning[^]*scrubbing[^]*opening it[^]*removed, wasm memory/],
+  browsers: ["--brief", /^2 passed, 0 failed$/m],
+  walk: ["--seeds 1 --steps 5", /: 1 walks, \d+ steps, 0 failed/],
+  bench: ["--brief", /in an experiment +\d[^]*^ +16 +50 % +on [^]*^shipped +\d/m],
+};
+
+/** Starts a command. `printed` grows while it runs. */
+function xtask(line, env = {}) {
+  const child = spawn("sh", ["-c", `exec cargo xtask ${line}`], { env: { ...process.env, ...env } });
+  child.stdin.end(INPUT);
+  child.printed = "";
+  for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", (text) => (child.printed += text));
+  return child;
+}
+
+test("the README names every command that is tested here", () => {
+  assert.deepEqual(Object.keys(BRIEFLY).filter((begin) => !NAMED.some((line) => line.startsWith(begin))), []);
+});
+
+for (const line of NAMED.filter((line) => !TESTED_ELSEWHERE.test(line))) {
+  test(`cargo xtask ${line} works`, async () => {
+    const [, how] = Object.entries(BRIEFLY).find(([begin]) => line.startsWith(begin)) ?? assert.fail("add it to BRIEFLY");
+    const [options, expected, status = 0] = how;
+    const real = Object.entries(FILES).reduce((line, [name, file]) => line.replace(name, file), line);
+    const command = xtask(real.replace(/ -- |$/, ` ${options}$&`));
+    assert.equal((await once(command, "close"))[0], status, command.printed);
+    assert.match(command.printed, expected);
+  });
+}
+
+test("cargo xtask serve prints the address of a page on which a cluster runs", async (t) => {
+  const free = createServer();
+  await once(free.listen(0, "127.0.0.1"), "listening");
+  const { port } = free.address();
+  await once(free.close(), "close");
+  // With this profile and this compiler, `cargo xtask test` has already compiled the page.
+  const server = xtask(`serve --port ${port} --profile dev`, { RUSTC_WORKSPACE_WRAPPER: "clippy-driver" });
+  t.after(() => server.kill());
+  const address = `http://127.0.0.1:${port}/`;
+  await new Promise((resolve, reject) => {
+    server.stdout.on("data", () => server.printed.includes(`Raft Playground: ${address}`) && resolve());
+    server.on("exit", () => reject(new Error(server.printed)));
+  });
+  const browser = await launch();
+  t.after(() => browser.close());
+  const { page, errors } = await newPage(browser);
+  await page.goto(`${address}?seed=1&speed=1`);
+  await aLeader(page);
+  assert.deepEqual(errors, []);
+});
