@@ -16,6 +16,8 @@ use crate::run::EVENTS_PER_FRAME_OF_OPENING;
 use crate::seek::Outset;
 use crate::text::seconds;
 
+use log::LogInProgress;
+
 pub use log::{Arriving, FilePart, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 
 /// What is being opened, and the log that is open.
@@ -25,7 +27,7 @@ pub(crate) struct Intake {
     of_run: u64,
     /// The session that is being opened, with the lines of its view.
     session: Option<(SessionSource, Opening, Vec<String>)>,
-    arriving: Option<Arriving>,
+    arriving: Option<Box<dyn LogInProgress>>,
     /// The log of another implementation that is open, and which of its runs is shown.
     log: Option<(Rc<OpenLog>, usize)>,
     /// Where the next session starts.
@@ -59,7 +61,7 @@ impl Player {
 
     /// The progress of opening, in percent.
     pub fn percent_opened(&self) -> Option<u64> {
-        let log = || self.opening.arriving.as_ref().map(Arriving::percent);
+        let log = || self.opening.arriving.as_ref().map(|log| log.percent());
         self.opening.session.as_ref().map(|(_, session, _)| session.percent()).or_else(log)
     }
 
@@ -84,7 +86,7 @@ impl Player {
     /// Continues opening. The current run stays visible until it succeeds.
     pub(crate) fn go_on_opening(&mut self) {
         let Some((source, mut opening, view)) = self.opening.session.take() else {
-            return self.go_on_with_log();
+            return self.opening.arriving.take().into_iter().for_each(|log| log.advance(self));
         };
         match opening.go_on(EVENTS_PER_FRAME_OF_OPENING) {
             Ok(false) => self.opening.session = Some((source, opening, view)),

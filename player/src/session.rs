@@ -1,6 +1,7 @@
 //! What a session keeps besides the run: the lines of its view.
 
 use experiment::{Session, SessionError};
+use lessons::Lesson;
 use raft::{ClientId, LogIndex, ServerId};
 use scenario::Question;
 use sim::MessageId;
@@ -47,6 +48,11 @@ impl Player {
     pub fn lines_for_reader(&self, note: &str) -> Vec<String> {
         let note = Some(note.trim()).filter(|note| !note.is_empty()).map(|note| format!("note {note}"));
         note.into_iter().chain((self.scene == Scene::Simple).then(|| SIMPLE.to_owned())).collect()
+    }
+
+    /// The lesson that the text of a session names. [`Player::view_as`] compares the run with that lesson's text.
+    pub fn lesson_in_session(text: &str) -> Option<&'static Lesson> {
+        text.lines().find_map(|line| Lesson::named(line.strip_prefix("lesson ")?.trim_end()))
     }
 
     /// The server with this number in a line of the view, if there is one.

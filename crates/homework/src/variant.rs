@@ -32,8 +32,9 @@ impl Variant {
         Variant::of_text(text, &own_name(text), number)
     }
 
-    /// The variant for a student, if the lesson has this text.
-    pub(crate) fn of_text(text: &str, name: &str, number: &Number) -> Variant {
+    /// The variant for a student, if the lesson with this name has this text.
+    #[must_use]
+    pub fn of_text(text: &str, name: &str, number: &Number) -> Variant {
         // With fewer bits, the seeds can't overflow.
         let round = lessons::hash(&format!("{name} {number}")) >> 24;
         if !is_own(name) {

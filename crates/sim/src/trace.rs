@@ -15,14 +15,14 @@ use std::sync::Arc;
 
 use raft::{LogIndex, Membership, ServerId, Term, Time};
 
-use crate::{EventKind, MessageId};
+use crate::{Event, EventKind, MessageId, World};
 
 pub use commands::SeenCommand;
 pub(crate) use evidence::TraceEvidence;
 pub(crate) use slots::slot;
 
 /// The reports of all servers, in order. Cheap to clone.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct Trace {
     /// A slice instead of the `Vec` would copy all reports once more.
     reports: Arc<Vec<Report>>,
@@ -30,6 +30,22 @@ pub struct Trace {
     around: Arc<[(Time, EventKind)]>,
     commands: Arc<[SeenCommand]>,
     lines: Option<Arc<[LogLine]>>,
+    pub(crate) code: &'static TraceCode,
+}
+
+/// The code for traces. It is reached only through a [`Trace`], so a program that makes none doesn't contain it.
+#[derive(Debug)]
+pub(crate) struct TraceCode {
+    pub(crate) begin: fn(&mut World, Trace),
+    pub(crate) report: fn(&mut World, &mut Vec<Event>),
+    is_same: fn(&Trace, &Trace) -> bool,
+}
+
+impl Default for Trace {
+    fn default() -> Trace {
+        let code = &TraceCode { begin: World::begin_replay, report: World::report, is_same };
+        Trace { reports: Arc::default(), around: Arc::default(), commands: Arc::default(), lines: None, code }
+    }
 }
 
 /// A line of the log that a trace was read from.
@@ -244,11 +260,15 @@ impl Trace {
 }
 
 /// Two setups with the same trace usually share it, and comparing a million reports would take long.
+fn is_same(one: &Trace, other: &Trace) -> bool {
+    (Arc::ptr_eq(&one.reports, &other.reports) || one.reports == other.reports)
+        && one.around == other.around
+        && (Arc::ptr_eq(&one.commands, &other.commands) || one.commands == other.commands)
+}
+
 impl PartialEq for Trace {
     fn eq(&self, other: &Trace) -> bool {
-        (Arc::ptr_eq(&self.reports, &other.reports) || self.reports == other.reports)
-            && self.around == other.around
-            && (Arc::ptr_eq(&self.commands, &other.commands) || self.commands == other.commands)
+        (self.code.is_same)(self, other)
     }
 }
 

@@ -103,7 +103,9 @@ impl World {
             effects: Vec::new(),
             setup,
         };
-        world.begin_replay();
+        if let Some(trace) = world.setup.trace.clone() {
+            (trace.code.begin)(&mut world, trace);
+        }
         for id in members.iter() {
             world.start(id);
         }
@@ -267,7 +269,11 @@ impl World {
             Scheduled::Sync { server, mark, .. } => self.sync(server, mark, out),
             Scheduled::Retry { client, .. } => self.retry(client, out),
             Scheduled::Load { .. } => self.load(out),
-            Scheduled::Report => self.report(out),
+            Scheduled::Report => {
+                if let Some(trace) = &self.setup.trace {
+                    (trace.code.report)(self, out);
+                }
+            }
             Scheduled::Apply { server } => {
                 self.host_mut(server).applies_at = None;
                 self.input(server, Input::Apply, out);

@@ -52,7 +52,7 @@ impl Player {
     pub fn open_text_of_page(&mut self, text: &str) {
         let student = self.lesson.student.clone();
         if let Some(lesson) = Lesson::with_text(text).filter(|_| student.is_some()) {
-            self.open_lesson(lesson);
+            self.open_lesson_text(lesson, text);
         } else if let Some(student) = student.filter(|_| Scenario::parse(text).is_ok()) {
             let variant = Variant::of_own(text, &student);
             let played = Played { own: Some(own_name(text)), student: Some(student), ..Played::default() };
@@ -114,14 +114,21 @@ impl Player {
         Ok(())
     }
 
-    /// Opens a lesson; for a student, their own variant.
+    /// Opens a lesson whose text has loaded; for a student, their own variant.
     pub fn open_lesson(&mut self, lesson: &Lesson) {
+        match lesson.loaded_text() {
+            Some(text) => self.open_lesson_text(lesson, text),
+            None => self.notify(format!("Can't open “{}”: its text hasn't loaded", lesson.title())),
+        }
+    }
+
+    fn open_lesson_text(&mut self, lesson: &Lesson, text: &str) {
         if let Some(student) = self.lesson.student.clone() {
-            let variant = Variant::of(lesson, &student);
+            let variant = Variant::of_text(text, lesson.name, &student);
             let played = Played { name: Some(lesson.name), student: Some(student), ..Played::default() };
             return self.open_variant(variant, played);
         }
-        if let Err(errors) = self.begin_text(lesson.text()) {
+        if let Err(errors) = self.begin_text(text) {
             self.notify(errors.to_string());
         }
     }

@@ -96,24 +96,6 @@ impl Arriving {
         matches!(&self.stage, LogStage::Reading { reader, .. } if reader.has_events())
     }
 
-    /// The progress in percent. Reading takes about as long as replaying.
-    pub(crate) fn percent(&self) -> u64 {
-        match &self.stage {
-            LogStage::Reading { read, .. } => 50 * read / self.size.max(1),
-            LogStage::Replaying(replaying) => 50 + 50 * replaying.done as u64 / replaying.all.max(1) as u64,
-        }
-    }
-
-    /// Reads the next part. Parts of another file are ignored.
-    pub fn read_on(&mut self, part: &FilePart) {
-        if let LogStage::Reading { reader, read } = &mut self.stage
-            && (&self.name, self.size, *read) == (&part.name, part.size, part.from)
-        {
-            reader.push(&part.bytes);
-            *read += part.bytes.len() as u64;
-        }
-    }
-
     /// Continues for a frame. Returns the log and the run to show once everything is replayed.
     fn go_on(&mut self) -> Result<Option<(OpenLog, usize, Experiment)>, String> {
         match &mut self.stage {
@@ -125,6 +107,45 @@ impl Arriving {
                 Ok(None)
             }
             LogStage::Replaying(replaying) => Ok(replaying.go_on()),
+        }
+    }
+}
+
+/// What a frame does with an [`Arriving`] log. Behind this trait, the reader for logs stays out of the page's first file.
+pub(super) trait LogInProgress {
+    /// The progress in percent.
+    fn percent(&self) -> u64;
+
+    /// Reads the next part. Parts of another file are ignored.
+    fn read_on(&mut self, part: &FilePart);
+
+    /// Continues for a frame. The current run stays visible until the log is open.
+    fn advance(self: Box<Self>, player: &mut Player);
+}
+
+impl LogInProgress for Arriving {
+    /// Reading takes about as long as replaying.
+    fn percent(&self) -> u64 {
+        match &self.stage {
+            LogStage::Reading { read, .. } => 50 * read / self.size.max(1),
+            LogStage::Replaying(replaying) => 50 + 50 * replaying.done as u64 / replaying.all.max(1) as u64,
+        }
+    }
+
+    fn read_on(&mut self, part: &FilePart) {
+        if let LogStage::Reading { reader, read } = &mut self.stage
+            && (&self.name, self.size, *read) == (&part.name, part.size, part.from)
+        {
+            reader.push(&part.bytes);
+            *read += part.bytes.len() as u64;
+        }
+    }
+
+    fn advance(mut self: Box<Self>, player: &mut Player) {
+        match self.go_on() {
+            Ok(None) => player.opening.arriving = Some(self),
+            Ok(Some((log, place, experiment))) => player.show_run(Rc::new(log), place, experiment),
+            Err(problem) => player.notify(format!("Can't open {}: {problem}", self.name)),
         }
     }
 }
@@ -236,7 +257,7 @@ impl Player {
     pub fn open_log(&mut self, log: Arriving) {
         self.stop();
         self.opening.follow(self.runs);
-        self.opening.arriving = Some(log);
+        self.opening.arriving = Some(Box::new(log));
     }
 
     /// Reads the next part of that log.
@@ -247,18 +268,6 @@ impl Player {
     /// The log that is open, and which of its runs is shown.
     pub fn log(&self) -> Option<(&OpenLog, usize)> {
         self.opening.log.as_ref().map(|(log, shown)| (&**log, *shown))
-    }
-
-    /// Continues opening a log. The current run stays visible until it succeeds.
-    pub(crate) fn go_on_with_log(&mut self) {
-        let Some(mut arriving) = self.opening.arriving.take() else {
-            return;
-        };
-        match arriving.go_on() {
-            Ok(None) => self.opening.arriving = Some(arriving),
-            Ok(Some((log, place, experiment))) => self.show_run(Rc::new(log), place, experiment),
-            Err(problem) => self.notify(format!("Can't open {}: {problem}", arriving.name)),
-        }
     }
 
     /// Shows another run of the open log.

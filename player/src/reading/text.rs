@@ -41,16 +41,13 @@ impl Player {
     /// After a reload, the run is still this lesson, unless another version has changed it.
     pub(crate) fn recognize(&mut self, name: &str) {
         let lines = &self.run.scenario().lines;
-        let Some((lesson, text)) =
-            Lesson::named(name).and_then(|lesson| Some((lesson, Scenario::parse(lesson.text()).ok()?)))
-        else {
-            return;
-        };
+        let Some(lesson) = Lesson::named(name) else { return };
+        let Some(text) = lesson.loaded_text() else { return };
+        let Ok(whole) = Scenario::parse(text) else { return };
         let is_same = |(played, line): (&Line, &Line)| played.statement == line.statement;
-        if lines.len() <= text.lines.len() && lines.iter().zip(&text.lines).all(is_same) {
-            let numbers = Some(text.lines.iter().map(|line| line.number).collect());
-            let played =
-                Played { name: Some(lesson.name), text: lesson.text().into(), numbers, ..Played::default() };
+        if lines.len() <= whole.lines.len() && lines.iter().zip(&whole.lines).all(is_same) {
+            let numbers = Some(whole.lines.iter().map(|line| line.number).collect());
+            let played = Played { name: Some(lesson.name), text: text.into(), numbers, ..Played::default() };
             self.reading.played = Some(played);
         }
     }

@@ -119,7 +119,7 @@ pub fn shortcuts(allowed: &Allowed) -> Vec<(&'static str, Vec<HelpLine>)> {
 fn add_line(sections: &mut [(&str, Vec<HelpLine>)], key: &'static str, is_first: bool, text: &str) {
     let mut known = sections.iter_mut().flat_map(|(_, lines)| lines);
     if let Some(line) = known.find(|line| line.first == key) {
-        if !line.text.to_lowercase().contains(&text.to_lowercase()) {
+        if !line.text.to_ascii_lowercase().contains(&text.to_ascii_lowercase()) {
             line.text = format!("{} or {}", line.text, lower(text));
         }
     } else if let Some((_, lines)) = sections.last_mut().filter(|_| is_first) {

@@ -1,11 +1,9 @@
 //! Parses the setup: the lines before the first statement.
 
-use std::mem;
-
 use raft::{Config, Flaw};
 use sim::{Description, Setting, SettingKind, SettingUnit, Setup, SetupError};
 
-use super::log::TraceLines;
+use super::log::{self, LogParser};
 use super::values;
 use super::words::{Wish, Words};
 use crate::names::{self, value_of};
@@ -22,7 +20,7 @@ pub(super) struct Header {
     /// The lines that are allowed only once and have occurred.
     said: Vec<&'static str>,
     closed: bool,
-    log: TraceLines,
+    log: Option<Box<dyn LogParser>>,
     /// The line that made the setup invalid.
     broken: Option<(u32, SetupError)>,
 }
@@ -48,7 +46,12 @@ impl Header {
         }
         words.next();
         match only_here {
-            "trace" => return self.log.read(words).map(|()| true),
+            "trace" => {
+                self.log = self.log.take().or_else(log::parser);
+                let log =
+                    self.log.as_mut().ok_or_else(|| words.wrong("the reader for logs hasn't loaded yet"))?;
+                return log.read(words).map(|()| true);
+            }
             "title" => self.title = Some(words.text()?),
             "servers" => {
                 let most = Setup::MAX_SERVERS.into();
@@ -68,7 +71,7 @@ impl Header {
 
     /// Adds the trace to the setup, if there is one. Returns the error if that doesn't work.
     pub(super) fn finish_log(&mut self) -> Option<ScenarioError> {
-        mem::take(&mut self.log).finish(&mut self.setup, self.said.contains(&"servers"))
+        self.log.take()?.finish(&mut self.setup, self.said.contains(&"servers"))
     }
 
     /// The error if the setup is invalid.

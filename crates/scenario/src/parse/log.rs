@@ -1,15 +1,47 @@
 //! Parses `trace` lines: the log of another implementation of Raft.
 
+use std::sync::OnceLock;
+
 use sim::Setup;
 use trace::{LineProblem, Reader};
 
 use super::values;
 use super::words::Words;
-use crate::{ScenarioError, replayed};
+use crate::{Scenario, ScenarioError, replayed};
+
+/// Parses `trace` lines. The reader behind it is larger than the rest of the parser, so it can be linked later.
+pub(super) trait LogParser {
+    /// Reads an event, after its line number in the log if that isn't the next one.
+    fn read(&mut self, words: &mut Words<'_>) -> Result<(), ScenarioError>;
+
+    /// Adds the trace to the setup. `has_size` tells whether the setup already has the number of servers.
+    fn finish(self: Box<Self>, setup: &mut Setup, has_size: bool) -> Option<ScenarioError>;
+}
+
+static LINKED: OnceLock<fn() -> Box<dyn LogParser>> = OnceLock::new();
+
+/// A new parser; `None` if it isn't linked yet.
+pub(super) fn parser() -> Option<Box<dyn LogParser>> {
+    if cfg!(feature = "split") { LINKED.get().map(|new| new()) } else { Some(Box::<TraceLines>::default()) }
+}
+
+impl Scenario {
+    /// Whether a scenario or a session has `trace` lines.
+    #[must_use]
+    pub fn has_log(text: &str) -> bool {
+        let mut lines = text.trim_start_matches('\u{feff}').split(['\n', '\r']);
+        lines.any(|line| Words::new(1, line).peek().text == "trace")
+    }
+
+    /// Lets [`Scenario::parse`] read `trace` lines. Only a program with the feature `split` has to call this.
+    pub fn link_log_reader() {
+        LINKED.get_or_init(|| || Box::<TraceLines>::default());
+    }
+}
 
 /// The log so far.
 #[derive(Default)]
-pub(super) struct TraceLines {
+struct TraceLines {
     reader: Reader,
     /// The line of the scenario where it begins.
     begins: Option<u32>,
@@ -17,9 +49,8 @@ pub(super) struct TraceLines {
     last: u32,
 }
 
-impl TraceLines {
-    /// An event, after its line number in the log if that isn't the next one.
-    pub(super) fn read(&mut self, words: &mut Words<'_>) -> Result<(), ScenarioError> {
+impl LogParser for TraceLines {
+    fn read(&mut self, words: &mut Words<'_>) -> Result<(), ScenarioError> {
         self.begins.get_or_insert(words.line());
         let number = match values::digits(words.peek().text) {
             Some(number) if number <= self.last => {
@@ -38,10 +69,8 @@ impl TraceLines {
         self.reader.push_line(number, text).map_err(wrong)
     }
 
-    /// Adds the trace to the setup. `has_size` tells whether the setup already has the number of servers.
-    pub(super) fn finish(mut self, setup: &mut Setup, has_size: bool) -> Option<ScenarioError> {
+    fn finish(mut self: Box<Self>, setup: &mut Setup, has_size: bool) -> Option<ScenarioError> {
         let wrong = |problem: String| Some(Words::new(self.begins?, "").wrong(problem));
-        self.begins?;
         if has_size {
             self.reader.expect_servers(setup.servers);
         }

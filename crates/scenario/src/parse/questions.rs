@@ -123,7 +123,7 @@ impl QuizQuestion {
     #[must_use]
     pub fn read(&self, text: &str) -> Option<QuizAnswer> {
         let text = text.replace(',', " ");
-        [text.to_lowercase(), text.to_uppercase()].iter().find_map(|text| {
+        [text.to_ascii_lowercase(), text.to_ascii_uppercase()].iter().find_map(|text| {
             let mut words = Words::new(1, text);
             let answer = words.answer().ok().filter(|answer| self.accepts(*answer));
             answer.filter(|_| words.at_end())

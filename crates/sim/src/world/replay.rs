@@ -89,10 +89,7 @@ impl World {
         latest.find(|report| report.server == server)?.after.commit
     }
 
-    pub(super) fn begin_replay(&mut self) {
-        let Some(trace) = self.setup.trace.clone() else {
-            return;
-        };
+    pub(crate) fn begin_replay(&mut self, trace: Trace) {
         self.replay = Some(TraceReplay {
             evidence: Arc::new(TraceEvidence::new(trace.clone(), self.setup.servers)),
             trace,
@@ -143,7 +140,7 @@ impl World {
     }
 
     /// Replays the next report.
-    pub(super) fn report(&mut self, out: &mut Vec<Event>) {
+    pub(crate) fn report(&mut self, out: &mut Vec<Event>) {
         let Some(replay) = &mut self.replay else {
             return;
         };
