@@ -34,6 +34,8 @@ pub enum SideEffect {
     Request(u64, String),
     /// There is no more work for the helper.
     DismissHelper,
+    /// Reload the host page, and continue the run there.
+    Reload,
     /// Replace the address in the address bar.
     PutAddress(String),
     /// Let these statements happen to a learner's servers, now.

@@ -4,6 +4,7 @@ pub(crate) mod focus;
 pub(crate) mod frames;
 pub(crate) mod habits;
 pub mod keyboard;
+pub mod learner;
 pub(crate) mod listener;
 pub mod panic;
 pub(crate) mod reply;
@@ -14,7 +15,7 @@ use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 pub(crate) use web_sys::window;
-use web_sys::{Document, Element, MediaQueryList, Window};
+use web_sys::{Document, Element, Event, MediaQueryList, Window};
 use yew::Callback;
 
 /// Random seeds are short, so that they are easy to read out.
@@ -77,6 +78,14 @@ pub(crate) fn put_address(link: &str) -> bool {
         window.history().ok()?.replace_state_with_url(&JsValue::NULL, "", Some(&address)).ok()
     };
     window().and_then(put).is_some()
+}
+
+/// Asks the custom element around this one to keep the run and to reload its page (`www/element.js`).
+pub(crate) fn ask_to_reload(element: Option<Element>) {
+    if let Some((element, event)) = element.zip(Event::new("raft-playground-reload").ok()) {
+        // This only fails for an event that is already being dispatched.
+        let _ = element.dispatch_event(&event);
+    }
 }
 
 pub(crate) fn document() -> Option<Document> {

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use crate::imports::circle;
 
 /// What is in `src/features` besides the features.
-const NO_FEATURES: [&str; 4] = ["page", "prelude", "shared", "tests"];
+const NO_FEATURES: [&str; 5] = ["page", "parts", "prelude", "shared", "tests"];
 
 /// The code of each part of a folder, without tests, comments and texts. Words and signs are separated by spaces.
 fn parts(folder: &str) -> BTreeMap<String, String> {
@@ -44,9 +44,23 @@ fn after<'a>(code: &'a str, before: &str) -> BTreeSet<&'a str> {
     code.match_indices(before).filter_map(|(at, _)| code[at + before.len()..].split(' ').next()).collect()
 }
 
+/// The features in the parts of the program. A part is one feature, or a folder of them.
+fn lazy_features() -> BTreeMap<String, String> {
+    let is_folder = |part: &str| {
+        let file = fs::read_to_string(format!("src/features/parts/{part}.rs")).expect("a module");
+        words(&file).starts_with("pub mod ")
+    };
+    let of_part = |(part, code): (String, String)| match is_folder(&part) {
+        true => parts(&format!("src/features/parts/{part}")),
+        false => BTreeMap::from([(part, code)]),
+    };
+    parts("src/features/parts").into_iter().flat_map(of_part).collect()
+}
+
 fn features() -> BTreeMap<String, String> {
     let mut features = parts("src/features");
     features.retain(|name, _| !NO_FEATURES.contains(&&**name));
+    features.extend(lazy_features());
     assert!(20 < features.len(), "the features are found");
     features
 }
@@ -70,6 +84,28 @@ fn a_feature_names_nothing_of_another_one_but_its_commands() {
         }
     }
     assert!(wrong.is_empty(), "{} dependencies:\n{}", wrong.len(), wrong.join("\n"));
+}
+
+/// `tests/page/sizes.test.mjs` checks the built program, where small functions are inlined and have lost their names.
+#[test]
+fn the_first_file_names_nothing_of_a_part_but_its_commands_and_entries() {
+    const ALLOWED: [&str; 6] = ["Command", "{", "functions", "work", "show_guests", "ShowGuests"];
+    let mut first = parts("src");
+    first.remove("features");
+    first.extend(parts("src/features").into_iter().filter(|(name, _)| name != "parts"));
+    let mut wrong = Vec::new();
+    for (name, code) in &first {
+        let is_imported = |feature: &str| {
+            code.split(" ; ")
+                .any(|line| line.contains("features : : ") && line.contains(&format!(" {feature} ")))
+        };
+        for feature in lazy_features().keys().filter(|feature| is_imported(feature)) {
+            let used =
+                after(code, &format!(" {feature} : : ")).into_iter().filter(|item| !ALLOWED.contains(item));
+            wrong.extend(used.map(|item| format!("{name} uses {feature}::{item}")));
+        }
+    }
+    assert_eq!(wrong, [""; 0]);
 }
 
 /// The part of the player that has each of its methods, and each field that is named after a part.

@@ -6,7 +6,7 @@ use homework::{Class, Code, Past, Reply};
 use player::SessionSource;
 use raft_playground::api::state::to_json;
 use raft_playground::features::shared::options::Options;
-use raft_playground::features::{Page, opening, time};
+use raft_playground::features::{Page, sessions, time};
 use scenario::Scenario;
 use serde_json::{Value, json};
 
@@ -20,7 +20,7 @@ const OBSERVED: [&str; 8] = ["id", "running", "role", "term", "voted_for", "log"
 fn opened(session: &str) -> Value {
     let (options, notices) = Options::parse("seed=1&paused");
     let mut page = Page::new(&options, 1, notices);
-    page.update(opening::Command::OpenText(SessionSource::Link, Ok(session.to_owned())), &mut Vec::new());
+    page.update(sessions::Command::OpenText(SessionSource::Link, Ok(session.to_owned())), &mut Vec::new());
     while page.is_opening() {
         page.update(time::Command::Pass(16_667), &mut Vec::new());
     }

@@ -1,14 +1,14 @@
 // The page for lecturers that checks completion codes (docs/homework.md).
-import { loadWhole } from "./files.js";
+import { load as loadProgram } from "./files.js";
 
 const by = (id) => document.getElementById(id);
 const say = (textContent, className = "") => Object.assign(by("state"), { textContent, className });
 const refuse = (text) => say(text, "error");
 
 let program = null;
-/** The whole program, and the texts that lessons had before, loaded only once. If that fails, the next attempt tries again. */
-function whole() {
-  program ??= Promise.all([loadWhole(), pastLessons()]);
+/** The program, and the texts that lessons had before, loaded only once. If that fails, the next attempt tries again. */
+function loadOnce() {
+  program ??= Promise.all([loadProgram(), pastLessons()]);
   program.catch(() => (program = null));
   return program;
 }
@@ -30,12 +30,12 @@ async function check(table) {
   say("Checking …");
   by("results").hidden = true;
   try {
-    const [{ check_codes }, past] = await whole();
+    const [{ check_codes }, past] = await loadOnce();
     // The browser shows the words above first.
     await new Promise((resolve) => setTimeout(resolve, 20));
-    const checked = (passes) => JSON.parse(check_codes(bytes, past + own, Uint8Array.from(passes)));
-    const first = checked([]);
-    const [summary, grades, results] = first[3].length ? checked(await run(first[3], table)) : first;
+    const checked = async (passes) => JSON.parse(await check_codes(bytes, past + own, Uint8Array.from(passes)));
+    const first = await checked([]);
+    const [summary, grades, results] = first[3].length ? await checked(await run(first[3], table)) : first;
     if (last !== table) return;
     by("summary").replaceChildren(...summary.split("\n").filter(Boolean).map(paragraph));
     show("points", grades);

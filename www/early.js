@@ -1,4 +1,4 @@
-// What visitors do before the whole program has loaded is kept, and done again afterwards.
+// What visitors do before the playground is ready is kept, and done again afterwards.
 
 /** The events that are done again: those of www/poster.js, which has no forms, and "submit". */
 const KEPT = ["click", "input", "change", "keydown", "submit"];

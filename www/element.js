@@ -8,10 +8,12 @@ import { baseSheet, button, choices, element, linkLine, loading, paragraph, post
 import { watchSight, whenNear } from "./sight.js";
 
 const PANIC = "raft-playground-panic";
+/** The visitor asks to reload the page (src/features/loading.rs). */
+const RELOAD = "raft-playground-reload";
 /** The methods for anyone except the author of the page: locked controls stay locked. */
-export const forOthers = Symbol("forOthers");
+export const forOthers = Symbol.for("raft-playground for others");
 /** Checks for the author of the page, before any visitor uses a control. */
-export const forAuthors = Symbol("forAuthors");
+export const forAuthors = Symbol.for("raft-playground for authors");
 /**
  * The address of the playground's own page. It is next to this file, unless a bundler has moved the file; webpack
  * then reports a path on the author's disk. `cargo xtask dist --url` replaces this with an address.
@@ -21,6 +23,8 @@ const PAGE = import.meta.url.match(/^(?!file:).*\/(?=(element|raft-playground)\.
 const VERSION = 1;
 /** The link for print is updated after this time without changes. */
 const STILL_MS = 800;
+/** Downloads in advance begin after this time, so that they don't compete with the visitor's first tap. */
+const PREFETCH_MS = 1_000;
 /** With these events, visitors change something. */
 const ACTS = ["pointerdown", "click", "keydown", "change", "drop", "paste"];
 /** Keeping the session takes at most this part of the time. It takes half a millisecond, unless the session is very long. */
@@ -39,35 +43,26 @@ const SETTINGS = [
   "pin", "link", "write", "plan",
 ];
 
-/** Whether the visitor has finished a lesson (src/platform/habits.rs). Then the welcome has more on it. */
-function hasLearned() {
-  try {
-    return Boolean(localStorage.getItem("raft-playground progress"));
-  } catch {
-    // The browser blocks the storage.
-    return false;
-  }
-}
-
 /**
  * Defines the element.
  *
  * @param {object} how
  * @param {(again: number) => Promise<object>} how.load loads the program; `again` is 0 at first, and higher when it
- * is loaded again after a panic. If it comes in parts, it has `first` and `complete`: see parts.js
+ * is loaded again after a panic
  * @param {string | URL} how.style the address of the style sheet
- * @param {string | URL} how.panels the address of the style sheet for panels and dialogs
+ * @param {string | URL} how.panels the address of the style sheet for what the first picture doesn't show
+ * @param {string | URL} [how.tools] the address of the style sheet for the parts, unless it comes with them
  * @param {() => Worker} how.createWorker creates a helper for long work (src/app/helper.rs)
  * @param {string} how.name the element's name
  */
-export function define({ load, style, panels, createWorker, name }) {
+export function define({ load, style, panels, tools, createWorker, name }) {
   if (customElements.get(name)) return;
   const program = once(load);
-  const sheets = [style, panels].map((address) => once(() => fetchSheet(address)));
+  const sheets = [style, panels, tools].map((address) => once(() => (address ? fetchSheet(address) : new CSSStyleSheet())));
   customElements.define(name, elementClass(program, createWorker, ...sheets));
 }
 
-function elementClass(program, createWorker, sheet, panels) {
+function elementClass(program, createWorker, sheet, panels, tools) {
   class RaftPlayground extends HTMLElement {
     static observedAttributes = ["loading"];
 
@@ -84,6 +79,8 @@ function elementClass(program, createWorker, sheet, panels) {
     #isReady = false;
     /** A promise of the playground, once it was requested. */
     #coming = null;
+    /** A promise that is fulfilled when a scenario has been downloaded and opened. Later calls wait for it. */
+    #opening = null;
     /** Increases with each run, so that late results of an older run can be ignored. */
     #run = 0;
     #instance = -1;
@@ -105,7 +102,7 @@ function elementClass(program, createWorker, sheet, panels) {
     #text;
     /** Events from before the playground was ready, which are sent afterwards. */
     #untold = null;
-    /** What the visitor does before the program is complete (early.js). */
+    /** What the visitor does before the playground is ready (early.js). */
     #held = null;
     /** The line with the link, for print. */
     #printed = linkLine();
@@ -165,7 +162,7 @@ function elementClass(program, createWorker, sheet, panels) {
         step: verb("step"),
         seek: verb("seek"),
         run: verb("run"),
-        open: verb("open_scenario"),
+        open: (scenario) => this.#open(String(scenario), true),
         link: verb("link"),
         // Reading changes nothing.
         holds: (condition) => this.holds(condition),
@@ -177,7 +174,20 @@ function elementClass(program, createWorker, sheet, panels) {
     /** Opens a lesson by name, or runs a scenario text. */
     open(scenario) {
       this.#keepBefore();
-      return this.#ask((playground) => playground.open_scenario(String(scenario)));
+      return this.#open(String(scenario), false);
+    }
+
+    #open(scenario, byMessage) {
+      const open = async (playground) => {
+        await playground.prepare_scenario(scenario, byMessage);
+        playground.open_scenario(scenario, byMessage);
+        await playground.when_loaded();
+      };
+      return this.#ask((playground) => {
+        const opening = open(playground);
+        this.#opening = opening.catch(() => {}).then(() => (this.#opening = null));
+        return opening;
+      });
     }
 
     /** Whether a condition of the scenario language is true now. */
@@ -258,6 +268,7 @@ function elementClass(program, createWorker, sheet, panels) {
 
     async #ask(act) {
       const playground = await this.#wake();
+      while (this.#opening) await this.#opening;
       try {
         return await act(playground);
       } catch (why) {
@@ -272,6 +283,7 @@ function elementClass(program, createWorker, sheet, panels) {
       // On the playground's own page, shortcuts also work while nothing has the focus.
       document.addEventListener("keydown", (event) => this.#onPageKey(event), { signal });
       for (const type of ACTS) this.#root.addEventListener(type, () => this.#keepBefore(), { signal, capture: true });
+      this.#root.addEventListener(RELOAD, () => this.#reload(), { signal, capture: true });
       this.#root.addEventListener("keydown", keepKey, { signal });
       this.#root.addEventListener("click", (event) => isSecondClick(event) && event.stopImmediatePropagation(), { signal, capture: true });
       // Typing in here must not change a form on the host page.
@@ -340,16 +352,13 @@ function elementClass(program, createWorker, sheet, panels) {
       if (early?.picture.isConnected) this.#root.querySelector("slot")?.remove();
       else this.#showBefore(loading(this.#title));
       const again = program.attempt;
-      // Nothing but the welcome has been tried with the first part of the program.
-      const isFirstVisit = !open && early?.picture.isConnected && early.picture.querySelector(".welcome") && !hasLearned();
-      let loaded;
       let held;
       try {
         if (!globalThis.WebAssembly) throw new Error("This browser does not support WebAssembly.");
         await parsed();
         const style = this.#style ?? sheet();
-        let styles;
-        [loaded, ...styles] = await Promise.all([this.#load(isFirstVisit), style, panels()]);
+        const [loaded, ...styles] = await Promise.all([this.#load(), style, panels()]);
+        styles.push(loaded.toolSheet?.() ?? (await tools()));
         if (run !== this.#run) return this.#instead();
         this.#root.adoptedStyleSheets = [baseSheet(), ...styles];
         const focused = this.#root.activeElement;
@@ -365,7 +374,8 @@ function elementClass(program, createWorker, sheet, panels) {
         if (run === this.#run && this.#instance !== again) this.#fail(error);
         throw error;
       }
-      await this.#completed(loaded, run);
+      // A panel that the settings name. If it fails, the playground says so in its place.
+      await this.#playground.when_loaded().catch(() => {});
       if (run !== this.#run) return this.#instead();
       this.#isReady = true;
       this.#held = null;
@@ -376,6 +386,7 @@ function elementClass(program, createWorker, sheet, panels) {
       this.#leadTo(this.state.playing);
       this.#tell("ready", { version: VERSION });
       for (const news of untold) this.#tell(...news);
+      this.#prefetch();
       return this.#playground;
     }
 
@@ -402,7 +413,7 @@ function elementClass(program, createWorker, sheet, panels) {
           page: this.#page,
           tag: this.localName,
           programOf: (servers) => servers.#wake(),
-          codeFor: async (...what) => (await this.#load()).written_code(...what),
+          codeFor: async (...what) => (await program()).written_code(...what),
           tell: (type, detail) => run === this.#run && this.#tell(type, detail),
         });
         if (run !== this.#run) return writing.stop(), this.#instead();
@@ -425,38 +436,33 @@ function elementClass(program, createWorker, sheet, panels) {
       });
     }
 
-    async #load(isFirstVisit) {
+    /** Loads the program, and what it needs for the first rendering: the text of the lesson, or the reader for logs. */
+    async #load() {
       const loaded = await program();
-      await (isFirstVisit ? loaded.first : loaded.complete?.());
+      const isForGuests = this.getRootNode().host?.localName === this.localName && this.classList.contains("servers");
+      await loaded.prepare(this.#query(SETTINGS), this.#readText(), isForGuests);
       return loaded;
     }
 
-    /** Waits for the whole program. Without it, the first visit goes on, but nothing can be done. */
-    async #completed(loaded, run) {
-      while (run === this.#run) {
-        try {
-          return await loaded.complete?.();
-        } catch (error) {
-          if (run === this.#run) await this.#askToComplete(error);
-        }
-      }
+    /** The playground's own page has time and reason to download more than it needs. */
+    #prefetch() {
+      if (!this.#ownsAddress || window !== parent || navigator.connection?.saveData) return;
+      const playground = this.#playground;
+      const begin = () => playground === this.#playground && playground.prefetch();
+      // Safari has no requestIdleCallback.
+      setTimeout(() => (globalThis.requestIdleCallback ?? setTimeout)(begin), PREFETCH_MS);
     }
 
-    /** Resolves when the visitor wants to try again. */
-    #askToComplete(error) {
-      renew();
-      this.#tell("error", { message: String(error?.message ?? error) });
-      return new Promise((resolve) => {
-        const again = button("Try again", () => {
-          said.remove();
-          resolve();
-        });
-        const said = screen("The controls could not be loaded", [
-          paragraph(`The cluster keeps running, but you can't change anything yet. ${WHAT_TO_DO}`),
-          again,
-        ]);
-        this.#root.prepend(said);
-      });
+    /** After an update of the site, the parts of this version are gone. The run continues in the new one. */
+    async #reload() {
+      const session = this.#playground.session();
+      if (session && !this.#ownsAddress) storage((store) => store.setItem(this.#keptForUpdate, session));
+      await renew();
+      location.reload();
+    }
+
+    get #keptForUpdate() {
+      return `${keptAs()} ${[...document.querySelectorAll(this.localName)].indexOf(this)} ${this.#described}`;
     }
 
     /** The result of the run that has replaced this one. */
@@ -520,7 +526,7 @@ function elementClass(program, createWorker, sheet, panels) {
     /** Removes the playground. After a panic its program must not be called again. */
     #stop({ dead = false } = {}) {
       this.#run += 1;
-      this.#coming = null;
+      this.#coming = this.#opening = null;
       this.#stopWaiting?.();
       this.#stopWatching?.();
       this.#stopTranslating?.();
@@ -587,7 +593,7 @@ function elementClass(program, createWorker, sheet, panels) {
      * address; null if there is nothing to open.
      */
     #toReopen() {
-      const left = this.#leftSession;
+      const left = this.#leftSession ?? storage((store) => take(store, this.#keptForUpdate));
       if (left) return (playground) => playground.reopen(left, true);
       if (!this.#ownsAddress) return null;
       const [navigation] = performance.getEntriesByType("navigation");
@@ -667,16 +673,11 @@ function elementClass(program, createWorker, sheet, panels) {
       else if (this.#playground?.key(event)) event.preventDefault();
     }
 
-    #onPanic({ message, instance, isIncomplete }) {
+    #onPanic({ message, instance }) {
       if (this.#instance !== instance) return;
       const seed = this.#shownSeed();
       const hadFocus = this.#root.activeElement !== null;
       const session = this.#before?.settings === this.#described ? this.#before.session : undefined;
-      if (isIncomplete) {
-        this.#stop({ dead: true });
-        program.forget(instance);
-        return void this.#start(seed);
-      }
       // What was just being opened would only lead to the same panic.
       const wasReady = this.#isReady;
       const earlier = wasReady ? session : undefined;
@@ -720,7 +721,7 @@ function elementClass(program, createWorker, sheet, panels) {
       const message = String(error?.message ?? error);
       const again = button("Try again", () => {
         program.forget(program.attempt);
-        for (const style of [sheet, panels]) style.forget(style.attempt);
+        for (const style of [sheet, panels, tools]) style.forget(style.attempt);
         this.#start();
       });
       const said = screen("The playground could not be loaded", [
@@ -768,6 +769,13 @@ function reflect(element, name, value) {
 const keptAs = () => `raft-playground ${location.pathname}${location.search}`;
 
 const forgetKept = () => storage((store) => store.removeItem(keptAs()));
+
+/** Reads an item only once. */
+function take(store, key) {
+  const value = store.getItem(key);
+  store.removeItem(key);
+  return value;
+}
 
 /** Uses the session storage; null if the browser blocks it or it is full. */
 function storage(use) {

@@ -1,36 +1,34 @@
-// The addresses of the program and its style sheets, next to this file. Written like this, bundlers find them, too.
+// Loads the program from a web server. The single file has one-file.js instead.
 
-import { inParts } from "./parts.js";
+import { ADDRESSES, FOLDER } from "./addresses.js";
 
-export const style = new URL("./playground.css", import.meta.url);
-export const panels = new URL("./panels.css", import.meta.url);
+export { SANDBOX } from "./addresses.js";
 
-const PROGRAM = new URL("./playground.js", import.meta.url);
-/** The parts of the program: see parts.js. */
-const FIRST = new URL("./playground_bg.wasm", import.meta.url);
-const REST = new URL("./playground_rest.wasm", import.meta.url);
+export const style = ADDRESSES["playground.css"];
+export const panels = ADDRESSES["panels.css"];
+export const tools = ADDRESSES["tools.css"];
 
-/** Loads the whole program, for pages and workers without a playground. */
-export async function loadWhole() {
-  const program = await load(0);
-  await program.complete?.();
-  return program;
-}
+/** @param {string} name a file of the program */
+export const fetchFile = (name) => fetch(ADDRESSES[name]);
 
 /**
- * Loads the program; `again` is the number of panics so far. If it comes in parts, `first` is a promise of the first one,
- * and `complete` waits for the rest.
+ * Loads the first file of the program, which downloads its other parts when it needs them.
+ *
+ * @param {number} again the number of panics so far
+ * @returns {Promise<object>} the exports of src/element.rs
  */
-export async function load(again) {
+export async function load(again = 0) {
+  const { href } = ADDRESSES["playground.js"];
   // Another address gives another instance, with memory that no panic has damaged.
-  const address = again === 0 ? PROGRAM.href : `${PROGRAM.href}?again=${again}`;
+  const address = again === 0 ? href : `${href}?again=${again}`;
   // Both are downloaded at the same time. If the script fails, its error is reported, not this one.
-  const wasm = fetch(FIRST);
-  wasm.catch(() => {});
+  const first = fetchFile("playground_bg.wasm");
+  first.catch(() => {});
   const program = await import(/* @vite-ignore */ /* webpackIgnore: true */ address);
-  const start = () => program.default({ module_or_path: wasm });
-  if (program.parts) return { ...program, ...inParts(program, again, start, REST) };
-  // `cargo xtask serve` builds the program in one part.
-  await start();
+  /** @param {string} name */
+  const lesson = (name) => fetch(new URL(`lessons/${name}.raft`, href));
+  // `cargo xtask serve` builds the program in one file.
+  if (!program.start) await program.default({ module_or_path: first });
+  else await program.start(first, { part: fetchFile, lesson: FOLDER ? lesson : undefined });
   return program;
 }

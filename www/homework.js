@@ -1,6 +1,6 @@
 // The page for homework (docs/homework.md). Lecturers choose lessons and get a link; students who open it do one lesson
 // after another. Everything stays in their browser until they hand in the code.
-import { loadWhole } from "./files.js";
+import { load as loadProgram } from "./files.js";
 
 /** The controls that lead away from the homework. The code of a single lesson isn't handed in. */
 const LOCKED = "-play-lesson -show-library -free-play -copy-code";
@@ -68,7 +68,7 @@ async function choose() {
   show("choose");
   // Only for lecturers: students would lose their link.
   by("home").href = "./";
-  const [{ lessons, review }, { NAMES, taskOf }] = await Promise.all([loadWhole(), import("./write/view.js")]);
+  const [{ lessons, review }, { NAMES, taskOf }] = await Promise.all([loadProgram(), import("./write/view.js")]);
   const all = [...lessons(), ...NAMES.flatMap((name) => ["Write Raft", WRITE + name, taskOf(name).title])];
   for (let at = 0; at < all.length; at += 3) {
     const [topic, name, title] = all.slice(at, at + 3);
@@ -87,7 +87,7 @@ async function choose() {
     by("preview").replaceChildren();
     const read = async (file) => {
       const text = await file.text();
-      const [mistakes, doubts] = JSON.parse(review(text));
+      const [mistakes, doubts] = JSON.parse(await review(text));
       return { file: file.name, text, mistakes, doubts };
     };
     reviewed = Promise.all([...by("own").files].map(read));
@@ -303,9 +303,9 @@ async function handInEarly(homework) {
   const { codes, answers } = homework.work;
   const next = homework.lessons[codes.length];
   if (!next) return work(homework);
-  const [{ unfinished_code }, { name, text }] = await Promise.all([loadWhole(), unpack(next)]);
+  const [{ unfinished_code }, { name, text }] = await Promise.all([loadProgram(), unpack(next)]);
   // An exercise that isn't solved has nothing to hand in.
-  const begun = name?.startsWith(WRITE) ? [] : [unfinished_code(name ?? text, homework.number, answers)];
+  const begun = name?.startsWith(WRITE) ? [] : [await unfinished_code(name ?? text, homework.number, answers)];
   if (codes.length + begun.length === 0) return refuse("state", "There is nothing to hand in yet: solve this exercise first.");
   by("code").value = [...codes, ...begun].join("+");
   show("done");

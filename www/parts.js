@@ -1,42 +1,129 @@
-// The program comes in two parts (xtask/split.mjs). The first one has what plays by itself on the first visit. Whatever a
-// person or a host page does waits for both.
+// Downloads the parts of the program (src/features/parts.rs) and links them to the first file. `cargo xtask dist` puts this
+// into playground.js, so each instance of the program has its own.
 
-/** A failed download is tried again after this time. */
-const PAUSE_MS = 1_000;
+/**
+ * Where the files come from.
+ *
+ * @typedef {object} Source
+ * @property {(name: string) => Promise<Response>} part
+ * @property {(name: string) => Promise<Response>} [lesson] missing if the texts only come as a part
+ */
 
-/** Downloads and compiles a part. If the server sends it with a wrong type, browsers refuse to compile it on the way. */
-async function compiled(address) {
-  const answer = await fetch(address);
-  if (!answer.ok) throw new Error(`${address}: ${answer.status} ${answer.statusText}`);
-  const isWasm = answer.headers.get("content-type")?.startsWith("application/wasm");
-  return isWasm ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer());
+/** @type {Source} */
+let source;
+/** @type {{ __indirect_function_table: WebAssembly.Table } & WebAssembly.Exports} */
+let firstFile;
+/** @type {Promise<void> | undefined} */
+let started;
+/** @type {Map<string, Promise<WebAssembly.Module>>} */
+const compiled = new Map();
+/**
+ * Linking a module again would reset its variables. This has each file that was linked, and the number of each chunk in one.
+ *
+ * @type {Set<WebAssembly.Module | number>}
+ */
+const linked = new Set();
+
+/** @type {CSSStyleSheet | undefined} */
+let sheet;
+/** @type {Promise<unknown> | undefined} */
+let styled;
+
+/** The style of the parts, for each playground. It is empty until the first part has arrived. */
+export const toolSheet = () => (sheet ??= new CSSStyleSheet());
+
+/** What src/app/download.rs asks for. */
+const downloads = {
+  isOutdated: false,
+  /** @param {string} name */
+  lesson: (name) => source.lesson && checked(source.lesson(name)).then((response) => response.text()),
+};
+
+/**
+ * Starts the first file, once for all scripts on the page.
+ *
+ * @param {{ default: Function, set_downloads: Function }} program what wasm-bindgen exports
+ * @param {Promise<Response>} first
+ * @param {Source} files
+ */
+export function startProgram(program, first, files) {
+  started ??= (async () => {
+    source = files;
+    firstFile = await program.default({ module_or_path: first });
+    program.set_downloads(downloads);
+  })();
+  started.catch(() => (started = undefined));
+  return started;
 }
 
 /**
- * Connects the parts. `start` loads the first one and returns its exports, `rest` is the address of the other one, and
- * `instance` the number of the program. Returns a promise of the first part, and a function that waits for the whole program.
- * After a failure, another call tries again.
+ * Starts the program in the sandbox of Write Raft, which can't download anything and gets its part at once.
+ *
+ * @param {Function} initSync what wasm-bindgen exports
+ * @param {{ module: WebAssembly.Module, parts: WebAssembly.Module[] }} modules
  */
-export function inParts(program, instance, start, rest) {
-  // The first part has everything that ran when the first visit was tried, for far longer than a download takes. If a
-  // function is missing nevertheless, the playground starts again with the whole program.
-  program.parts.load = () => {
-    program.abandon();
-    dispatchEvent(new CustomEvent("raft-playground-panic", { detail: { instance, isIncomplete: true } }));
-    throw new Error("A part of the program was missing, so the playground starts again.");
+export function startWithParts(initSync, { module, parts }) {
+  firstFile = initSync({ module });
+  parts.forEach(link);
+}
+
+/**
+ * Makes the function with which the program asks for a part.
+ *
+ * @param {string[]} names the files of the part: its own, and the large chunks that it shares with others
+ * @returns {(callback: number, data: number) => Promise<void>}
+ */
+export const loaderOf = (names) => async (callback, data) => {
+  const modules = Promise.all(source ? names.map(compileOnce) : []);
+  const isLinked = await Promise.all([modules, loadStyle()]).then(([all]) => all.forEach(link)).then(() => true, () => false);
+  firstFile.__indirect_function_table.get(callback)(data, isLinked);
+};
+
+/** Workers draw nothing. */
+function loadStyle() {
+  if (!globalThis.document) return;
+  styled ??= checked(source.part("tools.css")).then(async (response) => toolSheet().replace(await response.text()));
+  styled.catch(() => (styled = undefined));
+  return styled;
+}
+
+/** @param {WebAssembly.Module} module a file, with the small chunks that xtask/split has put into it */
+function link(module) {
+  /** @type {(key: WebAssembly.Module | number, make: () => WebAssembly.Module) => void} */
+  const once = (key, make) => {
+    if (!linked.has(key)) new WebAssembly.Instance(make(), { __wasm_split: firstFile });
+    linked.add(key);
   };
-  const first = start();
-  const download = () => compiled(rest);
-  const pause = () => new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
-  const bring = async () => {
-    const [shared, module] = await Promise.all([first, download().catch(() => pause().then(download))]);
-    await WebAssembly.instantiate(module, { shared });
-  };
-  let coming = null;
-  const complete = () => {
-    coming ??= bring();
-    coming.catch(() => (coming = null));
-    return coming;
-  };
-  return { first, complete };
+  for (const chunk of WebAssembly.Module.customSections(module, "chunk")) {
+    once(new DataView(chunk).getUint16(0), () => new WebAssembly.Module(chunk.slice(2)));
+  }
+  once(module, () => module);
+}
+
+/** @param {string} name */
+function compileOnce(name) {
+  const module = compiled.get(name) ?? compile(name);
+  compiled.set(name, module);
+  module.catch(() => compiled.delete(name));
+  return module;
+}
+
+/** @param {string} name */
+async function compile(name) {
+  const response = await checked(source.part(name));
+  // If the server sends a wrong type, browsers refuse to compile it on the way.
+  const isWasm = response.headers.get("content-type")?.startsWith("application/wasm");
+  return isWasm ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
+}
+
+/**
+ * The address of each file has the version in it, so a file that is gone means that the site has a newer version.
+ *
+ * @param {Promise<Response>} coming
+ */
+async function checked(coming) {
+  const response = await coming.catch(() => undefined);
+  if (response?.ok) return response;
+  downloads.isOutdated = response?.status === 404 || response?.status === 410;
+  throw new Error("The download has failed.");
 }

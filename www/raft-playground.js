@@ -7,12 +7,14 @@
 // The program is loaded when the first element needs it, once for all of them.
 
 import { define } from "./element.js";
-import { load, panels, style } from "./files.js";
+import { load, panels, style, tools } from "./files.js";
+
+export { forOthers } from "./element.js";
 
 // Servers that render pages import this file, too, but have no custom elements.
 if (globalThis.customElements) {
   const createWorker = () => new Worker(new URL("./worker.js", import.meta.url), { type: "module" });
-  define({ name: "raft-playground", load, panels, style, createWorker });
+  define({ name: "raft-playground", load, panels, style, tools, createWorker });
 
   // The playground's own page has no such text, but may be in a frame of another page.
   const own = document.querySelector("raft-playground[address]");

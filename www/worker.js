@@ -1,11 +1,10 @@
-// Does long work beside the page (src/platform/helper.rs).
-import { loadWhole } from "./files.js";
+// Does long work beside the page (src/app/helper.rs).
+import { load } from "./files.js";
 
-const program = loadWhole();
-// The page hears only of errors that nobody waits for in a promise.
-program.catch((error) => setTimeout(() => { throw error; }));
+const program = load();
 
-addEventListener("message", async ({ data }) => {
-  const { work } = await program;
-  postMessage(work(data));
-});
+/** The page hears only of errors that are thrown outside a promise. */
+const report = (error) => setTimeout(() => { throw error; });
+program.catch(report);
+
+addEventListener("message", ({ data }) => program.then(({ work }) => work(data)).then(postMessage, report));

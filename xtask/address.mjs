@@ -9,7 +9,7 @@ const PICTURE = "preview.png";
 const [folder, address] = process.argv.slice(2);
 
 try {
-  // In a finished build, raft-playground.js includes element.js: see bundle.mjs.
+  // In a finished build, raft-playground.js includes element.js: see pack.mjs.
   const element = existsSync(join(folder, "element.js")) ? "element.js" : "raft-playground.js";
   change(element, /\bimport\.meta\.url\.match\(.*?\?\? ?""/, JSON.stringify(address));
   change("index.html", "<raft-playground address", `<raft-playground address page="${address}"`);

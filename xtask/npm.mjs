@@ -39,6 +39,8 @@ function make() {
   }
   // Each version of the package has its own files, and bundlers name them.
   const inner = join(folder, versionOf(folder));
+  // Bundlers wouldn't find the file of each lesson, so the program takes the part with all of them (www/addresses.js).
+  rmSync(join(inner, "lessons"), { recursive: true });
   for (const name of readdirSync(inner)) renameSync(join(inner, name), join(folder, name));
   rmdirSync(inner);
   for (const name of readdirSync(folder).filter((name) => /\.(js|html)$/.test(name))) {

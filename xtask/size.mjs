@@ -1,65 +1,33 @@
-// Prints the size of what a visitor downloads, raw and compressed: the page with its first picture, the styles, the wasm
-// and the JavaScript. It also prints what has changed since the last build.
+// Prints the download of each part of the built page, with Brotli.
 //
-//     node xtask/size.mjs DIRECTORY FILE
+//     node xtask/size.mjs DIRECTORY PARTS
 //
-// FILE keeps the sizes for the next time.
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join, relative } from "node:path";
-import { brotliCompressSync, constants, gzipSync } from "node:zlib";
-import { unversioned } from "./version.mjs";
+// PARTS has the output of xtask/split.
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { brotliCompress } from "node:zlib";
+import { versionOf } from "./version.mjs";
 
-const [directory, last] = process.argv.slice(2);
+const [dist, split] = process.argv.slice(2);
+const app = join(dist, versionOf(dist));
+const compress = promisify(brotliCompress);
 
-function filesBelow(folder) {
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name);
-    return entry.isDirectory() ? filesBelow(path) : [path];
-  });
+/** @type {Record<string, string[]>} */
+const parts = JSON.parse(readFileSync(join(split, "parts.json"), "utf8"));
+/** @type {[string, string[]][]} */
+const rows = [
+  ["first file", [join(app, "playground_bg.wasm")]],
+  ["page, scripts, styles", [join(dist, "index.html"), join(dist, "raft-playground.js"), join(app, "playground.js"), join(app, "panels.css")]],
+  ["+ styles of the parts", [join(app, "playground-tools.css")]],
+  ...Object.entries(parts).map(([part, stems]) => /** @type {[string, string[]]} */ ([`+ ${part}`, stems.map((stem) => join(split, `${stem}.wasm`))])),
+  ["scripts of Write Raft", [join(app, "playground-sandbox.js"), ...readdirSync(join(dist, "write")).map((name) => join(dist, "write", name))]],
+];
+const paths = [...new Set(rows.flatMap(([, files]) => files))];
+const sizes = new Map(await Promise.all(paths.map(async (path) => /** @type {const} */ ([path, (await compress(readFileSync(path))).length]))));
+
+console.log("With Brotli. A part counts with all that it shares with other parts.");
+for (const [name, files] of [...rows, /** @type {const} */ (["everything", paths])]) {
+  const kilobytes = Math.round(files.reduce((sum, path) => sum + (sizes.get(path) ?? 0), 0) / 1000);
+  console.log(`${name.padEnd(22)}${String(kilobytes).padStart(6)} KB in ${files.length} ${files.length === 1 ? "file" : "files"}`);
 }
-
-function measure(path) {
-  const bytes = readFileSync(path);
-  const params = {
-    [constants.BROTLI_PARAM_QUALITY]: constants.BROTLI_MAX_QUALITY,
-    [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
-  };
-  return {
-    // The name of the folder changes with its content.
-    name: unversioned(relative(directory, path)),
-    raw: bytes.length,
-    gzip: gzipSync(bytes, { level: 9 }).length,
-    brotli: brotliCompressSync(bytes, { params }).length,
-  };
-}
-
-function row(name, ...cells) {
-  const text = (cell) => (typeof cell === "number" ? cell.toLocaleString("en") : cell);
-  console.log(name.padEnd(36) + cells.map((cell) => text(cell).padStart(12)).join(""));
-}
-
-const measured = filesBelow(directory)
-  // The package for npm holds the same once more.
-  .filter((path) => !relative(directory, path).startsWith("npm/"))
-  .filter((path) => /\.(wasm|m?js)$|^index\.html$|\bpanels\.css$/.test(relative(directory, path)))
-  // These are for the pages of others.
-  .filter((path) => !/^(frame|host|prose)\.js$/.test(relative(directory, path)))
-  .map(measure)
-  .sort((a, b) => b.brotli - a.brotli);
-// Only Write Raft loads these.
-const [shipped, writing] = [false, true].map((isOfIt) => measured.filter(({ name }) => /^write[\\/]/.test(name) === isOfIt));
-if (!shipped.some((file) => file.name.endsWith(".wasm"))) {
-  console.error(`${directory} has no .wasm file: run cargo xtask dist first.`);
-  process.exit(1);
-}
-
-const sum = (key, files = shipped) => files.reduce((total, file) => total + file[key], 0);
-const sizes = Object.fromEntries([...shipped, { name: "together", brotli: sum("brotli") }].map(({ name, brotli }) => [name, brotli]));
-const before = existsSync(last) ? JSON.parse(readFileSync(last, "utf8")) : sizes;
-writeFileSync(last, JSON.stringify(sizes));
-const change = (name) => (sizes[name] - (before[name] ?? 0)).toLocaleString("en", { signDisplay: "exceptZero" });
-
-row("bytes", "raw", "gzip", "brotli", "change");
-for (const file of shipped) row(file.name, file.raw, file.gzip, file.brotli, change(file.name));
-row("together", sum("raw"), sum("gzip"), sum("brotli"), change("together"));
-row("and for Write Raft", ...["raw", "gzip", "brotli"].map((key) => sum(key, writing)));

@@ -16,8 +16,6 @@ use crate::run::EVENTS_PER_FRAME_OF_OPENING;
 use crate::seek::Outset;
 use crate::text::seconds;
 
-use log::LogInProgress;
-
 pub use log::{Arriving, FilePart, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 
 /// What is being opened, and the log that is open.
@@ -25,13 +23,47 @@ pub use log::{Arriving, FilePart, OpenLog, WrongDecision, broken_guarantee, mist
 pub(crate) struct Intake {
     /// The run that all this belongs to.
     of_run: u64,
-    /// The session that is being opened, with the lines of its view.
-    session: Option<(SessionSource, Opening, Vec<String>)>,
-    arriving: Option<Box<dyn LogInProgress>>,
+    /// The session that is being opened.
+    session: Option<Box<dyn InProgress>>,
+    arriving: Option<Box<dyn InProgress>>,
     /// The log of another implementation that is open, and which of its runs is shown.
     log: Option<(Rc<OpenLog>, usize)>,
     /// Where the next session starts.
     start: Option<Outset>,
+}
+
+/// Something that takes several frames to open. Behind this trait, its code stays out of the page's first file.
+trait InProgress {
+    /// The progress in percent.
+    fn percent(&self) -> u64;
+
+    /// Reads the next part of a file. Parts of another file are ignored.
+    fn read_on(&mut self, _: &FilePart) {}
+
+    /// Continues for a frame. The current run stays visible until it succeeds.
+    fn advance(self: Box<Self>, player: &mut Player);
+}
+
+/// A session that is being replayed.
+struct SessionReplay {
+    source: SessionSource,
+    opening: Opening,
+    /// The lines of its view.
+    view: Vec<String>,
+}
+
+impl InProgress for SessionReplay {
+    fn percent(&self) -> u64 {
+        self.opening.percent()
+    }
+
+    fn advance(mut self: Box<Self>, player: &mut Player) {
+        match self.opening.go_on(EVENTS_PER_FRAME_OF_OPENING) {
+            Ok(false) => player.opening.session = Some(self),
+            Ok(true) => player.show_session(*self),
+            Err(error) => player.refuse_to_open(self.source, &error.to_string()),
+        }
+    }
 }
 
 impl Intake {
@@ -61,8 +93,7 @@ impl Player {
 
     /// The progress of opening, in percent.
     pub fn percent_opened(&self) -> Option<u64> {
-        let log = || self.opening.arriving.as_ref().map(|log| log.percent());
-        self.opening.session.as_ref().map(|(_, session, _)| session.percent()).or_else(log)
+        self.opening.session.as_ref().or(self.opening.arriving.as_ref()).map(|opening| opening.percent())
     }
 
     /// Cancels a jump, and what is being opened.
@@ -77,41 +108,38 @@ impl Player {
         self.stop();
         self.opening.follow(self.runs);
         match Opening::new(session) {
-            Ok(opening) => self.opening.session = Some((source, opening, view)),
+            Ok(opening) => self.opening.session = Some(Box::new(SessionReplay { source, opening, view })),
             Err(error) => return self.refuse_to_open(source, &error.to_string()),
         }
         self.go_on_opening();
     }
 
-    /// Continues opening. The current run stays visible until it succeeds.
+    /// Continues opening.
     pub(crate) fn go_on_opening(&mut self) {
-        let Some((source, mut opening, view)) = self.opening.session.take() else {
-            return self.opening.arriving.take().into_iter().for_each(|log| log.advance(self));
-        };
-        match opening.go_on(EVENTS_PER_FRAME_OF_OPENING) {
-            Ok(false) => self.opening.session = Some((source, opening, view)),
-            Ok(true) => {
-                let told = opening.has_changed().then(|| updated(source, opening.skipped()));
-                // Orders that wait for the session run there.
-                let orders = std::mem::take(&mut self.orders);
-                self.reopen(opening.finish());
-                self.orders = orders;
-                let notices = self.notices.told();
-                self.view_as(view, source);
-                self.arrive(None);
-                match told {
-                    Some(told) => self.inform(&told),
-                    // The sender's note says more.
-                    None if source.is_again() || notices < self.notices.told() => {}
-                    None if self.is_simple() => self.inform("You opened a shared moment"),
-                    None => self.inform(OPENED),
-                }
-                // A playground that returns has already started there.
-                if let Some(start) = self.opening.start.take().filter(|_| source != SessionSource::Return) {
-                    self.start_at(start);
-                }
-            }
-            Err(error) => self.refuse_to_open(source, &error.to_string()),
+        if let Some(opening) = self.opening.session.take().or_else(|| self.opening.arriving.take()) {
+            opening.advance(self);
+        }
+    }
+
+    fn show_session(&mut self, SessionReplay { source, opening, view }: SessionReplay) {
+        let told = opening.has_changed().then(|| updated(source, opening.skipped()));
+        // Orders that wait for the session run there.
+        let orders = std::mem::take(&mut self.orders);
+        self.reopen(opening.finish());
+        self.orders = orders;
+        let notices = self.notices.told();
+        self.view_as(view, source);
+        self.arrive(None);
+        match told {
+            Some(told) => self.inform(&told),
+            // The sender's note says more.
+            None if source.is_again() || notices < self.notices.told() => {}
+            None if self.is_simple() => self.inform("You opened a shared moment"),
+            None => self.inform(OPENED),
+        }
+        // A playground that returns has already started there.
+        if let Some(start) = self.opening.start.take().filter(|_| source != SessionSource::Return) {
+            self.start_at(start);
         }
     }
 

@@ -25,6 +25,12 @@ pub struct LogCell {
 }
 
 impl Player {
+    /// The selected message, while it is in flight.
+    pub fn selected_flight(&self) -> Option<(MessageId, &sim::Flight)> {
+        let Some(Selected::Message(id)) = self.selection else { return None };
+        Some((id, self.world().flight(id)?))
+    }
+
     /// The selected server, if any.
     pub fn selected_server(&self) -> Option<ServerId> {
         match self.selection {

@@ -297,7 +297,7 @@ mod tests {
 
     use super::*;
     use crate::features::shared::options::Options;
-    use crate::features::{cluster, console, look, opening, time};
+    use crate::features::{cluster, files, look, time};
 
     /// A playground, and what its host page knows.
     struct Watched {
@@ -335,7 +335,7 @@ mod tests {
         }
 
         fn run(&mut self, line: &str) -> Vec<Announcement> {
-            self.all(Command::Console(console::Command::CarryOut(Order::read(line, true).expect(line))))
+            self.all(Command::Cluster(cluster::Command::CarryOut(Order::read(line, true).expect(line))))
         }
     }
 
@@ -420,7 +420,7 @@ mod tests {
         let text = "title Goals\nservers 3\n\nsay First.\ngoal a leader\nuntil a leader\nsay Then.\n";
         let mut page = Watched::new("paused");
         page.news();
-        let open = Command::Opening(opening::Command::OpenFile(Ok(text.to_owned())));
+        let open = Command::Files(files::Command::OpenFile(Ok(text.to_owned())));
         for time in 0..2 {
             if time == 0 {
                 assert!(kinds(&page.act(open.clone())).contains(&HostEvent::Change));
@@ -452,7 +452,7 @@ mod tests {
     fn each_violation_is_sent_once() {
         let scenario = include_str!("../../scenarios/regressions/forgotten-vote.raft");
         let mut page = Watched::new("paused");
-        page.all(crate::features::scenarios::Command::read(scenario).expect("it is valid"));
+        page.all(crate::features::lesson::Command::read(scenario).expect("it is valid"));
         page.news();
         let end = Command::Time(time::Command::To(time::Step::Next(experiment::Landmark::Violation)));
         let told = page.all(end.clone());

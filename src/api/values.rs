@@ -170,7 +170,7 @@ fn find<T>(
 mod tests {
     use super::*;
     use crate::features::shared::options::Options;
-    use crate::features::{console, time};
+    use crate::features::{cluster, time};
 
     /// Three servers. S1 leads and has committed a request, and S3 has crashed.
     fn page() -> Page {
@@ -178,7 +178,7 @@ mod tests {
         let mut page = Page::new(&options, 8, Vec::new());
         for line in ["elect S1", "request set x 7", "until all value x 7 and C1 answered", "crash S3"] {
             let order = player::Order::read(line, true).expect(line);
-            page.update(Command::Console(console::Command::CarryOut(order)), &mut Vec::new());
+            page.update(Command::Cluster(cluster::Command::CarryOut(order)), &mut Vec::new());
             while page.is_under_way() {
                 page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
             }
@@ -291,7 +291,7 @@ mod tests {
     fn earlier_reasons_count_as_for_a_statement_that_starts_here() {
         let mut page = page();
         let order = player::Order::read("timeout S2", true).expect("it is one");
-        page.update(Command::Console(console::Command::CarryOut(order)), &mut Vec::new());
+        page.update(Command::Cluster(cluster::Command::CarryOut(order)), &mut Vec::new());
         assert_eq!(holds("S2 said started-election", &page), Ok(true));
         assert_eq!(holds("S1 said started-election", &page), Ok(false));
     }

@@ -1,7 +1,7 @@
 //! Saving and opening files.
 
 use js_sys::{Array, Uint8Array};
-use player::FilePart;
+use player::{Arriving, FilePart};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::JsFuture;
@@ -13,7 +13,7 @@ use yew::Callback;
 
 use super::pack;
 use crate::effect::Download;
-use crate::features::{Command, opening};
+use crate::features::{Command, files};
 use crate::platform::{document, when_done};
 
 /// Downloads a file.
@@ -95,7 +95,7 @@ fn open_all(files: Option<FileList>, on: &Callback<Command>) {
                 let Some(part) = whole(file).await else { return unreadable() };
                 read.push(part);
             }
-            opening::Command::OpenFiles(read).into()
+            files::Command::OpenFiles(read).into()
         }),
     }
 }
@@ -119,7 +119,7 @@ pub(crate) fn open_pasted(event: &Event, on: &Callback<Command>) {
         && !text.is_empty()
     {
         let (name, size, bytes) = ("pasted text".to_owned(), text.len() as u64, text.into_bytes());
-        on.emit(Command::Opening(opening::Command::OpenPart(FilePart { name, size, from: 0, bytes })));
+        on.emit(Command::Files(files::Command::OpenPart(FilePart { name, size, from: 0, bytes })));
     }
 }
 
@@ -133,7 +133,7 @@ fn open(file: &web_sys::File, on: &Callback<Command>) {
         let mut from = 0.0;
         let is_tar = |head: &[u8]| head.ends_with(b"ustar");
         if read(&file, 0.0, 262.0).await.is_some_and(|head| head.starts_with(&GZIP) || is_tar(&head)) {
-            let part = whole(&file).await.map(opening::Command::OpenPart);
+            let part = whole(&file).await.map(files::Command::OpenPart);
             return on.emit(part.map_or_else(unreadable, Command::from));
         }
         loop {
@@ -141,7 +141,7 @@ fn open(file: &web_sys::File, on: &Callback<Command>) {
                 return on.emit(unreadable());
             };
             let part = FilePart { name: name.clone(), size: size as u64, from: from as u64, bytes };
-            on.emit(Command::Opening(opening::Command::OpenPart(part)));
+            on.emit(Command::Files(files::Command::OpenPart(part)));
             from += PART_BYTES;
             if size <= from {
                 return;
@@ -157,13 +157,13 @@ const GZIP: [u8; 2] = [0x1f, 0x8b];
 async fn whole(file: &web_sys::File) -> Option<FilePart> {
     let mut bytes = read(file, 0.0, file.size()).await?;
     if bytes.starts_with(&GZIP) {
-        bytes = pack::unzipped(&bytes, opening::MOST_BYTES).await?;
+        bytes = pack::unzipped(&bytes, Arriving::MAX_BYTES as usize).await?;
     }
     Some(FilePart { name: file.name(), size: bytes.len() as u64, from: 0, bytes })
 }
 
 fn unreadable() -> Command {
-    opening::Command::OpenFile(Err(UNREADABLE.to_owned())).into()
+    files::Command::OpenFile(Err(UNREADABLE.to_owned())).into()
 }
 
 async fn read(file: &Blob, from: f64, length: f64) -> Option<Vec<u8>> {

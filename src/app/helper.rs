@@ -9,8 +9,10 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Worker};
 
-use crate::features::experiments::{self, job};
+use super::download;
+use crate::features::experiments;
 use crate::features::prelude::*;
+use crate::features::shared::part::DownloadError;
 use crate::platform::panic::has_panicked;
 
 thread_local! {
@@ -24,10 +26,14 @@ pub fn set_worker(create: Function) {
     CREATE_WORKER.set(Some(create));
 }
 
-/// Does a part of a request; see [`job::work`].
+/// Does a part of a request; see [`job::work`](experiments::job::work).
+///
+/// # Errors
+///
+/// If the code for it can't be downloaded.
 #[wasm_bindgen]
-pub fn work(request: &str) -> String {
-    work_for(request, IN_WORKER_MS)
+pub async fn work(request: String) -> Result<String, JsValue> {
+    Ok(work_for(&request, IN_WORKER_MS).await?)
 }
 
 /// How long a piece of work takes, at least one run: often enough for curves that grow smoothly.
@@ -35,9 +41,10 @@ const IN_WORKER_MS: f64 = 120.0;
 /// On the page, it must fit between two frames.
 const ON_PAGE_MS: f64 = 6.0;
 
-fn work_for(request: &str, ms: f64) -> String {
-    let end = Date::now() + ms;
-    job::work(request, || end <= Date::now())
+async fn work_for(request: &str, ms: f64) -> Result<String, DownloadError> {
+    download::load_all(Need::of_text(request)).await?;
+    let (work, end) = (experiments::work().await?, Date::now() + ms);
+    Ok(work(request, &|| end <= Date::now()))
 }
 
 /// The helper. When it is dropped, it stops at once.
@@ -122,7 +129,10 @@ impl HelperJob {
             {
                 let request = job.request.take();
                 job.request.set(Rc::clone(&request));
-                job.answer(work_for(&request, ON_PAGE_MS));
+                // The panel that asks has brought the code.
+                yew::platform::spawn_local(async move {
+                    job.answer(work_for(&request, ON_PAGE_MS).await.unwrap_or_default())
+                });
             }
         });
         if let Some(window) = crate::platform::window() {

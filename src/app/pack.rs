@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use yew::Callback;
 
-use crate::features::{Command, opening, share};
+use crate::features::{Command, sessions, share};
 use crate::link::{Packing, SessionLink};
 use crate::platform::when_done;
 
@@ -27,7 +27,7 @@ pub(crate) async fn link(session: String, page: &str) -> String {
 
 /// Opens the session of a link.
 pub(crate) fn unpack(source: SessionSource, link: SessionLink, on: &Callback<Command>) {
-    when_done(on, async move { opening::Command::OpenText(source, unpacked(link).await) });
+    when_done(on, async move { sessions::Command::OpenText(source, unpacked(link).await) });
 }
 
 /// The content of a gzip file, up to this size.

@@ -1,4 +1,4 @@
-//! The steps and the questions of the open lesson.
+//! Opening a lesson, its steps and its questions.
 
 pub(crate) mod class;
 mod command;

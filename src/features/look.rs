@@ -2,12 +2,16 @@
 
 mod command;
 
+use player::Say;
+
 use crate::features::prelude::*;
 
 pub use command::Command;
 
 /// `www/poster.js` reads this preference, too.
 const SCENE: &str = "scene ";
+const NO_SHORTCUTS: &str = "no shortcuts";
+const SAY: &str = "say ";
 
 /// What the visitor prefers.
 #[derive(Default)]
@@ -25,11 +29,19 @@ impl Feature for State {
         self.has_acted |= player.scene == Scene::Full && (has_changed || player.selection.is_some());
     }
 
-    fn habits(&self, _: &Player, lines: &mut Vec<String>) {
+    fn habits(&self, player: &Player, screen: &Screen, lines: &mut Vec<String>) {
+        let say = player.caption.say;
         lines.extend(self.last_scene.map(|scene| format!("{SCENE}{}", scene.name())));
+        lines.extend(screen.habits.ignores_characters.then(|| NO_SHORTCUTS.to_owned()));
+        lines.extend((say != Say::default()).then(|| format!("{SAY}{}", say.name())));
     }
 
-    fn resume(&mut self, line: &str, _: &mut Player) {
+    fn resume(&mut self, line: &str, player: &mut Player, screen: &mut Screen) -> bool {
         self.last_scene = line.strip_prefix(SCENE).and_then(Scene::named).or(self.last_scene);
+        screen.habits.ignores_characters |= line == NO_SHORTCUTS;
+        if let Some(say) = Say::ALL.into_iter().find(|say| Some(say.name()) == line.strip_prefix(SAY)) {
+            player.caption.choose(say);
+        }
+        [SCENE, NO_SHORTCUTS, SAY].iter().any(|start| line.starts_with(start))
     }
 }

@@ -1,13 +1,11 @@
 //! The selected message.
 
-mod card;
 mod command;
 
 use sim::{Endpoint, Flight};
 
 use crate::features::prelude::*;
 
-pub(crate) use card::message_card;
 pub use command::Command;
 
 /// Tells how to select a message.
@@ -30,10 +28,7 @@ impl Feature for State {
     }
 
     fn follow(&mut self, player: &Player, _: &mut Screen) {
-        let flight = match player.selection {
-            Some(Selected::Message(id)) => player.world().flight(id),
-            _ => None,
-        };
+        let flight = player.selected_flight().map(|(_, flight)| flight);
         let was_selected = std::mem::replace(&mut self.was_selected, flight.is_some());
         self.focus_next = flight.map_or(self.focus_next.filter(|_| was_selected), focus_after);
     }

@@ -1,15 +1,18 @@
 //! A playground as a whole: the one door for commands, and the hooks that follow each of them.
 
+mod waiting;
+
 use std::ops::Deref;
 
 use experiment::SessionError;
 use player::ANSWER_FIRST;
 use scenario::Scenario;
 
+use super::loading::{self, Sender};
 use super::prelude::*;
 use super::shared::locks::locked;
 use super::shared::options::Options;
-use super::{Features, Page, opening, plan, scenarios, time};
+use super::{Features, Page, files, plan, scenarios, time};
 use crate::features::shared::offer::Offered;
 use crate::features::shared::screen::Redraw;
 
@@ -46,9 +49,14 @@ impl Page {
     /// visitor is told why.
     pub fn update(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
         let command = command.into();
-        let is_next_part =
-            matches!(&command, Command::Opening(opening::Command::OpenPart(part)) if 0 < part.from);
-        let (told, is_idle) = (self.notices.told(), command.control().is_idle || is_next_part);
+        let (told, is_idle) = (self.notices.told(), is_idle(&command));
+        // Nothing is downloaded for a locked control.
+        let is_locked = self.screen.allowed.missing(command.control()).is_some();
+        let Some(command) =
+            (if is_locked { Some(command) } else { self.unless_held(command, Sender::Visitor) })
+        else {
+            return self.note_missing();
+        };
         if let Some(why) = self.lock(&command) {
             self.player.notify(why);
         } else if let Offer::No(why) = command.offer(self) {
@@ -65,12 +73,18 @@ impl Page {
     /// The same for the host page, which may do everything.
     pub fn update_for_page(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
         let scene = self.scene;
-        match command.into() {
+        let command = command.into();
+        let has_ended = matches!(command, Command::Loading(loading::Command::Ended(..)));
+        match command {
             Command::Time(time::Command::Pass(elapsed_us)) => self.pass(elapsed_us),
             command => {
                 self.run(command);
                 self.settle();
             }
+        }
+        // Another playground on the page may have got what has failed here.
+        if has_ended || self.is_holding() && self.features.loading.missing.is_empty() {
+            self.release(out);
         }
         if scene.is_list() && !self.scene.is_list() {
             // All of the page is new, so a screen reader would read nothing of it.
@@ -87,7 +101,9 @@ impl Page {
     }
 
     fn run(&mut self, command: Command) {
-        command.instead(self).unwrap_or(command).run(self);
+        if let Some(command) = self.unless_held(command.instead(self).unwrap_or(command), Sender::Host) {
+            command.run(self);
+        }
     }
 
     fn pass(&mut self, elapsed_us: u64) {
@@ -107,6 +123,7 @@ impl Page {
 
     /// Tells all features what has happened, and runs the commands that follow from it.
     fn settle(&mut self) {
+        self.adopt_parts();
         loop {
             let Page { player, screen, features } = self;
             player.settle();
@@ -130,17 +147,22 @@ impl Page {
         features.each_mut().for_each(|feature| feature.follow(player, screen));
         let is_only_for_show = player.scene == Scene::Welcome && screen.reduced_motion;
         player.set_waiting(screen.has_any_dialog() || screen.is_unpacking || is_only_for_show);
-        if std::mem::take(&mut screen.has_new_habit) {
+        if std::mem::take(&mut screen.habits.has_changed) {
             let mut lines = Vec::new();
-            features.each().for_each(|feature| feature.habits(player, &mut lines));
+            features.each().for_each(|feature| feature.habits(player, screen, &mut lines));
+            lines.extend_from_slice(&screen.habits.unclaimed);
             screen.effects.push(SideEffect::Remember(lines.join("\n")));
         }
+        self.note_missing();
     }
 
-    /// Restores the preferences of an earlier visit. Unknown lines are ignored.
+    /// Restores the preferences of an earlier visit. Unknown lines are kept, because they may belong to a part that hasn't arrived.
     pub fn resume(&mut self, habits: &str) {
+        let Page { player, screen, features } = self;
         for line in habits.lines() {
-            self.features.each_mut().for_each(|feature| feature.resume(line, &mut self.player));
+            if !features.each_mut().any(|feature| feature.resume(line, player, screen)) {
+                screen.habits.unclaimed.push(line.to_owned());
+            }
         }
     }
 
@@ -207,6 +229,26 @@ impl Page {
             Offer::Yes => None,
         };
         (command, refusal)
+    }
+}
+
+/// Whether the visitor has done nothing for this command, so that notices stay.
+fn is_idle(command: &Command) -> bool {
+    command.control().is_idle
+        || matches!(command, Command::Files(files::Command::OpenPart(part)) if 0 < part.from)
+}
+
+#[cfg(test)]
+impl Page {
+    pub(crate) fn state<S: super::Resident>(&self) -> &S {
+        S::of(self)
+    }
+
+    pub(crate) fn state_mut<S: 'static>(&mut self) -> &mut S {
+        let mut states = self.features.lazy.iter_mut().flatten();
+        states
+            .find_map(|state| (&mut **state as &mut dyn std::any::Any).downcast_mut())
+            .expect("its part is there")
     }
 }
 

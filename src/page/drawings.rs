@@ -8,7 +8,7 @@ use experiment::Landmark;
 use super::{header, timeline, tray};
 use crate::features::prelude::*;
 use crate::features::shared::classes::Extent;
-use crate::features::shared::pane::{Drawing, answer_first};
+use crate::features::shared::pane::Drawing;
 use crate::features::shared::screen::Redraw;
 use crate::features::{Page, stage};
 
@@ -152,11 +152,12 @@ impl Drawings {
     fn draw(&mut self, place: PanePlace, page: &Page) {
         let mut hall = page.hall();
         hall.extent = self.extent;
-        self.sketches[place as usize] =
-            place.pane(&hall).map(|(name, Pane { follows, gives_away, draw })| {
-                let drawing = if gives_away(page) { answer_first().into() } else { draw(&hall, &self.on) };
-                Sketch { name, drawing, follows, seen: seen(follows, page) }
-            });
+        self.sketches[place as usize] = place.pane(&hall).map(|(name, pane @ Pane { follows, .. })| Sketch {
+            name,
+            drawing: pane.draw(&hall, &self.on),
+            follows,
+            seen: seen(follows, page),
+        });
     }
 
     pub(super) fn show(&self, place: PanePlace, hall: &Hall) -> Html {

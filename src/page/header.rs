@@ -9,9 +9,8 @@ use scenario::{Sentence, narrate_mistake, narrate_verdict};
 
 use crate::control::icon;
 use crate::features::prelude::*;
-use crate::features::scenarios::ScenarioTab;
 use crate::features::shared::draw::{icon, worded};
-use crate::features::{cluster, evidence, help, look, scenarios, share};
+use crate::features::{cluster, evidence, help, lesson, look, scenarios, share};
 use crate::ui::menu;
 
 pub(crate) use simple::simple;
@@ -88,7 +87,7 @@ fn run(hall: &Hall, on: &Callback<Command>) -> Html {
                 if has_scenarios {
                     { button(scenarios::Command::Show(ScenarioTab::Text), None, on) }
                 }
-                { button(scenarios::Command::Leave, None, on) }
+                { button(lesson::Command::Leave, None, on) }
             }
             if hall.screen.has_address {
                 { worded(look::Command::Show(Scene::Welcome), "Start page", on) }
@@ -138,7 +137,7 @@ fn stamp(hall: &Hall, on: &Callback<Command>) -> Html {
             <b>{ first.name() }{ more }</b>
         </>
     };
-    if hall.screen.keeps_secret {
+    if hall.screen.tools.keeps_secret {
         return html! { <p class="stamp">{ "⚠ broken Raft" }</p> };
     }
     if !hall.screen.panels.shows(Panel::Tab(Tab::World)) {

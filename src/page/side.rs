@@ -76,8 +76,10 @@ pub(super) fn side(hall: &Hall, slow: &Drawings, beside: Html, on: &Callback<Com
 /// The buttons that lead to a panel or to its parts, and whether each is open.
 fn parts(panel: Tab, is_open: bool, hall: &Hall) -> Vec<(Command, bool)> {
     match panel {
-        Tab::Scenario => scenarios::panel::parts(&hall.enter())
-            .map(|(part, is_chosen)| (part, is_open && is_chosen))
+        Tab::Scenario => [ScenarioTab::Library, ScenarioTab::Text, ScenarioTab::Catch]
+            .map(|part| {
+                (scenarios::Command::Show(part).into(), is_open && part == hall.screen.tools.scenario_tab)
+            })
             .into(),
         _ => vec![(open(panel), is_open)],
     }

@@ -12,8 +12,9 @@ use crate::features::lesson::step::{OFF_COURSE, StepText, flaws, live, said, sen
 use crate::features::lesson::{class, code, question, task};
 use crate::features::prelude::*;
 use crate::features::shared::draw::worded;
+use crate::features::shared::review::due;
 use crate::features::stage::plain;
-use crate::features::{lesson, look, scenarios, server, stage, time};
+use crate::features::{lesson, look, practice, server, stage, time};
 use crate::ui::{aloud, memo};
 
 const RAFT: &str =
@@ -110,7 +111,7 @@ fn told(hall: &Hall, on: &Callback<Command>) -> Html {
             }
             // Here it moves no button of the first picture to another place in the tree.
             if hall.scene == Scene::Welcome {
-                { scenarios::library::due(hall, on) }
+                { due(hall, on) }
             }
             if hall.is_off_course() {
                 <p class="known">{ if hall.is_at_task() { task::BROKE_RULE } else { OFF_COURSE } }</p>
@@ -134,7 +135,7 @@ fn welcome(hall: &Hall, on: &Callback<Command>) -> Html {
     html! {
         <>
             if let Some(lesson) = next {
-                { choice(scenarios::Command::Open(lesson.name), "Learn Raft", if lesson.is_basic() { &lessons } else { lesson.title() }, on) }
+                { choice(lesson::Command::Open(lesson.name), "Learn Raft", if lesson.is_basic() { &lessons } else { lesson.title() }, on) }
             }
             { choice(look::Command::Show(Scene::Simple), "Let me play", "crash a server and watch", on) }
             <p class="audiences">{ hall.buttons(Audience::ALL.map(|audience| look::Command::Show(Scene::For(audience))), on) }</p>
@@ -162,7 +163,7 @@ fn next(hall: &Hall, on: &Callback<Command>) -> Html {
                 if !hall.presents {
                     <div class="onward">
                         { onward(hall, on) }
-                        if !hall.is_locked(scenarios::Command::Leave) {
+                        if !hall.is_locked(lesson::Command::Leave) {
                             { worded(look::Command::Show(Scene::Simple), "Free play", on) }
                         }
                     </div>
@@ -258,19 +259,19 @@ fn after(hall: &Hall, lesson: &'static Lesson) -> Option<(&'static str, &'static
         Some(next) => ("Next lesson", next),
         None => ("More lessons", hall.progress.next()?),
     };
-    (hall.offer(scenarios::Command::Open(following.1.name)) != Offer::Absent).then_some(following)
+    (hall.offer(lesson::Command::Open(following.1.name)) != Offer::Absent).then_some(following)
 }
 
 /// The way to the next lesson or question.
 fn onward(hall: &Hall, on: &Callback<Command>) -> Html {
     if hall.reviews_left() != 0 {
-        return hall.button(lesson::Command::Review, on);
+        return hall.button(practice::Command::Review, on);
     }
     if let Some(practice) = hall.practice() {
-        return worded(lesson::Command::Practice(practice), "Next question", on);
+        return worded(practice::Command::Practice(practice), "Next question", on);
     }
     match hall.current_lesson().and_then(|lesson| after(hall, lesson)) {
-        Some((words, next)) => worded(scenarios::Command::Open(next.name), words, on),
+        Some((words, next)) => worded(lesson::Command::Open(next.name), words, on),
         None if hall.screen.has_address => worded(look::Command::Show(Scene::Lessons), "More lessons", on),
         None => Html::default(),
     }

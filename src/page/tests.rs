@@ -9,7 +9,7 @@ use super::*;
 use crate::features::shared::classes::Extent;
 use crate::features::shared::options::Options;
 use crate::features::tests::Deed;
-use crate::features::{Command, branches, evidence, logs, look, opening, scenarios, stage, tests, time};
+use crate::features::{Command, branches, compare, evidence, files, lesson, logs, look, stage, tests, time};
 
 // ── What the page says ──
 
@@ -185,7 +185,7 @@ fn any(dice: &mut Dice, page: &Page) -> Deed {
             let time = from + raft::Duration::from_micros(until.since(from).as_micros() * part / 8);
             time::Command::Scrub(time).into()
         }
-        13 | 14 => branches::Command::CompareLast.into(),
+        13 | 14 => compare::Command::CompareLast.into(),
         15 => {
             let branches = page.run.history().branches();
             branches::Command::GoTo(branches[dice.roll(branches.len())].id(), None).into()
@@ -246,7 +246,7 @@ fn crash_all(found: &mut Found) {
 /// Looks into a broken guarantee, and goes back.
 fn look_into(found: &mut Found) {
     let mut page = cluster(5);
-    act(&mut page, Command::Scenarios(scenarios::Command::Open("disk-forgotten-vote")));
+    act(&mut page, Command::Lesson(lesson::Command::Open("disk-forgotten-vote")));
     act(&mut page, Command::Look(look::Command::Show(Scene::Full)));
     while !page.is_over() {
         page.update_for_page(Command::Time(time::Command::NextEvent), &mut Vec::new());
@@ -260,7 +260,7 @@ fn look_into(found: &mut Found) {
 fn opened(log: &str) -> Page {
     let mut page = cluster(5);
     let (name, size, bytes) = ("test.log".to_owned(), log.len() as u64, log.as_bytes().to_vec());
-    act(&mut page, Command::Opening(opening::Command::OpenPart(FilePart { name, size, from: 0, bytes })));
+    act(&mut page, Command::Files(files::Command::OpenPart(FilePart { name, size, from: 0, bytes })));
     page
 }
 
@@ -306,7 +306,7 @@ fn read_lessons(found: &mut Found) {
     let lessons = LESSONS.iter().map(|lesson| (lesson.name, lesson.text()));
     for (place, (name, text)) in lessons.chain(mine.map(|text| (text, text))).enumerate() {
         let mut page = cluster(5);
-        act(&mut page, Command::Scenarios(scenarios::Command::OpenText(text.to_owned())));
+        act(&mut page, Command::Lesson(lesson::Command::OpenText(text.to_owned())));
         act(&mut page, Command::Look(look::Command::Show(Scene::Full)));
         while !page.is_over() {
             page.update_for_page(Command::Time(time::Command::NextEvent), &mut Vec::new());
@@ -339,7 +339,7 @@ fn no_step_of_a_lesson_is_on_the_page_before_the_reader_comes_to_it() {
     let joined = |text: &str| text.split_whitespace().collect::<String>();
     for name in ["election-first", "log-next-index", "election-higher-term"] {
         let mut page = cluster(5);
-        act(&mut page, Command::Scenarios(scenarios::Command::Open(name)));
+        act(&mut page, Command::Lesson(lesson::Command::Open(name)));
         act(&mut page, Command::Look(look::Command::Show(Scene::Full)));
         loop {
             let read = page.sentence().map_or(0, |place| place + 1);

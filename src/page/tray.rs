@@ -2,8 +2,6 @@
 
 use sim::{MessageAction, ServerAction};
 
-use crate::features::evidence::evidence;
-use crate::features::message::message_card;
 use crate::features::prelude::*;
 use crate::features::server::server_card;
 use crate::features::shared::pane::answer_first;
@@ -20,13 +18,10 @@ fn hidden_card(on: &Callback<Command>) -> Html {
 
 /// The current content of the area.
 pub(super) fn tray(hall: &Hall, on: &Callback<Command>) -> Html {
-    let world = hall.world();
-    let card = match hall.selection {
-        Some(Selected::Server(server)) => world.host(server).map(|host| server_card(&hall.enter(), host, on)),
-        Some(Selected::Message(id)) => world.flight(id).map(|flight| message_card(hall, id, flight, on)),
-        None => None,
-    };
-    card.or_else(|| evidence(hall, on)).unwrap_or_else(|| hint(hall))
+    if let Some(host) = hall.selected_server().and_then(|server| hall.world().host(server)) {
+        return server_card(&hall.enter(), host, on);
+    }
+    LazyFeature::of_card(hall).map_or_else(|| hint(hall), |card| hall.view(card, on))
 }
 
 /// What the visitor can do, unless that is locked, and what the shapes mean.

@@ -37,12 +37,6 @@ pub fn panic_for_a_test(message: &str) {
     panic!("{message}");
 }
 
-/// Stops this instance, because a part of it is missing (`www/parts.js`).
-#[wasm_bindgen]
-pub fn abandon() {
-    PANICKED.store(true, Ordering::Relaxed);
-}
-
 /// Whether there was a panic. Memory may then be in any state, so nothing else may run.
 pub(crate) fn has_panicked() -> bool {
     PANICKED.load(Ordering::Relaxed)

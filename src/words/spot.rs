@@ -48,8 +48,8 @@ pub(super) fn put(card: &HtmlElement, word: &Element) {
     let _ = card.show_popover();
     let place = |left: f64, top: f64| {
         // These only fail for invalid names.
-        let _ = card.style().set_property("left", &format!("{left}px"));
-        let _ = card.style().set_property("top", &format!("{top}px"));
+        let _ = card.style().set_property("left", &format!("{}px", crate::text::thousandths(left)));
+        let _ = card.style().set_property("top", &format!("{}px", crate::text::thousandths(top)));
     };
     place(0.0, 0.0);
     let app = word.closest(".app").ok().flatten();

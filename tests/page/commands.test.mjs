@@ -1,6 +1,6 @@
 // The commands that the README names, each run briefly.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:net";
@@ -68,6 +68,11 @@ for (const line of NAMED.filter((line) => !TESTED_ELSEWHERE.test(line))) {
     assert.match(command.printed, expected);
   });
 }
+
+test("cargo xtask dist can tell the size of each part", () => {
+  const parts = `${process.env.CARGO_TARGET_DIR ?? "target"}/parts`;
+  assert.match(String(execFileSync("node", ["xtask/size.mjs", "dist", parts])), /^first file +\d+ KB[^]*^\+ incidents +\d+ KB/m);
+});
 
 test("cargo xtask serve prints the address of a page on which a cluster runs", async (t) => {
   const free = createServer();

@@ -96,7 +96,7 @@ test("six playgrounds have separate clusters and share one program", async () =>
     [...document.querySelectorAll("raft-playground")].map(({ state }) => [state.seed, state.servers.length]),
   );
   assert.deepEqual(servers, [1, 2, 3, 4, 5, 6].map((i) => [i, i]));
-  assert.equal(asked.filter((path) => path.endsWith(".wasm")).length, 2);
+  assert.equal(asked.filter((path) => path.endsWith(".wasm")).length, 1);
   assert.equal(asked.filter((path) => path.endsWith(".css")).length, 2);
   assert.deepEqual(errors, []);
   await close();

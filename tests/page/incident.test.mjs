@@ -34,13 +34,14 @@ test("dropped logs, some of them compressed, get a headline, and nothing leaves 
   const { page, errors, close } = await open("", { firstVisit: true });
   const requests = [];
   await control(page, "for-operators").click();
-  page.on("request", (request) => requests.push(request.url()));
+  page.on("request", (request) => requests.push(`${request.method()} ${request.url()}`));
   const [first, ...others] = filesOf("etcd-json-quorum-lost");
   await bring(page, [{ name: `${first.name}.gz`, buffer: gzipSync(first.buffer) }, ...others]);
   await headline(page, QUORUM_LOST);
   await page.getByText("Nothing leaves this browser.").waitFor();
   assert.equal(await page.locator("[data-verdict], table").count(), 0);
-  assert.deepEqual([requests, errors], [[], []]);
+  const isOfProgram = (request) => /^GET [^?]*\/app-\w+\/(playground-[\w.-]+|lessons\/[\w-]+\.raft)$/.test(request);
+  assert.deepEqual([requests.filter((request) => !isOfProgram(request)), errors], [[], []]);
   await close();
 });
 

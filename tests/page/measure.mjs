@@ -79,15 +79,14 @@ function say(what, value, unit, budget, more = "") {
 
 /** From navigation to the first picture of the cluster, and to the running cluster, on a slow phone. */
 async function load() {
-  const times = await loadSlowly(LOADS, ["pictured", "moving", "live", "complete", "led"]);
+  const times = await loadSlowly(LOADS, ["pictured", "moving", "complete", "led"]);
   const how = `median of ${LOADS} loads; worst `;
   const tell = (what, name, budget) =>
     say(what, median(times[name]), "ms", budget, how + Math.max(...times[name]).toFixed(0));
   console.log("at 1.6 Mbit/s, 150 ms, 4× CPU slowdown, brotli, nothing cached, from navigation on:");
   tell("  a picture of the cluster is painted", "pictured", 600);
   tell("  something moves, and a click is not lost", "moving", 800);
-  tell("  the program has taken over", "live");
-  tell("  every control works", "complete");
+  tell("  the cluster can be used", "complete");
   tell("  a leader is seen, at the default speed", "led");
 }
 
@@ -128,7 +127,6 @@ function noteFirsts() {
       pictured: isDrawn,
       // On the first visit time stands still, but the leader's circle pulses.
       moving: isDrawn && (arc !== timer || root.getAnimations().length > 0),
-      live: root?.querySelector(".app[tabindex]"),
       complete: element?.state,
       led: root?.querySelector('[data-role="leader"]'),
     };

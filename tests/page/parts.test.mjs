@@ -1,93 +1,223 @@
-// The program comes in two parts. On the first visit the cluster lives with the first one, and whatever the visitor does waits
-// for the rest. Everything else starts with the whole program: see also starts.test.mjs.
+// The parts of the program arrive when they are first used. sizes.test.mjs has the limits.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { readFileSync } from "node:fs";
+import { after, test } from "node:test";
 import { HELD } from "../../www/early.js";
 import { PROGRAM } from "./serve.mjs";
-import { newPage, pass, ready, start, until } from "./visit.mjs";
+import { aLeader, axeFindings, control, holds, look, newPage, pass, ready, start, state, until } from "./visit.mjs";
 
-const REST = "**/playground_rest.wasm";
+const { site, browser, open, openPage, stop } = await start();
+after(stop);
 
-let site;
-let browser;
-let stop;
+const fileOf = (part) => `**/playground-${part}.*.wasm`;
+const WORLD = '[aria-label="World"]';
 
-before(async () => ({ site, browser, stop } = await start()));
-after(() => stop?.());
-
-/** Opens a page on which the rest does not arrive until it is released. */
-async function openWithoutRest(path = "", options = {}) {
-  const visit = await newPage(browser, options);
-  const { promise: released, resolve: release } = withResolvers();
-  const { promise: asked, resolve: isAsked } = withResolvers();
-  await visit.page.route(REST, async (route) => {
-    isAsked();
-    await released;
-    await route.continue();
-  });
-  await visit.page.goto(site.url + path);
-  return { ...visit, asked, release };
+/** A host page with one playground, and the names of the parts and lessons that it downloads. */
+async function embed(attributes, before = () => {}) {
+  const visit = await openPage(`<raft-playground loading="click" ${attributes} style="height: 700px"></raft-playground>`);
+  const downloads = [];
+  visit.page.on("request", (request) => downloads.push(...(request.url().match(/\/playground-([a-z]+)\b|\/lessons\/(.*)\.raft/)?.slice(1).filter(Boolean) ?? [])));
+  await before(visit.page);
+  await visit.page.getByRole("button", { name: "Start" }).click();
+  return { ...visit, downloads };
 }
 
-/** A promise with the function that fulfills it. */
-function withResolvers() {
-  let resolve;
-  const promise = new Promise((fulfill) => (resolve = fulfill));
-  return { promise, resolve };
+/** Keeps these files back, and returns the function that lets them through. */
+async function hold(page, files) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route(files, (route) => released.then(() => route.continue()));
+  return release;
 }
 
-/** Waits until the program, not its first picture, has drawn the cluster. */
-const isAlive = (page) => until(page, () => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".app[tabindex] [data-server]"));
-
-/** The numbers of the messages in flight. */
-const messages = (page) => page.locator("[data-message]").evaluateAll((all) => all.map(({ dataset }) => dataset.message));
-
-/** Waits for the message that something could not be loaded. */
-async function failure(page) {
-  await until(page, () => document.querySelector("raft-playground").shadowRoot.querySelector("[role=alert] button"));
-  return page.getByRole("button", { name: "Try again" });
-}
-
-for (const [name, options] of Object.entries({
-  "a wide window": {},
-  "a phone": { viewport: { width: 390, height: 844 } },
-  "less motion": { reducedMotion: "reduce" },
-})) {
-  test(`the first visit needs only the first part, however long the rest takes: ${name}`, async () => {
-    const { page, errors, release, close } = await openWithoutRest("", { firstVisit: true, ...options });
-    await isAlive(page);
-    await pass(page, 60_000);
-    await page.setViewportSize({ width: 700, height: 500 });
-    await page.emulateMedia({ reducedMotion: options.reducedMotion ? "no-preference" : "reduce" });
-    await pass(page, 5_000);
-    assert.equal(await page.evaluate(() => document.querySelector("raft-playground").state), null);
-    release();
-    await ready(page);
-    // A missing function would be an error: see www/parts.js.
-    assert.deepEqual(errors, []);
-    await close();
-  });
-}
-
-test("what a new visitor does before the rest has arrived takes effect afterwards", async () => {
-  const { page, errors, release, close } = await openWithoutRest("", { firstVisit: true });
-  await isAlive(page);
-  const value = page.evaluate(() => document.querySelector("raft-playground").value("S4 role"));
-  await page.getByRole("button", { name: "Let me play" }).click();
-  await page.locator("[data-server='4']").click();
-  await page.keyboard.press("?");
-  await pass(page, 1_000);
-  assert.equal(await page.getByRole("button", { name: "Let me play" }).count(), 1);
-  release();
+test("an embedded lesson downloads only its own text, also while it is played to its end", async () => {
+  const { page, downloads, errors, close } = await embed('scenario="log-figure-8"');
   await ready(page);
-  await page.locator(".sentence", { hasText: "S4 has crashed" }).waitFor();
-  await page.getByRole("dialog").waitFor();
-  assert.equal(await value, "crashed");
+  await page.locator("[data-server='2']").first().click();
+  await page.locator(".card").waitFor();
+  await page.evaluate(() => document.querySelector("raft-playground").seek("end"));
+  await pass(page, 10_000);
+  assert.deepEqual(downloads, ["log-figure-8"]);
   assert.deepEqual(errors, []);
   await close();
 });
 
-test("no event reaches the program before it is complete", async () => {
+test("the style of the parts changes nothing else, so nothing jumps when it arrives", async () => {
+  const css = readFileSync(new URL("../../www/tools.css", import.meta.url), "utf8");
+  for (const query of ["", "scenario=basics-6-split&start=end", "scenario=log-figure-8&start=end&present", "scenario=bug-leader-deletes&start=end", "scenario=ops-task&start=end"]) {
+    const { page, close } = await open(`?${query}`, { firstVisit: !query });
+    await page.locator("[data-server='2']").first().click();
+    const matched = await look(page, (root, css) => {
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync(css);
+      const selectors = (rules) => [...rules].flatMap((rule) => rule.selectorText ?? selectors(rule.cssRules ?? []));
+      return selectors(sheet.cssRules).filter((selector) => root.querySelector(selector.replace(/::[\w-]+/g, "")));
+    }, css);
+    assert.deepEqual(matched, [], query);
+    await close();
+  }
+});
+
+test("the site's own page fetches the likely parts by itself, and no tool for specialists", async () => {
+  const { page, close } = await newPage(browser, { firstVisit: true });
+  const asked = [];
+  page.on("request", (request) => asked.push(request.url()));
+  const last = page.waitForResponse(fileOf("guides"));
+  await page.goto(site.url);
+  await last;
+  for (const name of ["basics-1-crash.raft", "-library.", "-panels."]) assert.ok(asked.some((url) => url.includes(name)), name);
+  assert.deepEqual(asked.filter((url) => /-(incidents|plan|files|traces|catch|experiments|homework|sandbox)\./.test(url)), []);
+  await close();
+});
+
+test("a slow part says that it is coming, and the cluster can be used meanwhile", async () => {
+  const { page, errors, close } = await embed('seed="1" speed="1"');
+  await ready(page);
+  const release = await hold(page, fileOf("panels"));
+  await control(page, "open-world").click();
+  const status = page.getByText("Loading the panel");
+  await status.waitFor();
+  assert.equal(await page.locator(".coming").evaluate((element) => getComputedStyle(element).animationDuration), "0.2s");
+  await aLeader(page);
+  await page.locator("[data-server='2']").first().click();
+  await control(page, "crash").click();
+  await holds(page, ({ servers }) => servers[1].role === "crashed");
+  release();
+  await page.locator(WORLD).waitFor();
+  assert.equal(await status.count(), 0);
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("after a failed download the visitor can try again with the keyboard, and the run stays", async () => {
+  const { page, close } = await embed('seed="1" speed="1"');
+  await aLeader(page);
+  await control(page, "pause").click();
+  const { digest } = await state(page);
+  await page.route(fileOf("panels"), (route) => route.abort());
+  await control(page, "open-world").click();
+  await page.getByRole("alert").getByText("Can't load the panel. Check your connection").waitFor();
+  assert.deepEqual(await axeFindings(page, {}, ".failed"), []);
+  await page.unroute(fileOf("panels"));
+  await page.locator("[data-control=retry-download]:focus").waitFor();
+  await page.keyboard.press("Enter");
+  await page.locator(WORLD).waitFor();
+  assert.equal((await state(page)).digest, digest);
+  await close();
+});
+
+for (const [where, visit] of Object.entries({ "its own page": () => open("?seed=1&speed=1"), "a host page": () => embed('seed="1" speed="1"') })) {
+  test(`after an update of the site, the run continues with a reload of ${where}`, async () => {
+    const { page, close } = await visit();
+    await aLeader(page);
+    await control(page, "pause").click();
+    const { digest } = await state(page);
+    await page.route(fileOf("experiments"), (route) => route.fulfill({ status: 404 }));
+    await page.keyboard.press("T");
+    await page.getByRole("alert").getByText("this site has been updated").waitFor();
+    await Promise.all([page.waitForEvent("load"), control(page, "reload").click()]);
+    await page.evaluate(() => document.querySelector("raft-playground").value("term"));
+    await holds(page, (state, digest) => state.digest === digest, digest);
+    await close();
+  });
+}
+
+test("a panel that the host page names is there when the playground is ready", async () => {
+  const { page, close } = await embed('panels="world"', (page) => page.evaluate((world) => {
+    const element = document.querySelector("raft-playground");
+    element.addEventListener("ready", () => (window.hasPanel = Boolean(element.shadowRoot.querySelector(world))));
+  }, WORLD));
+  await until(page, () => "hasPanel" in window);
+  assert.equal(await page.evaluate(() => window.hasPanel), true);
+  await close();
+});
+
+test("if that panel fails, the cluster works, and the panel's place offers to try again", async () => {
+  const { page, close } = await embed('panels="world" speed="1"', (page) => page.route(fileOf("panels"), (route) => route.abort()));
+  await aLeader(page);
+  await page.unroute(fileOf("panels"));
+  await page.locator(".panel").getByRole("button", { name: "Try again" }).click();
+  await page.locator(WORLD).waitFor();
+  await close();
+});
+
+test("the host page's calls keep their order while a lesson is downloaded", async () => {
+  const { page, errors, close } = await embed("paused");
+  await ready(page);
+  const release = await hold(page, "**/log-figure-8.raft");
+  const done = page.evaluate(() => {
+    const element = document.querySelector("raft-playground");
+    element.open("log-figure-8");
+    element.open("election-first");
+    return element.run("crash S1").then(() => element.value("S1 role"));
+  });
+  await page.getByText("Loading the lesson").waitFor();
+  release();
+  assert.equal(await done, "crashed");
+  assert.equal((await state(page)).scenario.name, "election-first");
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("a lesson that can't be downloaded rejects the host page's promise, and the visitor can try again", async () => {
+  const { page, close } = await embed("paused");
+  await ready(page);
+  await page.route("**/*.raft", (route) => route.abort());
+  await assert.rejects(page.evaluate(() => document.querySelector("raft-playground").open("election-first")), /could not be downloaded/);
+  await page.unroute("**/*.raft");
+  await control(page, "retry-download").click();
+  await holds(page, ({ scenario }) => scenario?.name === "election-first");
+  await close();
+});
+
+test("a lesson opens although its file was changed on the way, or the parts have the wrong type", async () => {
+  const { page, errors, close } = await embed('scenario="election-first"', async (page) => {
+    await page.route("**/*.raft", (route) => route.fulfill({ body: "title Sign in" }));
+    await page.route("**/playground-*.wasm", async (route) => route.fulfill({ response: await route.fetch(), contentType: "application/octet-stream" }));
+  });
+  await holds(page, ({ scenario }) => scenario?.name === "election-first");
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("in Write Raft, the learner can try again if the picture of the servers fails", async () => {
+  const { page, close } = await newPage(browser, { realTime: true });
+  await page.route(fileOf("traces"), (route) => route.abort());
+  await page.goto(`${site.url}?write=1`);
+  const again = page.getByRole("button", { name: "Try again" });
+  await again.waitFor();
+  await page.unroute(fileOf("traces"));
+  await again.click();
+  await page.locator(".servers [data-wrong]").waitFor();
+  await close();
+});
+
+test("after a panic, the new instance of the program gets parts of its own", async () => {
+  const { page, close } = await open("?seed=1&paused");
+  await control(page, "open-world").click();
+  await page.locator(WORLD).waitFor();
+  await page.evaluate((address) => import(address).then((program) => program.panic_for_a_test("made up")).catch(() => {}), PROGRAM);
+  await page.getByRole("button", { name: "Start again" }).click();
+  await ready(page);
+  await control(page, "open-world").click();
+  await page.locator(WORLD).waitFor();
+  await close();
+});
+
+test("what a new visitor does before the program has arrived takes effect afterwards", async () => {
+  const { page, errors, close } = await newPage(browser, { firstVisit: true });
+  const release = await hold(page, "**/playground_bg.wasm");
+  await page.goto(site.url, { waitUntil: "commit" });
+  await page.getByRole("button", { name: "Learn Raft" }).click();
+  await page.keyboard.press("?");
+  release();
+  await holds(page, ({ scenario }) => scenario?.name === "basics-1-crash");
+  await page.getByRole("dialog").waitFor();
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("no event reaches the program before the playground is ready", async () => {
   const { page, close } = await newPage(browser);
   await page.addInitScript(() => {
     const add = EventTarget.prototype.addEventListener;
@@ -102,70 +232,5 @@ test("no event reaches the program before it is complete", async () => {
   const awaited = await page.evaluate(() => [...globalThis.awaited]);
   assert.ok(awaited.includes("click"));
   assert.deepEqual(awaited.filter((type) => !HELD.includes(type)), []);
-  await close();
-});
-
-for (const [what, path, options] of [
-  ["the page with all tools", ""],
-  ["a link from another page", "#main", { firstVisit: true }],
-  ["a cluster without panels", "?panels=stage,caption,transport"],
-  ["a lesson", "?scenario=election-first&autoplay"],
-]) {
-  test(`${what} starts with the whole program`, async () => {
-    const { page, asked, release, errors, close } = await openWithoutRest(path, options);
-    await asked;
-    assert.equal(await page.locator(".app[tabindex]").count(), 0);
-    release();
-    await ready(page);
-    assert.deepEqual(errors, []);
-    await close();
-  });
-}
-
-for (const firstVisit of [true, false]) {
-  const visit = firstVisit ? "the first" : "a later";
-
-  test(`a failed download of the rest is tried again, on ${visit} visit`, async () => {
-    const { page, close } = await newPage(browser, { firstVisit });
-    let requests = 0;
-    await page.route(REST, (route) => (++requests === 1 ? route.abort() : route.continue()));
-    await page.goto(site.url);
-    await ready(page);
-    assert.equal(requests, 2);
-    assert.equal(await page.getByRole("alert").count(), 0);
-    await close();
-  });
-
-  test(`without the rest, the visitor can try again, on ${visit} visit`, async () => {
-    const { page, close } = await newPage(browser, { firstVisit });
-    await page.route(REST, (route) => route.abort());
-    await page.goto(site.url);
-    const again = await failure(page);
-    await page.getByText(firstVisit ? "The controls could not be loaded" : "The playground could not be loaded").waitFor();
-    if (firstVisit) {
-      // The cluster goes on.
-      const hasNew = (before) => {
-        const drawn = document.querySelector("raft-playground").shadowRoot.querySelectorAll("[data-message]");
-        return [...drawn].some(({ dataset }) => !before.includes(dataset.message));
-      };
-      await until(page, hasNew, await messages(page));
-    }
-    await page.unroute(REST);
-    await again.click();
-    await ready(page);
-    assert.equal(await again.count(), 0);
-    await close();
-  });
-}
-
-test("if a function is missing nevertheless, the playground starts again with the whole program", async () => {
-  const { page, release, close } = await openWithoutRest("", { firstVisit: true });
-  await isAlive(page);
-  // Only check.html needs this.
-  await page.evaluate((address) => import(address).then((program) => program.check_codes(new Uint8Array(), "", new Uint8Array())).catch(() => {}), PROGRAM);
-  await page.getByText("Loading Raft Playground").waitFor();
-  release();
-  await ready(page);
-  await page.getByRole("button", { name: "Let me play" }).waitFor();
   await close();
 });

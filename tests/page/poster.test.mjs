@@ -180,7 +180,6 @@ test("the page loads each byte once", async () => {
     "/panels.css",
     "/playground.js",
     "/playground_bg.wasm",
-    "/playground_rest.wasm",
     "/raft-playground.js",
   ]);
   await close();

@@ -6,7 +6,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { gunzipSync } from "node:zlib";
 import { launch } from "./serve.mjs";
 import { aLeader, holds, newPage, ready, shows, state } from "./visit.mjs";
 
@@ -49,6 +48,9 @@ test("it works from a disk without a network, with settings in the address, and 
   await aLeader(page);
   await page.keyboard.press("Space");
   for (const panel of ["why-not", "space-time", "scenario", "world"]) await page.locator(`[data-control="open-${panel}"]`).click();
+  await page.locator('[aria-label="World"]').waitFor();
+  await page.evaluate(() => document.querySelector("raft-playground").open("log-figure-8"));
+  assert.equal((await state(page)).scenario.name, "log-figure-8");
   assert.deepEqual(errors, []);
   assert.deepEqual(others(), []);
   await close();
@@ -126,14 +128,6 @@ test("after a panic it starts again with fresh memory", async () => {
   await isThere(page);
   assert.equal((await state(page)).seed, 5);
   await close();
-});
-
-test("it has the whole program", async () => {
-  const html = await readFile(join(DIST, NAME), "utf8");
-  const packed = html.match(/<script type="application\/gzip;base64"[^>]*>([^<]+)</)[1];
-  const program = new WebAssembly.Module(gunzipSync(Buffer.from(packed, "base64")));
-  // See xtask/split.mjs.
-  assert.ok(WebAssembly.Module.imports(program).every(({ module }) => module !== "parts"));
 });
 
 test("its policy only allows its own content", async () => {

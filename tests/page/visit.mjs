@@ -40,12 +40,13 @@ export async function newPage(browser, { realTime = false, firstVisit = false, .
     devtools.set(page, await context.newCDPSession(page));
     await slowDown(page, SLOWDOWN);
   }
-  // The page may be busy when a key is sent to it: continue when it has handled the key.
+  // The page may be busy when a key is sent to it, or download a part for it: continue when it has handled the key.
   const press = page.keyboard.press.bind(page.keyboard);
   page.keyboard.press = async (key) => {
+    await settled(page).catch(() => {});
     await press(key);
     // A key can also leave the page.
-    await page.evaluate(() => new Promise((resolve) => setTimeout(resolve))).catch(() => {});
+    await settled(page).catch(() => {});
   };
   const errors = [];
   page.on("pageerror", (error) => errors.push(String(error)));
@@ -88,6 +89,14 @@ async function openPage(site, browser, body, { html = "lang=en", head = "", file
 }
 
 // ── Waiting ──
+
+/** Waits until all keys and clicks are handled, and the parts that they need have arrived. No time passes. */
+const settled = (page) =>
+  page.evaluate(async () => {
+    const isLoading = (element) => element.shadowRoot?.querySelector(".coming");
+    do await new Promise((resolve) => setTimeout(resolve));
+    while ([...document.querySelectorAll("raft-playground")].some(isLoading));
+  });
 
 /** Lets time pass until something holds in the page. `condition` runs there, with `argument`. */
 export async function until(page, condition, argument, how = {}) {
@@ -167,11 +176,7 @@ export const drawn = (page) =>
 // ── Reading ──
 
 /** The first playground's state, as scripts see it, after all pending keys and clicks. */
-export const state = (page) =>
-  page.evaluate(async () => {
-    await new Promise((resolve) => setTimeout(resolve));
-    return document.querySelector("raft-playground").state;
-  });
+export const state = (page) => settled(page).then(() => page.evaluate(() => document.querySelector("raft-playground").state));
 
 /** Runs `read` in the page with the first playground's shadow root, and returns its result. */
 export const look = (page, read, argument) =>

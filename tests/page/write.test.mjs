@@ -165,7 +165,7 @@ test("an exercise can be homework, and check.html runs the code again", async ()
   await write(page, solution(7));
   await page.locator("#next").click();
   const code = await page.locator("#code").inputValue();
-  const unsolved = await page.evaluate(async () => (await (await import("./files.js")).loadWhole()).written_code("7", "4712", "return true;"));
+  const unsolved = await page.evaluate(async () => (await (await import("./files.js")).load()).written_code("7", "4712", "return true;"));
   await page.goto(`${site.url}check.html`);
   await page.locator("#codes").fill(`4711,${code}\n4712,${unsolved}`);
   await page.getByRole("button", { name: "Check", exact: true }).click();

@@ -1,11 +1,10 @@
 // The exercises of Write Raft. The sandbox's script judges them right here, because a page would also play each run.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { basename } from "node:path";
-import { test } from "node:test";
+import { mock, test } from "node:test";
 import { EXERCISES } from "../../www/write/exercises.js";
 import { explain } from "../../www/write/explain.js";
-import { scripts, simulation } from "../../www/write/files.js";
+import { scripts } from "../../www/write/files.js";
 import { programOf } from "../../www/write/program.js";
 import { joined } from "../../www/write/raft.js";
 import { checkOf, fileOf } from "../../www/write/tasks.js";
@@ -13,9 +12,12 @@ import { DIST } from "./serve.mjs";
 import { start } from "./visit.mjs";
 import { learner, plain, result, write } from "./writing.mjs";
 
-const built = ({ pathname }) => readFile(`${DIST}write/${basename(pathname)}`);
-const OURS = (await Promise.all(scripts.map(built))).map(String);
-const SIMULATION = await WebAssembly.compile(await built(simulation));
+const { SANDBOX, fetchFile } = await import(`${DIST}files.js`);
+// Node.js doesn't fetch files.
+const fetching = mock.method(globalThis, "fetch", (address) => readFile(address));
+const OURS = (await Promise.all([fetchFile("sandbox.js"), ...scripts.map((script) => readFile(script))])).map(String);
+const SIMULATION = await Promise.all(SANDBOX.map((name) => fetchFile(name).then(WebAssembly.compile)));
+fetching.mock.restore();
 /** With these, the code didn't get as far as a decision. */
 const ERRORS = ["Syntax", "Thrown", "Endless", "Misuse", "NoResult", "Broken"];
 
@@ -36,7 +38,7 @@ evaluate(OURS, "return current(...arguments);");
 /** What is wrong with this part of an exercise, if anything, and the words that the learner reads about it. */
 async function judge(name, part) {
   const file = fileOf(name, part);
-  current = evaluate(["return (file) => file;"], joined(file));
+  current = evaluate(["var initSync, open_simulation;", "return (file) => file;"], joined(file));
   const { wrong } = await new Promise((resolve) => {
     const port = { postMessage: (text) => text.includes('"isDone":true') && resolve(JSON.parse(text)) };
     startServers({ data: SIMULATION, ports: [port], stopImmediatePropagation() {} });

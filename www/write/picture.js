@@ -28,8 +28,13 @@ export function pictureOf({ tag, theme, programOf, play, changed }) {
   async function show(news, at, plays = false) {
     if (!isFilm(news?.film) || typeof news.log !== "string") return;
     const shown = (film = { ...news.film, isOver: news.isOver });
-    const playground = await programOf(element);
+    const playground = await programOf(element).catch(() => null);
     if (shown !== film) return;
+    if (!playground) {
+      // The element says that its download has failed, and offers to try again.
+      element.addEventListener("ready", () => shown === film && show(news, at, plays), { once: true });
+      return element.classList.add("there");
+    }
     const isThere = await playground.show_guests(news.log, Number.isFinite(at) ? Math.max(at, 0) : undefined, plays, act).then(() => true, () => false);
     element.classList.toggle("there", isThere);
   }

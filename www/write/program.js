@@ -5,16 +5,21 @@ const FUNCTIONS = ["onElectionTimeout", "RequestVote", "onVote", "onCommand", "o
 const VARIABLES = ["currentTerm", "votedFor", "log", "state", "commitIndex"];
 const ifThere = (name) => `${name}: typeof ${name} === "undefined" ? undefined : ${name}`;
 
-/** wasm-bindgen writes a module, but a worker in a frame without an origin can only be a script. */
-const asScript = (module) => module.replace(/^export (\{.*\};)?/gm, "").replace(/import\.meta\.url/g, '""');
+/**
+ * A worker in a frame without an origin can only be a script, but `cargo xtask serve` has the module that wasm-bindgen writes.
+ * It gets a scope of its own.
+ */
+const asScript = (glue) => `const { initSync, open_simulation } = (() => {
+${glue.replace(/^export (\{.*\};)?/gm, "").replace(/import\.meta\.url/g, '""')}
+return { initSync, open_simulation }; })();`;
 
 /**
- * @param {string[]} ours the glue code of the simulation, server.js and runner.js
+ * @param {string[]} ours the glue code of the program, server.js and runner.js
  * @returns the script, and the number of lines before the learner's first one
  */
-export function programOf(ours, code) {
+export function programOf([glue, ...ours], code) {
   // Each start of a server runs the file again, so its variables are new.
-  const before = `(() => { "use strict";\n${asScript(ours.join("\n"))}\n})()(function (me, peers, send, restartElectionTimer, console) { "use strict";\n`;
+  const before = `(() => { "use strict";\n${asScript(glue)}\n${ours.join("\n")}\n})()(function (me, peers, send, restartElectionTimer, console) { "use strict";\n`;
   const after = `
 return {
   functions: { ${FUNCTIONS.map(ifThere)} },

@@ -1,5 +1,5 @@
 // In the sandbox: tries the learner's servers in many runs, and plays single runs for the picture. sandbox.js puts this file
-// after server.js and the glue code of the simulation, and sends the jobs.
+// after server.js and the glue code of the program, and sends the jobs.
 
 const SECOND = 1_000_000;
 /** The search for a shorter run ends after this many calls, in about half a second. A time would give each computer another run. */
@@ -84,7 +84,9 @@ function using(run, use) {
   }
 }
 
-function serve(port, create) {
+function serve(port, create, opened) {
+  /** The simulated world and its judge (src/sandbox.rs). */
+  let simulation;
   const servers = new Servers(create);
   const tell = (id, news) => port.postMessage(JSON.stringify({ id, ...news }));
   /** Lets other jobs in. */
@@ -96,11 +98,11 @@ function serve(port, create) {
 
   /** A run for the picture. */
   const film = ({ seed, acts, end }, isStrict) =>
-    using(play(servers, seed, acts.join("\n"), end), (run) => ({ film: { seed, acts, end }, log: run.log(), wrong: wrongIn(run, servers, isStrict), isOver: Boolean(servers.error) }));
+    using(simulation.play(servers, seed, acts.join("\n"), end), (run) => ({ film: { seed, acts, end }, log: run.log(), wrong: wrongIn(run, servers, isStrict), isOver: Boolean(servers.error) }));
 
   /** What a scene shows. Elections take a random time, so what is still to do gets more. */
   function inScene({ about, acts, end, isCalm }, isStrict) {
-    const look = (acts, end, isCalm) => using(play(servers, 1, acts.join("\n"), end), (run) => wrongIn(run, servers, isStrict) ?? symptom(servers, isCalm));
+    const look = (acts, end, isCalm) => using(simulation.play(servers, 1, acts.join("\n"), end), (run) => wrongIn(run, servers, isStrict) ?? symptom(servers, isCalm));
     const wrong = look(acts, end, isCalm);
     const isLate = wrong && !wrong.headline && !["Restless", "NoHeartbeat"].includes(wrong.sign);
     const later = end / 1_000 + 400;
@@ -123,7 +125,7 @@ function serve(port, create) {
     const counts = { elections: 0, starts: 0, commits: 0 };
     for (let seed = 1; seed <= runs; seed += 1) {
       await pause();
-      const run = attempt(servers, seed, faults, seconds);
+      const run = simulation.attempt(servers, seed, faults, seconds);
       const wrong = wrongIn(run, servers, isStrict);
       if (wrong) {
         tell(id, { wrong, runs: seed });
@@ -147,6 +149,7 @@ function serve(port, create) {
     // After a silence, the page wants to know which function doesn't return.
     servers.beforeCall = isLoud ? (name) => tell(id, { calling: name }) : () => {};
     try {
+      simulation = await opened;
       if (job.check) await check(id, job.check);
       else tell(id, { ...film(job.film, job.isStrict), isDone: true });
     } catch (error) {
@@ -159,7 +162,8 @@ function serve(port, create) {
 let learner;
 addEventListener("message", (event) => {
   event.stopImmediatePropagation();
-  initSync({ module: event.data });
-  serve(event.ports[0], learner);
+  const [module, ...parts] = event.data;
+  initSync({ module, parts });
+  serve(event.ports[0], learner, open_simulation());
 }, { once: true });
 return (file) => (learner = file);

@@ -1,5 +1,6 @@
 // Runs a learner's code without any rights: in a worker, in a frame without an origin whose policy allows no request. Whatever
 // comes back is text from a stranger.
+import { SANDBOX, fetchFile } from "../files.js";
 import * as files from "./files.js";
 import { programOf } from "./program.js";
 
@@ -12,11 +13,15 @@ const LONGEST_NEWS = 20_000_000;
 const NO_FRAME =
   "The sandbox for your code can't start, because this page doesn't allow its frame. The author of the page can allow it with frame-src in its Content Security Policy.";
 
+function checked(answer) {
+  if (!answer.ok) throw new Error(`${answer.url}: ${answer.status} ${answer.statusText}`);
+  return answer;
+}
+
 export async function fetched(address) {
   // These files belong together, so none may be older than the others.
-  const answer = await fetch(address, { cache: "no-cache" });
-  if (!answer.ok) throw new Error(`${address}: ${answer.status} ${answer.statusText}`);
-  // The playground in a single file has the program compressed.
+  const answer = checked(await fetch(address, { cache: "no-cache" }));
+  // The playground in a single file has them compressed.
   const isPacked = String(address).startsWith("data:application/gzip");
   return isPacked ? new Response(answer.body.pipeThrough(new DecompressionStream("gzip"))) : answer;
 }
@@ -127,9 +132,10 @@ export class Sandbox {
   }
 
   #prepare() {
+    // The sandbox runs the playground's own program, so the browser downloads most of it only once.
     this.#ours ??= Promise.all([
-      Promise.all(files.scripts.map(async (address) => (await fetched(address)).text())),
-      fetched(files.simulation).then((answer) => answer.arrayBuffer()),
+      Promise.all([fetchFile("sandbox.js").then(checked), ...files.scripts.map(fetched)].map(async (answer) => (await answer).text())),
+      Promise.all(SANDBOX.map(async (name) => checked(await fetchFile(name)).arrayBuffer())),
     ]).catch(({ message }) => {
       this.#ours = null;
       throw new Error(`The simulation could not be loaded (${message}). Check your connection, and run the code again.`);

@@ -1,5 +1,5 @@
 // In the sandbox: everything around the learner's code that makes it a server. That is its messages, its timers, its disk, the
-// key-value store, and the log that the judge reads. sandbox/src/main.rs calls `Servers`, and runner.js follows this file.
+// key-value store, and the log that the judge reads. src/features/parts/sandbox.rs calls `Servers`, and runner.js follows this file.
 
 const HEARTBEAT_US = 100_000;
 const [SHORTEST_US, LONGEST_US] = [300_000, 600_000];

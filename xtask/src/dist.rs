@@ -2,25 +2,26 @@
 
 use std::fs;
 use std::path::PathBuf;
+use std::process::Command;
 
 use crate::Result;
+use crate::lab;
 use crate::lessons;
 use crate::needs;
 use crate::node;
-use crate::run::{self, say};
+use crate::run;
 use crate::setup::{self, Toolbox, WASM};
 
 /// Where the release build goes.
 pub const FOLDER: &str = "dist";
+
+const SPLIT: [&str; 2] = ["--features", "split"];
 
 /// Where the npm package goes.
 const PACKAGE: &str = "dist/npm";
 
 /// The package for learning platforms.
 const SCORM: &str = "dist/raft-playground-scorm.zip";
-
-/// Lists the size of each crate.
-const WEIGHTS: &str = "docs/size.md";
 
 /// The options of `cargo xtask dist`.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -73,7 +74,7 @@ fn folder(url: Option<&str>) -> Result<String> {
 pub fn dist(tools: &mut Toolbox, options: &Options) -> Result<()> {
     build_for(tools, options.url.as_deref())?;
     if options.npm {
-        let lab = build_lab(tools)?;
+        let lab = lab::build_for_node(tools, true)?;
         run::pass_through(tools.command("node").args(["xtask/npm.mjs", FOLDER, PACKAGE]).arg(lab))?;
     }
     if let Some(lessons) = &options.scorm {
@@ -82,87 +83,69 @@ pub fn dist(tools: &mut Toolbox, options: &Options) -> Result<()> {
     measure(tools)
 }
 
-/// The same without options.
-pub fn build_and_measure(tools: &mut Toolbox) -> Result<()> {
-    build(tools)?;
-    measure(tools)
-}
-
 /// Builds the page for release, and the single-file version that needs no server.
 pub fn build(tools: &mut Toolbox) -> Result<()> {
     build_for(tools, None)
+}
+
+/// The command that compiles the program as trunk does here, so that it can start earlier.
+pub fn building(tools: &Toolbox) -> Command {
+    let mut build = setup::building_page(tools, true);
+    build.args(SPLIT);
+    build
 }
 
 fn build_for(tools: &mut Toolbox, url: Option<&str>) -> Result<()> {
     needs::provide(tools, &needs::TO_BUILD)?;
     node::need_packages(tools)?;
     let build = ["build", "--release", "--offline=true", "--skip-version-check", "--dist", FOLDER];
-    run::pass_through(tools.command("trunk").args(build))?;
+    run::pass_through(tools.command("trunk").args(build).args(SPLIT))?;
     if let Some(url) = url {
         run::pass_through(tools.command("node").args(["xtask/address.mjs", FOLDER, url]))?;
     }
-    run::pass_through(tools.command("node").args(["xtask/minify.mjs", FOLDER, "css"]))?;
-    run::pass_through(tools.command("node").args(["xtask/write.mjs", FOLDER]))?;
-    // The single file has the whole program.
-    run::pass_through(tools.command("node").args(["xtask/single.mjs", FOLDER]))?;
-    run::pass_through(tools.command("node").args(["xtask/bundle.mjs", FOLDER]))?;
-    run::pass_through(tools.command("node").args(["xtask/split.mjs", FOLDER]).arg(linked()))?;
-    run::pass_through(tools.command("node").args(["xtask/minify.mjs", FOLDER, "js"]))?;
-    run::pass_through(tools.command("node").args(["xtask/version.mjs", FOLDER]))
+    split(tools)?;
+    run::pass_through(tools.command("node").args(["xtask/pack.mjs", FOLDER]).arg(parts()))
 }
 
-/// Builds `raft-lab` for Node.js, and returns its folder. The npm package has it.
-pub fn build_lab(tools: &Toolbox) -> Result<PathBuf> {
-    let mut cargo = tools.cargo();
-    cargo.args(["rustc", "--locked", "--package", "raft-lab", "--lib", "--crate-type", "cdylib"]);
-    cargo.args(["--profile", "page", "--target", WASM, "--target-dir"]).arg(run::target_directory());
-    run::pass_through(&mut cargo)?;
-    let folder = run::target_directory().join("raft-lab");
+/// Splits the page's program into the first file and the parts.
+fn split(tools: &Toolbox) -> Result<()> {
+    // The names of the chunks change.
+    let _ = fs::remove_dir_all(parts());
+    let step = |name: &str, from: PathBuf, to: PathBuf| {
+        run::pass_through(splitter(tools, "run").args(["--quiet", "--", name]).args([from, to]))
+    };
+    step("parts", run::target_directory().join(WASM).join("page/playground.wasm"), parts())?;
     let mut bindgen = tools.command("wasm-bindgen");
-    bindgen.args(["--target", "experimental-nodejs-module", "--no-typescript", "--remove-name-section"]);
-    bindgen.args(["--out-name", "command", "--out-dir"]).args([&folder, &built("raft_lab.wasm")]);
-    run::pass_through(&mut bindgen)?;
-    Ok(folder)
+    // The parts import the memory and the table that the linker exports.
+    bindgen.args([
+        "--target",
+        "web",
+        "--no-typescript",
+        "--keep-lld-exports",
+        "--out-name",
+        "playground",
+        "--out-dir",
+    ]);
+    run::pass_through(bindgen.args([parts(), parts().join("main.wasm")]))?;
+    step("finish", parts().join("playground_bg.wasm"), parts().join("first-file.tsv"))
 }
 
-/// The page's program as the linker wrote it.
-fn linked() -> PathBuf {
-    built("playground.wasm")
-}
-
-fn built(file: &str) -> PathBuf {
-    run::target_directory().join(WASM).join("page").join(file)
-}
-
-/// Prints the size of the built page, and what has changed since the last build.
-fn measure(tools: &Toolbox) -> Result<()> {
-    let sizes = run::target_directory().join("sizes.json");
-    run::pass_through(tools.command("node").args(["xtask/size.mjs", FOLDER]).arg(sizes))
-}
-
-/// Builds the page with function names, and writes the size of each crate to `docs/size.md`.
-pub fn weigh(tools: &mut Toolbox) -> Result<()> {
-    setup::need_target(tools)?;
-    setup::need_tool(tools, &setup::wasm_bindgen()?)?;
-    node::need_node(tools)?;
+/// A command of cargo for `xtask/split`.
+pub fn splitter(tools: &Toolbox, command: &str) -> Command {
     let mut cargo = tools.cargo();
-    cargo.args(["build", "--profile", "page", "--target", WASM, "--bin", "playground"]);
-    // These names include the types of a generic function, which tell the crate that uses it.
-    cargo.args(["--config", "build.rustflags = [\"-Csymbol-mangling-version=v0\"]"]);
-    run::pass_through(cargo.arg("--target-dir").arg(run::target_directory()))?;
-    let folder = run::target_directory().join("weigh");
-    let bindgen = ["--target", "web", "--no-typescript", "--out-dir"];
-    run::pass_through(tools.command("wasm-bindgen").args(bindgen).arg(&folder).arg(linked()))?;
-    say("measuring each crate, usually 1 min …");
-    let wasm = folder.join("playground_bg.wasm");
-    let tables = run::answer(tools.command("node").arg("xtask/weigh.mjs").arg(&wasm))
-        .ok_or_else(|| format!("`node xtask/weigh.mjs {}` failed.", wasm.display()))?;
-    let old = fs::read_to_string(WEIGHTS).map_err(|why| format!("can't read {WEIGHTS}: {why}."))?;
-    let by_hand = old.split("## Crates").next().unwrap_or_default();
-    fs::write(WEIGHTS, format!("{by_hand}{tables}\n"))
-        .map_err(|why| format!("can't write {WEIGHTS}: {why}."))?;
-    say(&format!("{WEIGHTS} is up to date."));
-    Ok(())
+    cargo.args([command, "--locked", "--manifest-path", "xtask/split/Cargo.toml", "--target-dir"]);
+    cargo.arg(run::target_directory().join("split"));
+    cargo
+}
+
+/// Where the parts are before they are packed.
+fn parts() -> PathBuf {
+    run::target_directory().join("parts")
+}
+
+/// Prints the size of each part of the built page.
+fn measure(tools: &Toolbox) -> Result<()> {
+    run::pass_through(tools.command("node").args(["xtask/size.mjs", FOLDER]).arg(parts()))
 }
 
 #[cfg(test)]

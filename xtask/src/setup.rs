@@ -2,6 +2,7 @@
 
 use std::env;
 use std::fs;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -74,7 +75,12 @@ impl PinnedTool {
     /// The folder where it is installed.
     fn root(&self) -> Result<PathBuf> {
         let name = self.package.rsplit('/').next().unwrap_or_default();
-        Ok(cache()?.join("tools").join(format!("{name}-{}", self.version)))
+        // Our own tool changes more often than its version.
+        let source = fs::read(format!("{}/src/main.rs", self.package));
+        let revision = source
+            .map(|source| format!("-{:x}", BuildHasherDefault::<DefaultHasher>::new().hash_one(source)))
+            .unwrap_or_default();
+        Ok(cache()?.join("tools").join(format!("{name}-{}{revision}", self.version)))
     }
 
     /// Whether it comes from crates.io, and not from a folder here.

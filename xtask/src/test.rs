@@ -6,6 +6,7 @@ use std::process::{Child, Command, ExitCode};
 use std::time::{Duration, Instant};
 
 use crate::Result;
+use crate::dist;
 use crate::lab;
 use crate::needs::{self, Need};
 use crate::run::{self, say, usual};
@@ -143,7 +144,7 @@ pub fn test(names: &[&str]) -> Result<ExitCode> {
         ahead.extend([setup::building_tests(&tools), building_wasm_tests(&tools)]);
     }
     if has("shipped") && env::var_os(BUILT_PAGE).is_none() {
-        ahead.extend([setup::building_page(&tools, true), building_sandbox(&tools)]);
+        ahead.push(dist::building(&tools));
     }
     let ahead: Vec<Child> = ahead.into_iter().filter_map(run::start_silently).collect();
     let mut all_needs = Vec::new();
@@ -225,7 +226,8 @@ fn shown(tally: Tally, time: Duration) -> String {
 fn format(tools: &mut Toolbox) -> Result<Tally> {
     setup::need_component(tools, "rustfmt", "fmt")?;
     let format = ["fmt", "--all", "--check"];
-    Ok(check(tools.cargo().args(format))? + check(tools.cargo().args(format).args(XTASK))?)
+    let folders = [".", "xtask", "xtask/bindgen", "xtask/split"];
+    folders.into_iter().map(|folder| check(tools.cargo().args(format).current_dir(folder))).sum()
 }
 
 /// Compiles all native tests, so that the other parts only run them.
@@ -241,13 +243,6 @@ fn clippy_wasm(tools: &mut Toolbox) -> Result<Tally> {
 fn building_wasm_tests(tools: &Toolbox) -> Command {
     let mut build = tools.cargo();
     setup::linting(&mut build).args(["build", "--tests", "--target", WASM]);
-    build
-}
-
-/// The release build of the sandbox, as index.html describes it.
-fn building_sandbox(tools: &Toolbox) -> Command {
-    let mut build = tools.cargo();
-    build.args(["build", "--locked", "--package", "raft-sandbox", "--profile", "sandbox", "--target", WASM]);
     build
 }
 
@@ -307,8 +302,9 @@ fn page(tools: &mut Toolbox) -> Result<Tally> {
 
 fn shipped(tools: &mut Toolbox) -> Result<Tally> {
     let lab_for_node = lab::build_for_node(tools, false)?;
+    let linted = lint(&mut dist::splitter(tools, "build"))?;
     crate::need_page(tools)?;
-    count(page_tests(tools, "--release")?.env("LAB_FOR_NODE", lab_for_node))
+    Ok(linted + count(page_tests(tools, "--release")?.env("LAB_FOR_NODE", lab_for_node))?)
 }
 
 fn page_tests(tools: &Toolbox, group: &str) -> Result<Command> {

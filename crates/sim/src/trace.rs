@@ -10,12 +10,13 @@ mod promises;
 mod proof;
 mod slots;
 
+use std::any::Any;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use raft::{LogIndex, Membership, ServerId, Term, Time};
 
-use crate::{Event, EventKind, MessageId, World};
+use crate::{Event, EventKind, MessageId};
 
 pub use commands::SeenCommand;
 pub(crate) use evidence::TraceEvidence;
@@ -34,18 +35,13 @@ pub struct Trace {
 }
 
 /// The code for traces. It is reached only through a [`Trace`], so a program that makes none doesn't contain it.
+///
+/// The first argument of `begin` and `report` is the world, which this module doesn't know.
 #[derive(Debug)]
 pub(crate) struct TraceCode {
-    pub(crate) begin: fn(&mut World, Trace),
-    pub(crate) report: fn(&mut World, &mut Vec<Event>),
-    is_same: fn(&Trace, &Trace) -> bool,
-}
-
-impl Default for Trace {
-    fn default() -> Trace {
-        let code = &TraceCode { begin: World::begin_replay, report: World::report, is_same };
-        Trace { reports: Arc::default(), around: Arc::default(), commands: Arc::default(), lines: None, code }
-    }
+    pub(crate) begin: fn(&mut dyn Any, Trace),
+    pub(crate) report: fn(&mut dyn Any, &mut Vec<Event>),
+    pub(crate) is_same: fn(&Trace, &Trace) -> bool,
 }
 
 /// A line of the log that a trace was read from.
@@ -197,6 +193,18 @@ impl Report {
 }
 
 impl Trace {
+    /// A trace without reports.
+    pub(crate) fn empty(code: &'static TraceCode) -> Trace {
+        Trace { reports: Arc::default(), around: Arc::default(), commands: Arc::default(), lines: None, code }
+    }
+
+    /// Two setups with the same trace usually share it, and comparing a million reports would take long.
+    pub(crate) fn is_same(&self, other: &Trace) -> bool {
+        (Arc::ptr_eq(&self.reports, &other.reports) || self.reports == other.reports)
+            && self.around == other.around
+            && (Arc::ptr_eq(&self.commands, &other.commands) || self.commands == other.commands)
+    }
+
     /// A trace with these reports, which must be in order.
     #[must_use]
     pub fn new(reports: Vec<Report>) -> Trace {
@@ -257,13 +265,6 @@ impl Trace {
     pub fn lines(&self) -> Option<&[LogLine]> {
         self.lines.as_deref()
     }
-}
-
-/// Two setups with the same trace usually share it, and comparing a million reports would take long.
-fn is_same(one: &Trace, other: &Trace) -> bool {
-    (Arc::ptr_eq(&one.reports, &other.reports) || one.reports == other.reports)
-        && one.around == other.around
-        && (Arc::ptr_eq(&one.commands, &other.commands) || one.commands == other.commands)
 }
 
 impl PartialEq for Trace {

@@ -14,6 +14,8 @@ pub struct SideBySide {
     pub found: Comparison,
     /// A second cursor: the other branch at the current time, or at its end.
     pub second: Experiment,
+    /// As a pointer, so that the code for comparing stays out of the page's first file.
+    follow: fn(&mut Player),
 }
 
 /// The most events to replay when looking for the first difference.
@@ -23,7 +25,12 @@ impl SideBySide {
     fn new(run: &Experiment, other: BranchId) -> Result<SideBySide, BranchError> {
         let shown = run.branch().id();
         let found = run.compare(shown, other, MOST_EVENTS)?;
-        let mut compare = SideBySide { branches: [shown, other], found, second: run.beside(other)? };
+        let mut compare = SideBySide {
+            branches: [shown, other],
+            found,
+            second: run.beside(other)?,
+            follow: Player::move_second_cursor,
+        };
         compare.second.go_on(MOST_EVENTS_PER_FRAME);
         Ok(compare)
     }
@@ -43,9 +50,16 @@ impl Player {
         }
     }
 
+    /// Keeps the comparison up to date, if there is one.
+    pub(crate) fn follow_comparison(&mut self) {
+        if let Some(compare) = &self.branches {
+            (compare.follow)(self);
+        }
+    }
+
     /// Moves the second cursor to the time of the first. After a switch to another branch, two other
     /// branches are compared.
-    pub(crate) fn follow_comparison(&mut self) {
+    fn move_second_cursor(&mut self) {
         let is_playing = self.is_playing();
         let Some(compare) = &mut self.branches else {
             return;

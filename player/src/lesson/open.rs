@@ -5,6 +5,7 @@ use lessons::Lesson;
 use scenario::{QuizQuestion, Scenario, ScenarioErrors};
 use sim::Setup;
 
+use crate::coursework::coursework;
 use crate::cue::Cue;
 use crate::reading::{BETWEEN_ANSWERS, Played, SHOWN};
 use crate::run::fresh;
@@ -54,7 +55,7 @@ impl Player {
         if let Some(lesson) = Lesson::with_text(text).filter(|_| student.is_some()) {
             self.open_lesson_text(lesson, text);
         } else if let Some(student) = student.filter(|_| Scenario::parse(text).is_ok()) {
-            let variant = Variant::of_own(text, &student);
+            let variant = (coursework().variant_of_own)(text, &student);
             let played = Played { own: Some(own_name(text)), student: Some(student), ..Played::default() };
             self.open_variant(variant, played);
         } else if let Err(errors) = self.begin_text(text) {
@@ -124,7 +125,7 @@ impl Player {
 
     fn open_lesson_text(&mut self, lesson: &Lesson, text: &str) {
         if let Some(student) = self.lesson.student.clone() {
-            let variant = Variant::of_text(text, lesson.name, &student);
+            let variant = (coursework().variant_of_lesson)(text, lesson.name, &student);
             let played = Played { name: Some(lesson.name), student: Some(student), ..Played::default() };
             return self.open_variant(variant, played);
         }

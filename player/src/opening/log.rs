@@ -9,7 +9,7 @@ use scenario::{Scenario, Text, replayed};
 use sim::{HarmlessMistake, Mistake, Moment};
 use trace::{Reader, Run as Recorded};
 
-use super::Intake;
+use super::{InProgress, Intake};
 use crate::Player;
 use crate::run::EVENTS_PER_FRAME_OF_OPENING;
 use crate::scene::Scene;
@@ -111,19 +111,7 @@ impl Arriving {
     }
 }
 
-/// What a frame does with an [`Arriving`] log. Behind this trait, the reader for logs stays out of the page's first file.
-pub(super) trait LogInProgress {
-    /// The progress in percent.
-    fn percent(&self) -> u64;
-
-    /// Reads the next part. Parts of another file are ignored.
-    fn read_on(&mut self, part: &FilePart);
-
-    /// Continues for a frame. The current run stays visible until the log is open.
-    fn advance(self: Box<Self>, player: &mut Player);
-}
-
-impl LogInProgress for Arriving {
+impl InProgress for Arriving {
     /// Reading takes about as long as replaying.
     fn percent(&self) -> u64 {
         match &self.stage {
@@ -258,6 +246,11 @@ impl Player {
         self.stop();
         self.opening.follow(self.runs);
         self.opening.arriving = Some(Box::new(log));
+    }
+
+    /// Whether the run comes from the log of another implementation, apart from *Write Raft*.
+    pub fn shows_trace(&self) -> bool {
+        self.world().setup().trace.is_some() && !self.has_guests()
     }
 
     /// Reads the next part of that log.

@@ -1,10 +1,11 @@
 //! Lessons as homework: the student's own variants, and completion codes.
 
-use homework::{Code, Number, Task};
+use homework::{Number, Task};
 use scenario::{QuizLine, Statement};
 
 use super::Played;
 use crate::Player;
+use crate::coursework::coursework;
 
 /// Separates answers.
 pub const BETWEEN_ANSWERS: &str = ";";
@@ -56,8 +57,8 @@ impl Player {
             && let Some(name) = name.or(own.as_deref())
         {
             let answer = |line| reading.answers.to(line).flatten();
-            let code = Code::of_named(name, student, text, &self.run, answer);
-            self.reading.code = code.map(|code| (code.to_string(), Task::of(&self.run)));
+            let code = (coursework().code)(name, student, text, &self.run, &answer);
+            self.reading.code = code.map(|code| (code, Task::of(&self.run)));
         }
     }
 }

@@ -9,13 +9,6 @@ commands! {
     "branches", "Time" {
         /// Switch to a branch and pause: at this time, or without one at the current time or the end of the branch.
         GoTo(BranchId, Option<Time>) = button("go-to-branch", "○", "Switch to this branch");
-        /// Compare a branch with the current one.
-        Compare(BranchId) = button("compare", "Compare", "Compare").icon(icon::COMPARE)
-            .help("Compare it with the current branch").leads_to("compare");
-        /// Start or stop comparing with the latest other branch.
-        CompareLast = button("compare-last", "Compare", "Compare branches").icon(icon::COMPARE).keys(&["b"]).leads_to("compare");
-        /// Stop comparing.
-        CompareNone = button("compare-none", "", "Stop comparing").icon(icon::CLOSE);
         /// Delete a branch.
         Delete(BranchId) = button("delete-branch", "", "Delete this branch").icon(icon::CLOSE);
         /// Rename a branch.
@@ -24,38 +17,11 @@ commands! {
 }
 
 impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
-        match self {
-            Command::CompareLast => Offer::unless(
-                room.run.history().branches().len() < 2,
-                "There is only one branch. Go back in time and change something to create another",
-            ),
-            _ => Offer::Yes,
-        }
-    }
-
-    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
-        let shown = player.run.branch().id();
+    fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
             Command::GoTo(branch, time) => player.go_to_branch(branch, time),
             Command::Rename(branch, name) => player.rename(branch, &name),
             Command::Delete(branch) => player.delete(branch),
-            Command::Compare(other) if other != shown && screen.panels.shows(Panel::Tab(Tab::Compare)) => {
-                player.compare_with(Some(other));
-                screen.enter_tab(Tab::Compare);
-            }
-            Command::Compare(_) => {}
-            Command::CompareLast if player.comparison().is_none() => {
-                let last =
-                    player.run.history().branches().iter().map(sim::Branch::id).rfind(|id| *id != shown);
-                last.into_iter().for_each(|other| screen.then(Command::Compare(other)));
-            }
-            Command::CompareLast | Command::CompareNone => {
-                player.compare_with(None);
-                if screen.tab == Tab::Compare {
-                    screen.enter_tab(screen.panels.first_tab());
-                }
-            }
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The whole cluster, its members and its timers.
 
+use player::Order;
 use raft::{Change, ClientId};
 use sim::{ClusterAction, MessagePattern};
 
@@ -15,9 +16,6 @@ commands! {
         NewSeed = button("new-seed", "Random run", "Random run").help("Start a new run with a random seed");
         /// Start again with this many servers.
         Resize(u8) = button("servers", "", "Start again with 3, 5 or 7 servers");
-        /// Replace the voters with the chosen set.
-        ReplaceVoters = button("replace", "Replace", "Replace all voters")
-            .help("Switch to the chosen voters through a joint configuration, in which both sets must agree (§6)");
         /// Make the election timers expire one after the other.
         SpreadTimers = button("spread", "Stagger", "Stagger the election timers")
             .help("Make the election timers expire one after the other, which avoids a split vote (§5.2)");
@@ -46,8 +44,6 @@ commands! {
         /// Transfer leadership to a server.
         HandOver(ServerId) = button("lead", "Make leader", "Make it the leader")
             .help("Transfer leadership to it (thesis 3.10)");
-        /// Include a server in the new set of voters, or exclude it.
-        ChooseVoter(ServerId) = button("choose-voter", "", "Choose the new voters");
         /// Make a client give up its request.
         GiveUp(ClientId) = button("give-up", "Give up", "Give up the request")
             .help("Stop waiting for an answer. The request may still take effect");
@@ -56,15 +52,16 @@ commands! {
             .help("Remove this rule. Held messages stay held until you release them");
         /// Start a run with this seed.
         Start(u64) = one_of(&["new-seed"]);
+        /// Run statements from the host page. Each is checked on its own.
+        CarryOut(Order) = IDLE;
     }
 }
 
 impl Command {
     /// What it does to the world, if it doesn't start a new one.
-    fn deed(&self, own: &State, player: &Player) -> Option<sim::Action> {
+    fn deed(&self) -> Option<sim::Action> {
         let change = |change| ClusterAction::ChangeMembership { via: None, change };
         Some(sim::Action::Cluster(match *self {
-            Command::ReplaceVoters => change(Change::Replace(own.chosen_voters(player))),
             Command::SpreadTimers => ClusterAction::SpreadTimers,
             Command::LineUpTimers => ClusterAction::LineUpTimers,
             Command::FollowRaft => ClusterAction::FollowRaft,
@@ -79,7 +76,7 @@ impl Command {
             | Command::NewSeed
             | Command::Start(_)
             | Command::Resize(_)
-            | Command::ChooseVoter(_) => {
+            | Command::CarryOut(_) => {
                 return None;
             }
         }))
@@ -88,7 +85,7 @@ impl Command {
 
 impl Does<State> for Command {
     fn offer(&self, room: &Room<State>) -> Offer {
-        match self.deed(room.own, room) {
+        match self.deed() {
             Some(_) if *self == Command::FollowRaft => Offer::present(room.world().is_replaying()),
             Some(deed) => Offer::of(room.check(Ok(deed))),
             None if matches!(self, Command::Resize(_)) => {
@@ -98,8 +95,8 @@ impl Does<State> for Command {
         }
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
-        if let Some(deed) = self.deed(own, player) {
+    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
+        if let Some(deed) = self.deed() {
             player.act(deed);
         }
         match self {
@@ -107,8 +104,10 @@ impl Does<State> for Command {
             Command::NewSeed => screen.effects.push(SideEffect::RollSeed),
             Command::Start(seed) => player.start(seed),
             Command::Resize(servers) => player.begin_with_servers(servers),
-            Command::ChooseVoter(server) => own.choose_voter(server, player),
-            Command::ReplaceVoters => own.voters = None,
+            Command::CarryOut(mut order) => {
+                order.lock(|statement| screen.allowed.lock_of_statement(statement));
+                player.take_order(order);
+            }
             _ => {}
         }
     }

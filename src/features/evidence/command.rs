@@ -1,6 +1,6 @@
 //! Broken guarantees, and the flaws that break them.
 
-use player::{NO_FLAW, Spotlight};
+use player::Spotlight;
 use raft::Flaw;
 use sim::Setting;
 
@@ -24,9 +24,6 @@ commands! {
         GoToBreak(Moment) = button("go-to-break", "Go to violation", "Go to the violation");
         /// Go to the second vote.
         GoToVote(Moment) = button("go-to-break", "Go to the vote", "Go to the vote");
-        /// Replay the run without the flaws.
-        WithoutFlaws = button("without-flaws", "Fix and replay", "Replay without the flaw")
-            .help("Replay your actions on a new branch, with the flaw switched off").keys(&["Y"]);
         /// Show the switch of a flaw.
         ShowFlaw(Flaw) = button("show-flaw", "", "A flaw is on")
             .help("Show its switch").leads_to("world");
@@ -48,14 +45,20 @@ fn look_at(broken: Option<(Moment, Option<usize>)>, player: &mut Player, screen:
 
 impl Does<State> for Command {
     fn offer(&self, room: &Room<State>) -> Offer {
-        let run = &room.run;
         match self {
             Command::LookInto => Offer::unless(room.broken_at(None).is_none(), NOTHING_BROKEN),
-            Command::WithoutFlaws => Offer::unless(!run.has_flaws() && !run.has_surroundings(), NO_FLAW),
             Command::Switch(flaw, is_on) => {
                 Offer::of(room.check(Ok(sim::Action::Set(Setting::Flaw(*flaw, *is_on)))))
             }
             _ => Offer::Yes,
+        }
+    }
+
+    fn needs(&self, room: &Room<State>) -> Vec<Need> {
+        match self {
+            Command::ShowFlaw(_) => room.screen.needs_for(Tab::World),
+            Command::LookInto | Command::Broken(_) | Command::BrokenLater(_) => vec![Need::Part(Part::Cards)],
+            _ => Vec::new(),
         }
     }
 
@@ -67,7 +70,6 @@ impl Does<State> for Command {
             Command::Witness(moment) | Command::GoToBreak(moment) | Command::GoToVote(moment) => {
                 player.go_to_moment(moment);
             }
-            Command::WithoutFlaws => player.begin_without_flaws(),
             Command::ShowFlaw(flaw) => {
                 screen.open_tab(Tab::World);
                 screen.focus(Focus::Flaw(flaw));

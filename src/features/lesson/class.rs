@@ -4,9 +4,9 @@ use player::Quiz;
 use scenario::QuizQuestion;
 
 use super::{State, Votes, question};
+use crate::features::lesson;
 use crate::features::prelude::*;
 use crate::features::shared::draw::field;
-use crate::features::{lesson, scenarios};
 
 /// What the first press says at a question.
 const WANTED: &str = "What do you think? Press again for the answer";
@@ -27,7 +27,7 @@ impl State {
         } else {
             self.presented += 1;
             let next = player.current_lesson().and_then(lessons::Lesson::next);
-            let open = next.map(|lesson| Command::Scenarios(scenarios::Command::Open(lesson.name)));
+            let open = next.map(|lesson| Command::Lesson(lesson::Command::Open(lesson.name)));
             // If the host page has locked this, it opens the next one itself.
             if let Some(open) = open.filter(|open| screen.allowed.missing(open.control()).is_none()) {
                 screen.then(open);
@@ -90,7 +90,7 @@ mod tests {
 
     use super::*;
     use crate::features::tests::{page as open, update};
-    use crate::features::{Page, look, opening, time};
+    use crate::features::{Page, look, sessions, time};
 
     /// Presses a key of a presentation remote, and waits until nothing moves.
     fn press(page: &mut Page, key: &str) {
@@ -166,7 +166,7 @@ mod tests {
     #[test]
     fn after_a_reload_the_same_step_is_presented() {
         let mut first = open("");
-        update(&mut first, Command::Scenarios(scenarios::Command::Open("basics-3-leader")));
+        update(&mut first, Command::Lesson(lesson::Command::Open("basics-3-leader")));
         update(&mut first, Command::Look(look::Command::Present));
         while !waits_for_class(&first) {
             press(&mut first, "PageDown");
@@ -175,14 +175,14 @@ mod tests {
         let mut again = open("");
         update(
             &mut again,
-            Command::Opening(opening::Command::OpenText(SessionSource::Reload, Ok(session.clone()))),
+            Command::Sessions(sessions::Command::OpenText(SessionSource::Reload, Ok(session.clone()))),
         );
         let shown = |page: &Page| {
             (page.presents, page.lesson(), page.is_plain(), page.sentence(), waits_for_class(page))
         };
         assert_eq!(shown(&again), shown(&first));
         let mut other = open("");
-        update(&mut other, Command::Opening(opening::Command::OpenText(SessionSource::Link, Ok(session))));
+        update(&mut other, Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(session))));
         assert!(!other.presents, "a link is for readers");
     }
 

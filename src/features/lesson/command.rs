@@ -1,7 +1,7 @@
-//! The steps and the questions of the open lesson.
+//! Opening a lesson, its steps and its questions.
 
-use lessons::Practice;
-use player::ANSWER_FIRST;
+use lessons::Lesson;
+use player::{ANSWER_FIRST, lesson_given};
 use scenario::QuizAnswer;
 
 use super::State;
@@ -9,6 +9,15 @@ use crate::features::prelude::*;
 
 commands! {
     "scenario", "Lessons" {
+        /// Close the lesson and return to the setup from before.
+        Leave = button("free-play", "Close lesson", "Close the lesson")
+            .help("Close the lesson and return to free play");
+        /// Copy the completion code to the clipboard.
+        CopyCode = button("copy-code", "Copy", "Copy the completion code");
+        /// Open a lesson at its beginning.
+        Open(&'static str) = button("play-lesson", "Open", "Open this lesson");
+        /// Open a scenario from the host page.
+        OpenText(String) = one_of(&["run-text"]);
         /// Play to the next step; if it is already playing, skip there.
         Next = button("next-sentence", "Next", "Next step")
             .help("Play to the next step; press again to skip there").keys(&["PageDown"]);
@@ -34,25 +43,32 @@ commands! {
         /// Go back to a question, to change the cluster there.
         TryIt = button("try-it", "Try it", "Go back to the question")
             .help("Go back to the question and change the cluster");
-        /// Ask the questions of a finished lesson again.
-        AskAgain = button("ask-again", "Ask me again", "Ask me again")
-            .help("Repeat a question with other servers").always();
-        /// Ask the next question that is due.
-        Review = button("review", "Next question", "Answer earlier questions again").always();
         /// Let questions come back, or not.
         RemindMe(bool) = button("remind-me", "", "Turn questions from last time on or off").always();
         /// Show the next hint for the task.
         Hint = button("task-hint", "Hint", "Show the next hint").always();
         /// Begin the task again.
         StartOver = button("start-over", "Start over", "Start the task over").help("Undo what you have done in this task").always();
-        /// Ask a question about a new cluster.
-        Practice(Practice) = button("practice", "", "Answer a question about a new cluster").always();
+    }
+}
+
+impl Command {
+    /// Opens a scenario from outside: the name of a lesson, or a text.
+    ///
+    /// # Errors
+    ///
+    /// What is wrong with it.
+    pub fn read(scenario: &str) -> Result<Command, String> {
+        let lesson = lesson_given(scenario)?;
+        Ok(lesson.map_or_else(|| Command::OpenText(scenario.to_owned()), |lesson| Command::Open(lesson.name)))
     }
 }
 
 impl Does<State> for Command {
     fn offer(&self, room: &Room<State>) -> Offer {
         match self {
+            Command::Leave => Offer::present(room.has_scenario()),
+            Command::CopyCode => Offer::present(room.completion_code().is_some()),
             Command::Next | Command::Back if !room.has_scenario() => Offer::Absent,
             Command::Next if room.presents => Offer::Yes,
             Command::OnItsOwn if !room.has_scenario() || room.reading.is_on_its_own() => Offer::Absent,
@@ -70,9 +86,29 @@ impl Does<State> for Command {
         }
     }
 
+    fn missing(&self, room: &Room<State>) -> Option<&'static str> {
+        let Command::OpenText(text) = self else { return None };
+        room.screen.allowed.missing_for_text(text, room)
+    }
+
+    fn needs(&self, room: &Room<State>) -> Vec<Need> {
+        match self {
+            Command::Open(name) => Vec::from_iter(Lesson::named(name).map(Need::Lesson)),
+            Command::OpenText(text) => room.screen.allowed.needs_for_text(text),
+            _ => Vec::new(),
+        }
+    }
+
     fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         let (answered, is_trial) = (player.predicted().1, self == Command::TryIt);
         match self {
+            Command::Leave => player.leave_scenario(),
+            Command::CopyCode => {
+                let code = player.completion_code().map(|(_, code)| code.to_owned());
+                screen.effects.extend(code.map(SideEffect::Copy));
+            }
+            Command::Open(name) => player.open_named(name),
+            Command::OpenText(text) => player.open_text_of_page(&text),
             Command::Next if player.presents => own.next_for_class(player, screen),
             Command::Next => player.next_sentence(),
             Command::Back => player.previous_sentence(),
@@ -86,8 +122,6 @@ impl Does<State> for Command {
             Command::ShowMe if player.is_readers_turn() || player.has_open_task() => player.solve(),
             Command::ShowMe => player.show_answer(None),
             Command::TryIt => player.try_question(),
-            Command::AskAgain => player.ask_again(),
-            Command::Review => player.review(),
             Command::RemindMe(is_on) => {
                 player.progress.reviews.is_off = !is_on;
                 screen.remember_progress(player);
@@ -97,7 +131,6 @@ impl Does<State> for Command {
             }
             Command::Hint => player.show_hint(),
             Command::StartOver => player.return_to_course(),
-            Command::Practice(practice) => player.practise(practice),
         }
         if is_trial || answered < player.predicted().1 {
             screen.focus(Focus::Turn);

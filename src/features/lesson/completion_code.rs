@@ -2,8 +2,8 @@
 
 use homework::Task;
 
+use crate::features::lesson::Command::CopyCode;
 use crate::features::prelude::*;
-use crate::features::scenarios::Command::CopyCode;
 
 pub(crate) fn code(hall: &Hall, on: &Callback<Command>) -> Html {
     let shown = if hall.completed_task() == Some(Task::Shown) { " (solution shown)" } else { "" };

@@ -7,7 +7,7 @@ use scenario::{Statement, flaw_does};
 use super::{State, class, code, question, task};
 use crate::features::prelude::*;
 use crate::features::shared::draw::{choice, worded};
-use crate::features::{lesson, scenarios};
+use crate::features::{lesson, practice, scenarios};
 use crate::ui::memo;
 use crate::words::{Explained, marked};
 
@@ -63,9 +63,9 @@ pub(crate) fn lesson(room: &Room<State>, on: &Callback<Command>) -> Html {
                     { worded(lesson::Command::ShowMe, "Show me how", on) }
                 }
                 if is_last && room.is_over() && room.reviews_left() != 0 {
-                    { room.button(lesson::Command::Review, on) }
+                    { room.button(practice::Command::Review, on) }
                 } else if let Some(practice) = practice {
-                    { worded(lesson::Command::Practice(practice), "Next question", on) }
+                    { worded(practice::Command::Practice(practice), "Next question", on) }
                 }
             </div>
             { code(room, on) }
@@ -88,7 +88,7 @@ pub(crate) fn live(player: &Player) -> &'static str {
 pub(crate) fn flaws(hall: &Hall) -> Html {
     let does: Vec<&str> = hall.world().setup().flaws().iter().map(flaw_does).collect();
     html! {
-        if hall.has_scenario() && !does.is_empty() && !hall.screen.keeps_secret {
+        if hall.has_scenario() && !does.is_empty() && !hall.screen.tools.keeps_secret {
             <p class="flawed">{ "In this lesson, Raft is wrong on purpose: " }{ does.join("; ") }{ "." }</p>
         }
     }
@@ -288,7 +288,7 @@ mod tests {
             (lesson::Command::ShowMe, "You predicted 0 of 1 answers."),
         ] {
             let mut page = Page::new(&Options::default(), 1, Vec::new());
-            act(&mut page, scenarios::Command::OpenText(text.to_owned()));
+            act(&mut page, lesson::Command::OpenText(text.to_owned()));
             act(&mut page, lesson::Command::Next);
             act(&mut page, answer);
             while page.has_next_sentence() || !page.is_over() {
@@ -328,7 +328,7 @@ mod tests {
     fn a_sentence_that_a_step_has_led_to_is_read_aloud_once() {
         let options = Options { autoplay: Some(false), ..Options::default() };
         let mut page = Page::new(&options, 1, Vec::new());
-        act(&mut page, scenarios::Command::Open("log-replication"));
+        act(&mut page, lesson::Command::Open("log-replication"));
         let step = |page: &mut Page, action| page.update(action, &mut Vec::new());
         while page.sentence().is_none() {
             assert!(!is_told(&page));

@@ -7,7 +7,7 @@ use super::State;
 use crate::control::{Control, button};
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
-use crate::features::{lesson, stage};
+use crate::features::{lesson, loading, stage};
 
 commands! {
     "look", "View" {
@@ -101,6 +101,15 @@ impl Does<State> for Command {
         })
     }
 
+    fn needs(&self, room: &Room<State>) -> Vec<Need> {
+        match *self {
+            Command::Open(tab) | Command::OpenByKey(tab) => room.screen.needs_for(tab),
+            Command::Show(scene) => Vec::from_iter(LazyFeature::of_scene(scene).map(LazyFeature::need)),
+            Command::EnterCard => Vec::from_iter(LazyFeature::of_card(room).map(LazyFeature::need)),
+            _ => Vec::new(),
+        }
+    }
+
     fn instead(&self, room: &Room<State>) -> Option<crate::features::Command> {
         let on_stage = match *self {
             Command::Select(server) | Command::ChooseServer(server) if room.is_plain() => {
@@ -111,6 +120,9 @@ impl Does<State> for Command {
                 };
             }
             Command::Select(server) | Command::ChooseServer(server) => stage::Command::Pick(server),
+            Command::Close if room.offer(loading::Command::Cancel) == Offer::Yes => {
+                return Some(loading::Command::Cancel.into());
+            }
             Command::Close if !is_covered(room) => stage::Command::Clear,
             _ => return None,
         };
@@ -159,7 +171,7 @@ impl Does<State> for Command {
                 player.show_scene(scene);
                 match scene {
                     Scene::For(_) | Scene::Incident | Scene::Plan => screen.focus(Focus::Turn),
-                    _ => (own.last_scene, screen.has_new_habit) = (Some(scene), true),
+                    _ => (own.last_scene, screen.habits.has_changed) = (Some(scene), true),
                 }
             }
             Command::Adapt(name, settings) => adapt(&name, *settings, player, screen),
@@ -209,6 +221,7 @@ fn has_something_to_close(hall: &Hall) -> bool {
     let on_stage = hall.selection.is_some() || hall.offer(stage::Command::Clear) == Offer::Yes;
     is_covered(hall)
         || on_stage
+        || hall.offer(loading::Command::Cancel) == Offer::Yes
         || hall.cell.is_some()
         || is_explaining(hall)
         || !hall.notices.list().is_empty()

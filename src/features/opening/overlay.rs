@@ -6,7 +6,7 @@ use crate::features::prelude::*;
 
 /// Both, as long as there is a use for them.
 pub(crate) fn overlay(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let cluster = room.own.percent_of_cluster();
+    let cluster = room.screen.tools.percent_read;
     let what = if room.is_opening_log() || cluster.is_some() {
         "Opening the log … "
     } else {

@@ -6,8 +6,7 @@ use sim::{MessageAction, MessageId, ServerAction};
 use super::*;
 use crate::features::tests::{Deed, page, update};
 use crate::features::{
-    Command, branches, clients, cluster, help, look, message, notices, opening, scenarios, server, stage,
-    time,
+    Command, branches, cluster, help, look, message, notices, scenarios, server, sessions, stage, time,
 };
 
 const S1: ServerId = ServerId::new(1);
@@ -141,7 +140,7 @@ fn a_crashed_leader_is_replaced_and_comes_back() {
 #[test]
 fn a_request_reaches_the_logs_and_the_next_one_differs() {
     let mut page = with_leader("speed=1");
-    update(&mut page, Command::Clients(clients::Command::Write("set k 7".to_owned())));
+    update(&mut page, Command::Server(server::Command::TypeRequest("set k 7".to_owned())));
     update(&mut page, Command::Stage(stage::Command::Send));
     assert_eq!(page.request.text, "set k 8");
     update(&mut page, Command::Time(time::Command::Play));
@@ -155,7 +154,7 @@ fn a_request_reaches_the_logs_and_the_next_one_differs() {
 #[test]
 fn an_invalid_request_is_not_sent() {
     let mut page = page("");
-    update(&mut page, Command::Clients(clients::Command::Write("put x".to_owned())));
+    update(&mut page, Command::Server(server::Command::TypeRequest("put x".to_owned())));
     assert!(page.request.error().is_some());
     update(&mut page, Command::Stage(stage::Command::Send));
     assert_eq!((page.notices.list().len(), &*page.request.text), (1, "put x"));
@@ -573,13 +572,12 @@ fn the_latest_changes_are_highlighted_until_playback_starts() {
 
 #[test]
 fn a_shared_lesson_opens_without_the_list_of_lessons() {
-    use crate::features::scenarios::ScenarioTab;
     let mut sent = page("scenario=election-first");
     update(&mut sent, Command::Scenarios(scenarios::Command::Show(ScenarioTab::Library)));
     let text = sent.session().expect("it can be told");
     for (source, expected) in [(SessionSource::Link, Tab::Why), (SessionSource::Reload, Tab::Scenario)] {
         let mut other = page("");
-        update(&mut other, Command::Opening(opening::Command::OpenText(source, Ok(text.clone()))));
+        update(&mut other, Command::Sessions(sessions::Command::OpenText(source, Ok(text.clone()))));
         assert_eq!(other.screen.tab, expected, "{source:?}");
     }
 }

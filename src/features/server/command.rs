@@ -35,6 +35,8 @@ commands! {
         RestartOne(ServerId) = button("restart", "Restart", "Restart");
         /// Type a value.
         Type(Own, String);
+        /// Edit the request.
+        TypeRequest(String);
     }
 }
 
@@ -147,7 +149,9 @@ impl Command {
                 Ok(sim::Action::Cluster(ClusterAction::TransferLeadership { via: None, to: server()? }))
             }
             // The settings of *World* do that.
-            Command::Set(_) | Command::Type(..) => server().and(Err(NOT_TYPED.into())),
+            Command::Set(_) | Command::Type(..) | Command::TypeRequest(_) => {
+                server().and(Err(NOT_TYPED.into()))
+            }
         }
     }
 }
@@ -156,7 +160,7 @@ impl Does<State> for Command {
     fn offer(&self, room: &Room<State>) -> Offer {
         let typed = |which: Own| room.selected_server().and_then(|id| room.own.0.typed(which.of(id)));
         match self {
-            Command::Type(..) => Offer::Yes,
+            Command::Type(..) | Command::TypeRequest(_) => Offer::Yes,
             Command::Set(which) if typed(*which).is_some() => Offer::Yes,
             _ => Offer::of(room.check(self.deed(room))),
         }
@@ -171,6 +175,7 @@ impl Does<State> for Command {
             (Command::Request, server) => player.send(server),
             (Command::Set(which), Some(server)) => own.0.enter(which.of(server), player),
             (Command::Type(which, text), Some(server)) => own.0.type_in(which.of(server), text, player),
+            (Command::TypeRequest(request), _) => player.request.text = request,
             (command, _) => _ = player.act_if_possible(command.deed(player)),
         }
     }

@@ -105,7 +105,7 @@ mod tests {
         assert!(allowed.allows("crash") && !allowed.allows("restart"));
         check(
             "<b>",
-            "“<b>” is unknown: choose ids or groups of controls: time, step, server, message, stage, look, space-time, clients, world, cluster, promises, scenario, console, experiments, branches, share",
+            "“<b>” is unknown: choose ids or groups of controls: time, step, server, message, stage, look, cluster, promises, scenario, branches, share, space-time, clients, world, console, experiments",
         );
     }
 

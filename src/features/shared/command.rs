@@ -4,6 +4,7 @@ use player::Player;
 
 use crate::control::Control;
 use crate::features::Command;
+use crate::features::shared::need::Need;
 use crate::features::shared::offer::Offer;
 use crate::features::shared::room::Room;
 use crate::features::shared::screen::Screen;
@@ -21,7 +22,12 @@ pub(crate) trait Does<S> {
         None
     }
 
-    /// The command that it stands for at the moment, if it is another feature's.
+    /// What must have arrived before it runs, besides its own part.
+    fn needs(&self, room: &Room<S>) -> Vec<Need> {
+        Vec::new()
+    }
+
+    /// The command that it stands for at the moment, if it is another feature's. Only the first file has such commands.
     fn instead(&self, room: &Room<S>) -> Option<Command> {
         None
     }
@@ -35,6 +41,25 @@ pub(crate) trait Does<S> {
 /// After `=` stands how visitors reach the command; without it, nothing can lock it. After `=>` stands a table, if each
 /// value has a control of its own.
 macro_rules! commands {
+    () => {
+        /// Visitors can only look.
+        #[derive(Clone, PartialEq, Debug)]
+        pub enum Command {}
+
+        impl Command {
+            pub(in crate::features) fn control(&self) -> &'static $crate::control::Control {
+                match *self {}
+            }
+
+            pub(in crate::features) fn group() -> $crate::features::shared::controls::Group {
+                Default::default()
+            }
+        }
+
+        impl $crate::features::shared::command::Does<State> for Command {
+            fn run(self, _: &mut State, _: &mut Player, _: &mut Screen) {}
+        }
+    };
     ($group:literal, $title:literal { $(
         $(#[$doc:meta])* $name:ident $(($($of:ty),+))? $(= $control:expr)? $(=> $table:expr)?;
     )+ }) => {
@@ -45,9 +70,6 @@ macro_rules! commands {
         }
 
         impl Command {
-            /// The name of its group, and the title of the group in the help.
-            pub(in crate::features) const GROUP: (&'static str, &'static str) = ($group, $title);
-
             /// How visitors reach it.
             pub fn control(&self) -> &'static $crate::control::Control {
                 use $crate::features::shared::command::control_of;
@@ -57,10 +79,10 @@ macro_rules! commands {
             }
 
             /// All that visitors can reach, one of each kind.
-            #[allow(unused_mut, clippy::vec_init_then_push, reason = "a command adds any number of controls")]
-            pub(in crate::features) fn all() -> Vec<(Option<Command>, &'static $crate::control::Control)> {
+            #[allow(unused_mut, reason = "a command adds any number of controls")]
+            pub(in crate::features) fn group() -> $crate::features::shared::controls::Group {
                 use $crate::features::shared::command::add;
-                let mut all = Vec::new();
+                let mut all = $crate::features::shared::controls::Group { name: $group, title: $title, commands: Vec::new() };
                 $(add!(all $name [$($($of)+)?] [$($control)?] [$($table)?]);)+
                 all
             }
@@ -92,13 +114,15 @@ pub(in crate::features) use control_of;
 macro_rules! add {
     ($all:ident $name:ident [$($of:ty)*] [] []) => {};
     ($all:ident $name:ident [] [$control:expr] []) => {
-        $all.push((Some(Command::$name), Command::$name.control()))
+        $all.add(Command::$name.into())
     };
     ($all:ident $name:ident [$($of:ty)+] [$control:expr] []) => {
-        $all.push((None, $crate::features::shared::command::control_of!(_ $name [$control] [])))
+        $all.add_control($crate::features::shared::command::control_of!(_ $name [$control] []))
     };
     ($all:ident $name:ident [$($of:ty)+] [] [$table:expr]) => {
-        $all.extend($table.iter().map(|(value, control)| (Some(Command::$name(value.clone())), control)))
+        for (value, _) in $table {
+            $all.add(Command::$name(value.clone()).into());
+        }
     };
 }
 pub(in crate::features) use add;

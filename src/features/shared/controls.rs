@@ -5,6 +5,7 @@ use crate::features::shared::panels::Panels;
 use crate::features::{Command, all};
 
 /// The commands of a feature.
+#[derive(Default)]
 pub(crate) struct Group {
     /// Its name for host pages. Several features can be in one group.
     pub(crate) name: &'static str,
@@ -12,6 +13,20 @@ pub(crate) struct Group {
     pub(crate) title: &'static str,
     /// All that visitors can reach. Those that exist once per server, client or line have only a control.
     pub(crate) commands: Vec<(Option<Command>, &'static Control)>,
+}
+
+// Each command calls one of these, so inlining would repeat them a few hundred times.
+impl Group {
+    #[inline(never)]
+    pub(in crate::features) fn add(&mut self, command: Command) {
+        let control = command.control();
+        self.commands.push((Some(command), control));
+    }
+
+    #[inline(never)]
+    pub(in crate::features) fn add_control(&mut self, control: &'static Control) {
+        self.commands.push((None, control));
+    }
 }
 
 /// All controls that a host page can lock, in its groups. Each id stands once in a group.
@@ -35,9 +50,7 @@ pub(crate) fn ids() -> Vec<(&'static str, Vec<&'static str>)> {
 
 /// The ids of the controls that only lead to hidden panels.
 pub fn hidden(panels: Panels) -> impl Iterator<Item = &'static str> {
-    // The first visit has all panels, and so it needs no download of the words of all controls.
-    let controls = (panels != Panels::default()).then(controls).into_iter().flatten();
-    controls
+    controls()
         .filter_map(move |(_, control)| control.panel.filter(|panel| !panels.has(panel)).map(|_| control.id))
 }
 

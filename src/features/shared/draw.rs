@@ -40,10 +40,14 @@ pub(crate) fn button(
     refusal: Option<Unavailable>,
     on: &Callback<Command>,
 ) -> Html {
+    any_button(command.into(), refusal, on)
+}
+
+/// Not generic, so that the program has it only once.
+fn any_button(command: Command, refusal: Option<Unavailable>, on: &Callback<Command>) -> Html {
     if refusal == Some(Unavailable::Locked) {
         return Html::default();
     }
-    let command = command.into();
     let control = command.control();
     let title = match (refusal, control.key()) {
         (Some(why), _) => why.sentence(),
@@ -109,7 +113,11 @@ pub(crate) fn choice(command: impl Into<Command>, is_chosen: bool, on: &Callback
 
 /// Sends a command on a click.
 pub(crate) fn click(command: impl Into<Command>, on: &Callback<Command>) -> Callback<MouseEvent> {
-    let command = command.into();
+    any_click(command.into(), on)
+}
+
+/// Not generic, so that the program has its closure only once.
+fn any_click(command: Command, on: &Callback<Command>) -> Callback<MouseEvent> {
     on.reform(move |_| command.clone())
 }
 

@@ -2,8 +2,12 @@
 
 use experiment::Experiment;
 use player::{Cue, Player};
+use yew::{Callback, Html};
 
+use super::pane::Drawing;
+use super::room::Hall;
 use super::screen::Screen;
+use crate::features::Command;
 
 /// What a feature remembers. The page calls these hooks for all features, and each implements those that it needs.
 #[allow(unused_variables, reason = "a hook does nothing by default")]
@@ -29,8 +33,20 @@ pub(crate) trait Feature {
     }
 
     /// Adds the visitor's preferences, one per line. Defaults are left out.
-    fn habits(&self, player: &Player, lines: &mut Vec<String>) {}
+    fn habits(&self, player: &Player, screen: &Screen, lines: &mut Vec<String>) {}
 
-    /// Restores a preference of an earlier visit, if the line is one of its own.
-    fn resume(&mut self, line: &str, player: &mut Player) {}
+    /// Restores a preference of an earlier visit. False if the line is not one of its own.
+    fn resume(&mut self, line: &str, player: &mut Player, screen: &mut Screen) -> bool {
+        false
+    }
+
+    /// What a feature in a part shows. The page calls the views of the other features by name.
+    fn view(&self, hall: &Hall, on: &Callback<Command>) -> Html {
+        Html::default()
+    }
+
+    /// Its view as a panel.
+    fn drawing(&self, hall: &Hall, on: &Callback<Command>) -> Drawing {
+        self.view(hall, on).into()
+    }
 }

@@ -58,7 +58,7 @@ impl Heard {
     pub fn of(page: &Page) -> Heard {
         Heard {
             behind_dialog: page.screen.has_any_dialog(),
-            characters: page.features.help.shortcuts,
+            characters: !page.screen.habits.ignores_characters && !page.features.loading.awaits_typing(),
             pages: page.has_scenario(),
         }
     }

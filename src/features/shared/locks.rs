@@ -16,7 +16,10 @@ use sim::{
 
 use crate::features::shared::allowed::Allowed;
 use crate::features::shared::dial::Dial;
-use crate::features::{Command, clients, cluster, evidence, message, scenarios, server, stage, time, world};
+use crate::features::shared::need::Need;
+use crate::features::{
+    Command, Part, clients, cluster, evidence, members, message, scenarios, server, stage, time, world,
+};
 
 /// Why a locked action does nothing, with the id of the missing right.
 pub(crate) fn locked(right: &'static str) -> String {
@@ -58,7 +61,12 @@ impl Allowed {
         missing.first().copied()
     }
 
-    /// The same for a scenario. Texts with errors are rejected elsewhere.
+    /// What parsing a visitor's scenario or session needs, and checking it against the locks.
+    pub(crate) fn needs_for_text(&self, text: &str) -> Vec<Need> {
+        Need::of_text(text).into_iter().chain((!self.is_all()).then_some(Need::Part(Part::Texts))).collect()
+    }
+
+    /// The first missing control for a scenario. Texts with errors are rejected elsewhere.
     pub(crate) fn missing_for_text(&self, text: &str, player: &Player) -> Option<&'static str> {
         if self.is_all() { None } else { self.missing_for_scenario(&Scenario::parse(text).ok()?, player) }
     }
@@ -77,7 +85,8 @@ impl Allowed {
     fn missing_for_scenario(&self, scenario: &Scenario, player: &Player) -> Option<&'static str> {
         let same = |known: &Scenario| !known.lines.is_empty() && says_the_same(known, scenario);
         let played = player.run.scenario();
-        let known = LESSONS.iter().filter_map(|lesson| Scenario::parse(lesson.text()).ok()).find(same);
+        let known =
+            LESSONS.iter().filter_map(|lesson| Scenario::parse(lesson.loaded_text()?).ok()).find(same);
         let is_known = known.is_some() || same(played);
         let setups =
             [&Setup::default(), &played.setup, known.as_ref().map_or(&played.setup, |known| &known.setup)];
@@ -226,7 +235,7 @@ fn of_instruction(instruction: &Instruction) -> Vec<&'static str> {
         Instruction::Change { change: MemberChange::AddLearner(_), .. } => any![AddLearner(S1)],
         Instruction::Change { change: MemberChange::Remove(_), .. } => any![Remove(S1)],
         Instruction::Change { change: MemberChange::Demote(_), .. } => any![Demote(S1)],
-        Instruction::Change { .. } => any![ReplaceVoters],
+        Instruction::Change { .. } => any![members::Command::ReplaceVoters],
         Instruction::Transfer { .. } => {
             any![server::Command::HandOver, HandOver(S1)]
         }

@@ -4,12 +4,13 @@
 
 use homework::Number;
 use lessons::Lesson;
-use planner::PlanForm;
 use player::{Outset, Pin, Place, Player, Speed};
 use raft::Duration;
 use sim::Setup;
 
+use crate::features::Part;
 use crate::features::shared::allowed::Allowed;
+use crate::features::shared::need::Need;
 use crate::features::shared::panels::Panels;
 use crate::link::SessionLink;
 use crate::text::{only_in_docs, short, unknown};
@@ -25,8 +26,8 @@ pub struct Options {
     pub answers: Option<String>,
     /// The text of a scenario to open instead. It comes from the host page, never from a query.
     pub text: Option<String>,
-    /// The plan to show instead.
-    pub plan: Option<PlanForm>,
+    /// The plan to show instead, as in a link. The planner checks it when it has arrived.
+    pub plan: Option<String>,
     /// The fragment of a link with a session to open instead.
     pub link: Option<String>,
     /// The starting moment.
@@ -150,7 +151,7 @@ pub const ATTRIBUTES: [Attribute; 19] = [
     attribute("plan", "text", "none")
         .allowed("a plan from Copy link, or nothing for the example")
         .help("Shows Plan a cluster.")
-        .read(|options, value| set(&mut options.plan, PlanForm::from_line(value).map(Some).map_err(Some))),
+        .read(|options, value| set(&mut options.plan, Ok(Some(value.to_owned())))),
     attribute("link", "text", "none")
         .allowed("a link from the Share dialog, or the part after its #")
         .help("The shared moment to open, instead of a lesson.")
@@ -236,6 +237,12 @@ impl Options {
     /// The names of all settings, which are also the attributes of the element.
     pub fn names() -> Vec<&'static str> {
         ATTRIBUTES.iter().map(|setting| setting.name).collect()
+    }
+
+    /// What [`Options::player`] needs.
+    pub(crate) fn needs(&self) -> Vec<Need> {
+        let scenario = self.text.as_deref().map_or(self.scenario.map(Need::Lesson), Need::of_scenario);
+        scenario.into_iter().chain(self.student.as_ref().map(|_| Need::Part(Part::Students))).collect()
     }
 
     /// A player with the run that these settings open, and a notice for each wrong one. False if their text can't be opened.

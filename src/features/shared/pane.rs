@@ -3,9 +3,10 @@
 use player::{ANSWER_FIRST, Player};
 use yew::{Callback, Html, html};
 
-use super::room::Hall;
+use super::need::Need;
+use super::room::{Hall, Inset};
 use crate::control::Control;
-use crate::features::Command;
+use crate::features::{Command, LazyFeature};
 use crate::ui::Drawn;
 
 /// A part of the page that is too expensive to draw in every frame.
@@ -14,8 +15,15 @@ pub(crate) struct Pane {
     /// What changes it during playback.
     pub(crate) follows: Follows,
     /// Whether it would give away the answer to the open question.
-    pub(crate) gives_away: fn(&Player) -> bool,
-    pub(crate) draw: fn(&Hall, &Callback<Command>) -> Drawing,
+    gives_away: fn(&Player) -> bool,
+    source: PaneSource,
+}
+
+/// What draws a pane.
+#[derive(Clone, Copy)]
+enum PaneSource {
+    Function(fn(&Hall, &Callback<Command>) -> Drawing),
+    Lazy(LazyFeature),
 }
 
 /// What a pane depends on during playback.
@@ -46,7 +54,28 @@ pub(crate) trait Backdrop {
 impl Pane {
     /// A pane that gives nothing away.
     pub(crate) const fn new(follows: Follows, draw: fn(&Hall, &Callback<Command>) -> Drawing) -> Pane {
-        Pane { follows, gives_away: |_| false, draw }
+        Pane { follows, gives_away: |_| false, source: PaneSource::Function(draw) }
+    }
+
+    /// The panel of a feature in a part.
+    pub(crate) const fn lazy(follows: Follows, feature: LazyFeature) -> Pane {
+        Pane { follows, gives_away: |_| false, source: PaneSource::Lazy(feature) }
+    }
+
+    pub(crate) fn draw(self, hall: &Hall, on: &Callback<Command>) -> Drawing {
+        match self.source {
+            _ if (self.gives_away)(hall) => answer_first().into(),
+            PaneSource::Function(draw) => draw(hall, on),
+            PaneSource::Lazy(feature) => match hall.page.features.loaded(feature) {
+                Some(state) => state.drawing(hall, on),
+                None => hall.inset(Inset::Loading, on).into(),
+            },
+        }
+    }
+
+    /// The part that draws it, unless that is the first file.
+    pub(crate) fn need(self) -> Option<Need> {
+        if let PaneSource::Lazy(feature) = self.source { Some(feature.need()) } else { None }
     }
 
     /// It is hidden as long as this holds.

@@ -23,6 +23,18 @@ pub enum Panel {
     Tape,
 }
 
+/// The tabs of the Scenario panel.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+pub enum ScenarioTab {
+    /// The lessons.
+    #[default]
+    Library,
+    /// The text.
+    Text,
+    /// Tests that a broken Raft fails.
+    Catch,
+}
+
 impl Tab {
     /// Its name in settings and in a session.
     pub fn name(self) -> &'static str {
@@ -192,7 +204,7 @@ mod tests {
             result,
             Err(Some(
                 "“everything” is unknown: choose from all, none, stage, header, caption, card, logs, why, \
-                 why-not, figure-2, space-time, clients, world, cluster, scenario, experiments, compare, transport, tape"
+                 why-not, figure-2, space-time, clients, world, cluster, compare, scenario, experiments, transport, tape"
                     .to_owned()
             ))
         );

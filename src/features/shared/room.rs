@@ -8,7 +8,7 @@ use yew::{Callback, Html};
 use super::classes::Extent;
 use super::screen::Screen;
 use crate::features::shared::offer::{Offer, Offered};
-use crate::features::{Command, Page};
+use crate::features::{Command, LazyFeature, Page};
 
 /// What all features see: the player, the screen, and which commands are available.
 #[derive(Clone, Copy)]
@@ -17,7 +17,7 @@ pub(crate) struct Hall<'a> {
     pub(crate) screen: &'a Screen,
     /// How much of a list is drawn.
     pub(crate) extent: Extent,
-    page: &'a Page,
+    pub(super) page: &'a Page,
 }
 
 /// The same, and what one feature remembers.
@@ -36,6 +36,7 @@ pub(crate) trait Resident {
 pub(crate) enum Inset {
     Catch,
     Console,
+    Loading,
     Symbols,
 }
 
@@ -69,6 +70,16 @@ impl<'a> Hall<'a> {
 
     pub(crate) fn inset(&self, inset: Inset, on: &Callback<Command>) -> Html {
         inset.draw(self.page, on)
+    }
+
+    /// The view of a feature in a part, or a placeholder until that has arrived.
+    pub(crate) fn view(&self, feature: LazyFeature, on: &Callback<Command>) -> Html {
+        self.view_if_loaded(feature, on).unwrap_or_else(|| self.inset(Inset::Loading, on))
+    }
+
+    /// The view of a feature in a part; `None` until that has arrived.
+    pub(crate) fn view_if_loaded(&self, feature: LazyFeature, on: &Callback<Command>) -> Option<Html> {
+        Some(self.page.features.loaded(feature)?.view(self, on))
     }
 
     /// Whether a command is available at the moment.

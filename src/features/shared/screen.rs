@@ -4,13 +4,16 @@ use std::collections::VecDeque;
 
 use experiment::SessionError;
 use player::{Cue, Notice, Player, Scene};
+use raft::Time;
+use trials::Chance;
 
 use super::allowed::Allowed;
 use super::filter::Filter;
+use super::need::Need;
 use super::pace::SteadyPace;
-use super::panels::{Panel, Panels};
+use super::panels::{Panel, Panels, ScenarioTab};
 use crate::effect::{Focus, SideEffect};
-use crate::features::{Command, Tab};
+use crate::features::{Command, Part, Tab};
 
 /// What several features must know, and the player doesn't: it has no panels and no browser.
 #[derive(Default)]
@@ -31,8 +34,8 @@ pub struct Screen {
     pub(crate) has_filled: bool,
     /// Whether the browser is unpacking a link.
     pub(crate) is_unpacking: bool,
-    /// Whether nothing may say what is wrong with the servers, because the visitor wants to find out.
-    pub(crate) keeps_secret: bool,
+    /// What the tools in parts tell the rest of the page.
+    pub(crate) tools: ToolFacts,
     /// Which events are listed.
     pub(crate) filter: Filter,
 
@@ -44,10 +47,42 @@ pub struct Screen {
     pub(crate) effects: Vec<SideEffect>,
     /// What the latest command may have changed.
     pub(crate) redraw: Redraw,
-    /// Whether a preference has changed.
-    pub(crate) has_new_habit: bool,
+    /// The preferences that belong to no feature.
+    pub(crate) habits: Habits,
     /// The commands that follow this one.
     pub(in crate::features) next: VecDeque<Command>,
+}
+
+/// What the tools in parts tell the rest of the page, which can't ask them.
+#[derive(Default)]
+pub(crate) struct ToolFacts {
+    /// Whether nothing may say what is wrong with the servers, because the visitor wants to find out.
+    pub(crate) keeps_secret: bool,
+    /// Whether the stage shows a test on broken and on correct servers.
+    pub(crate) shows_both_runs: bool,
+    /// The open tab of the Scenario panel.
+    pub(crate) scenario_tab: ScenarioTab,
+    /// Whether the run is one of a plan, which the visitor can go back to.
+    pub(crate) plays_plan: bool,
+    /// Whether there are logs of a cluster to go back to.
+    pub(crate) has_incident: bool,
+    /// The time that the space–time diagram shows, while it is open.
+    pub(crate) window: Option<[Time; 2]>,
+    /// The chances at earlier moments of this branch, if they were asked for.
+    pub(crate) chances: Vec<Chance>,
+    /// How much of a large log of a cluster is read, in percent.
+    pub(crate) percent_read: Option<u64>,
+}
+
+/// The visitor's preferences, apart from those that a feature keeps.
+#[derive(Default)]
+pub(crate) struct Habits {
+    /// Whether the visitor has switched single-character shortcuts off.
+    pub(crate) ignores_characters: bool,
+    /// The stored lines that no feature has read yet.
+    pub(crate) unclaimed: Vec<String>,
+    /// Whether any preference has changed.
+    pub(crate) has_changed: bool,
 }
 
 /// What a command may have changed.
@@ -107,6 +142,12 @@ impl Screen {
     /// The open panel below the logs. On narrow screens it may be the logs.
     pub fn open_panel(&self) -> Tab {
         if self.tab == Tab::Logs { self.panels.below_logs() } else { self.tab }
+    }
+
+    /// The parts that draw a panel.
+    pub(crate) fn needs_for(&self, tab: Tab) -> Vec<Need> {
+        let is_catching = tab == Tab::Scenario && self.tools.scenario_tab == ScenarioTab::Catch;
+        tab.entry().pane.need().into_iter().chain(is_catching.then_some(Need::Part(Part::Catch))).collect()
     }
 
     /// Whether a panel is open.

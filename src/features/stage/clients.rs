@@ -63,5 +63,6 @@ fn place(ring: Ring, server: ServerId) -> Vector {
         return Vector { x: beside, y: at.y };
     }
     let away = if ring.label_above(server) { 1.0 } else { -1.0 };
-    Vector { x: at.x.clamp(-edge, edge), y: at.y + away * (ring.body + 14.0 + HALF.y) }
+    // The panic message of `clamp` would add the code that prints floats to the first file.
+    Vector { x: at.x.max(-edge).min(edge), y: at.y + away * (ring.body + 14.0 + HALF.y) }
 }

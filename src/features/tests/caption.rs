@@ -2,7 +2,7 @@ use sim::ServerAction;
 
 use super::*;
 use crate::features::shared::options::Options;
-use crate::features::{Command, look, scenarios, server, time};
+use crate::features::{Command, look, server, time};
 
 const S1: raft::ServerId = raft::ServerId::new(1);
 
@@ -49,7 +49,7 @@ fn the_election_is_announced_and_then_there_is_a_pause() {
 #[test]
 fn in_figure_8_the_election_is_announced_and_not_the_dropped_messages() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
-    page.update(Command::Scenarios(scenarios::Command::Open("log-figure-8")), &mut Vec::new());
+    page.update(Command::Lesson(lesson::Command::Open("log-figure-8")), &mut Vec::new());
     let mut all = Vec::new();
     while page.has_next_sentence() {
         let next = page.next_without_answer();
@@ -64,7 +64,7 @@ fn in_figure_8_the_election_is_announced_and_not_the_dropped_messages() {
 #[test]
 fn every_single_step_is_announced() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
-    page.update(Command::Scenarios(scenarios::Command::Open("clock-slow-leader")), &mut Vec::new());
+    page.update(Command::Lesson(lesson::Command::Open("clock-slow-leader")), &mut Vec::new());
     for step in 0..50 {
         let before = page.caption.times_spoken();
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());

@@ -32,5 +32,5 @@ fn the_amount_of_announcements_is_remembered_too() {
     next.resume(habits);
     assert_eq!(next.caption.say, Say::Nothing);
     next.resume("say something else\nand more");
-    assert!(next.features.help.shortcuts, "what is not known does no harm");
+    assert!(!next.screen.habits.ignores_characters, "what is not known does no harm");
 }

@@ -1,10 +1,10 @@
 use crate::features::tests::{page, update};
-use crate::features::{Command, scenarios, time};
+use crate::features::{Command, lesson, time};
 
 /// How many seconds *Next* takes for each step of a lesson.
 fn seconds(lesson: &'static str) -> Vec<u64> {
     let mut page = page("");
-    update(&mut page, Command::Scenarios(scenarios::Command::Open(lesson)));
+    update(&mut page, Command::Lesson(lesson::Command::Open(lesson)));
     let mut seconds = Vec::new();
     while page.has_next_sentence() {
         let next = page.next_without_answer();

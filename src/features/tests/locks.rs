@@ -124,7 +124,7 @@ fn locked(ids: &[&str]) -> Page {
 fn carry_out(page: &mut Page, statement: &str, is_author: bool) -> Result<Vec<String>, String> {
     let mut out = Vec::new();
     page.update(
-        Command::Console(console::Command::CarryOut(Order::read(statement, is_author).expect(statement))),
+        Command::Cluster(cluster::Command::CarryOut(Order::read(statement, is_author).expect(statement))),
         &mut out,
     );
     frames(page, &mut out);
@@ -168,7 +168,7 @@ fn type_into_console(page: &mut Page, line: &str) -> StatementResult {
     page.update(Command::Console(console::Command::CloseWords), &mut Vec::new());
     page.update(Command::Console(console::Command::Enter), &mut Vec::new());
     frames(page, &mut Vec::new());
-    page.features.console.line.answers().next_back().expect("there is an answer").outcome.clone()
+    page.state::<console::State>().line.answers().next_back().expect("there is an answer").outcome.clone()
 }
 
 #[test]
@@ -205,10 +205,10 @@ fn a_locked_action_is_rejected_in_links_files_reloads_and_scenarios() {
     for (statement, ids) in STATEMENTS {
         let text = format!("title Mine\nservers 3\nseed 8\nstart\n{statement}\nsay Done.\n");
         let mut page = locked(ids);
-        let file = |text: &str| Command::Opening(opening::Command::OpenFile(Ok(text.to_owned())));
+        let file = |text: &str| Command::Files(files::Command::OpenFile(Ok(text.to_owned())));
         assert!(is_refused(&mut page, file(&text)), "{statement}: a file");
         assert!(
-            is_refused(&mut page, Command::Scenarios(scenarios::Command::OpenText(text.clone()))),
+            is_refused(&mut page, Command::Lesson(lesson::Command::OpenText(text.clone()))),
             "{statement}: a message"
         );
         page.update(Command::Scenarios(scenarios::Command::Type(text.clone())), &mut Vec::new());
@@ -231,14 +231,14 @@ fn a_locked_action_is_rejected_in_links_files_reloads_and_scenarios() {
         let session = seen(&free);
         for source in [SessionSource::Link, SessionSource::File, SessionSource::Reload] {
             let open = |source| match source {
-                SessionSource::File => opening::Command::OpenFile(Ok(session.clone())),
-                source => opening::Command::OpenText(source, Ok(session.clone())),
+                SessionSource::File => Command::from(files::Command::OpenFile(Ok(session.clone()))),
+                source => sessions::Command::OpenText(source, Ok(session.clone())).into(),
             };
             assert!(is_refused(&mut locked(ids), open(source)), "{statement}: {source:?}");
             assert!(!is_refused(&mut led("all"), open(source)), "{statement}: {source:?}, not locked");
         }
         for source in [SessionSource::Page, SessionSource::Return] {
-            let own = Command::Opening(opening::Command::OpenText(source, Ok(session.clone())));
+            let own = Command::Sessions(sessions::Command::OpenText(source, Ok(session.clone())));
             assert!(!is_refused(&mut locked(ids), own), "{statement}: {source:?}");
         }
     }
@@ -254,7 +254,7 @@ fn one_of_each() -> Vec<(&'static str, Command)> {
         time::Command::SetSpeed(Speed::default()).into(),
         time::Command::Scrub(Time::ZERO).into(),
         branches::Command::GoTo(BranchId(0), None).into(),
-        branches::Command::Compare(BranchId(0)).into(),
+        compare::Command::Compare(BranchId(0)).into(),
         branches::Command::Delete(BranchId(0)).into(),
         cluster::Command::Resize(3).into(),
         cluster::Command::AddVoter(s1).into(),
@@ -263,7 +263,7 @@ fn one_of_each() -> Vec<(&'static str, Command)> {
         cluster::Command::Demote(s1).into(),
         cluster::Command::Remove(s1).into(),
         cluster::Command::HandOver(s1).into(),
-        cluster::Command::ChooseVoter(s1).into(),
+        members::Command::ChooseVoter(s1).into(),
         cluster::Command::GiveUp(ClientId(0)).into(),
         cluster::Command::EndRule(any).into(),
         world::Command::ChooseLinks(Ways::All).into(),
@@ -275,13 +275,13 @@ fn one_of_each() -> Vec<(&'static str, Command)> {
         evidence::Command::GoToBreak(moment).into(),
         evidence::Command::ShowFlaw(Flaw::VoteTwice).into(),
         evidence::Command::Switch(Flaw::VoteTwice, true).into(),
-        scenarios::Command::Open("").into(),
+        lesson::Command::Open("").into(),
         scenarios::Command::ToLine(1).into(),
         catch::Command::Open(Flaw::VoteTwice).into(),
         catch::Command::KeepSecret(true).into(),
         scenarios::Command::ToError(0).into(),
         experiments::Command::OpenTrial(0, 0, 0).into(),
-        opening::Command::OpenPart(FilePart { name, size: 10, from: 0, bytes }).into(),
+        files::Command::OpenPart(FilePart { name, size: 10, from: 0, bytes }).into(),
     ];
     let plain = all().into_iter().flat_map(|group| group.commands).filter_map(|(command, _)| command);
     let all: Vec<Command> = plain.chain(more).collect();
@@ -321,7 +321,7 @@ fn with_everything_locked_the_visitor_can_still_look_and_close() {
         Command::Time(time::Command::Seek(player::Place::End)),
         Command::World(world::Command::Set(Dial::Of(SettingKind::HeartbeatInterval), None)),
         Command::Cluster(cluster::Command::Start(7)),
-        Command::Opening(opening::Command::OpenFile(Ok("servers 3\n".to_owned()))),
+        Command::Files(files::Command::OpenFile(Ok("servers 3\n".to_owned()))),
     ] {
         assert!(is_refused(&mut page, action.clone()), "{action:?}");
     }
@@ -350,7 +350,7 @@ fn the_help_does_not_list_locked_controls() {
 #[test]
 fn lessons_and_the_host_page_may_use_locked_controls() {
     let mut page = led("-crash");
-    page.update(Command::Scenarios(scenarios::Command::Open("election-leader-crash")), &mut Vec::new());
+    page.update(Command::Lesson(lesson::Command::Open("election-leader-crash")), &mut Vec::new());
     assert_eq!(page.lesson(), Some("election-leader-crash"));
     page.update(Command::Time(time::Command::Play), &mut Vec::new());
     for _ in 0..10_000 {
@@ -365,7 +365,7 @@ fn lessons_and_the_host_page_may_use_locked_controls() {
     assert!(page.is_over() && page.run.failures().is_empty());
     // A session of a lesson can be opened even if its actions are locked.
     let session = seen(&page);
-    let open = Command::Opening(opening::Command::OpenText(SessionSource::Link, Ok(session)));
+    let open = Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(session)));
     assert!(!is_refused(&mut led("-crash"), open));
 }
 
@@ -382,7 +382,7 @@ fn a_scenario_of_the_visitor_cannot_set_up_what_is_locked() {
         ("option client-attempts 7", "dial"),
     ] {
         let text = format!("servers 3\n{line}\nstart\nsay Done.\n");
-        let open = |text: &str| Command::Opening(opening::Command::OpenFile(Ok(text.to_owned())));
+        let open = |text: &str| Command::Files(files::Command::OpenFile(Ok(text.to_owned())));
         assert!(is_refused(&mut locked(&[id]), open(&text)), "{line}");
         assert!(!is_refused(&mut led("all"), open(&text)), "{line}, not locked");
         assert!(!is_refused(&mut locked(&[id]), open("servers 3\nseed 4\nsay Done.\n")), "{id}");

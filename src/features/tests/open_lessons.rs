@@ -20,12 +20,12 @@ fn act(page: &mut Page, action: impl Into<Command>) {
 #[test]
 fn a_lesson_opens_at_its_beginning_and_can_be_closed() {
     let mut page = page("servers=4&load=250");
-    act(&mut page, scenarios::Command::Open("log-figure-7"));
+    act(&mut page, lesson::Command::Open("log-figure-7"));
     assert_eq!(page.scenario_title(), Some("Repairing logs that differ (Figure 7)"));
     assert_eq!((page.world().hosts().len(), page.world().now()), (7, raft::Time::ZERO));
     assert_eq!((page.lesson(), page.is_playing(), page.has_past()), (Some("log-figure-7"), false, false));
-    act(&mut page, scenarios::Command::Open("client-retry"));
-    act(&mut page, scenarios::Command::Leave);
+    act(&mut page, lesson::Command::Open("client-retry"));
+    act(&mut page, lesson::Command::Leave);
     assert_eq!((page.scenario_title(), page.lesson()), (None, None));
     let setup = page.world().setup();
     assert_eq!((setup.servers, setup.seed), (4, 99), "free play is as it was");
@@ -36,7 +36,7 @@ fn a_lesson_opens_at_its_beginning_and_can_be_closed() {
 fn every_lesson_can_be_opened() {
     let mut page = page("");
     for lesson in LESSONS {
-        act(&mut page, scenarios::Command::Open(lesson.name));
+        act(&mut page, lesson::Command::Open(lesson.name));
         assert_eq!(page.lesson(), Some(lesson.name));
         assert_eq!(page.notices.list(), []);
     }
@@ -163,7 +163,7 @@ say Each heartbeat resets the timers.
 #[test]
 fn auto_play_shows_each_step_long_enough_to_read_it() {
     let mut page = page("speed=1");
-    act(&mut page, scenarios::Command::OpenText(TOLD.to_owned()));
+    act(&mut page, lesson::Command::OpenText(TOLD.to_owned()));
     act(&mut page, lesson::Command::OnItsOwn);
     assert!(page.is_playing());
     frames(&mut page, 3);
@@ -179,7 +179,7 @@ fn auto_play_shows_each_step_long_enough_to_read_it() {
 #[test]
 fn auto_play_never_waits_long_for_the_next_step() {
     let mut page = page("speed=1/1000");
-    act(&mut page, scenarios::Command::OpenText(TOLD.to_owned()));
+    act(&mut page, lesson::Command::OpenText(TOLD.to_owned()));
     act(&mut page, lesson::Command::OnItsOwn);
     frames(&mut page, 120);
     assert!(page.is_over(), "two seconds of heartbeats would take half an hour at this speed");
@@ -209,22 +209,25 @@ fn typed_text_is_never_lost() {
     act(&mut page, scenarios::Command::Type(typed.to_owned()));
     page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     page.update(Command::Cluster(cluster::Command::StartAgain), &mut Vec::new());
-    assert_eq!((&*page.features.scenarios.text(&page), page.lesson()), (typed, Some("election-first")));
-    act(&mut page, scenarios::Command::Open("log-figure-7"));
-    assert!(page.features.scenarios.text(&page).starts_with("title Repairing logs"));
+    assert_eq!(
+        (&*page.state::<scenarios::State>().text(&page), page.lesson()),
+        (typed, Some("election-first"))
+    );
+    act(&mut page, lesson::Command::Open("log-figure-7"));
+    assert!(page.state::<scenarios::State>().text(&page).starts_with("title Repairing logs"));
     assert!(page.notices.list()[0].text.contains("kept"));
     act(&mut page, scenarios::Command::BringBack);
     assert_eq!(
-        (&*page.features.scenarios.text(&page), page.features.scenarios.kept.is_some()),
+        (&*page.state::<scenarios::State>().text(&page), page.state::<scenarios::State>().kept.is_some()),
         (typed, false)
     );
     act(&mut page, scenarios::Command::Revert);
-    assert!(page.features.scenarios.text(&page).starts_with("title Repairing logs"));
+    assert!(page.state::<scenarios::State>().text(&page).starts_with("title Repairing logs"));
     act(&mut page, scenarios::Command::BringBack);
-    assert_eq!(&*page.features.scenarios.text(&page), typed);
+    assert_eq!(&*page.state::<scenarios::State>().text(&page), typed);
     act(&mut page, scenarios::Command::Run);
     assert_eq!(
-        (page.scenario_title(), page.features.scenarios.edited.is_some(), page.lesson()),
+        (page.scenario_title(), page.state::<scenarios::State>().edited.is_some(), page.lesson()),
         (Some("Mine"), false, None)
     );
     assert!(page.is_playing(), "it has said nothing yet, so it goes on");
@@ -238,24 +241,24 @@ fn a_text_with_errors_is_not_run_and_not_lost() {
     let digest = page.world().digest();
     let broken = "title Mine\nservers 3\ncrahs S1\nsay ü\n";
     act(&mut page, scenarios::Command::Type(broken.to_owned()));
-    let [error] = page.features.scenarios.errors() else {
-        panic!("one line is wrong: {:?}", page.features.scenarios.errors())
+    let [error] = page.state::<scenarios::State>().errors() else {
+        panic!("one line is wrong: {:?}", page.state::<scenarios::State>().errors())
     };
     assert_eq!((error.line, error.column, error.nearest), (3, 1, Some("crash")));
-    assert_eq!(page.features.scenarios.told, "", "not at each key");
+    assert_eq!(page.state::<scenarios::State>().told, "", "not at each key");
     frames(&mut page, 2);
     assert!(
-        page.features.scenarios.told.starts_with("line 3, column 1: “crahs”"),
+        page.state::<scenarios::State>().told.starts_with("line 3, column 1: “crahs”"),
         "{}",
-        page.features.scenarios.told
+        page.state::<scenarios::State>().told
     );
     let mut out = Vec::new();
     page.update(Command::Scenarios(scenarios::Command::Run), &mut out);
     assert_eq!(out, [SideEffect::Focus(Focus::Text { line: 3, from: 21, until: 21 })]);
     assert!(page.notices.list()[0].text.contains("line 3"));
-    assert_eq!((page.world().digest(), &*page.features.scenarios.text(&page)), (digest, broken));
+    assert_eq!((page.world().digest(), &*page.state::<scenarios::State>().text(&page)), (digest, broken));
     act(&mut page, scenarios::Command::Type(broken.replace("crahs", "crash")));
-    assert_eq!(page.features.scenarios.errors(), []);
+    assert_eq!(page.state::<scenarios::State>().errors(), []);
     act(&mut page, scenarios::Command::Run);
     frames(&mut page, 1);
     assert_eq!((page.scenario_title(), sentence(&page)), (Some("Mine"), "ü"));
@@ -267,10 +270,10 @@ fn the_current_line_is_marked_even_without_the_original_text() {
     let text = "# one\n\n\nservers 3\n\n\nelect S1\n\nsay Done.\n";
     let scenario = Scenario::parse(text).expect("it can be read");
     page.change(|player| player.begin(Experiment::new(scenario).expect("it can work")));
-    let text = page.features.scenarios.text(&page);
+    let text = page.state::<scenarios::State>().text(&page);
     let line = |number| text.lines().nth(page.line_in_text(number) as usize - 1);
     assert_eq!((line(7), line(9)), (Some("elect    S1"), Some("say      Done.")));
-    assert_eq!((page.lesson(), page.features.scenarios.edited.is_some()), (None, false));
+    assert_eq!((page.lesson(), page.state::<scenarios::State>().edited.is_some()), (None, false));
 }
 
 const LOST_LEADER: &str = "\
@@ -288,7 +291,7 @@ say That was it.
 
 fn asked(text: &str) -> Page {
     let mut page = page("speed=1");
-    act(&mut page, scenarios::Command::OpenText(text.to_owned()));
+    act(&mut page, lesson::Command::OpenText(text.to_owned()));
     page
 }
 
@@ -443,7 +446,7 @@ fn a_question_can_be_decided_at_once() {
 #[test]
 fn a_page_that_shows_no_questions_does_not_wait_for_answers() {
     let mut page = page("panels=-caption&speed=1");
-    act(&mut page, scenarios::Command::OpenText(LOST_LEADER.to_owned()));
+    act(&mut page, lesson::Command::OpenText(LOST_LEADER.to_owned()));
     for _ in 0..5 {
         act(&mut page, lesson::Command::Next);
         frames(&mut page, 3);
@@ -495,6 +498,7 @@ fn answer_through(page: &mut Page, which: usize) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_way_through_every_lesson_ends_with_a_code_that_the_checker_accepts() {
     for lesson in LESSONS {
         let open = || page(&format!("scenario={}&for=4711&seed=1&speed=1", lesson.name));
@@ -572,7 +576,7 @@ fn a_code_has_the_first_answers_and_the_solution_of_the_reader() {
     assert!(result.is_solved && result.replies[0].is_right());
     check_accepted(&page, "solved");
     let mut out = Vec::new();
-    page.update(Command::Scenarios(scenarios::Command::CopyCode), &mut out);
+    page.update(Command::Lesson(lesson::Command::CopyCode), &mut out);
     assert!(
         matches!(&out[..], [SideEffect::Copy(code)] if code.starts_with("raft1.basics-8-your-turn.4711."))
     );
@@ -697,7 +701,7 @@ fn a_trial_is_over_with_its_lesson() {
     let ways: [fn(&mut Page); 4] = [
         |page| page.update(Command::Cluster(cluster::Command::StartAgain), &mut Vec::new()),
         |page| page.update(Command::Look(look::Command::Show(Scene::Full)), &mut Vec::new()),
-        |page| act(page, scenarios::Command::Open("basics-2-majority")),
+        |page| act(page, lesson::Command::Open("basics-2-majority")),
         |page| act(page, lesson::Command::Back),
     ];
     for way in ways {

@@ -2,7 +2,7 @@ use player::{Order, SessionSource};
 
 use super::*;
 use crate::features::tests::{page, update};
-use crate::features::{cluster, console, look, opening, time};
+use crate::features::{cluster, console, look, time};
 
 type Answer = (u64, Result<Vec<String>, String>);
 
@@ -19,7 +19,7 @@ fn answers(out: Vec<SideEffect>) -> Vec<Answer> {
 fn order(page: &mut Page, id: u64, text: &str) -> Vec<Answer> {
     let mut order = Order::read(text, true).expect(text);
     order.id = id;
-    answers(update(page, Command::Console(console::Command::CarryOut(order))))
+    answers(update(page, Command::Cluster(cluster::Command::CarryOut(order))))
 }
 
 fn frames(page: &mut Page) -> Vec<Answer> {
@@ -55,7 +55,7 @@ fn an_instant_statement_gets_its_reply_at_once_and_can_be_undone() {
     frames(&mut page);
     assert_eq!(page.world().leader(), Some(raft::ServerId::new(1)));
     assert!(page.notices.list().is_empty(), "only the caller gets the reply");
-    assert_eq!(page.features.console.line.answers().count(), 0);
+    assert_eq!(page.state::<console::State>().line.answers().count(), 0);
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn another_action_cancels_all_orders_and_each_gets_a_reply() {
         Command::Time(time::Command::Beginning),
         Command::Cluster(cluster::Command::StartAgain),
         Command::Look(look::Command::Close),
-        Command::Opening(opening::Command::OpenFile(Ok("servers 3\nwait 1s\n".to_owned()))),
+        Command::Files(files::Command::OpenFile(Ok("servers 3\nwait 1s\n".to_owned()))),
     ];
     for other in others {
         let mut page = led();
@@ -108,9 +108,9 @@ fn an_order_waits_for_jumps_and_links() {
     order(&mut page, 1, "wait 60s");
     frames(&mut page);
     let far = page.session().expect("it can be told");
-    update(&mut page, Command::Opening(opening::Command::OpenText(SessionSource::Link, Ok(sent))));
+    update(&mut page, Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(sent))));
     frames(&mut page);
-    update(&mut page, Command::Opening(opening::Command::OpenText(SessionSource::Link, Ok(far))));
+    update(&mut page, Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(far))));
     let mut told = order(&mut page, 2, "wait 1s\nexpect S1 is running");
     while page.is_moving() {
         told.extend(answers(update(&mut page, FRAME)));

@@ -2,7 +2,7 @@ use player::{FilePart, mistakes};
 
 use super::*;
 use crate::features::shared::options::Options;
-use crate::features::{evidence, look, opening, time};
+use crate::features::{look, time};
 
 const RIGHT: &str = include_str!("../../../tests/trace/correct-1.jsonl");
 const WRONG: &str = include_str!("../../../tests/trace/commit-earlier-term.jsonl");
@@ -17,7 +17,7 @@ fn open(text: &str, bytes: usize) -> Page {
     for (place, part) in text.as_bytes().chunks(bytes).enumerate() {
         let (name, size, from) = ("test.log".to_owned(), text.len() as u64, (place * bytes) as u64);
         let part = FilePart { name, size, from, bytes: part.to_vec() };
-        update(&mut page, Command::Opening(opening::Command::OpenPart(part)));
+        update(&mut page, Command::Files(files::Command::OpenPart(part)));
     }
     arrive(&mut page);
     page
@@ -59,7 +59,7 @@ fn of_several_runs_the_first_wrong_one_is_shown_and_others_can_be_chosen() {
         (log.runs[shown].0.name.clone(), log.file_of(shown).expect("it has one").skipped)
     };
     assert_eq!(shown(&page), (Some("wrong".to_owned()), 1));
-    update(&mut page, Command::Opening(opening::Command::ShowRun(0)));
+    update(&mut page, Command::Traces(traces::Command::ShowRun(0)));
     arrive(&mut page);
     assert_eq!(shown(&page), (Some("right".to_owned()), 1));
 }
@@ -77,7 +77,7 @@ fn opening_a_log_can_be_canceled() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     let part = |from: usize| {
         let (name, size, bytes) = ("test.log".to_owned(), 10_000_000, WRONG.as_bytes().to_vec());
-        Command::Opening(opening::Command::OpenPart(FilePart { name, size, from: from as u64, bytes }))
+        Command::Files(files::Command::OpenPart(FilePart { name, size, from: from as u64, bytes }))
     };
     update(&mut page, part(0));
     assert_eq!(page.percent_opened(), Some(0));
@@ -107,7 +107,7 @@ fn the_faults_of_a_log_can_be_tried_on_correct_raft() {
         .filter_map(text::sentence)
         .find(|told| told.headline.contains("crashes"));
     assert!(crash.is_none_or(|told| !told.detail.contains("You")), "the visitor did nothing");
-    update(&mut page, Command::Evidence(evidence::Command::WithoutFlaws));
+    update(&mut page, Command::EvidenceCard(evidence_card::Command::WithoutFlaws));
     arrive(&mut page);
     assert!(!page.world().is_replaying());
     assert_eq!(page.run.branch().name(), "correct Raft");

@@ -1,6 +1,6 @@
 use super::*;
 use crate::features::tests::{page, update};
-use crate::features::{cluster, lesson, look, scenarios, time, world};
+use crate::features::{cluster, lesson, look, time, world};
 
 const S2: ServerId = ServerId::new(2);
 
@@ -13,7 +13,7 @@ fn click(page: &mut Page, server: ServerId) {
 }
 
 fn open(page: &mut Page, lesson: &'static str) {
-    update(page, Command::Scenarios(scenarios::Command::Open(lesson)));
+    update(page, Command::Lesson(lesson::Command::Open(lesson)));
 }
 
 fn first_visit() -> Page {
@@ -75,7 +75,7 @@ fn clients_send_requests_with_all_tools_on_the_first_visit_as_on_later_ones() {
     let mut after_a_lesson = first_visit();
     open(&mut after_a_lesson, "basics-1-crash");
     show(&mut after_a_lesson, Scene::Full);
-    update(&mut after_a_lesson, Command::Scenarios(scenarios::Command::Leave));
+    update(&mut after_a_lesson, Command::Lesson(lesson::Command::Leave));
     for page in [&at_once, &after_playing, &after_a_lesson] {
         assert_eq!((interval(page), page.can_undo()), (interval(&later), page.world().server(S2).is_none()));
     }

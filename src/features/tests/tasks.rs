@@ -4,7 +4,7 @@ use sim::{Action, ServerAction};
 
 use super::update;
 use crate::features::shared::options::Options;
-use crate::features::{Page, lesson, look, scenarios, time};
+use crate::features::{Page, lesson, look, practice, time};
 
 const TASK: &str = "servers 3\nelect S1\nsay Make S3 the leader, without a crash.\nnever not all is running\ngoal S3 leads\n\
                     hint First\nhint Second\nsolution\ntimeout S3\nuntil S3 leads\nsay Done";
@@ -25,7 +25,7 @@ fn start_page(today: u32, progress: &str) -> Page {
 
 fn at_task() -> Page {
     let mut page = start_page(0, "");
-    update(&mut page, scenarios::Command::OpenText(TASK.to_owned()));
+    update(&mut page, lesson::Command::OpenText(TASK.to_owned()));
     read(&mut page, |_| None);
     assert!(page.is_readers_turn() && page.is_at_task());
     page
@@ -68,7 +68,7 @@ fn on(page: &mut Page, server: u8, action: ServerAction) {
 fn the_turn_of_the_reader_begins_with_the_sentence_that_gives_the_task() {
     for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.text().contains("\ngoal ")) {
         let mut page = start_page(0, "");
-        update(&mut page, scenarios::Command::Open(lesson.name));
+        update(&mut page, lesson::Command::Open(lesson.name));
         while !page.is_readers_turn() {
             let next = page.next_without_answer();
             update(&mut page, next);
@@ -120,14 +120,14 @@ fn a_request_does_not_wait_behind_one_that_gets_no_answer() {
 #[test]
 fn a_wrong_answer_comes_back_the_next_day_with_other_servers_and_a_right_one_does_not() {
     let mut page = start_page(100, "");
-    update(&mut page, scenarios::Command::Open("log-three-indexes"));
+    update(&mut page, lesson::Command::Open("log-three-indexes"));
     let first = page.reading.text().cloned();
     assert_eq!(read(&mut page, |page| right(page).filter(|_| page.predicted().1 == 0)), 2);
     assert_eq!(page.progress.reviews.due(), []);
 
     let mut page = start_page(101, &page.progress.text());
     assert_eq!(page.progress.reviews.due().len(), 1);
-    update(&mut page, lesson::Command::Review);
+    update(&mut page, practice::Command::Review);
     assert!(page.lesson() == Some("log-three-indexes") && page.reading.text().cloned() != first);
     assert_eq!(read(&mut page, right), 1);
     assert_eq!(page.progress.reviews.due(), []);
@@ -139,7 +139,7 @@ fn a_round_ends_after_five_questions() {
     let missed: String = lessons::basics().map(|lesson| format!("done {} missed\n", lesson.name)).collect();
     let (mut page, mut asked) = (start_page(100, &missed), 0);
     while asked == 0 || page.reviews_left() != 0 {
-        update(&mut page, lesson::Command::Review);
+        update(&mut page, practice::Command::Review);
         asked += read(&mut page, right);
     }
     assert_eq!(asked, 5);
@@ -148,10 +148,10 @@ fn a_round_ends_after_five_questions() {
 #[test]
 fn a_wrong_answer_in_practice_brings_another_question_of_its_kind() {
     let mut page = start_page(100, "");
-    update(&mut page, lesson::Command::Practice(lessons::Practice::Read));
+    update(&mut page, practice::Command::Practice(lessons::Practice::Read));
     read(&mut page, |_| None);
     let mut page = start_page(101, &page.progress.text());
-    update(&mut page, lesson::Command::Review);
+    update(&mut page, practice::Command::Review);
     assert_eq!(page.practice(), Some(lessons::Practice::Read));
 }
 

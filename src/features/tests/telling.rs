@@ -1,6 +1,6 @@
 use super::*;
 use crate::features::tests::{page, update};
-use crate::features::{Command, clients, look, notices, opening, time, why};
+use crate::features::{Command, look, notices, opening, time, why};
 
 const FRAME: Command = Command::Time(time::Command::Pass(16_667));
 
@@ -48,7 +48,7 @@ fn an_error_in_the_request_stays_until_it_is_corrected() {
     let mut page = page("paused&servers=3");
     update(&mut page, Command::Look(look::Command::Select(ServerId::new(1))));
     let write = |page: &mut Page, request: &str| {
-        update(page, Command::Clients(clients::Command::Write(request.to_owned())));
+        update(page, Command::Server(server::Command::TypeRequest(request.to_owned())));
     };
     write(&mut page, "set x");
     press(&mut page, "r");

@@ -196,7 +196,7 @@ fn each_unavailable_control_gives_its_reason() {
             (Request, ""),
         ],
     );
-    at.act(Command::Clients(clients::Command::Write("put x".to_owned())));
+    at.act(Command::Server(server::Command::TypeRequest("put x".to_owned())));
     check("a request that is none", &at, &[(Request, "Fix the request"), (Read, "Fix the request")]);
 }
 
@@ -274,7 +274,7 @@ fn leadership_is_transferred_to_the_selected_server() {
 fn a_read_uses_the_key_of_the_request() {
     let mut at = Situation::led(3);
     let leader = at.leader();
-    at.act(Command::Clients(clients::Command::Write("set x 9".to_owned())));
+    at.act(Command::Server(server::Command::TypeRequest("set x 9".to_owned())));
     at.select(leader).press(server::Command::Read);
     let asks = |flight: &sim::Flight| match &flight.packet {
         sim::Packet::Request { to, ask: sim::Ask::Operation(operation), .. } => {
@@ -403,19 +403,20 @@ fn members_are_added_promoted_demoted_replaced_and_removed() {
     at.press(Remove(victim));
     assert!(!committed(&mut at).all().contains(victim));
 
-    assert!(at.why_not(ReplaceVoters).is_some_and(|why| why.contains("nothing to change")));
+    assert!(at.why_not(members::Command::ReplaceVoters).is_some_and(|why| why.contains("nothing to change")));
     let stays = at.leader();
-    for server in at.0.features.cluster.chosen_voters(&at.0).iter().filter(|server| *server != stays) {
-        at.act(ChooseVoter(server));
+    for server in at.0.state::<members::State>().chosen_voters(&at.0).iter().filter(|server| *server != stays)
+    {
+        at.act(members::Command::ChooseVoter(server));
     }
     for server in [victim, s5] {
-        at.act(ChooseVoter(server));
+        at.act(members::Command::ChooseVoter(server));
     }
-    at.press(ReplaceVoters);
+    at.press(members::Command::ReplaceVoters);
     assert!(player::servers::membership(at.world()).is_joint());
     let expected: ServerSet = [stays, victim, s5].into_iter().collect();
     assert_eq!(committed(&mut at).voters, expected);
-    assert_eq!(at.0.features.cluster.chosen_voters(&at.0), expected, "the choice begins anew");
+    assert_eq!(at.0.state::<members::State>().chosen_voters(&at.0), expected, "the choice begins anew");
     let alone = Situation::led(1);
     assert!(alone.why_not(Remove(ServerId::new(1))).is_some_and(|why| why.contains("Keep at least one")));
 }

@@ -10,7 +10,7 @@ use web_sys::Element;
 
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
-use crate::features::{branches, time};
+use crate::features::{branches, compare, time};
 use crate::text::thousandths;
 use crate::ui::{memo, style, use_width};
 
@@ -219,7 +219,7 @@ fn lanes((tape, width, on): &(Rc<Tape>, u64, Callback<Command>)) -> Html {
                 <Label branch={row.branch} name={row.name.clone()} is_shown={false} {on} />
                 { lane(tape, row, *width, on) }
                 <p class="lane-acts">
-                    { button(branches::Command::Compare(row.branch), None, on) }
+                    { button(compare::Command::Compare(row.branch), None, on) }
                     { button(branches::Command::Delete(row.branch), None, on) }
                 </p>
             </div>

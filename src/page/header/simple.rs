@@ -2,7 +2,7 @@
 
 use crate::features::lesson::step::dots;
 use crate::features::prelude::*;
-use crate::features::{incidents, look, plan, scenarios, share};
+use crate::features::{lesson, look, share};
 
 /// The header.
 pub(crate) fn simple(hall: &Hall, on: &Callback<Command>) -> Html {
@@ -24,9 +24,9 @@ pub(crate) fn simple(hall: &Hall, on: &Callback<Command>) -> Html {
             if hall.scene == Scene::Simple && hall.screen.has_address {
                 { hall.button(share::Command::Open, on) }
             }
-            if hall.scenario_title() == Some(planner::TITLE) && hall.scene == Scene::Simple && hall.enter::<plan::State>().own.has_plan() {
+            if hall.scene == Scene::Simple && hall.screen.tools.plays_plan {
                 { show(Scene::Plan) }
-            } else if hall.scene == Scene::Simple && hall.enter::<incidents::State>().own.has_logs() {
+            } else if hall.scene == Scene::Simple && hall.screen.tools.has_incident {
                 { show(Scene::Incident) }
             } else if hall.scene != Scene::Lessons && hall.screen.has_address {
                 { show(Scene::Lessons) }
@@ -40,6 +40,6 @@ pub(crate) fn simple(hall: &Hall, on: &Callback<Command>) -> Html {
 fn place(hall: &Hall) -> Option<Html> {
     let basics: Vec<_> = lessons::basics().collect();
     let here = basics.iter().position(|lesson| Some(*lesson) == hall.current_lesson())?;
-    let has_others = !hall.is_locked(scenarios::Command::Open(basics[here].name));
+    let has_others = !hall.is_locked(lesson::Command::Open(basics[here].name));
     has_others.then(|| dots(here + 1, basics.len(), |place| hall.progress.has_done(basics[place - 1])))
 }

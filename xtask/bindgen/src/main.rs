@@ -51,6 +51,7 @@ fn run(words: impl Iterator<Item = String>) -> Result<(), String> {
             }
             "--out-name" => bindgen.out_name(&value()?),
             "--no-typescript" => bindgen.typescript(false),
+            "--keep-lld-exports" => bindgen.keep_lld_exports(true),
             "--remove-name-section" => bindgen.remove_name_section(true),
             option if option.starts_with('-') => {
                 return Err(format!("there is no option `{option}` here; use the package wasm-bindgen-cli."));

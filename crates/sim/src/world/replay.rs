@@ -7,6 +7,7 @@
 mod mistakes;
 mod seen;
 
+use std::any::Any;
 use std::mem::discriminant;
 use std::sync::Arc;
 
@@ -17,7 +18,7 @@ use raft::{
 };
 
 use super::{Scheduled, World};
-use crate::trace::{TraceEvidence, slot};
+use crate::trace::{TraceCode, TraceEvidence, slot};
 use crate::{
     Action, ClusterAction, Event, EventKind, Flight, HarmlessMistake, Host, Letter, MessageId, Mistake,
     Packet, Report, Says, Seen, SeenRole, Sent, ServerAction, Setup, Told, Trace, purpose,
@@ -57,6 +58,19 @@ struct OwnDecision {
     request: Body,
 }
 
+impl Default for Trace {
+    fn default() -> Trace {
+        fn world(any: &mut dyn Any) -> &mut World {
+            any.downcast_mut().expect("only a world replays a trace")
+        }
+        Trace::empty(&TraceCode {
+            begin: |any, trace| world(any).begin_replay(trace),
+            report: |any, out| world(any).report(out),
+            is_same: Trace::is_same,
+        })
+    }
+}
+
 impl TraceReplay {
     /// What happens next around the servers.
     fn around(&self) -> Option<&(Time, EventKind)> {
@@ -89,7 +103,7 @@ impl World {
         latest.find(|report| report.server == server)?.after.commit
     }
 
-    pub(crate) fn begin_replay(&mut self, trace: Trace) {
+    fn begin_replay(&mut self, trace: Trace) {
         self.replay = Some(TraceReplay {
             evidence: Arc::new(TraceEvidence::new(trace.clone(), self.setup.servers)),
             trace,
@@ -140,7 +154,7 @@ impl World {
     }
 
     /// Replays the next report.
-    pub(crate) fn report(&mut self, out: &mut Vec<Event>) {
+    fn report(&mut self, out: &mut Vec<Event>) {
         let Some(replay) = &mut self.replay else {
             return;
         };

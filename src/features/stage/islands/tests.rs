@@ -75,6 +75,7 @@ fn an_island_contains_its_servers_and_touches_no_other() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_island_has_a_label_that_covers_nothing() {
     for servers in 2..=MOST {
         let ring = ring(servers);

@@ -1,0 +1,41 @@
+//! The code for homework, which only a student's page downloads.
+
+use std::sync::OnceLock;
+
+use experiment::Experiment;
+use homework::{Code, Number, Variant};
+use scenario::QuizAnswer;
+
+/// Makes variants and completion codes.
+pub(crate) struct Coursework {
+    pub(crate) variant_of_lesson: fn(&str, &str, &Number) -> Variant,
+    pub(crate) variant_of_own: fn(&str, &Number) -> Variant,
+    pub(crate) code: MakeCode,
+}
+
+/// From the name of the lesson, the student, the text, the run, and the answer to the question in each line.
+type MakeCode = fn(&str, &Number, &str, &Experiment, &dyn Fn(u32) -> Option<QuizAnswer>) -> Option<String>;
+
+const COURSEWORK: &Coursework = &Coursework {
+    variant_of_lesson: Variant::of_text,
+    variant_of_own: Variant::of_own,
+    code: |name, student, text, run, answer| {
+        Code::of_named(name, student, text, run, answer).map(|code| code.to_string())
+    },
+};
+
+static LINKED: OnceLock<&Coursework> = OnceLock::new();
+
+/// Lets players give homework. Only a program with the feature `split` has to call this, before a student enrolls.
+pub fn link_homework() {
+    LINKED.get_or_init(|| COURSEWORK);
+}
+
+/// The code for a student who has enrolled.
+pub(crate) fn coursework() -> &'static Coursework {
+    if cfg!(feature = "split") {
+        LINKED.get().expect("it is linked before a student enrolls")
+    } else {
+        COURSEWORK
+    }
+}

@@ -1,0 +1,76 @@
+//! Downloads parts and lessons, with `www/parts.js`.
+
+use std::cell::OnceCell;
+
+use js_sys::Promise;
+use lessons::Lesson;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen_futures::JsFuture;
+
+use crate::features::Part;
+use crate::features::loading::DownloadFailure;
+use crate::features::shared::need::Need;
+use crate::features::shared::part::DownloadError;
+
+/// What the host page is told.
+pub(crate) const FAILED: &str =
+    "A part of Raft Playground could not be downloaded. Check your connection and try again.";
+
+#[wasm_bindgen]
+extern "C" {
+    /// The files of a program that comes in parts.
+    pub type Downloads;
+
+    /// A promise of the text of a lesson; undefined if lessons have no files of their own.
+    #[wasm_bindgen(method)]
+    fn lesson(this: &Downloads, name: &str) -> Option<Promise>;
+
+    /// Whether the latest failed download found that its file is gone.
+    #[wasm_bindgen(method, getter, js_name = isOutdated)]
+    fn is_outdated(this: &Downloads) -> bool;
+}
+
+thread_local! {
+    static DOWNLOADS: OnceCell<Downloads> = const { OnceCell::new() };
+}
+
+/// Tells where the files of the program are. A program in one file needs none.
+#[wasm_bindgen]
+pub fn set_downloads(downloads: Downloads) {
+    DOWNLOADS.with(|known| _ = known.set(downloads));
+}
+
+/// Downloads all of these that are missing.
+pub(crate) async fn load_all(needs: impl IntoIterator<Item = Need>) -> Result<(), DownloadError> {
+    for need in needs.into_iter().filter(Need::is_missing) {
+        match need {
+            Need::Part(part) => part.load().await?,
+            Need::Lesson(lesson) => load_lesson(lesson).await?,
+        }
+    }
+    Ok(())
+}
+
+/// Downloads it for a visitor, who is told why that has failed.
+pub(crate) async fn load(need: Need) -> Result<(), DownloadFailure> {
+    let is_outdated = || DOWNLOADS.with(|downloads| downloads.get().is_some_and(Downloads::is_outdated));
+    load_all([need])
+        .await
+        .map_err(|_| if is_outdated() { DownloadFailure::Outdated } else { DownloadFailure::Network })
+}
+
+async fn load_lesson(lesson: &Lesson) -> Result<(), DownloadError> {
+    let Some(text) = DOWNLOADS.with(|downloads| downloads.get()?.lesson(lesson.name)) else {
+        return Part::Texts.load().await;
+    };
+    let text = JsFuture::from(text).await.ok().and_then(|text| text.as_string()).ok_or(DownloadError)?;
+    // A server may change the text on the way, for example its line ends.
+    if lesson.provide(text) { Ok(()) } else { Part::Texts.load().await }
+}
+
+impl From<DownloadError> for JsValue {
+    fn from(_: DownloadError) -> JsValue {
+        js_sys::Error::new(FAILED).into()
+    }
+}

@@ -1,0 +1,134 @@
+//! Waiting for a part of the program, or for the text of a lesson.
+
+use crate::features::prelude::*;
+use crate::features::{Command as AnyCommand, console};
+
+/// What waits for a download.
+#[derive(Default)]
+pub struct State {
+    /// The commands that wait, oldest first.
+    pub(super) held: Vec<(AnyCommand, Sender)>,
+    /// What they and the visible views need, and what hasn't arrived.
+    pub(super) missing: Vec<Need>,
+    /// The downloads that are under way.
+    pub(super) requested: Vec<Need>,
+    /// Why something that is missing has not arrived. Nothing is downloaded until the visitor tries again.
+    pub(super) failure: Option<DownloadFailure>,
+}
+
+/// Who has sent a command.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Sender {
+    Visitor,
+    /// The host page or another command, for which no lock applies.
+    Host,
+}
+
+/// Why a download has failed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum DownloadFailure {
+    /// The server could not be reached, or sent something else.
+    Network,
+    /// The server no longer has the files of this version.
+    Outdated,
+}
+
+commands! {
+    "look", "View" {
+        /// Try the download again.
+        Retry = button("retry-download", "Try again", "Try the download again").always();
+        /// Reload the page with the new version, and continue the run there.
+        Reload = button("reload", "Reload", "Reload the page and keep this run").always();
+        /// Drop what waits for a download.
+        Cancel = button("cancel-download", "Cancel", "Stop waiting").always();
+        /// A download has ended.
+        Ended(Need, Result<(), DownloadFailure>) = IDLE;
+    }
+}
+
+impl Feature for State {}
+
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        Offer::present(match self {
+            Command::Retry => room.own.failure.is_some(),
+            Command::Reload => room.own.failure == Some(DownloadFailure::Outdated),
+            Command::Cancel => !room.own.held.is_empty(),
+            Command::Ended(..) => true,
+        })
+    }
+
+    fn run(self, own: &mut State, _: &mut Player, screen: &mut Screen) {
+        match self {
+            Command::Retry => own.failure = None,
+            Command::Reload => screen.effects.push(SideEffect::Reload),
+            Command::Cancel => own.cancel(screen),
+            Command::Ended(need, result) => {
+                own.requested.retain(|requested| *requested != need);
+                // If it was only fetched in advance, its first use tries again.
+                let failure = result.err().filter(|_| own.missing.contains(&need));
+                if failure.is_some() && own.held.iter().any(|(_, sender)| *sender == Sender::Visitor) {
+                    let way_out = if failure == Some(DownloadFailure::Outdated) {
+                        Command::Reload
+                    } else {
+                        Command::Retry
+                    };
+                    screen.focus(Focus::Control(way_out.control().id));
+                }
+                own.failure = own.failure.or(failure);
+            }
+        }
+    }
+}
+
+impl State {
+    pub(super) fn cancel(&mut self, screen: &mut Screen) {
+        self.held.clear();
+        (self.failure, screen.is_unpacking) = (None, false);
+    }
+
+    /// Whether the console is on its way. What the visitor types for it must not count as shortcuts.
+    pub(super) fn awaits_typing(&self) -> bool {
+        self.failure.is_none()
+            && self.held.iter().any(|(command, _)| *command == console::Command::GoTo.into())
+    }
+}
+
+/// Above the page, while a command waits.
+pub(crate) fn banner(room: &Room<State>, on: &Callback<AnyCommand>) -> Html {
+    if room.own.held.is_empty() { Html::default() } else { status(room, "opening", on) }
+}
+
+/// In place of a view whose part hasn't arrived.
+pub(crate) fn placeholder(room: &Room<State>, on: &Callback<AnyCommand>) -> Html {
+    if room.own.held.is_empty() { status(room, "placeholder", on) } else { Html::default() }
+}
+
+/// The style sheet hides it for the first 200 ms, in which most downloads end.
+fn status(room: &Room<State>, class: &'static str, on: &Callback<AnyCommand>) -> Html {
+    let what = match room.own.missing.first() {
+        Some(Need::Part(part)) => part.words(),
+        _ => "the lesson",
+    };
+    let (state, role, sentence) = match room.own.failure {
+        None => ("coming", "status", format!("Loading {what} …")),
+        Some(DownloadFailure::Network) => (
+            "failed",
+            "alert",
+            format!("Can't load {what}. Check your connection and try again. Your run is kept."),
+        ),
+        Some(DownloadFailure::Outdated) => (
+            "failed",
+            "alert",
+            format!(
+                "Can't load {what}, because this site has been updated. Reload the page. Your run is kept."
+            ),
+        ),
+    };
+    html! {
+        <div class={classes!(class, state)} {role}>
+            <span>{ sentence }</span>
+            { room.present([Command::Reload, Command::Retry, Command::Cancel], on) }
+        </div>
+    }
+}

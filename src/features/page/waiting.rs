@@ -1,0 +1,126 @@
+//! Commands and views that wait for a download.
+
+use lessons::Lesson;
+
+use crate::features::loading::Sender;
+use crate::features::prelude::*;
+use crate::features::{Page, look};
+
+impl Page {
+    /// Whether something that the visitor or the host page has asked for is on its way.
+    pub fn is_loading(&self) -> bool {
+        !self.features.loading.missing.is_empty() && !self.has_failed_to_load()
+    }
+
+    /// Whether a download has failed, and the visitor is asked what to do.
+    pub fn has_failed_to_load(&self) -> bool {
+        self.features.loading.failure.is_some()
+    }
+
+    /// Whether a command waits for a download.
+    pub fn is_holding(&self) -> bool {
+        !self.features.loading.held.is_empty()
+    }
+
+    /// The downloads to start now. Each one must end with [`loading::Command::Ended`](crate::features::loading::Command::Ended).
+    pub fn start_downloads(&mut self) -> Vec<Need> {
+        let loading = &mut self.features.loading;
+        let is_new = |need: &Need| loading.failure.is_none() && !loading.requested.contains(need);
+        let new: Vec<Need> = loading.missing.iter().copied().filter(is_new).collect();
+        loading.requested.extend(&new);
+        new
+    }
+
+    /// What the visitor is likely to use next, most likely first.
+    pub fn likely_needs(&self) -> impl Iterator<Item = Need> {
+        let lesson = self.current_lesson().map_or_else(|| self.progress.next(), Lesson::next);
+        // The visitor may go offline before dropping confidential logs.
+        let readers: &[Part] =
+            if self.scene == Scene::Incident { &[Part::Files, Part::Traces, Part::Texts] } else { &[] };
+        let parts = [Part::Cards, Part::Library, Part::Sessions, Part::Panels, Part::Sharing, Part::Guides];
+        lesson
+            .map(Need::Lesson)
+            .into_iter()
+            .chain(readers.iter().copied().chain(parts).map(Need::Part))
+            .filter(Need::is_missing)
+    }
+
+    /// Returns the command if it can run now, and otherwise keeps it for later. Commands that change the view keep their order.
+    /// All others never wait, so the cluster can be used meanwhile.
+    pub(super) fn unless_held(&mut self, command: Command, sender: Sender) -> Option<Command> {
+        self.adopt_parts();
+        let needs = command.needs(self);
+        let opens = matches!(
+            command,
+            Command::Look(look::Command::Open(_) | look::Command::OpenByKey(_) | look::Command::Show(_))
+        );
+        let (loading, is_ordered) = (&mut self.features.loading, opens || !needs.is_empty());
+        if is_ordered && loading.failure.is_some() && !super::is_idle(&command) {
+            match sender {
+                // The visitor has gone on to something else.
+                Sender::Visitor => loading.cancel(&mut self.screen),
+                Sender::Host => loading.failure = None,
+            }
+        }
+        let is_behind = is_ordered && !loading.held.is_empty() && loading.failure.is_none();
+        if !is_behind && !needs.iter().any(Need::is_missing) {
+            return Some(command);
+        }
+        if sender == Sender::Visitor {
+            // A dialog would hide the wait. Whatever needs a download leaves the dialog anyway.
+            self.screen.close_dialog(&mut self.player);
+        }
+        // An impatient second click must not close what the first one opens.
+        if loading.held.last().is_none_or(|(last, _)| *last != command) {
+            loading.held.push((command, sender));
+        }
+        None
+    }
+
+    /// Runs the commands that have got what they waited for.
+    pub(super) fn release(&mut self, out: &mut Vec<SideEffect>) {
+        let failure = self.features.loading.failure.take();
+        for (command, sender) in std::mem::take(&mut self.features.loading.held) {
+            match sender {
+                Sender::Visitor => self.update(command, out),
+                Sender::Host => self.update_for_page(command, out),
+            }
+        }
+        self.features.loading.failure = failure.filter(|_| self.is_loading());
+    }
+
+    /// Creates the features whose parts have arrived, also through another playground on the page.
+    pub(super) fn adopt_parts(&mut self) {
+        let Page { player, screen, features } = self;
+        for (feature, slot) in
+            LazyFeature::ALL.iter().zip(&mut features.lazy).filter(|(_, slot)| slot.is_none())
+        {
+            if let Some(mut state) = feature.part().constructor().and_then(|create| create(*feature)) {
+                let mut habits = std::mem::take(&mut screen.habits.unclaimed);
+                habits.retain(|line| !state.resume(line, player, screen));
+                (screen.habits.unclaimed, *slot) = (habits, Some(state));
+            }
+        }
+    }
+
+    /// Notes what the waiting commands and the visible views lack.
+    pub(super) fn note_missing(&mut self) {
+        let (screen, mut missing) = (&self.screen, Vec::new());
+        let panel = Some(screen.open_panel()).filter(|tab| screen.visible(self).shows(Panel::Tab(*tab)));
+        let card = LazyFeature::of_card(self).filter(|_| screen.visible(self).shows(Panel::Card));
+        let views =
+            [LazyFeature::of_scene(self.scene), card, self.shows_trace().then_some(LazyFeature::Traces)];
+        let mut needs: Vec<Need> =
+            self.features.loading.held.iter().flat_map(|(command, _)| command.needs(self)).collect();
+        needs.extend(views.into_iter().flatten().map(LazyFeature::need));
+        needs.extend(panel.map_or_else(Vec::new, |tab| screen.needs_for(tab)));
+        for need in needs {
+            if need.is_missing() && !missing.contains(&need) {
+                missing.push(need);
+            }
+        }
+        let loading = &mut self.features.loading;
+        loading.failure.take_if(|_| missing.is_empty());
+        loading.missing = missing;
+    }
+}

@@ -1,0 +1,120 @@
+//! The evidence of a broken guarantee: a sentence and a list of events, numbered as on the stage.
+
+use check::Property;
+use experiment::{Evidence, Witness};
+use player::{NO_FLAW, moment_of};
+use scenario::narrate_verdict;
+
+use crate::features::prelude::*;
+use crate::features::{Command as AnyCommand, evidence, look};
+
+/// The player has the evidence.
+#[derive(Default)]
+pub struct State;
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<AnyCommand>) -> Html {
+        card(hall, on).unwrap_or_default()
+    }
+}
+
+commands! {
+    "promises", "Broken guarantees" {
+        /// Replay the run without the flaws.
+        WithoutFlaws = button("without-flaws", "Fix and replay", "Replay without the flaw")
+            .help("Replay your actions on a new branch, with the flaw switched off").keys(&["Y"]);
+    }
+}
+
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        Offer::unless(!room.run.has_flaws() && !room.run.has_surroundings(), NO_FLAW)
+    }
+
+    fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
+        player.begin_without_flaws();
+    }
+}
+
+/// *Election Safety is broken: S1 and S3 were both elected in term 4*. The card stays open at earlier moments, when it still
+/// holds.
+fn headline(found: &Evidence, now: Moment) -> String {
+    let told = narrate_verdict(&found.verdict);
+    let detail = told.detail.trim_end_matches('.');
+    if now < moment_of(&found.verdict) {
+        let (property, at) = (found.verdict.property.name(), text::seconds(found.verdict.at));
+        return format!("{property} will be broken at {at} s: {detail}");
+    }
+    format!("{}: {detail}", told.headline)
+}
+
+/// Goes to the decisive moment: a second vote in the same term, or else the violation.
+fn deciding(found: &Evidence) -> evidence::Command {
+    let shared = found.shared();
+    let is_shared = |witness: &&Witness| witness.server.is_some_and(|server| shared.contains(server));
+    if let Some(vote) = found.witnesses.iter().rfind(is_shared) {
+        return evidence::Command::GoToVote(vote.moment);
+    }
+    evidence::Command::GoToBreak(found.witnesses.last().map_or(moment_of(&found.verdict), |last| last.moment))
+}
+
+/// The card, if it is open.
+fn card(hall: &Hall, on: &Callback<AnyCommand>) -> Option<Html> {
+    let found = hall.spotlight.evidence()?;
+    let now = hall.run.moment();
+    let clients =
+        (found.verdict.property == Property::Linearizability).then_some(look::Command::Open(Tab::Clients));
+    Some(html! {
+        <div role="group" class="card evidence" aria-label="Evidence">
+            <div class="card-top">
+                <h2 role="status">{ "✕ " }{ headline(found, now) }</h2>
+                { button(evidence::Command::Close, None, on) }
+            </div>
+            <ol class="witnesses">
+                for found in &found.witnesses {
+                    { witness(found, now, on) }
+                }
+            </ol>
+            if found.gave_up {
+                <p>{ "The other events are too far back. Use v and V to go there." }</p>
+            }
+            { majorities(found) }
+            <div class="acts">
+                { hall.button(deciding(found), on) }
+                { hall.button(Command::WithoutFlaws, on) }
+                { hall.buttons(clients, on) }
+            </div>
+        </div>
+    })
+}
+
+/// An event in the evidence.
+fn witness(
+    Witness { moment, headline, detail, .. }: &Witness,
+    now: Moment,
+    on: &Callback<AnyCommand>,
+) -> Html {
+    let control = AnyCommand::Evidence(evidence::Command::Witness(*moment));
+    html! {
+        <li aria-current={(moment.events == now.events).then_some("step")}>
+            <button type="button" data-control={control.id()} onclick={click(control, on)}>
+                <span class="says"><b>{ headline }</b>{ " " }<small>{ detail }</small></span>
+                <time>{ text::seconds(moment.at) }</time>
+            </button>
+        </li>
+    }
+}
+
+/// If there are two leaders: the voters of each. Those who voted for both are the problem.
+fn majorities(found: &Evidence) -> Html {
+    html! {
+        if 1 < found.majorities.len() {
+            <p class="majorities">
+                for (leader, voters) in &found.majorities {
+                    <span>{ "voted for " }<b>{ leader.to_string() }</b>{ ": " }{ text::servers(*voters) }</span>
+                }
+                <span class="shared">{ "voted for both: " }<b>{ text::servers(found.shared()) }</b></span>
+            </p>
+        }
+    }
+}

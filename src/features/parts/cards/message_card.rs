@@ -1,0 +1,174 @@
+//! The card of a message: its fields as named in the paper, and what would happen if it arrived now.
+
+use raft::{AppendEntries, AppendOutcome, Body, InstallOutcome, Term, VotePurpose};
+use scenario::Sentence;
+use sim::{Answer, Ask, Flight, MessageId, Packet};
+
+use crate::features::prelude::*;
+use crate::features::shared::card::{card, section};
+use crate::features::{Command as AnyCommand, message};
+use crate::ui::CardFact;
+
+/// The player has the selection.
+#[derive(Default)]
+pub struct State;
+
+commands! {}
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<AnyCommand>) -> Html {
+        hall.selected_flight().map_or_else(Html::default, |(id, flight)| message_card(hall, id, flight, on))
+    }
+}
+
+fn message_card(hall: &Hall, id: MessageId, flight: &Flight, on: &Callback<AnyCommand>) -> Html {
+    use sim::MessageAction::{Deliver, Drop, Duplicate, Hold, Release};
+    let packet = &flight.packet;
+    let (from, to) = (text::endpoint(packet.from()), text::endpoint(packet.to()));
+    let term = match packet {
+        Packet::Raft(message) => message.term,
+        Packet::Request { .. } | Packet::Answer { .. } => Term::ZERO,
+    };
+    let mut facts = fields(packet);
+    facts.push(CardFact::new("sent", format!("{} s", text::seconds(flight.sent))));
+    facts.push(arrival(hall, flight, &to));
+    let hold = if flight.held.is_some() { Release } else { Hold };
+    let acts = hall.buttons(
+        [Deliver, hold, Drop, Duplicate]
+            .map(message::Command::Do)
+            .into_iter()
+            .chain([message::Command::DELAY]),
+        on,
+    );
+    let foreseen = scenario::foresee(hall.world(), id).filter(|_| !hall.waits_for_answer());
+    let details = html! { <>{ foreseen.as_ref().map(draw_foreseen) }{ section("", &facts) }</> };
+    card(text::kind(packet), &format!("{from} → {to}"), term, acts, Html::default(), details, on)
+}
+
+fn arrival(player: &Player, flight: &Flight, to: &str) -> CardFact {
+    match flight.held {
+        Some(since) => CardFact::new("held", format!("since {} s", text::seconds(since))),
+        None if flight.waits => CardFact::new("waits", format!("until {to} resumes")),
+        None => CardFact::new("arrives in", text::millis(flight.arrives.since(player.world().now()))),
+    }
+}
+
+/// What would happen if it arrived now.
+fn draw_foreseen(sentence: &Sentence) -> Html {
+    html! {
+        <p class="foreseen">
+            <span>{ "If it arrived now: " }</span>
+            <strong>{ &sentence.headline }</strong>
+            if !sentence.detail.is_empty() {
+                { ". " }{ &sentence.detail }
+            }
+        </p>
+    }
+}
+
+fn field(name: &'static str, value: impl ToString) -> CardFact {
+    CardFact::new(name, value.to_string())
+}
+
+fn fields(packet: &Packet) -> Vec<CardFact> {
+    match packet {
+        Packet::Raft(message) => [vec![field("term", message.term)], body_fields(&message.body)].concat(),
+        Packet::Request { ask, serial, session, .. } => {
+            let mut fields = vec![field("request", text::asked(*ask))];
+            fields.extend((*ask != Ask::Session).then(|| field("serial number", serial)));
+            fields.extend(session.map(|session| field("session", session.0)));
+            fields
+        }
+        Packet::Answer { serial, answer, .. } => {
+            vec![field("serial number", serial), field("answer", answer_words(answer))]
+        }
+    }
+}
+
+fn body_fields(body: &Body) -> Vec<CardFact> {
+    let matched = |index| vec![field("success", true), field("matchIndex", index)];
+    match body {
+        Body::RequestVote(request) => {
+            let (index, term) = (request.last_log_index, request.last_log_term);
+            let mut fields = vec![field("lastLogIndex", index), field("lastLogTerm", term)];
+            match request.purpose {
+                VotePurpose::Elect => {}
+                VotePurpose::PreVote => fields.push(field("purpose", "pre-vote")),
+                VotePurpose::Transfer => fields.push(field("purpose", "leadership transfer")),
+            }
+            fields
+        }
+        Body::RequestVoteReply(reply) => {
+            vec![field(if reply.pre_vote { "preVoteGranted" } else { "voteGranted" }, reply.vote_granted)]
+        }
+        Body::AppendEntries(request) => vec![
+            field("prevLogIndex", request.prev_log_index),
+            field("prevLogTerm", request.prev_log_term),
+            field("entries", entries(request)),
+            field("leaderCommit", request.leader_commit),
+            field("round", request.round.0),
+        ],
+        Body::AppendEntriesReply(reply) => {
+            let mut fields = match reply.outcome {
+                AppendOutcome::Matches { match_index } => matched(match_index),
+                AppendOutcome::Mismatch { prev_log_index, conflict_term, conflict_index } => {
+                    let mut fields = vec![field("success", false), field("no match at", prev_log_index)];
+                    fields.extend(conflict_term.map(|term| field("conflictTerm", term)));
+                    fields.push(field("conflictIndex", conflict_index));
+                    fields
+                }
+                AppendOutcome::StaleTerm => vec![field("success", false)],
+            };
+            fields.push(field("round", reply.round.0));
+            fields
+        }
+        Body::InstallSnapshot(request) => vec![
+            field("lastIncludedIndex", request.meta.last_included_index),
+            field("lastIncludedTerm", request.meta.last_included_term),
+            field("offset", request.offset),
+            field("data", text::count(request.data.len() as u64, "byte", "bytes")),
+            field("done", request.done),
+            field("round", request.round.0),
+        ],
+        Body::InstallSnapshotReply(reply) => {
+            let mut fields = match reply.outcome {
+                InstallOutcome::Covers { match_index } => matched(match_index),
+                InstallOutcome::Wants { last_included_index: index, next_offset } => {
+                    vec![field("lastIncludedIndex", index), field("bytes received", next_offset)]
+                }
+                InstallOutcome::StaleTerm => vec![field("success", false)],
+            };
+            fields.push(field("round", reply.round.0));
+            fields
+        }
+        Body::TimeoutNow => Vec::new(),
+    }
+}
+
+fn entries(request: &AppendEntries) -> String {
+    const SHOWN: usize = 4;
+    if request.entries.is_empty() {
+        return "none (heartbeat)".to_owned();
+    }
+    let one = |entry: &raft::Entry| {
+        format!("{}: {} (term {})", entry.index, text::assignment(&entry.command), entry.term)
+    };
+    let mut parts: Vec<String> = request.entries.iter().take(SHOWN).map(one).collect();
+    if SHOWN < request.entries.len() {
+        parts.push(format!("{} more", request.entries.len() - SHOWN));
+    }
+    parts.join(", ")
+}
+
+fn answer_words(answer: &Answer) -> String {
+    match answer {
+        Answer::Accepted => "done".to_owned(),
+        Answer::Refused => "no effect".to_owned(),
+        Answer::Done { value: None } => "done, no value".to_owned(),
+        Answer::Done { value: Some(value) } => format!("done, value {value}"),
+        Answer::SessionOpened { .. } => "session opened".to_owned(),
+        Answer::NoSession => "no session, so this has no effect".to_owned(),
+        Answer::NotLeader { leader: None } => "not the leader, and no leader known".to_owned(),
+        Answer::NotLeader { leader: Some(leader) } => format!("not the leader, ask {leader}"),
+    }
+}

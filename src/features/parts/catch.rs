@@ -1,0 +1,59 @@
+//! Catch the bug: the visitor writes a test that a broken Raft fails.
+
+mod attempt;
+mod command;
+pub(crate) mod panel;
+mod suite;
+
+use raft::Flaw;
+
+use crate::features::prelude::*;
+
+pub use command::Command;
+
+/// The open level, and what the visitor's test did.
+#[derive(Default)]
+pub struct State {
+    open: Open,
+    /// How many hints are visible.
+    hints: usize,
+    /// Whether only experts' words are visible: that the servers are broken, and not how.
+    is_secret: bool,
+    /// The latest attempt at the open level.
+    tried: Option<attempt::Tried>,
+    /// The check of the tests for all flaws.
+    checked: Option<suite::SuiteCheck>,
+    /// The student's number for the completion code, as typed.
+    number: String,
+}
+
+/// What the panel shows.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+enum Open {
+    /// The list of levels.
+    #[default]
+    Levels,
+    /// One level.
+    Level(Flaw),
+    /// One text with tests for all flaws.
+    All,
+}
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        panel::catch(&hall.enter(), on)
+    }
+
+    fn follow(&mut self, player: &Player, screen: &mut Screen) {
+        screen.tools.keeps_secret = self.keeps_secret(player);
+        screen.tools.shows_both_runs = self.shows_both_runs(player, screen);
+    }
+
+    fn pass(&mut self, _: u64, _: &mut Player, _: &mut Screen) {
+        self.check_on();
+    }
+
+    fn is_busy(&self) -> bool {
+        self.is_checking()
+    }
+}

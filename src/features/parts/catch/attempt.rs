@@ -1,0 +1,176 @@
+//! The visitor's test of the open level, on correct and on broken servers.
+
+use catch::{Attempt, Catch, Level, MOST_EVENTS, Verdict, attempt};
+use experiment::Destination;
+use player::TestRecord;
+use raft::Flaw;
+use scenario::{Line, Scenario, Statement, Text};
+use sim::{Action, Setting};
+
+use super::suite::first_tests;
+use super::{Open, State};
+use crate::features::prelude::*;
+
+/// What the latest test did.
+pub(super) struct Tried {
+    pub(super) verdict: Verdict,
+    /// The number of the run that shows it on both.
+    pub(super) run: Option<u64>,
+}
+
+impl State {
+    pub(super) fn level(&self) -> Option<Level> {
+        match self.open {
+            Open::Level(flaw) => Some(Level::of(flaw)),
+            Open::Levels | Open::All => None,
+        }
+    }
+
+    /// The name of the open text in the record.
+    fn test_name(&self) -> &'static str {
+        self.level().map_or(TestRecord::ALL, |level| level.flaw.name())
+    }
+
+    /// The visitor's test.
+    pub(super) fn test_text(&self, player: &Player) -> Rc<str> {
+        let first = || self.level().map_or_else(|| first_tests(player), |level| level.start()).into();
+        player.progress.tests.text(self.test_name()).unwrap_or_else(first)
+    }
+
+    pub(super) fn type_test(&mut self, text: &str, player: &mut Player) {
+        player.progress.tests.keep(self.test_name(), 0, text);
+        (self.tried, self.checked) = (None, None);
+    }
+
+    pub(super) fn show(&mut self, open: Open, player: &Player, screen: &mut Screen) {
+        *self = State { open, is_secret: self.is_secret, ..Default::default() };
+        screen.remember_progress(player);
+        screen.focus(Focus::Panel);
+    }
+
+    /// Opens a level, with a broken cluster to try things.
+    pub(super) fn open_level(&mut self, flaw: Flaw, player: &mut Player, screen: &mut Screen) {
+        self.show(Open::Level(flaw), player, screen);
+        let level = Level::of(flaw);
+        let text = format!(
+            "title {}\n{}flaw {}\nsay These servers are broken. Try what could show it, and then write a test.\n",
+            level.title,
+            level.start(),
+            flaw.name()
+        );
+        player.begin_text(&text).expect("the text of a level is valid");
+        player.set_playing(true);
+    }
+
+    /// Writes what was done in this run as the beginning of a test.
+    pub(super) fn take_actions(&mut self, player: &mut Player) {
+        if let Ok(mut scenario) = player.run.scenario_here() {
+            (scenario.title, scenario.setup.config.flaws) = (None, Default::default());
+            self.type_test(&scenario.to_string(), player);
+        }
+    }
+
+    /// Plays the test on both, and shows the two runs side by side.
+    pub(super) fn play_on_both(&mut self, player: &mut Player, screen: &mut Screen) {
+        let Some(level) = self.level() else { return };
+        let text = self.test_text(player);
+        let Attempt { verdict, runs } = attempt(&level, &text);
+        let stars = if let Verdict::Caught(Catch { stars, .. }) = &verdict { *stars } else { 0 };
+        player.progress.tests.keep(level.flaw.name(), stars, &text);
+        screen.remember_progress(player);
+        let run = runs.and_then(|[_, broken]| show_both(broken, level, text, player)).map(|()| player.runs);
+        self.tried = Some(Tried { verdict, run });
+    }
+
+    /// Whether the stage shows the two runs of a test while its panel is open.
+    pub(crate) fn shows_both_runs(&self, player: &Player, screen: &Screen) -> bool {
+        screen.tab == Tab::Scenario && self.tried.as_ref().is_some_and(|tried| tried.run == Some(player.runs))
+    }
+
+    /// Whether the page doesn't say what is wrong with the servers, because the visitor wants to find out.
+    pub(super) fn keeps_secret(&self, player: &Player) -> bool {
+        let is_caught = |tried: &Tried| matches!(tried.verdict, Verdict::Caught(_));
+        self.is_secret
+            && self.level().is_some_and(|level| player.world().setup().flaws().has(level.flaw))
+            && !self.tried.as_ref().is_some_and(is_caught)
+    }
+}
+
+/// Replaces the run with one that has two branches: the test on broken servers, and on correct ones. Both are at the end of
+/// the test.
+fn show_both(mut broken: Scenario, level: Level, text: Rc<str>, player: &mut Player) -> Option<()> {
+    broken.title = Text::new(level.title);
+    let told = Text::new("This is your test, on broken and on correct servers.")?;
+    broken.lines.insert(0, Line { number: 0, statement: Statement::Say(told) });
+    let mut run = Experiment::new(broken).ok()?;
+    let on_broken = run.branch().id();
+    run.rename(on_broken, "broken servers").ok()?;
+    finish(&mut run);
+    run.go(Destination::Beginning).ok()?;
+    run.act(Action::Set(Setting::Flaw(level.flaw, false))).ok()?;
+    let on_correct = run.branch().id();
+    run.rename(on_correct, "correct servers").ok()?;
+    finish(&mut run);
+    run.go(Destination::Branch(on_broken)).ok()?;
+
+    player.begin_with_text(run, text);
+    player.set_playing(false);
+    player.compare_with(Some(on_correct));
+    Some(())
+}
+
+/// Plays a scenario to its end.
+fn finish(run: &mut Experiment) {
+    if !run.director().has_ended() {
+        run.run(Time::from_micros(u64::MAX), MOST_EVENTS, |now| now.director().has_ended());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use sim::BranchId;
+
+    use super::*;
+    use crate::features::catch::Command;
+    use crate::features::scenarios;
+    use crate::features::tests::{page, update};
+
+    #[test]
+    fn each_level_is_solved_by_its_sample_and_both_runs_are_shown() {
+        let mut page = page("seed=1");
+        update(&mut page, scenarios::Command::Show(ScenarioTab::Catch));
+        for level in Level::all() {
+            update(&mut page, Command::Open(level.flaw));
+            assert!(page.world().setup().flaws().has(level.flaw), "the visitor can try the broken servers");
+            update(&mut page, Command::Type(level.solution.to_owned()));
+            update(&mut page, Command::Play);
+            let name = level.flaw.name();
+            let tried = page.state::<State>().tried.as_ref().expect("it was played");
+            assert!(matches!(tried.verdict, Verdict::Caught(_)), "{name}: {}", tried.verdict);
+            assert!(page.state::<State>().shows_both_runs(&page, &page.screen), "{name}");
+            let branches: Vec<BranchId> = page.run.history().branches().iter().map(sim::Branch::id).collect();
+            assert!(!page.run.failures().is_empty(), "{name}: the broken servers fail the test");
+            page.run.switch_to(branches[1]).expect("there are two branches");
+            page.run.go(Destination::End).expect("it exists");
+            assert_eq!(page.run.failures(), [], "{name}: correct Raft passes it");
+        }
+        assert!(Level::all().all(|level| page.progress.tests.stars(level.flaw.name()) == 3));
+        update(&mut page, Command::OpenAll);
+        update(&mut page, Command::Check);
+        while page.state::<State>().is_checking() {
+            page.state_mut::<State>().check_on();
+        }
+        let checked = page.state::<State>().checked.as_ref().expect("it was checked");
+        assert!(checked.found.iter().all(|(_, by)| by.is_some()), "together, they catch all flaws");
+    }
+
+    #[test]
+    fn what_the_visitor_did_becomes_a_test_without_the_flaw() {
+        let mut page = page("seed=1");
+        update(&mut page, Command::Open(Flaw::VoteTwice));
+        page.act(sim::Action::Server(ServerId::new(2), sim::ServerAction::Crash));
+        update(&mut page, Command::TakeActions);
+        let text = page.state::<State>().test_text(&page);
+        assert!(text.contains("crash") && !text.contains("flaw"), "{text}");
+    }
+}

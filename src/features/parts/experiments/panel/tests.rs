@@ -1,0 +1,219 @@
+use sim::Setup;
+use trials::{Question, Survey};
+
+use super::*;
+use crate::features::experiments::curves::Diagram;
+use crate::features::experiments::job::work;
+use crate::features::shared::options::Options;
+use crate::features::{Page, experiments, lesson, time};
+
+/// Does what the visitor asks for, with a helper that does one run at a time.
+fn act(page: &mut Page, action: impl Into<crate::features::Command>) {
+    act_within(page, action, 10);
+}
+
+/// The same with a helper that takes this many milliseconds for each piece of work.
+fn act_within(page: &mut Page, action: impl Into<crate::features::Command>, ms: u64) {
+    let mut effects = Vec::new();
+    page.update(action, &mut effects);
+    while let Some(SideEffect::Request(request, text)) = effects.pop() {
+        let answer = work(&text, || true);
+        page.update(Command::Experiments(experiments::Command::Answered(request, answer, ms)), &mut effects);
+    }
+}
+
+#[test]
+fn the_panel_measures_the_same_as_the_terminal() {
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    act(&mut page, experiments::Command::Ask(Question::Commit));
+    assert!(page.state::<experiments::State>().survey.is_none());
+    act(&mut page, experiments::Command::Measure);
+    let mut survey = Survey::new(Question::Commit, page.world().setup(), 200);
+    while let Some(trial) = survey.next() {
+        survey.note(trial.run());
+    }
+    let measured = page.state::<experiments::State>().survey.as_ref().expect("it is measured");
+    assert_eq!(measured.table(), survey.table());
+    assert_eq!(Diagram::new(measured), Diagram::new(&survey));
+    assert_eq!(survey.base().seed, Setup::default().seed);
+}
+
+#[test]
+fn the_panel_measures_the_cluster_on_the_screen() {
+    let mut page = after(3, 300);
+    let far = sim::LinkAction::SetLatency(sim::Span::millis(175, 175));
+    page.act(sim::Action::Links(sim::Links::ALL, far));
+    act(&mut page, experiments::Command::Ask(Question::Commit));
+    act(&mut page, experiments::Command::Measure);
+    let table = page.state::<experiments::State>().survey.as_ref().expect("it is measured").table();
+    let wait = &table[1][2];
+    let ms: Option<u64> = wait.strip_suffix(" ms").and_then(|wait| wait.parse().ok());
+    assert!(ms.is_some_and(|ms| 350 < ms), "there and back takes 350 ms: {table:?}");
+}
+
+#[test]
+fn a_search_finds_a_violation_and_opens_its_evidence() {
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    act(&mut page, experiments::Command::Suspect(Some(Flaw::VoteTwice)));
+    act(&mut page, experiments::Command::Search);
+    assert!(searched(&page.hall().enter()).contains("Found after"), "{}", searched(&page.hall().enter()));
+    let told = told(page.state::<experiments::State>().search.found.as_ref().expect("it was found"));
+    assert!((1..10).contains(&told.len()), "{told:?}");
+    act(&mut page, experiments::Command::WatchFound);
+    while page.is_under_way() {
+        page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
+    }
+    assert!(!page.run.judges().violations().is_empty(), "{}", page.run.scenario());
+    assert!(page.spotlight.evidence().is_some());
+}
+
+#[test]
+fn the_chance_that_the_leader_leads_rises_at_one_event() {
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    while page.world().leader().is_none() {
+        page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
+    }
+    act(&mut page, experiments::Command::Decide);
+    let words = decided(&page.hall().enter());
+    assert!(words.starts_with("It was decided at the beginning"), "{words}");
+    let leader = page.world().leader().unwrap();
+    page.act(sim::Action::Server(leader, sim::ServerAction::Crash));
+    while page.world().leader().is_none() {
+        page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
+    }
+    act(&mut page, experiments::Command::Decide);
+    let words = decided(&page.hall().enter());
+    assert!(words.starts_with("At 0.") && words.contains(" leads from "), "{words}");
+    assert!(20 < page.state::<experiments::State>().chances(&page).len());
+    act(&mut page, experiments::Command::ToDecision);
+    let step = page.state::<experiments::State>().decision.as_ref().unwrap().chances.step().unwrap();
+    assert_eq!(page.run.moment(), step[1].moment);
+}
+
+#[test]
+fn random_faults_keep_coming_while_time_passes() {
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    act(&mut page, experiments::Command::Trouble);
+    let frame = Command::Time(time::Command::Pass(100_000));
+    for _ in 0..10_000 {
+        page.update(frame.clone(), &mut Vec::new());
+    }
+    let actions = page.run.history().actions(page.run.branch().id()).unwrap();
+    assert!(10 < actions.len(), "{}", actions.len());
+    act(&mut page, experiments::Command::EndTrouble);
+    assert!(
+        page.state::<experiments::State>().trouble.is_none() && page.run.judges().violations().is_empty()
+    );
+}
+
+#[test]
+fn everything_that_can_happen_from_here_is_visited() {
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    let text = "servers 3\nflaw vote-twice\nelect S1 with S2\npause S1";
+    let open = lesson::Command::OpenText(text.into());
+    page.update(open, &mut Vec::new());
+    while !page.run.director().has_ended() {
+        page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
+    }
+    for (limit, most) in [1, 0, 0].into_iter().enumerate() {
+        act(&mut page, experiments::Command::Bound(limit, most));
+    }
+    act(&mut page, experiments::Command::Explore);
+    let safe = explored(&page.hall().enter());
+    let found = "Within these limits, no property can be broken. S2 and S3 can be elected.";
+    assert!(safe.ends_with(found), "{safe}");
+    act(&mut page, experiments::Command::Bound(2, 1));
+    act(&mut page, experiments::Command::Explore);
+    let broken = explored(&page.hall().enter());
+    assert!(broken.starts_with("Election Safety can be broken in "), "{broken}");
+    let Some((Explored { end: Some(ExploreEnd::Broken(_, story)), .. }, _)) =
+        page.state::<experiments::State>().explored(&page)
+    else {
+        panic!("{broken}")
+    };
+    assert!(story.iter().any(|line| line.contains("crashes and restarts")), "{story:?}");
+}
+
+/// A cluster in free play, after some events.
+fn after(servers: u8, events: u32) -> Page {
+    let load = Some(raft::Duration::from_millis(250));
+    let mut page = Page::new(&Options { servers, load, ..Options::default() }, 1, Vec::new());
+    for _ in 0..events {
+        page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
+    }
+    page
+}
+
+#[test]
+fn the_first_click_finds_out_who_can_be_elected_from_here() {
+    let (three, five) = ("S1, S2 and S3", "S1, S2, S3, S4 and S5");
+    for (servers, events, who) in [(3, 0, three), (3, 200, three), (5, 0, five)] {
+        let mut page = after(servers, events);
+        act_within(&mut page, experiments::Command::Explore, 50);
+        let found = format!("Within these limits, no property can be broken. {who} can be elected.");
+        let (words, limits) = (explored(&page.hall().enter()), page.state::<experiments::State>().limits());
+        assert!(words.ends_with(&found), "{servers} servers after {events} events: {words}");
+        assert!([1, 1, 0] <= limits, "more than one timeout was tried: {limits:?}");
+    }
+}
+
+#[test]
+fn the_first_click_breaks_a_property_if_a_flaw_is_on() {
+    let mut page = after(3, 200);
+    let flaw = sim::Setting::Flaw(Flaw::VoteTwice, true);
+    page.act(sim::Action::Set(flaw));
+    act(&mut page, experiments::Command::Explore);
+    let words = explored(&page.hall().enter());
+    assert!(words.starts_with("Election Safety can be broken in "), "{words}");
+}
+
+#[test]
+fn a_search_of_a_large_cluster_ends_with_what_is_certain() {
+    let mut page = after(9, 300);
+    act_within(&mut page, experiments::Command::Explore, 1_000);
+    let words = explored(&page.hall().enter());
+    assert!(words.contains(" steps away. None of them breaks a property."), "{words}");
+    assert_eq!(page.state::<experiments::State>().task, None);
+}
+
+#[test]
+fn a_result_says_from_when_on_it_holds_and_disappears_when_the_servers_change() {
+    let mut page = after(3, 200);
+    act_within(&mut page, experiments::Command::Explore, 1_000);
+    let words = explored(&page.hall().enter());
+    let at = text::seconds(page.world().now());
+    page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
+    assert_eq!(explored(&page.hall().enter()), format!("From {at} s on: {words}"));
+    let flaw = sim::Setting::Flaw(Flaw::VoteTwice, true);
+    page.act(sim::Action::Set(flaw));
+    assert_eq!(explored(&page.hall().enter()), "");
+}
+
+#[test]
+fn a_screen_reader_hears_the_start_the_end_and_little_in_between() {
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    let mut heard = vec![spoken(&page.hall().enter())];
+    let mut hear = |page: &Page| {
+        let spoken = spoken(&page.hall().enter());
+        if heard.last().is_some_and(|last| last.1 != spoken.1) {
+            heard.push(spoken);
+        }
+    };
+    let mut effects = Vec::new();
+    page.update(Command::Experiments(experiments::Command::Search), &mut effects);
+    hear(&page);
+    // Correct Raft breaks no guarantee, so the search goes on until the visitor stops it.
+    for _ in 0..240 {
+        let Some(SideEffect::Request(request, _)) = effects.pop() else { panic!("it goes on") };
+        let answer = "nothing 10 5000".to_owned();
+        page.update(Command::Experiments(experiments::Command::Answered(request, answer, 125)), &mut effects);
+        hear(&page);
+    }
+    page.update(Command::Experiments(experiments::Command::StopMeasuring), &mut effects);
+    hear(&page);
+    let heard: Vec<String> = heard.into_iter().map(|(words, _)| words).collect();
+    let so_far = ["1,200 runs with 600,000 events", "2,400 runs with 1,200,000 events"];
+    let so_far = so_far.map(|so_far| format!("{so_far}, and no violation."));
+    let now_and_then = so_far.each_ref().map(|so_far| format!("Searching. {so_far}"));
+    assert_eq!(heard, ["", "Searching. ", &now_and_then[0], &now_and_then[1], &so_far[1]]);
+}

@@ -1,0 +1,49 @@
+//! Opening files: sessions, scenarios, progress, and the logs of a cluster or of another implementation.
+
+mod cluster_logs;
+mod command;
+mod fields;
+pub(in crate::features) mod kinds;
+
+use ::trace::Names;
+
+use crate::features::prelude::*;
+
+use cluster_logs::PartlyRead;
+use fields::Unknown;
+
+pub use command::Command;
+
+const DIALOG: &str = "fields";
+
+/// What the visitor opens, before the player gets it.
+#[derive(Default)]
+pub struct State {
+    /// A log whose fields aren't known yet.
+    unknown: Option<Unknown>,
+    /// A large file that may be the log of a real cluster.
+    cluster: Option<PartlyRead>,
+    /// What the fields are called in the visitor's logs.
+    names: Names,
+}
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        fields::fields(&hall.enter(), on)
+    }
+
+    fn follow(&mut self, _: &Player, screen: &mut Screen) {
+        self.unknown.take_if(|_| !screen.has_dialog(DIALOG));
+        screen.tools.percent_read = self.percent_of_cluster();
+    }
+
+    fn habits(&self, _: &Player, _: &Screen, lines: &mut Vec<String>) {
+        lines.extend((!self.names.is_empty()).then(|| self.names.line()));
+    }
+
+    fn resume(&mut self, line: &str, _: &mut Player, _: &mut Screen) -> bool {
+        let Some(Ok(names)) = line.starts_with('{').then(|| Names::parse(line)) else { return false };
+        self.names = names;
+        true
+    }
+}

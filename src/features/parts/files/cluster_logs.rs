@@ -1,0 +1,99 @@
+//! Tells the ordinary logs of a real cluster from everything else.
+
+use incident::ClusterLogs;
+use player::FilePart;
+
+use super::State;
+use crate::features::incidents;
+use crate::features::prelude::*;
+use crate::features::shared::part::Parcel;
+
+/// A file that comes in parts, and may be the log of a cluster.
+pub(super) struct PartlyRead {
+    logs: ClusterLogs,
+    name: String,
+    read: u64,
+    size: u64,
+}
+
+/// The log of an own Raft has decisions from the beginning, whatever else it has. Other JSON may have a field `server`, too.
+fn is_own(file: &FilePart) -> bool {
+    let head = trace::read(&file.bytes[..file.bytes.len().min(1_000_000)]);
+    head.is_ok_and(|head| head.runs.iter().any(|run| run.trace.has_decisions()))
+}
+
+/// Shows these logs, or says what they lack. False if they aren't those of a cluster.
+fn show(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
+    let (has_raft, advice) = (!logs.groups().is_empty(), logs.advice());
+    if has_raft || advice.is_some() {
+        screen.close_dialog(player);
+        player.cancel_all();
+    }
+    match advice {
+        _ if has_raft => screen.then(incidents::Command::Take(Parcel(Rc::new(logs)))),
+        Some(advice) => player.notify(format!("Can't show an incident in {name}: {advice}")),
+        None => return false,
+    }
+    true
+}
+
+impl State {
+    /// Opens whole files if they are the logs of a cluster, and returns whether they are.
+    pub(super) fn open_cluster(
+        &mut self,
+        files: &[FilePart],
+        name: &str,
+        player: &mut Player,
+        screen: &mut Screen,
+    ) -> bool {
+        self.cluster = None;
+        if let Some((file, why)) =
+            files.iter().find_map(|file| Some((file, incident::other_packing(&file.name, &file.bytes)?)))
+        {
+            player.notify(format!("Can't open {}: {why}", text::short(&file.name)));
+            return true;
+        }
+        if files.iter().any(is_own) {
+            return false;
+        }
+        let mut logs = ClusterLogs::default();
+        if let [first] = files
+            && (first.bytes.len() as u64) < first.size
+        {
+            logs.begin(&first.name);
+            logs.push(&first.bytes, false);
+            let is_known = !logs.groups().is_empty();
+            self.cluster = Some(PartlyRead {
+                logs,
+                name: first.name.clone(),
+                read: first.bytes.len() as u64,
+                size: first.size,
+            });
+            return is_known;
+        }
+        files.iter().for_each(|file| logs.add(&file.name, &file.bytes));
+        show(logs, name, player, screen)
+    }
+
+    /// Reads the next part of such a file. Parts of another file are ignored.
+    pub(super) fn read_cluster(&mut self, part: &FilePart, player: &mut Player, screen: &mut Screen) {
+        let Some(mut file) = self
+            .cluster
+            .take_if(|file| (&file.name, file.size, file.read) == (&part.name, part.size, part.from))
+        else {
+            return;
+        };
+        file.read += part.bytes.len() as u64;
+        file.logs.push(&part.bytes, file.size <= file.read);
+        if file.read < file.size {
+            self.cluster = Some(file);
+        } else {
+            show(file.logs, &text::short(&file.name), player, screen);
+        }
+    }
+
+    /// How much of it is read.
+    pub(super) fn percent_of_cluster(&self) -> Option<u64> {
+        self.cluster.as_ref().map(|file| 100 * file.read / file.size)
+    }
+}

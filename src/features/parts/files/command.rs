@@ -1,0 +1,49 @@
+//! Opening files.
+
+use player::FilePart;
+
+use super::State;
+use super::kinds::open_file;
+use crate::features::prelude::*;
+
+commands! {
+    "share", "Sharing" {
+        /// Open the first part of a file, or continue with the next one.
+        OpenPart(FilePart) = button("drop-file", "", "Drop a file onto the page to open it").or(FILES);
+        /// Open a file, or report why it could not be read.
+        OpenFile(Result<String, String>) = one_of(FILES);
+        /// Open files that were dropped together.
+        OpenFiles(Vec<FilePart>) = one_of(FILES);
+        /// Say what a field of a log means.
+        SayField(usize, Option<&'static str>) = one_of(FILES);
+        /// Open the log with these names.
+        OpenWithNames = button("open-fields", "Open the log", "Open the log with these fields").always();
+        /// Copy the line that tells the names.
+        CopyNames = button("copy-fields", "Copy", "Copy this line").always();
+        /// Close the dialog about the fields.
+        CloseFields = button("close-fields", "", "Close").icon(icon::CLOSE).always();
+    }
+}
+
+impl Does<State> for Command {
+    fn needs(&self, _: &Room<State>) -> Vec<Need> {
+        // Any file may be a session, with a log or a lesson in it.
+        vec![Need::Part(Part::Traces), Need::Part(Part::Texts)]
+    }
+
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+        match self {
+            Command::OpenPart(part) => own.open_part(&part, player, screen),
+            Command::OpenFile(text) => open_file("this file", text, player, screen),
+            Command::OpenFiles(files) => {
+                if !own.open_cluster(&files, "these files", player, screen) {
+                    own.open_files(files, player, screen);
+                }
+            }
+            Command::SayField(place, known) => own.say_field(place, known),
+            Command::OpenWithNames => own.open_with_names(player, screen),
+            Command::CopyNames => screen.effects.extend(own.names_line().map(SideEffect::Copy)),
+            Command::CloseFields => screen.close_dialog(player),
+        }
+    }
+}

@@ -1,0 +1,167 @@
+//! A short page for each kind of visitor who isn't new to Raft. A new feature gets an entry here, not on the first screen.
+
+use player::Audience;
+
+use crate::features::prelude::*;
+use crate::features::shared::draw::worded;
+use crate::features::{Command as AnyCommand, incidents, lesson, look, opening, scenarios};
+
+/// The scene tells which page is shown.
+#[derive(Default)]
+pub struct State;
+
+commands! {}
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<AnyCommand>) -> Html {
+        if let Scene::For(audience) = hall.scene { page(audience, hall, on) } else { Html::default() }
+    }
+}
+
+/// Something that the playground has for an audience: its name, what it does, and how to get there.
+type Offering = (&'static str, &'static str, Reach);
+
+/// Where an entry leads.
+enum Reach {
+    Does(AnyCommand),
+    /// To another page of the same site.
+    Opens(&'static str),
+    /// To *Write Raft*.
+    Writes,
+    /// To a command for a terminal.
+    Types(&'static str),
+}
+
+use Reach::{Does, Opens, Types, Writes};
+
+/// `docs/teaching.md` has the minutes for each part.
+const LECTURE: &str = "homework.html#present=1&do=basics-1-crash&do=basics-2-majority&do=election-first&do=election-one-vote\
+    &do=election-split-vote&do=log-replication&do=log-figure-6&do=log-heartbeat-check&do=log-partition&do=safety-own-term\
+    &do=log-figure-8&do=client-retry";
+const SHORT_LECTURE: &str = "homework.html#present=1&do=basics-1-crash&do=basics-2-majority&do=basics-3-leader\
+    &do=basics-5-unsaved&do=basics-6-split";
+
+fn lesson(name: &'static str) -> Reach {
+    Does(lesson::Command::Open(name).into())
+}
+
+fn panel(tab: Tab) -> Reach {
+    Does(look::Command::Open(tab).into())
+}
+
+/// The headline of a page, and its sections.
+#[rustfmt::skip]
+fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<Offering>); 2]) {
+    match audience {
+        Audience::Implementers => ("Find out whether your Raft is right.", [
+            ("Test your code", vec![
+                ("Open logs", "See the first decision that Raft doesn't allow, and the rule that it breaks. The file never leaves this computer.",
+                    Does(opening::Command::PickFile.into())),
+                ("Run it under faults", "In a terminal, raft-lab runs your program with crashes, partitions and slow disks, and shortens the run that fails. It has adapters for Go, Python, JavaScript, Java and Rust.",
+                    Types("raft-lab try --help")),
+            ]),
+            ("Test yourself", vec![
+                ("Write Raft", "Write Figure 2 here, beside your own five servers, and see their first wrong decision at once.", Writes),
+                ("Catch the bug", "Write a test that correct Raft passes, and a broken one fails.", Does(scenarios::Command::Show(ScenarioTab::Catch).into())),
+                ("What goes wrong", "Lessons that each break one rule. Start by making two leaders in one term.", lesson("bug-your-turn")),
+                ("Watch Figure 2", "Each rule of the paper lights up when a server follows it.", panel(Tab::FigureTwo)),
+            ]),
+        ]),
+        Audience::Operators => ("See what has happened to your cluster, and what can.", [
+            ("With your own cluster", vec![
+                ("Open logs", "Why did it lose its leader? See it in the ordinary logs of etcd, Consul, Nomad, Vault or TiKV. They never leave this computer.",
+                    Does(look::Command::Show(Scene::Incident).into())),
+                ("See an incident", "An example from a real etcd cluster: 13.6 s without a leader.", Does(incidents::Command::Example.into())),
+                ("Plan a cluster", "Choose regions and a disk. See how slow a write is, how long a crashed leader is missing, and which settings fit.",
+                    Does(look::Command::Show(Scene::Plan).into())),
+                ("Set up a cluster", "Enter your latencies and timeouts, switch on pre-vote, and then break something.", panel(Tab::World)),
+                ("Measure it", "Find out in many runs how long a crashed leader is missing.", panel(Tab::Experiments)),
+            ]),
+            ("Two minutes each", vec![
+                ("How long without a leader?", "What the election timeout means for your clients.", lesson("clock-without-leader")),
+                ("Servers around the world", "Which timeouts must change when messages take longer.", lesson("timing-far-apart")),
+                ("One broken link", "How one server can unseat a healthy leader again and again.", lesson("bug-one-broken-link")),
+                ("Adding a server", "Why it should catch up before it votes.", lesson("membership-empty-voter")),
+                ("The majority is gone", "Start a new cluster from the last survivor, and see what that loses.", lesson("ops-last-survivor")),
+                ("Two sites and a witness", "What a server that only votes can do, and what it can't.", lesson("ops-witness")),
+                ("Before maintenance", "How a leader hands over to another server.", lesson("election-transfer")),
+            ]),
+        ]),
+        Audience::Lecturers => ("Let your class predict, and the cluster decide.", [
+            ("In a lecture", vec![
+                ("A plan for 90 minutes", "Twelve questions, from majorities to Figure 8. A presentation remote is all you need.", Opens(LECTURE)),
+                ("A plan for 30 minutes", "Five questions for a class that has never heard of consensus.", Opens(SHORT_LECTURE)),
+                ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", Does(look::Command::Show(Scene::Lessons).into())),
+            ]),
+            ("In a course", vec![
+                ("Write Raft", "Twelve exercises in the page, with nothing to install. You can set them as homework.", Writes),
+                ("Set homework", "Choose lessons and get one link. Each student gets a variant of their own, and needs no account.", Opens("homework.html")),
+                ("Check homework", "Paste the students' codes, and download their points.", Opens("check.html")),
+                ("A course page on elections", "Text with playgrounds in it, to link to or to copy.", Opens("course/elections.html")),
+                ("A course page on replication", "The same for the log.", Opens("course/replication.html")),
+                ("Embed it in your own pages", "Recipes for Moodle, Canvas, slides, notebooks and more.", Opens("course/recipes.html")),
+            ]),
+        ]),
+    }
+}
+
+/// The page.
+fn page(audience: Audience, hall: &Hall, on: &Callback<AnyCommand>) -> Html {
+    let (headline, sections) = content(audience);
+    html! {
+        <div key={Scene::For(audience).name()} class="audience" role="group" aria-labelledby="audience" tabindex="-1">
+            <div>
+                <h2 id="audience">{ headline }</h2>
+                for (title, entries) in sections {
+                    <section>
+                        <h3>{ title }</h3>
+                        <ul>{ for entries.into_iter().map(|one| entry(one, &hall.screen.address, on)) }</ul>
+                    </section>
+                }
+            </div>
+        </div>
+    }
+}
+
+fn entry((name, about, route): Offering, address: &str, on: &Callback<AnyCommand>) -> Html {
+    let folder = &address[..address.rfind('/').map_or(0, |last| last + 1)];
+    let (name, more) = match route {
+        Does(command) => (worded(command, name, on), None),
+        // The playground in a single file has no other pages.
+        Opens(_) if folder.starts_with("file:") => (
+            html! { <b>{ name }</b> },
+            Some(html! { <p>{ "This needs the playground on a web server." }</p> }),
+        ),
+        Opens(page) => (html! { <a href={format!("{folder}{page}")}>{ name }</a> }, None),
+        Writes => (html! { <a href={format!("{address}?write")}>{ name }</a> }, None),
+        Types(command) => (html! { <b>{ name }</b> }, Some(html! { <code>{ command }</code> })),
+    };
+    html! { <li>{ name }<p>{ about }</p>{ more }</li> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_entry_leads_to_a_lesson_or_a_page_that_exists() {
+        let sections = Audience::ALL.into_iter().flat_map(|audience| content(audience).1);
+        for (name, _, route) in sections.flat_map(|(_, entries)| entries) {
+            let lessons = match route {
+                Does(AnyCommand::Lesson(lesson::Command::Open(lesson))) => vec![lesson],
+                Opens(page) => {
+                    let file = format!("www/{}", page.split('#').next().unwrap_or_default());
+                    assert!(std::path::Path::new(&file).exists(), "{name}");
+                    page.split("&do=").skip(1).collect()
+                }
+                _ => Vec::new(),
+            };
+            assert!(lessons.into_iter().all(|lesson| lessons::Lesson::named(lesson).is_some()), "{name}");
+        }
+    }
+
+    #[test]
+    fn the_plan_for_a_lecture_is_the_one_in_the_docs() {
+        assert!(include_str!("../../../../docs/teaching.md").lines().any(|line| line == LECTURE));
+    }
+}

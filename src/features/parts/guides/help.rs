@@ -1,0 +1,20 @@
+//! The help and the shortcuts.
+
+mod command;
+pub(crate) mod dialog;
+
+use crate::features::prelude::*;
+
+pub use command::Command;
+
+pub(in crate::features) const DIALOG: &str = "help";
+
+/// The screen and the player have what the visitor chooses here.
+#[derive(Default)]
+pub struct State;
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        if hall.screen.has_dialog(DIALOG) { dialog::help(hall, on) } else { Html::default() }
+    }
+}

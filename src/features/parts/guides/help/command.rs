@@ -1,0 +1,29 @@
+//! The help and the shortcuts.
+
+use player::Say;
+
+use super::{DIALOG, State};
+use crate::features::prelude::*;
+
+commands! {
+    "look", "View" {
+        /// Show or hide the shortcuts.
+        Toggle = button("help", "", "Keyboard shortcuts").icon(icon::HELP).help("Show or hide the keyboard shortcuts").keys(&["?"]);
+        /// Switch single-character shortcuts on or off.
+        Shortcuts = button("shortcuts", "", "Single-key shortcuts").always();
+        /// Choose how much a screen reader announces.
+        Say(Say);
+    }
+}
+
+impl Does<State> for Command {
+    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
+        match self {
+            Command::Toggle if screen.has_dialog(DIALOG) => return screen.close_dialog(player),
+            Command::Toggle => return screen.open_dialog(DIALOG, player),
+            Command::Say(say) => player.caption.choose(say),
+            Command::Shortcuts => screen.habits.ignores_characters ^= true,
+        }
+        screen.habits.has_changed = true;
+    }
+}

@@ -1,0 +1,115 @@
+//! The help dialog.
+
+use lessons::Lesson;
+use player::Say;
+
+use crate::features::prelude::*;
+use crate::features::shared::allowed::Allowed;
+use crate::features::shared::draw::{menu, switch};
+use crate::features::shared::keys::{HelpLine, shortcuts};
+use crate::features::shared::room::Inset;
+use crate::features::{help, lesson, look};
+use crate::words::glossary::{GlossaryWord, WORDS};
+
+/// What to do without a keyboard.
+const GESTURES: [(&str, &str); 5] = [
+    ("Tap a server or a message", "See what is in it, and act on it"),
+    ("Tap a line between two servers", "Cut or heal their connection"),
+    ("Tap an event", "Go to its moment"),
+    ("Tap a dotted word", "Read what it means"),
+    ("Drag along the timeline", "Go back and forward in time"),
+];
+
+/// The symbols and words, and then the keys or gestures. The browser keeps the focus in the dialog while it is
+/// open.
+pub(crate) fn help(hall: &Hall, on: &Callback<Command>) -> Html {
+    let allowed = &hall.screen.allowed;
+    let says = Say::ALL.map(|say| (say.name().to_owned(), help::Command::Say(say).into()));
+    // The browser has other ways to close the dialog, so the model is told.
+    let onclose = on.reform(|_: Event| Command::Help(help::Command::Toggle));
+    let about = html! {
+        <>
+            <b>{ "Single-key shortcuts" }</b>
+            <small>{ "Turn them off if they interfere with a screen reader or speech input. This browser \
+                 remembers your choice." }</small>
+        </>
+    };
+    html! {
+        <dialog class="help" aria-labelledby="help-title" {onclose}>
+            <div class="card-top"><h2 id="help-title">{ "Help" }</h2>{ button(look::Command::Close, None, on) }</div>
+            <h3>{ "Symbols" }</h3>
+            <ul class="symbols">
+                { hall.inset(Inset::Symbols, on) }
+                <li><i class="swatch done" /><span>{ "Committed entry in a log. The colour is its term." }</span></li>
+                <li><i class="swatch open" /><span>{ "Entry that is not committed yet." }</span></li>
+            </ul>
+            <h3>{ "Words" }</h3>
+            <dl class="glossary">
+                for word in WORDS {
+                    { explained(word, allowed, on) }
+                }
+            </dl>
+            <div class="gestures">
+                <h3>{ "Gestures" }</h3>
+                <dl>
+                    for (gesture, effect) in GESTURES {
+                        { line(html! { gesture }, html! { effect }) }
+                    }
+                </dl>
+            </div>
+            <div class="keys">
+                <h3>{ "Keyboard shortcuts" }</h3>
+                { switch(help::Command::Shortcuts, !hall.screen.habits.ignores_characters, None, about, on) }
+                { shortcut_groups(allowed) }
+            </div>
+            <label class="say">{ "Screen reader announces " }
+                { menu("say", "What a screen reader announces", says.into(), help::Command::Say(hall.caption.say), on) }
+            </label>
+        </dialog>
+    }
+}
+
+/// A word with its meaning, and the lesson that shows it if the visitor may open lessons.
+fn explained(word: &GlossaryWord, allowed: &Allowed, on: &Callback<Command>) -> Html {
+    let open = |lesson: &Lesson| Command::from(lesson::Command::Open(lesson.name));
+    let lesson = word.lesson.and_then(Lesson::named);
+    let lesson = lesson.filter(|lesson| allowed.missing(open(lesson).control()).is_none()).map(|lesson| {
+        let on = on.clone();
+        let onclick = move |_: MouseEvent| {
+            on.emit(help::Command::Toggle.into());
+            on.emit(open(lesson));
+        };
+        html! { <button type="button" data-lesson={lesson.name} {onclick}>{ "Lesson: " }{ lesson.title() }</button> }
+    });
+    line(html! { word.name }, html! { <>{ word.meaning }{ lesson }</> })
+}
+
+/// A line of a list: a word, gesture or key, and what it means or does.
+fn line(name: Html, text: Html) -> Html {
+    html! { <div><dt>{ name }</dt><dd>{ text }</dd></div> }
+}
+
+/// The shortcuts, from the table of controls.
+fn shortcut_groups(allowed: &Allowed) -> Html {
+    html! {
+        <div class="groups">
+            for (title, lines) in shortcuts(allowed) {
+                <section>
+                    <h4>{ title }</h4>
+                    <dl>
+                        for HelpLine { first, last, text } in lines {
+                            { line(html! {
+                                <>
+                                    <kbd>{ first }</kbd>
+                                    if let Some(last) = last {
+                                        { " to " }<kbd>{ last }</kbd>
+                                    }
+                                </>
+                            }, html! { text }) }
+                        }
+                    </dl>
+                </section>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,43 @@
+//! What `homework.js`, `check.js` and *Write Raft* ask about completion codes.
+
+use homework::{Class, Code, Number, Past, Review};
+use player::BETWEEN_ANSWERS;
+
+use crate::features::shared::part::entry;
+
+/// The functions behind the exports of the same names in `element`, which describes them.
+pub(crate) struct HomeworkCode {
+    pub(crate) check_codes: CheckCodes,
+    pub(crate) review: fn(&str) -> String,
+    pub(crate) unfinished_code: fn(&str, &str, &str) -> Option<String>,
+    pub(crate) written_code: fn(&str, &str, &str) -> Option<String>,
+}
+
+type CheckCodes = fn(Vec<u8>, &str, &[u8]) -> Result<String, String>;
+
+entry! {
+    pub(crate) fn functions() -> &'static HomeworkCode, in homework {
+        &HomeworkCode { check_codes, review, unfinished_code, written_code }
+    }
+}
+
+fn check_codes(file: Vec<u8>, past: &str, passes: &[u8]) -> Result<String, String> {
+    let mut class = Class::check_with(&homework::table_of(file)?, Past::new(past));
+    class.take_results(passes.iter().map(|passes| *passes != 0));
+    let to_run: Vec<Vec<String>> = class.to_run().map(|(task, text)| vec![task.to_owned(), text]).collect();
+    let results: Vec<Vec<String>> = class.results().map(Vec::from).collect();
+    Ok(serde_json::to_string(&(class.summary(), class.grades(), results, to_run)).unwrap_or_default())
+}
+
+fn review(text: &str) -> String {
+    let Review { mistakes, doubts } = homework::review(text);
+    serde_json::to_string(&vec![mistakes, doubts]).unwrap_or_default()
+}
+
+fn unfinished_code(lesson: &str, number: &str, answers: &str) -> Option<String> {
+    Some(Code::of_unfinished(lesson, &Number::typed(number)?, answers.split(BETWEEN_ANSWERS)).to_string())
+}
+
+fn written_code(task: &str, number: &str, text: &str) -> Option<String> {
+    Some(Code::of_written(task, &Number::typed(number)?, text).to_string())
+}

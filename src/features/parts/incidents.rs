@@ -1,0 +1,108 @@
+//! What the ordinary logs of a real cluster show.
+
+mod command;
+mod picture;
+pub(crate) mod view;
+
+use incident::{ClusterLogs, Incident, Millis, Naming, RaftGroup, RemedyResult, Window};
+
+use crate::features::prelude::*;
+
+pub use command::Command;
+
+/// The logs that are open. They are never part of a session or a link.
+#[derive(Default)]
+pub struct State {
+    open: Option<OpenIncident>,
+    invents_names: bool,
+}
+
+impl Feature for State {
+    fn follow(&mut self, _: &Player, screen: &mut Screen) {
+        screen.tools.has_incident = self.open.is_some();
+    }
+
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        view::incident(&hall.enter(), on)
+    }
+}
+
+impl State {
+    fn naming(&self) -> Naming {
+        if self.invents_names { Naming::Invented } else { Naming::Own }
+    }
+}
+
+/// A Raft group of the logs, and where the visitor looks.
+struct OpenIncident {
+    logs: ClusterLogs,
+    groups: Vec<RaftGroup>,
+    group: RaftGroup,
+    incident: Rc<Incident>,
+    /// The place of the insight in the headline.
+    insight: usize,
+    /// The place of the episode whose lines are shown, instead of those of the insight.
+    episode: Option<usize>,
+    /// Whether the picture has all the time of the logs.
+    is_whole: bool,
+    /// What the cluster shows.
+    moment: Millis,
+    /// Empty until the visitor asks for them.
+    remedies: Vec<RemedyResult>,
+}
+
+impl OpenIncident {
+    /// A group with its most serious insight; by default, the first group.
+    fn new(logs: ClusterLogs, group: Option<RaftGroup>, naming: Naming) -> Option<OpenIncident> {
+        let groups = logs.groups();
+        let group = group.or(groups.first().copied())?;
+        let incident = Rc::new(logs.incident(group, naming));
+        let worst = incident.worst();
+        let mut open = OpenIncident {
+            logs,
+            groups,
+            group,
+            incident,
+            insight: 0,
+            episode: None,
+            is_whole: false,
+            moment: 0,
+            remedies: Vec::new(),
+        };
+        open.tell(worst);
+        Some(open)
+    }
+
+    fn tell(&mut self, place: usize) {
+        if let Some(insight) = self.incident.insights.get(place) {
+            (self.insight, self.episode, self.is_whole, self.moment) =
+                (place, None, false, insight.from.midpoint(insight.to));
+            self.remedies.clear();
+        }
+    }
+
+    fn choose(&mut self, place: usize) {
+        let window = self.window();
+        if let Some(episode) = self.incident.episodes.get(place) {
+            let [from, to] = [episode.from, episode.to].map(|at| at.clamp(window.from, window.to));
+            (self.episode, self.moment) = (Some(place), from.midpoint(to));
+        }
+    }
+
+    fn window(&self) -> Window {
+        self.incident.window((!self.is_whole).then_some(self.insight))
+    }
+
+    /// The episode in the picture that follows the chosen one, or comes before it.
+    fn neighbor(&self, is_next: bool) -> Option<usize> {
+        let (window, episodes) = (self.window(), &self.incident.episodes);
+        let mut visible = (0..episodes.len()).filter(|place| window.shows(&episodes[*place]));
+        match is_next {
+            true => visible.find(|place| self.episode < Some(*place)),
+            false => visible.rfind(|place| self.episode.is_none_or(|chosen| *place < chosen)),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

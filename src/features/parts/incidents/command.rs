@@ -1,0 +1,118 @@
+//! What the ordinary logs of a real cluster show.
+
+use incident::{ClusterLogs, Millis, RaftGroup};
+
+use super::{OpenIncident, State};
+use crate::effect::Download;
+use crate::features::look;
+use crate::features::prelude::*;
+use crate::features::shared::part::Parcel;
+
+commands! {
+    "incident", "Logs of a cluster" {
+        /// Show logs that were read. They are added to the open ones if they are of the same cluster.
+        Take(Parcel<ClusterLogs>);
+        /// Show the logs of an example.
+        Example = button("incident-example", "See an example", "See an incident in the logs of a real etcd cluster").always();
+        /// Show another region.
+        Group(RaftGroup);
+        /// Put this insight into the headline.
+        Tell(usize);
+        /// Show the lines of this episode.
+        Choose(usize);
+        /// The same for the previous episode in the picture.
+        Previous = button("incident-previous", "", "Show the previous event").icon(icon::BACK).always();
+        /// The same for the next one.
+        Next = button("incident-next", "", "Show the next event").icon(icon::FORWARD).always();
+        /// Show the cluster at this time.
+        Look(Millis);
+        /// Show all the time of the logs, or only that around the headline.
+        Whole = button("incident-whole", "Whole logs", "Show all the time of the logs").always();
+        /// Run our cluster in the same situation, with and without remedies.
+        Prevent = button("incident-prevent", "What would have prevented this?", "Simulate this situation with other settings").always();
+        /// Call the servers by invented names, or by their own.
+        InventNames = button("incident-names", "Invent names", "Hide the names of your servers, to post the picture").always();
+        /// Save the picture.
+        Save = button("incident-save", "Save picture", "Save the headline and the picture as an SVG file").always();
+        /// Forget the logs.
+        Close = button("incident-close", "Close logs", "Forget these logs").always();
+    }
+}
+
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        let Some(open) = &room.own.open else {
+            return Offer::present(matches!(self, Command::Take(_) | Command::Example));
+        };
+        match self {
+            Command::Previous => {
+                Offer::unless(open.neighbor(false).is_none(), "This is the first event in the picture")
+            }
+            Command::Next => {
+                Offer::unless(open.neighbor(true).is_none(), "This is the last event in the picture")
+            }
+            Command::Prevent => Offer::present(open.incident.insights[open.insight].can_be_played()),
+            _ => Offer::Yes,
+        }
+    }
+
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+        let naming = own.naming();
+        let mut show = |logs| {
+            player.notices.drop_since(0);
+            screen.then(look::Command::Show(Scene::Incident));
+            OpenIncident::new(logs, None, naming)
+        };
+        own.open = match (self, own.open.take()) {
+            (Command::Take(logs), Some(mut open)) if open.logs.is_of_same_cluster(&logs.0) => {
+                open.logs.join(logs.unpack());
+                show(open.logs)
+            }
+            (Command::Take(logs), _) => show(logs.unpack()),
+            (Command::Example, _) => show(ClusterLogs::example()),
+            (Command::Close, _) => {
+                screen.focus(Focus::Turn);
+                None
+            }
+            (Command::Group(group), Some(open)) => OpenIncident::new(open.logs, Some(group), naming),
+            (Command::InventNames, Some(mut open)) => {
+                own.invents_names = !own.invents_names;
+                open.incident = Rc::new(open.logs.incident(open.group, own.naming()));
+                open.remedies.clear();
+                Some(open)
+            }
+            (command, open) => open.map(|open| command.look(open, screen)),
+        };
+    }
+}
+
+impl Command {
+    fn look(self, mut open: OpenIncident, screen: &mut Screen) -> OpenIncident {
+        match self {
+            Command::Tell(place) => {
+                open.tell(place);
+                screen.focus(Focus::Turn);
+            }
+            Command::Choose(place) => open.choose(place),
+            Command::Previous | Command::Next => {
+                open.neighbor(self == Command::Next).into_iter().for_each(|place| open.choose(place))
+            }
+            Command::Look(at) => open.moment = at,
+            Command::Whole => {
+                open.is_whole = !open.is_whole;
+                open.moment = open.moment.clamp(open.window().from, open.window().to);
+            }
+            Command::Prevent if open.remedies.is_empty() => {
+                open.remedies = open.incident.remedies(&open.incident.insights[open.insight])
+            }
+            Command::Prevent => open.remedies.clear(),
+            Command::Save => {
+                let (name, text) =
+                    ("raft-incident.svg".to_owned(), open.incident.svg(open.insight, open.window()));
+                screen.effects.push(SideEffect::Save(Download { name, kind: "image/svg+xml", text }));
+            }
+            _ => {}
+        }
+        open
+    }
+}

@@ -1,0 +1,108 @@
+use player::FilePart;
+
+use crate::features::prelude::*;
+use crate::features::shared::options::Options;
+use crate::features::{Page, files, incidents};
+
+fn file(folder: &str, name: &str) -> FilePart {
+    let bytes = std::fs::read(format!("crates/incident/tests/logs/{folder}/{name}.log")).unwrap();
+    FilePart { name: format!("{name}.log"), size: bytes.len() as u64, from: 0, bytes }
+}
+
+fn page() -> Page {
+    Page::new(&Options::parse("").0, 1, Vec::new())
+}
+
+fn run(page: &mut Page, command: impl Into<Command>) {
+    page.update(command.into(), &mut Vec::new());
+}
+
+fn headline(page: &Page) -> &str {
+    assert_eq!(page.scene, Scene::Incident);
+    page.state::<incidents::State>().open.as_ref().unwrap().incident.headline()
+}
+
+#[test]
+fn logs_of_the_same_cluster_are_added_and_those_of_another_one_replace_them() {
+    let mut page = page();
+    run(&mut page, files::Command::OpenPart(file("etcd-json-quorum-lost", "node-2")));
+    assert!(headline(&page).contains("reached no majority"));
+    run(
+        &mut page,
+        files::Command::OpenFiles(
+            ["node-1", "node-3"].map(|name| file("etcd-json-quorum-lost", name)).into(),
+        ),
+    );
+    assert_eq!(headline(&page), "No leader for 13.6 s: node-1 and node-3 had stopped.");
+    run(&mut page, files::Command::OpenPart(file("etcd-text-slow-disk", "node-3")));
+    assert!(headline(&page).starts_with("The disk of node-3"));
+}
+
+#[test]
+fn no_recorded_file_is_taken_for_the_log_of_an_own_raft() {
+    let folders =
+        std::fs::read_dir("crates/incident/tests/logs").unwrap().map(|folder| folder.unwrap().path());
+    for file in folders.filter_map(|folder| folder.read_dir().ok()).flatten() {
+        let (mut page, path) = (page(), file.unwrap().path());
+        let bytes = std::fs::read(&path).unwrap();
+        run(
+            &mut page,
+            files::Command::OpenPart(FilePart {
+                name: "a.log".to_owned(),
+                size: bytes.len() as u64,
+                from: 0,
+                bytes,
+            }),
+        );
+        assert_eq!(page.scene, Scene::Incident, "{}", path.display());
+    }
+}
+
+#[test]
+fn a_large_log_is_recognized_although_its_first_part_has_no_line_of_raft() {
+    let (mut page, log) = (page(), file("etcd-json-quorum-lost", "node-2"));
+    let noise = "Dec 23 05:00:00 host kernel: nothing new\n".repeat(200_000).into_bytes();
+    let (from, size) = (noise.len() as u64, noise.len() as u64 + log.size);
+    run(
+        &mut page,
+        files::Command::OpenPart(FilePart { name: log.name.clone(), size, from: 0, bytes: noise }),
+    );
+    run(&mut page, files::Command::OpenPart(FilePart { size, from, ..log }));
+    assert!(headline(&page).starts_with("No leader for 13.6 s") && !page.is_opening_log());
+}
+
+#[test]
+fn the_log_of_an_own_raft_stays_one_although_it_has_lines_of_etcd() {
+    let (mut page, mut log) = (page(), file("etcd-text-killed", "node-3"));
+    log.bytes.extend(b"{\"server\":1,\"state\":\"candidate\",\"currentTerm\":1,\"votedFor\":1}\n");
+    run(&mut page, files::Command::OpenPart(FilePart { size: log.bytes.len() as u64, ..log }));
+    assert!(page.is_opening_log() && !page.screen.tools.has_incident);
+}
+
+#[test]
+fn a_session_has_nothing_of_the_logs() {
+    let mut page = page();
+    run(&mut page, incidents::Command::Example);
+    assert_eq!(headline(&page), "No leader for 13.6 s: etcd-1 and etcd-3 had stopped.");
+    assert!(!page.session().unwrap().contains("etcd"));
+}
+
+#[test]
+fn next_leads_through_every_event_in_the_picture() {
+    let mut page = page();
+    run(&mut page, incidents::Command::Example);
+    let mut seen = 0;
+    while page.hall().offer(incidents::Command::Next) == Offer::Yes {
+        run(&mut page, incidents::Command::Next);
+        seen += 1;
+    }
+    let open = page.state::<incidents::State>().open.as_ref().unwrap();
+    let drawn = open
+        .incident
+        .lanes(open.window(), 1000, 0)
+        .children
+        .iter()
+        .filter(|node| node.episode.is_some())
+        .count();
+    assert!(10 < seen && seen == drawn, "{seen} of {drawn}");
+}

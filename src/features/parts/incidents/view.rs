@@ -1,0 +1,194 @@
+//! The headline, the pictures, and the lines that prove them.
+
+use incident::{Insight, RaftGroup, RemedyResult};
+use player::FilePart;
+
+use super::picture::{Lanes, element};
+use super::{OpenIncident, State};
+use crate::features::prelude::*;
+use crate::features::shared::draw::{choice, menu, worded};
+use crate::features::{files, incidents, lesson, opening};
+use crate::ui::typed_in;
+
+const PRIVATE: &str = "Nothing leaves this browser.";
+/// The list has the most serious insights, at most this many.
+const LISTED: usize = 50;
+/// The menu has the groups with the most elections, at most this many.
+const GROUPS: usize = 500;
+/// The stops of the slider.
+const STOPS: i64 = 500;
+
+/// The whole view.
+pub(crate) fn incident(room: &Room<State>, on: &Callback<Command>) -> Html {
+    html! {
+        <div class="incident">
+            { room.own.open.as_ref().map_or_else(|| invitation(room, on), |open| opened(room, open, on)) }
+        </div>
+    }
+}
+
+fn invitation(hall: &Hall, on: &Callback<Command>) -> Html {
+    let open = on.clone();
+    let pasted = move |event: InputEvent| {
+        let bytes = typed_in(event).into_bytes();
+        // A few letters were typed, not pasted.
+        if 40 < bytes.len() {
+            let (name, size) = ("pasted text".to_owned(), bytes.len() as u64);
+            open.emit(files::Command::OpenPart(FilePart { name, size, from: 0, bytes }).into());
+        }
+    };
+    html! {
+        <div key="invitation" class="incident-head invitation" role="group" aria-labelledby="headline" tabindex="-1">
+            <h2 id="headline">{ "Why did your cluster lose its leader?" }</h2>
+            <p>{ "Drop the logs of all servers, or of one, as they are: etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV. " }<b>{ PRIVATE }</b></p>
+            <div class="incident-acts">
+                if !hall.is_locked(opening::Command::PickFile) {
+                    <span class="first">{ worded(opening::Command::PickFile, "Open logs", on) }</span>
+                }
+                { button(incidents::Command::Example, None, on) }
+            </div>
+            <textarea rows="5" aria-label="Lines of a log" placeholder="Or paste some lines here" spellcheck="false" oninput={pasted} />
+        </div>
+    }
+}
+
+fn opened(room: &Room<State>, open: &OpenIncident, on: &Callback<Command>) -> Html {
+    let (incident, insight) = (&open.incident, &open.incident.insights[open.insight]);
+    let (files, lines, useful) = open.logs.size();
+    let read = format!(
+        "{} with {}, of which {useful} say something about Raft.",
+        text::count(files as u64, "file", "files"),
+        text::count(lines, "line", "lines")
+    );
+    html! {
+        <>
+            <div key="head" class="incident-head" role="group" aria-labelledby="headline" tabindex="-1">
+                <p class="when">
+                    if 1 < open.groups.len() { { groups(open, on) } } else { { &incident.system }{ "," } }
+                    { " " }{ incident.clock.span(insight.from, insight.to) }
+                </p>
+                <h2 id="headline">{ &insight.headline }</h2>
+                if !insight.detail.is_empty() {
+                    <p>{ &insight.detail }</p>
+                }
+                if !insight.advice.is_empty() {
+                    <p><b>{ "Next: " }</b>{ &insight.advice }</p>
+                }
+                <div class="incident-acts">
+                    if insight.can_be_played() {
+                        <span class="first">{ choice(incidents::Command::Prevent, !open.remedies.is_empty(), on) }</span>
+                    }
+                    if !room.is_locked(opening::Command::PickFile) {
+                        { worded(opening::Command::PickFile, "Add logs", on) }
+                    }
+                    { button(incidents::Command::Save, None, on) }
+                    { choice(incidents::Command::InventNames, room.own.invents_names, on) }
+                    { button(incidents::Command::Close, None, on) }
+                    <small>{ PRIVATE }</small>
+                </div>
+                <div aria-live="polite">{ remedies(room, insight, &open.remedies, on) }</div>
+            </div>
+            <div key="time" class="incident-time">
+                <Lanes incident={incident.clone()} window={open.window()} moment={open.moment} chosen={open.episode} on={on.clone()} />
+                { slider(open, on) }
+                <div class="incident-acts">
+                    { room.buttons([incidents::Command::Previous, incidents::Command::Next], on) }
+                    { choice(incidents::Command::Whole, open.is_whole, on) }
+                    <small>{ "★ leader · ✕ failed election · ○ asked for votes · ▶ started · pale: presumably, but no line confirms it" }</small>
+                </div>
+            </div>
+            <div key="moment" class="incident-moment" role="img" aria-label={incident.cluster_in_words(open.moment)}>
+                <b>{ "At " }{ incident.clock.exact(open.moment) }</b>
+                { element(incident.cluster(open.moment), None, on) }
+            </div>
+            { proof(open) }
+            <div key="more" class="incident-more">
+                { insights(open, on) }
+                <h3>{ "What was read" }</h3>
+                <p>{ read }{ for incident.notes.iter().map(|note| format!(" {note}")) }</p>
+            </div>
+        </>
+    }
+}
+
+fn groups(open: &OpenIncident, on: &Callback<Command>) -> Html {
+    let item = |group: &RaftGroup| (group.to_string(), incidents::Command::Group(*group).into());
+    menu(
+        "region",
+        "Raft group",
+        open.groups.iter().take(GROUPS).map(item).collect(),
+        incidents::Command::Group(open.group),
+        on,
+    )
+}
+
+fn slider(open: &OpenIncident, on: &Callback<Command>) -> Html {
+    let window = open.window();
+    let length = (window.to - window.from).max(1);
+    let oninput = on.reform(move |event| {
+        incidents::Command::Look(window.from + length * typed_in(event).parse().unwrap_or(0) / STOPS).into()
+    });
+    html! {
+        <input type="range" min="0" max={STOPS.to_string()} value={(((open.moment - window.from) * STOPS + length / 2) / length).to_string()}
+            aria-label="Moment" aria-valuetext={open.incident.cluster_in_words(open.moment)} {oninput} />
+    }
+}
+
+/// The lines of the chosen episode, or else of the headline.
+fn proof(open: &OpenIncident) -> Html {
+    let episode = open.episode.map(|place| &open.incident.episodes[place]);
+    let title = episode
+        .map_or("The lines behind the headline. Click anything in the picture for its lines.", |episode| {
+            &episode.text
+        });
+    let lines = episode.map_or(&open.incident.insights[open.insight].lines, |episode| &episode.lines);
+    html! {
+        <div key="proof" class="incident-proof">
+            <p aria-live="polite">{ title }</p>
+            <ol tabindex="0" aria-label="Lines of the logs">
+                for quote in lines.iter().filter_map(|line| open.logs.quote(*line)) {
+                    <li><span>{ format!("{}:{}", quote.file, quote.number) }</span><code>{ quote.text }</code></li>
+                }
+            </ol>
+        </div>
+    }
+}
+
+fn insights(open: &OpenIncident, on: &Callback<Command>) -> Html {
+    let incident = &open.incident;
+    let entry = |place: usize| {
+        let insight = &incident.insights[place];
+        html! {
+            <li>
+                <button type="button" aria-current={(place == open.insight).then_some("true")} onclick={click(incidents::Command::Tell(place), on)}>
+                    <time>{ incident.moment(insight.from) }</time><span>{ &insight.headline }</span>
+                </button>
+            </li>
+        }
+    };
+    let number = incident.insights.len();
+    html! {
+        if 1 < number {
+            <h3>{ if number <= LISTED { "All findings".to_owned() } else { format!("The {LISTED} most serious of {number} findings") } }</h3>
+            <ul>{ for incident.most_serious(LISTED).into_iter().map(entry) }</ul>
+        }
+    }
+}
+
+/// Each row opens its run.
+fn remedies(hall: &Hall, insight: &Insight, results: &[RemedyResult], on: &Callback<Command>) -> Html {
+    let Some(first) = results.first() else { return Html::default() };
+    let row = |RemedyResult { name, result, scenario, without_leader, .. }: &RemedyResult| {
+        let play = lesson::Command::OpenText(scenario.clone());
+        let class = (*without_leader == 0 && 0 < first.without_leader).then_some("helps");
+        html! {
+            <li {class}>
+                <span>{ name }</span><b>{ result }</b>
+                if !hall.is_locked(play.clone()) {
+                    <button type="button" aria-label={format!("Watch: {name}")} onclick={click(play, on)}>{ "Watch" }</button>
+                }
+            </li>
+        }
+    };
+    html! { <div class="remedies"><ul>{ for results.iter().map(row) }</ul><small>{ insight.method() }</small></div> }
+}

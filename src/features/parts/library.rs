@@ -1,0 +1,4 @@
+//! The list of lessons, the scenario text and the console.
+
+pub mod console;
+pub mod scenarios;

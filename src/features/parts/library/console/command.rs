@@ -1,0 +1,80 @@
+//! The console.
+
+use super::State;
+use crate::control::{Control, button};
+use crate::effect::Download;
+use crate::features::prelude::*;
+use crate::features::scenarios;
+
+const FORGOTTEN: &str =
+    "This run is so long that its beginning is no longer in memory. Start again to record your actions";
+
+const fn here(id: &'static str, label: &'static str, name: &'static str) -> Control {
+    button(id, label, name).leads_to("scenario")
+}
+
+commands! {
+    "console", "Lessons" {
+        /// Focus the input.
+        GoTo = here("console", ":", "Focus the console").keys(&[":"]);
+        /// Run the line, or accept the suggestion that the visitor selected.
+        Enter = here("carry-out", "Run", "Run the statement");
+        /// Open the visitor's actions as a scenario text.
+        WhatIDid = here("what-i-did", "My actions", "Show my actions")
+            .help("Turn your actions in this run into a scenario that replays them");
+        /// Save the visitor's actions as a file.
+        SaveWhatIDid = here("save-what-i-did", "Save", "Save my actions as a file");
+        /// Edit the line. The number is the position of the cursor, in bytes.
+        Type(String, usize);
+        /// Select the next suggestion, or go forward in the history.
+        Down;
+        /// Select the previous suggestion, or go back in the history.
+        Up;
+        /// Accept the selected suggestion.
+        Accept;
+        /// Accept this suggestion.
+        Write(usize);
+        /// Close the suggestions.
+        CloseWords;
+    }
+}
+
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        match self {
+            Command::Enter => {
+                let is_empty = room.own.line.text().trim().is_empty();
+                Offer::unless(is_empty, "Type a statement first, such as crash S1")
+            }
+            _ => Offer::Yes,
+        }
+    }
+
+    fn run(self, State { line }: &mut State, player: &mut Player, screen: &mut Screen) {
+        match self {
+            Command::GoTo => {
+                screen.open_tab(Tab::Scenario);
+                line.put_line_caret(screen);
+            }
+            Command::Enter => line.enter_line(player, screen),
+            Command::WhatIDid | Command::SaveWhatIDid => match player.what_i_did() {
+                Some(text) if self == Command::WhatIDid => screen.then(scenarios::Command::Write(text)),
+                Some(text) => {
+                    let name = "what-i-did.raft".to_owned();
+                    screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
+                }
+                None => player.notify(FORGOTTEN.to_owned()),
+            },
+            Command::Type(text, cursor) => line.type_line(text, cursor, player),
+            Command::Down => line.walk(true, screen),
+            Command::Up => line.walk(false, screen),
+            Command::Accept => {
+                if let Some(place) = line.chosen() {
+                    line.accept(place, player, screen);
+                }
+            }
+            Command::Write(place) => line.accept(place, player, screen),
+            Command::CloseWords => line.close_words(),
+        }
+    }
+}

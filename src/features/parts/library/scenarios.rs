@@ -1,0 +1,64 @@
+//! The lessons and the scenario text.
+
+mod command;
+mod draft;
+pub(crate) mod library;
+pub(crate) mod panel;
+mod text;
+
+use scenario::ScenarioError;
+
+use crate::features::prelude::*;
+
+pub use command::Command;
+
+/// The lessons and the text in the panel.
+#[derive(Default)]
+pub struct State {
+    /// The search text of the lessons.
+    search: String,
+    /// The text as the visitor has changed it; `None` while it is unchanged.
+    pub(in crate::features) edited: Option<Rc<str>>,
+    /// The errors in it.
+    errors: Vec<ScenarioError>,
+    /// The text that was replaced by another one.
+    pub(in crate::features) kept: Option<Rc<str>>,
+    /// The wall-clock time since the last edit; `None` once its errors were announced.
+    typed_us: Option<u64>,
+    /// The errors for screen readers.
+    pub(in crate::features) told: String,
+}
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        match hall.scene {
+            Scene::Lessons => library::library(&hall.enter(), on),
+            _ => panel::scenario(&hall.enter(), on),
+        }
+    }
+
+    fn hear(&mut self, cue: &Cue, player: &mut Player, _: &mut Screen) {
+        if let Cue::Opened(before) = cue {
+            self.keep_draft(before.as_deref(), player);
+        }
+    }
+
+    fn pass(&mut self, elapsed_us: u64, _: &mut Player, _: &mut Screen) {
+        self.tell_errors(elapsed_us);
+    }
+
+    fn is_busy(&self) -> bool {
+        self.typed_us.is_some()
+    }
+}
+
+pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
+    name: "scenario",
+    shows: "lessons, scenario text and console",
+    tab: "Scenario",
+    control: crate::control::button("open-scenario", "Scenario", "Lessons and scenarios")
+        .help("Open a lesson, edit its text, or use the console")
+        .keys(&["O"]),
+    is_wide: true,
+    pane: Pane::lazy(Follows::Actions, LazyFeature::Scenarios),
+};

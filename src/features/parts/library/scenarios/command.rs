@@ -1,0 +1,100 @@
+//! The lessons and the scenario text.
+
+use super::State;
+use crate::control::{Control, button};
+use crate::effect::Download;
+use crate::features::look;
+use crate::features::prelude::*;
+
+commands! {
+    "scenario", "Lessons" {
+        /// Open the panel with this tab.
+        Show(ScenarioTab) => PARTS;
+        /// Run the text from the beginning.
+        Run = button("run-text", "Run", "Run the text").help("Run this text from the beginning");
+        /// Copy the text to the clipboard.
+        Copy = button("copy-text", "Copy", "Copy the text");
+        /// Undo all changes to the text.
+        Revert = button("revert-text", "Revert", "Undo your changes")
+            .help("Restore the original text. Your version is kept");
+        /// Restore the text that was replaced by another one.
+        BringBack = button("bring-back", "Restore", "Restore your earlier text");
+        /// Put the caret on a line of the text.
+        ToLine(u32) = button("to-line", "", "Go to this line").leads_to("scenario");
+        /// Put the caret on the error with this index.
+        ToError(usize) = button("to-error", "", "Go to this error").leads_to("scenario");
+        /// Search the lessons.
+        Search(String);
+        /// Edit the text.
+        Type(String);
+        /// Put a text into the panel and show it.
+        Write(String);
+        /// The same for a text with errors, whatever is visible at the moment.
+        Correct(String);
+        /// Save what the visitor has learned as a file.
+        SaveProgress = button("save-progress", "Save progress", "Save your progress as a file").always();
+        /// Forget what the visitor has learned.
+        ForgetProgress = button("forget-progress", "Reset", "Forget your progress").always();
+    }
+}
+
+const PARTS: &[(ScenarioTab, Control)] = &[
+    (ScenarioTab::Library, button("show-library", "Lessons", "Show all lessons").leads_to("scenario")),
+    (ScenarioTab::Text, button("show-text", "Text", "Show the scenario text").leads_to("scenario")),
+    (
+        ScenarioTab::Catch,
+        button("catch", "Catch the bug", "Write a test that a broken Raft fails").leads_to("scenario"),
+    ),
+];
+
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        match self {
+            Command::Revert => Offer::unless(room.own.edited.is_none(), "You have not changed the text"),
+            Command::BringBack => Offer::present(room.own.kept.is_some()),
+            _ => Offer::Yes,
+        }
+    }
+
+    fn needs(&self, room: &Room<State>) -> Vec<Need> {
+        match self {
+            Command::Show(ScenarioTab::Catch) => vec![Need::Part(Part::Catch)],
+            Command::Run => room.screen.allowed.needs_for_text(&room.own.text(room)),
+            Command::Write(text) | Command::Correct(text) => Vec::from_iter(Need::of_text(text)),
+            _ => Vec::new(),
+        }
+    }
+
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+        match self {
+            Command::Show(part) => {
+                if player.scene != Scene::Full {
+                    screen.then(look::Command::Show(Scene::Full));
+                }
+                screen.tools.scenario_tab = part;
+                screen.enter_tab(Tab::Scenario);
+            }
+            Command::Run => own.run_text(player, screen),
+            Command::Copy => screen.effects.push(SideEffect::Copy(own.text(player).to_string())),
+            Command::Revert => own.revert_text(player),
+            Command::BringBack => own.bring_back_text(player, screen),
+            Command::ToLine(line) => own.go_to_line(line, player, screen),
+            Command::ToError(place) => own.go_to_error(place, player, screen),
+            Command::Search(words) => own.search = words,
+            Command::Type(text) => own.type_text(text, player),
+            Command::Write(text) => own.write(text, player, screen),
+            Command::Correct(text) => {
+                (player.scene, player.presents) = (Scene::Full, false);
+                own.write(text, player, screen);
+            }
+            Command::SaveProgress => {
+                let (name, text) = ("raft-progress.txt".to_owned(), player.progress.text());
+                screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
+            }
+            Command::ForgetProgress => {
+                player.progress = Default::default();
+                screen.effects.push(SideEffect::RememberProgress(String::new()));
+            }
+        }
+    }
+}

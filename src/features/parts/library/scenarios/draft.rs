@@ -1,0 +1,186 @@
+//! The text in the panel. Whatever the visitor types is kept.
+
+use scenario::{Scenario, ScenarioError};
+
+use super::State;
+use crate::features::prelude::*;
+use crate::features::shared::locks::locked_content;
+
+/// The text to start with when no scenario is open.
+const FIRST_TEXT: &str = "\
+title My scenario
+servers 5
+start
+
+say Five servers have just started. Which one becomes the leader?
+until a leader
+say One of them is the leader. Now it crashes.
+crash leader
+until a leader within 2s
+expect one leader
+say The others elect a new leader.
+";
+
+/// After a pause of this length the errors are announced.
+const TELLING_US: u64 = 1_000_000;
+
+impl State {
+    /// The errors in the text.
+    pub fn errors(&self) -> &[ScenarioError] {
+        &self.errors
+    }
+
+    /// Wall-clock time has passed.
+    pub(super) fn tell_errors(&mut self, elapsed_us: u64) {
+        self.typed_us = self.typed_us.map(|passed_us| passed_us + elapsed_us);
+        if self.typed_us.take_if(|passed_us| TELLING_US <= *passed_us).is_some() {
+            self.told = match &self.errors[..] {
+                [] => String::new(),
+                [error] => error.to_string(),
+                [first, ..] => format!("{} errors, the first in {first}", self.errors.len()),
+            };
+        }
+    }
+
+    /// Keeps the visitor's text when another scenario is opened, unless it is the same text.
+    pub(super) fn keep_draft(&mut self, before: Option<&str>, player: &mut Player) {
+        let played = player.reading.text().map(|text| &**text);
+        if played == self.edited.as_deref() {
+            (self.edited, self.errors) = (None, Vec::new());
+        } else if played.is_some() && played != Some(before.unwrap_or(FIRST_TEXT)) && self.keep() {
+            self.errors.clear();
+            player.inform("Your text is kept. Choose Restore in the Scenario panel to get it back");
+        }
+    }
+
+    /// True if there was anything to keep.
+    fn keep(&mut self) -> bool {
+        let edited = self.edited.take();
+        let is_edited = edited.is_some();
+        self.kept = edited.or(self.kept.take());
+        is_edited
+    }
+
+    /// The text in the panel.
+    pub(in crate::features) fn text(&self, player: &Player) -> Rc<str> {
+        self.edited.clone().unwrap_or_else(|| original_text(player))
+    }
+
+    fn set_text(&mut self, text: Option<Rc<str>>, player: &Player) {
+        let text = text.filter(|text| **text != *original_text(player));
+        self.errors = match text.as_deref().map(Scenario::parse) {
+            Some(Err(errors)) => errors.0,
+            _ => Vec::new(),
+        };
+        self.edited = text;
+    }
+
+    pub(super) fn type_text(&mut self, text: String, player: &Player) {
+        self.set_text(Some(text.into()), player);
+        self.typed_us = Some(0);
+    }
+
+    pub(super) fn revert_text(&mut self, player: &Player) {
+        self.keep();
+        self.set_text(None, player);
+    }
+
+    pub(super) fn bring_back_text(&mut self, player: &Player, screen: &mut Screen) {
+        if let Some(text) = self.kept.take() {
+            self.keep();
+            self.set_text(Some(text), player);
+            screen.tools.scenario_tab = ScenarioTab::Text;
+        }
+    }
+
+    fn show_text(&mut self, screen: &mut Screen) {
+        screen.tools.scenario_tab = ScenarioTab::Text;
+        screen.open_tab(Tab::Scenario);
+    }
+
+    /// Puts a text into the panel and shows it. The open scenario stays as it is.
+    pub(super) fn write(&mut self, text: String, player: &Player, screen: &mut Screen) {
+        self.keep();
+        self.set_text(Some(text.into()), player);
+        self.show_text(screen);
+    }
+
+    pub(super) fn run_text(&mut self, player: &mut Player, screen: &mut Screen) {
+        let text = self.text(player);
+        if self.edited.is_some()
+            && let Some(right) = screen.allowed.missing_for_text(&text, player)
+        {
+            return player.notify(format!("Can't run this text: {}", locked_content(right)));
+        }
+        match player.begin_text(&text) {
+            Ok(()) if player.sentence().is_none() && player.has_next_sentence() => player.next_sentence(),
+            Ok(()) => {}
+            Err(errors) => {
+                if let Some(first) = errors.0.first() {
+                    player.notify(format!("The text has an error in {first}"));
+                }
+                self.go_to_error(0, player, screen);
+            }
+        }
+    }
+
+    pub(super) fn go_to_line(&mut self, line: u32, player: &Player, screen: &mut Screen) {
+        let text = self.text(player);
+        let start = units_before(&text, line, 1);
+        let length = text.split('\n').nth(line.saturating_sub(1) as usize).map_or(0, units);
+        self.put_caret(line, start, start + length, screen);
+    }
+
+    pub(super) fn go_to_error(&mut self, place: usize, player: &Player, screen: &mut Screen) {
+        if let Some(error) = self.errors().get(place) {
+            let at = units_before(&self.text(player), error.line, error.column);
+            self.put_caret(error.line, at, at, screen);
+        }
+    }
+
+    fn put_caret(&mut self, line: u32, from: u32, until: u32, screen: &mut Screen) {
+        self.show_text(screen);
+        screen.focus(Focus::Text { line, from, until });
+    }
+}
+
+/// The text before any changes.
+fn original_text(player: &Player) -> Rc<str> {
+    player.reading.text().map_or_else(|| FIRST_TEXT.into(), Rc::clone)
+}
+
+/// The length of a text in UTF-16 units, as browsers count.
+fn units(text: &str) -> u32 {
+    text.encode_utf16().count() as u32
+}
+
+/// The number of UTF-16 units before a character of a line. Both numbers start at 1.
+fn units_before(text: &str, line: u32, column: u32) -> u32 {
+    let mut lines = text.split('\n');
+    let above: u32 = lines.by_ref().take(line.saturating_sub(1) as usize).map(|line| units(line) + 1).sum();
+    let letters = lines.next().unwrap_or_default().chars().take(column.saturating_sub(1) as usize);
+    (above + units(&letters.collect::<String>())).min(units(text))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn positions_in_the_text_are_counted_like_in_a_browser() {
+        let check = |text, line, column, expected| assert_eq!(units_before(text, line, column), expected);
+        check("one\ntwo", 1, 1, 0);
+        check("one\ntwo", 2, 1, 4);
+        check("one\ntwo", 2, 4, 7);
+        check("ö𝄞\n§x", 1, 3, 3);
+        check("ö𝄞\n§x", 2, 2, 5);
+        check("", 5, 5, 0);
+    }
+
+    #[test]
+    fn the_first_text_is_a_valid_scenario() {
+        let scenario = Scenario::parse(FIRST_TEXT).expect("it can be read");
+        let outcome = experiment::run(&scenario, &mut |_, _| {}).expect("it can work");
+        assert_eq!(outcome.failures, []);
+    }
+}

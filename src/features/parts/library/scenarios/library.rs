@@ -1,0 +1,175 @@
+//! The list of lessons, with a search field.
+
+use lessons::{ASKED, Lesson, Practice, study};
+
+use super::State;
+use crate::features::prelude::*;
+use crate::features::shared::draw::worded;
+use crate::features::shared::review::due;
+use crate::features::{lesson, opening, practice, scenarios};
+use crate::ui::typed_in;
+
+/// The list.
+pub(crate) fn library(room: &Room<State>, on: &Callback<Command>) -> Html {
+    let oninput = on.reform(|event: InputEvent| scenarios::Command::Search(typed_in(event)).into());
+    let (words, progress) = (&room.own.search, &room.progress);
+    let found = lessons::search(words);
+    let count = text::count(found.len() as u64, "scenario", "scenarios");
+    html! {
+        <div class="library">
+            <label class="search">
+                <span class="unseen">{ "Search lessons" }</span>
+                <input type="search" value={words.clone()} maxlength="120" autocomplete="off" spellcheck="false"
+                    placeholder="Search, or ask a question" {oninput} />
+            </label>
+            <p class="unseen" role="status">{ if words.is_empty() { String::new() } else { count } }</p>
+            { due(room, on) }
+            <div class="lessons">
+                for group in found.chunk_by(|one, other| one.topic == other.topic) {
+                    { topic(group, room, on) }
+                }
+                if words.is_empty() {
+                    { practice(on) }
+                    { asked(on) }
+                    { user_study(room, on) }
+                }
+                if (progress.has_any() || progress.reviews.is_off) && words.is_empty() {
+                    { keeping(room, on) }
+                }
+                if found.is_empty() {
+                    <p class="nothing">{ "No lesson has these words. Try other words, or fewer." }</p>
+                }
+            </div>
+        </div>
+    }
+}
+
+/// What else there is for those who know Raft.
+fn also(address: &str, on: &Callback<Command>) -> Html {
+    html! {
+        <div class="also">
+            <p>{ "Do you know Raft already?" }</p>
+            { worded(scenarios::Command::Show(ScenarioTab::Catch), "Catch the bug", on) }
+            { worded(opening::Command::PickFile, "Open logs", on) }
+            if !address.is_empty() {
+                <a href={format!("{address}?write")}>{ "Write Raft" }</a>
+            }
+        </div>
+    }
+}
+
+/// Questions about new clusters.
+fn practice(on: &Callback<Command>) -> Html {
+    html! {
+        <section aria-label="Practice">
+            <h3>{ "Practice" }</h3>
+            <p>{ "Each question is about a new cluster, and they get harder." }</p>
+            <ul>
+                for practice in Practice::ALL {
+                    <li>{ worded(practice::Command::Practice(practice), practice.title(), on) }</li>
+                }
+            </ul>
+        </section>
+    }
+}
+
+/// The questions that people ask in forums and bug trackers.
+fn asked(on: &Callback<Command>) -> Html {
+    html! {
+        <section aria-label="Questions that people ask">
+            <h3>{ "Questions that people ask" }</h3>
+            <ul>
+                for asked in ASKED {
+                    <li>{ worded(lesson::Command::Open(asked.lesson), asked.text, on) }</li>
+                }
+            </ul>
+        </section>
+    }
+}
+
+/// The questions of the Raft user study, and how the reader did.
+fn user_study(hall: &Hall, on: &Callback<Command>) -> Html {
+    let all = study::lessons().count();
+    let progress = &hall.progress;
+    let is_done = study::lessons().all(|lesson| progress.has_done(lesson));
+    let right = study::lessons().filter(|lesson| progress.was_right(lesson)).count();
+    html! {
+        <section aria-label="The Raft user study">
+            <h3>{ "The Raft user study" }</h3>
+            <p>
+                { "In 2013, 45 students answered eight questions after an hour's lecture by Raft's authors. " }
+                { format!("{all} of them are lessons here.") }
+            </p>
+            <ul>
+                for lesson in study::lessons() {
+                    { entry(lesson, hall, on) }
+                }
+            </ul>
+            if is_done {
+                <p role="status">
+                    { format!("Your answers were right in {right} of {all}. ") }
+                    { format!("{} of the 45 students got a smaller share of the points. ", study::surpassed(right, all)) }
+                    { "They had an hour and wrote their answers in their own words, so this is only a rough comparison." }
+                </p>
+            }
+        </section>
+    }
+}
+
+/// What visitors can do with their progress.
+fn keeping(player: &Player, on: &Callback<Command>) -> Html {
+    let is_off = player.progress.reviews.is_off;
+    html! {
+        <div class="progress">
+            { button(practice::Command::AskAgain, None, on) }
+            { worded(lesson::Command::RemindMe(is_off), if is_off { "Turn on questions from last time" } else { "Turn off questions from last time" }, on) }
+            <p>{ "Your progress stays in this browser." }</p>
+            { button(scenarios::Command::SaveProgress, None, on) }
+            { button(opening::Command::PickFile, None, on) }
+            { button(scenarios::Command::ForgetProgress, None, on) }
+        </div>
+    }
+}
+
+fn topic(group: &[&'static Lesson], room: &Room<State>, on: &Callback<Command>) -> Html {
+    let name = group.first().map_or("", |lesson| lesson.topic);
+    html! {
+        <section key={name} aria-label={name}>
+            <h3>{ name }</h3>
+            <ul>
+                for lesson in group.iter() {
+                    { entry(lesson, room, on) }
+                }
+            </ul>
+            if room.own.search.is_empty() && group.iter().any(|lesson| lesson.is_basic()) {
+                { also(&room.screen.address, on) }
+            }
+        </section>
+    }
+}
+
+fn entry(lesson: &'static Lesson, player: &Player, on: &Callback<Command>) -> Html {
+    let control = Command::Lesson(lesson::Command::Open(lesson.name));
+    let progress = &player.progress;
+    let current = (player.lesson() == Some(lesson.name)).then_some("true");
+    let (is_done, is_next) = (progress.has_done(lesson), progress.next() == Some(lesson));
+    let class = classes!(is_done.then_some("done"), is_next.then_some("next"));
+    html! {
+        <li key={lesson.name} {class} aria-current={current}>
+            <button type="button" data-control={control.id()} data-lesson={lesson.name}
+                onclick={click(control, on)}>
+                { lesson.title() }
+                if is_done {
+                    <span class="unseen">{ " (finished)" }</span>
+                }
+            </button>
+            // What a lesson for beginners teaches would answer its question.
+            if is_done || !lesson.is_basic() {
+                <p>{ lesson.about() }</p>
+            }
+            if is_next {
+                <span class="go" aria-hidden="true">{ if progress.has_any() { "Continue" } else { "Start" } }</span>
+            }
+        </li>
+    }
+}

@@ -1,0 +1,49 @@
+//! The requests of the clients.
+
+mod chart;
+mod command;
+mod operations;
+mod panel;
+mod verdict;
+
+use std::sync::Arc;
+
+use experiment::Contradiction;
+use sim::BranchId;
+
+use crate::features::prelude::*;
+
+pub use command::Command;
+
+/// The next request, and the visible part of the history.
+#[derive(Default)]
+pub struct State {
+    /// The receiver of the next request; `None` for the server that the client believes to be the leader.
+    via: Option<ServerId>,
+    /// The number of the last operation in the chart; `None` for the newest.
+    until: Option<u64>,
+    /// The contradiction whose moments the visitor is visiting, with its branch. Before the moment of the
+    /// contradiction the run does not know it.
+    followed: Option<(BranchId, Arc<Contradiction>)>,
+}
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        panel::clients(&hall.enter(), on)
+    }
+
+    fn begin_run(&mut self) {
+        *self = State::default();
+    }
+}
+
+pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
+    name: "clients",
+    shows: "requests and answers of the clients",
+    tab: "History",
+    control: crate::control::button("open-clients", "Clients", "Requests and answers")
+        .help("Show requests and answers of the clients")
+        .keys(&["G"]),
+    is_wide: true,
+    pane: Pane::lazy(Follows::Time, LazyFeature::Clients).unless(Player::hides_commits),
+};

@@ -1,0 +1,105 @@
+//! The Clients panel: requests and answers, and whether they are consistent.
+
+use player::NextRequest;
+use raft::ClientId;
+use sim::Client;
+
+use super::chart::short;
+use super::{State, chart, verdict};
+use crate::features::prelude::*;
+use crate::features::shared::draw::menu;
+use crate::features::shared::request;
+use crate::features::{clients, cluster, server};
+
+/// The panel.
+pub(super) fn clients(room: &Room<State>, on: &Callback<Command>) -> Html {
+    html! {
+        <div role="group" class="clients" aria-label="Clients" tabindex="0">
+            { verdict::verdict(room, on) }
+            { ask(room, on) }
+            { table(room.world().clients(), on) }
+            if !room.own.shown_operations(room).is_empty() {
+                <div class="acts">
+                    <h2>{ "Requests over time" }</h2>
+                    { room.button(clients::Command::Earlier, on) }
+                    { room.present([clients::Command::Newest], on) }
+                </div>
+                { chart::chart(room, on) }
+            }
+        </div>
+    }
+}
+
+/// The client, the receiver and the operation of the next request.
+fn ask(room: &Room<State>, on: &Callback<Command>) -> Html {
+    use clients::Command::{As, Ask, Via};
+    use server::Command::TypeRequest;
+    let (NextRequest { text: request, client }, via) = (&room.request, &room.own.via);
+    let clients = (1..=World::MAX_CLIENTS).map(|id| (format!("C{id}"), As(ClientId(id)).into()));
+    let servers =
+        room.world().hosts().iter().map(|host| (host.id().to_string(), Via(Some(host.id())).into()));
+    let receivers = [("the leader".to_owned(), Via(None).into())].into_iter().chain(servers);
+    let words: Vec<&str> = request.split_whitespace().collect();
+    let (key, value) = (words.get(1).unwrap_or(&"x"), words.get(2).unwrap_or(&"1"));
+    // The request with another verb.
+    let with = |verb: &str| match verb {
+        "get" => TypeRequest(format!("get {key}")),
+        "cas" => {
+            let next = value.parse().map_or(1, |value: i64| value.saturating_add(1));
+            TypeRequest(format!("cas {key} {value} {next}"))
+        }
+        verb => TypeRequest(format!("{verb} {key} {value}")),
+    };
+    let verbs = ["set", "add", "cas", "get"].map(|verb| (verb.to_owned(), with(verb).into()));
+    let verb = with(words.first().unwrap_or(&""));
+    html! {
+        <div class="acts ask">
+            { menu("client", "Client", clients.collect(), As(*client), on) }
+            <span>{ "asks" }</span>
+            { menu("via", "Send to", receivers.collect(), Via(*via), on) }
+            <span>{ "to" }</span>
+            { menu("verb", "Operation", verbs.into(), verb, on) }
+            { request::form(room, Ask, on) }
+        </div>
+    }
+}
+
+fn table(all: &[Client], on: &Callback<Command>) -> Html {
+    if all.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <table>
+            <thead>
+                <tr>
+                    <th scope="col"><span class="unseen">{ "Client" }</span></th>
+                    <th scope="col">{ "waiting for" }</th>
+                    <th scope="col" title="The server that it asks, and the number of attempts">{ "asks" }</th>
+                    <th scope="col" title="The session that the client uses (thesis 6.3)">{ "session" }</th>
+                    <th scope="col" title="The number of queued operations">{ "queued" }</th>
+                    <th scope="col"><span class="unseen">{ "Give up" }</span></th>
+                </tr>
+            </thead>
+            <tbody>{ for all.iter().map(|client| row(client, on)) }</tbody>
+        </table>
+    }
+}
+
+/// What a client waits for.
+fn row(client: &Client, on: &Callback<Command>) -> Html {
+    let (name, call) = (short(client.id()), client.call());
+    let times = call.map(|call| format!(", {}", text::count(call.attempts.into(), "time", "times")));
+    html! {
+        <tr key={client.id().0} data-client={name.clone()}>
+            <th scope="row">{ name }</th>
+            <td>{ call.map_or("—".to_owned(), |call| text::operation(call.operation)) }</td>
+            <td>{ client.asks().to_string() }{ times }</td>
+            <td>{ client.session().map_or("none".to_owned(), |session| format!("entry {}", session.0)) }</td>
+            <td>{ client.waiting() }</td>
+            <td>{ call.map(|_| button(cluster::Command::GiveUp(client.id()), None, on)) }</td>
+        </tr>
+    }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;

@@ -1,0 +1,198 @@
+//! Two branches side by side: the first difference, the current differences between servers, and the events
+//! since the split.
+
+mod command;
+
+use experiment::{Comparison, Item, News};
+use player::SideBySide;
+
+use crate::features::prelude::*;
+
+pub use command::Command;
+
+pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
+    name: "compare",
+    shows: "two branches side by side",
+    tab: "History",
+    control: crate::control::button("open-compare", "Compare", "Branch comparison")
+        .help("Compare two branches"),
+    is_wide: false,
+    pane: Pane::lazy(Follows::Time, LazyFeature::Compare).unless(Player::waits_for_answer),
+};
+
+/// The player has the comparison.
+#[derive(Default)]
+pub struct State;
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        compared(hall, on)
+    }
+}
+
+/// The most events to compare.
+const MOST_LINES: usize = 24;
+
+/// The comparison, with the names of the current branch and the other one.
+fn open(player: &Player) -> Option<(&SideBySide, [String; 2])> {
+    let compare = player.comparison()?;
+    Some((compare, compare.branches.map(|branch| text::full_name(branch, player.branch_name(branch)))))
+}
+
+fn difference(found: &Comparison, names: &[String; 2], ends: [Time; 2]) -> String {
+    let shorter = usize::from(ends[1] < ends[0]);
+    // An action that differs is no difference between the branches until something follows from it.
+    let same = if found.actions_differ { "Only the actions differ" } else { "There is no difference" };
+    match &found.difference {
+        Some(_) => format!("{found}."),
+        None if found.gave_up => "The first difference is too far away to be found.".to_owned(),
+        None if ends[0] == ends[1] => format!("{same} so far."),
+        // Later differences only exist because one of the branches continues.
+        None => {
+            let end = text::seconds(ends[shorter]);
+            format!("{} ends at {end} s. {same} up to that time.", names[shorter])
+        }
+    }
+}
+
+fn state(host: Option<&Host>) -> String {
+    let Some(host) = host else {
+        return "does not exist".to_owned();
+    };
+    let log = text::count(host.log().last_index().0, "entry", "entries");
+    let committed = host.server().map(|server| format!(", {} committed", server.state().commit_index()));
+    let (sign, status, term) = (text::sign(host.status()), host.status().name(), host.term());
+    let told = format!("{sign} {status}, term {term}, {log}{}", committed.unwrap_or_default());
+    told.trim_start().to_owned()
+}
+
+/// The comparison: first the current branch, then the other one.
+fn compared(hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+    let player = hall.player;
+    let Some((compare, names)) = open(player) else {
+        return html! {
+            <div class="uncompared">
+                <p>{ "If you go back in time and change something, the run splits into two branches. Here you can see where they differ." }</p>
+                { hall.button(Command::CompareLast, on) }
+            </div>
+        };
+    };
+    let (found, other) = (&compare.found, &compare.second);
+    let worlds = [player.world(), other.world()];
+    let ids: ServerSet = worlds.iter().flat_map(|world| world.hosts()).map(Host::id).collect();
+    let versus = ids.iter().map(|server| (server, worlds.map(|world| state(world.host(server)))));
+    let differ: Vec<_> = versus.filter(|(_, sides)| sides[0] != sides[1]).collect();
+    // When each has this state, if that isn't now.
+    let times = worlds.map(|world| match world.now() < player.world().now() {
+        true => format!(" at {} s", text::seconds(world.now())),
+        false => String::new(),
+    });
+    html! {
+        <div role="group" class="compare" aria-label="Branch comparison">
+            <div class="heading">
+                <h2>{ format!("Since the split at {} s", text::seconds(found.parted.at)) }</h2>
+                { button(Command::CompareNone, None, on) }
+            </div>
+            <div class="compare-scroller" tabindex="0" role="group" aria-label="Differences">
+                <p class="difference">{ difference(found, &names, [player.run.end().at, other.end().at]) }</p>
+                if !differ.is_empty() {
+                    <table>
+                        <thead>
+                            <tr>
+                                <th scope="col">{ "now" }</th>
+                                for (name, time) in names.iter().zip(times) {
+                                    <th scope="col">{ name }{ time }</th>
+                                }
+                            </tr>
+                        </thead>
+                        <tbody>
+                            for (server, [one, other]) in differ {
+                                <tr>
+                                    <th scope="row">{ server.to_string() }</th>
+                                    <td>{ one }</td>
+                                    <td>{ other }</td>
+                                </tr>
+                            }
+                        </tbody>
+                    </table>
+                }
+                <div class="both">
+                    { told(&names[0], player.run.told_since(found.parted), found.parted.at) }
+                    { told(&names[1], other.told_since(found.parted), found.parted.at) }
+                </div>
+            </div>
+        </div>
+    }
+}
+
+/// The events on a branch since the split.
+fn told<'a>(name: &str, items: impl Iterator<Item = &'a Item>, parted: Time) -> Html {
+    // The reader may not have come to a step of the lesson yet.
+    let events = items.filter(|item| !matches!(item.news, News::Line(..)));
+    let told = events.filter_map(|item| Some((item, text::sentence(item)?.headline)));
+    let told: Vec<_> = told.take(MOST_LINES).collect();
+    html! {
+        <section aria-label={format!("On {name}")}>
+            <h3>{ name }</h3>
+            if told.is_empty() {
+                <p>{ "Nothing but routine messages." }</p>
+            }
+            <ul>
+                for (item, headline) in told {
+                    <li key={item.number}>
+                        <time>{ format!("+{}", text::millis(item.moment().at.since(parted))) }</time>{ headline }
+                    </li>
+                }
+            </ul>
+        </section>
+    }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use sim::ServerAction;
+
+    use super::*;
+    use crate::features::shared::options::Options;
+    use crate::features::tests::{Deed, texts};
+    use crate::features::{Page, time};
+
+    #[test]
+    fn a_branch_that_ends_soon_after_the_split_is_reported_as_ended() {
+        let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
+        let first = page.run.branch().id();
+        let mut act = |deed: Deed| deed.carry_out(&mut page);
+        for _ in 0..400 {
+            act(time::Command::NextEvent.into());
+        }
+        for _ in 0..300 {
+            act(time::Command::PreviousEvent.into());
+        }
+        act(Deed::World(sim::Action::Server(ServerId::new(1), ServerAction::Crash)));
+        act(crate::features::branches::Command::GoTo(first, None).into());
+        act(time::Command::End.into());
+        act(Command::CompareLast.into());
+        let said = texts(compared(&page.hall(), &Callback::noop()));
+        let (_, [_, other]) = open(&page).expect("two are compared");
+        assert!(said.iter().any(|text| text.starts_with(&format!("{other} ends at "))), "{said:?}");
+        assert!(said.iter().any(|text| text == "now"), "they differ where the first one has come to");
+    }
+
+    #[test]
+    fn an_action_that_nothing_follows_from_yet_is_named_as_the_difference() {
+        let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
+        let mut act = |deed: Deed| deed.carry_out(&mut page);
+        for _ in 0..100 {
+            act(time::Command::NextEvent.into());
+        }
+        for _ in 0..50 {
+            act(time::Command::PreviousEvent.into());
+        }
+        act(Deed::World(sim::Action::Server(ServerId::new(1), ServerAction::Crash)));
+        act(Command::CompareLast.into());
+        let said = texts(compared(&page.hall(), &Callback::noop()));
+        assert!(said.iter().any(|text| text.contains("crashed")));
+        let only = " s. Only the actions differ up to that time.";
+        assert!(said.iter().any(|text| text.ends_with(only)), "{said:?}");
+    }
+}

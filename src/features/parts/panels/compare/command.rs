@@ -1,0 +1,52 @@
+//! Choosing the branch to compare with.
+
+use sim::BranchId;
+
+use super::State;
+use crate::features::prelude::*;
+
+commands! {
+    "branches", "Time" {
+        /// Compare a branch with the current one.
+        Compare(BranchId) = button("compare", "Compare", "Compare").icon(icon::COMPARE)
+            .help("Compare it with the current branch").leads_to("compare");
+        /// Start or stop comparing with the latest other branch.
+        CompareLast = button("compare-last", "Compare", "Compare branches").icon(icon::COMPARE).keys(&["b"]).leads_to("compare");
+        /// Stop comparing.
+        CompareNone = button("compare-none", "", "Stop comparing").icon(icon::CLOSE);
+    }
+}
+
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        match self {
+            Command::CompareLast => Offer::unless(
+                room.run.history().branches().len() < 2,
+                "There is only one branch. Go back in time and change something to create another",
+            ),
+            _ => Offer::Yes,
+        }
+    }
+
+    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
+        let shown = player.run.branch().id();
+        match self {
+            Command::Compare(other) if other != shown && screen.panels.shows(Panel::Tab(Tab::Compare)) => {
+                player.compare_with(Some(other));
+                screen.enter_tab(Tab::Compare);
+            }
+            Command::Compare(_) => {}
+            Command::CompareLast if player.comparison().is_none() => {
+                let last =
+                    player.run.history().branches().iter().map(sim::Branch::id).rfind(|id| *id != shown);
+                last.into_iter().for_each(|other| screen.then(Command::Compare(other)));
+            }
+            Command::CompareLast | Command::CompareNone => {
+                player.compare_with(None);
+                if screen.tab == Tab::Compare {
+                    screen.enter_tab(screen.panels.first_tab());
+                }
+            }
+        }
+    }
+}

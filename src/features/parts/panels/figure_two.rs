@@ -1,0 +1,334 @@
+//! The Figure 2 panel: the rules of the paper, with the values of a server. Lines light up when they fire.
+
+mod command;
+mod lines;
+mod numbers;
+mod state;
+
+use experiment::News;
+use raft::{Flaw, Rule};
+
+use crate::features::look;
+use crate::features::prelude::*;
+use crate::features::shared::pane::answer_first;
+use crate::platform::scroll;
+use crate::ui::facts;
+
+pub use command::Command;
+use lines::{FigureBox, RuleLine, RuleText};
+
+pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
+    name: "figure-2",
+    shows: "rules of Figure 2, which light up when they fire",
+    tab: "Reasons",
+    control: crate::control::button("open-figure-2", "Figure 2", "Figure 2: the rules of Raft")
+        .help("Show the rules of Raft, and when they fire")
+        .keys(&["F"]),
+    is_wide: true,
+    pane: Pane::lazy(Follows::Events, LazyFeature::FigureTwo),
+};
+
+/// It remembers nothing.
+#[derive(Default)]
+pub struct State;
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        figure_two(hall, on)
+    }
+}
+
+/// A line as it is now.
+#[derive(PartialEq, Debug)]
+struct LineView {
+    line: &'static RuleLine,
+    /// Its number in its group, or the name of its rule.
+    label: String,
+    fired: Option<Fired>,
+    /// What the server compared just now.
+    numbers: Vec<String>,
+    /// The flaws that break it.
+    flaws: Vec<Flaw>,
+    /// Whether the Why panel lists only this line. Then a link leads there.
+    is_listed: bool,
+}
+
+/// When a line last fired.
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum Fired {
+    /// In the latest step, in this order.
+    InStep(usize),
+    /// A moment ago, during playback.
+    Lately,
+    Before(Time),
+}
+
+impl Fired {
+    fn is_now(self) -> bool {
+        !matches!(self, Fired::Before(_))
+    }
+}
+
+/// The panel. Unless time passes, the lines that have just fired are visible.
+fn figure_two(hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+    let look = Look::new(hall);
+    let step = (!hall.is_playing()).then(|| hall.world().events());
+    let parts = |parts: &'static [FigureBox]| parts.iter().map(|part| look.part(part, on)).collect::<Html>();
+    html! {
+        <Figure {step} server={look.server} rule={hall.screen.filter.rule}>
+            <div>{ look.state(on) }{ parts(lines::LEFT) }</div>
+            <div>{ parts(lines::RIGHT) }</div>
+            <div>{ parts(lines::MORE) }</div>
+        </Figure>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct FigureProps {
+    /// The latest step. None during playback, when lines must not move.
+    step: Option<u64>,
+    server: Option<ServerId>,
+    rule: Option<Rule>,
+    children: Html,
+}
+
+#[component]
+fn Figure(FigureProps { step, server, rule, children }: &FigureProps) -> Html {
+    let node = use_node_ref();
+    use_effect_with((node.clone(), *step, *server, *rule), |(node, step, ..)| {
+        if let (Some(panel), Some(_)) = (node.cast(), step) {
+            scroll::reveal(&panel, ".lit");
+            scroll::reveal(&panel, ".listed.lit");
+        }
+    });
+    html! {
+        <div ref={node} role="group" class={classes!("figure-2", step.map(|_| "still"))} aria-label="Figure 2" tabindex="0">
+            { children.clone() }
+        </div>
+    }
+}
+
+/// The selected server, or the one of the chosen line, or the leader, or S1.
+fn server(hall: &Hall) -> ServerId {
+    let world = hall.world();
+    let of_line = hall.screen.filter.server.filter(|_| hall.screen.filter.rule.is_some());
+    let chosen = hall.selected_server().or(of_line).filter(|server| world.host(*server).is_some());
+    chosen.or(world.leader()).unwrap_or(ServerId::new(1))
+}
+
+/// What the lines depend on.
+struct Look<'a> {
+    hall: &'a Hall<'a>,
+    /// The server whose values are shown. None while a question waits for its answer, which the run must not give away.
+    server: Option<ServerId>,
+    /// The rules that the server followed in the latest step, in order, with the numbers that it compared.
+    now: Vec<(Rule, Vec<String>)>,
+    /// During playback, lines that fired since this time are highlighted. A single step is too short to see.
+    since: Option<Time>,
+    /// Whether choosing a line goes to the moment when it last fired.
+    is_open: bool,
+    has_why: bool,
+}
+
+/// How long a line is highlighted during playback, in microseconds of wall-clock time.
+const GLOW_US: u64 = 600_000;
+
+impl<'a> Look<'a> {
+    fn new(hall: &'a Hall) -> Look<'a> {
+        let (world, server) = (hall.world(), Some(server(hall)).filter(|_| !hall.waits_for_answer()));
+        let stepped = server.filter(|_| !hall.is_playing());
+        let glow = Duration::from_micros(hall.speed().virtual_us(GLOW_US, 0).0);
+        let choose = Command::ChooseRule(ServerId::new(1), Rule::AllServers1);
+        Look {
+            hall,
+            server,
+            now: stepped.map_or_else(Vec::new, |server| latest_step(hall, server)),
+            since: hall.is_playing().then(|| world.now() - glow),
+            is_open: !hall.is_locked(choose),
+            has_why: hall.offer(look::Command::Open(Tab::Why)) == Offer::Yes,
+        }
+    }
+
+    /// The state of the server; only its names while a question waits.
+    fn values(&self) -> state::Groups {
+        let id = server(self.hall);
+        self.hall.world().host(id).map_or_else(Default::default, |host| match self.server {
+            Some(_) => state::groups(host, self.hall.changed.before(id)),
+            None => state::without_values(host),
+        })
+    }
+
+    fn state(&self, on: &Callback<crate::features::Command>) -> Html {
+        html! {
+            <section>
+                <h3>
+                    { "State" }
+                    if let Some(server) = self.server {
+                        <small>{ format!(" of {server}") }</small>
+                    }
+                </h3>
+                if self.server.is_none() {
+                    { answer_first() }
+                }
+                for (place, (name, values)) in self.values().iter().enumerate() {
+                    <h4>{ *name }</h4>
+                    if place == 0 {
+                        <ol class="named">{ self.draw(&self.line(&lines::ON_DISK, String::new()), on) }</ol>
+                    }
+                    { facts(values) }
+                }
+            </section>
+        }
+    }
+
+    /// A box, or nothing if none of its lines matters.
+    fn part(&self, part: &'static FigureBox, on: &Callback<crate::features::Command>) -> Html {
+        let groups = part.groups().map(|(heading, lines)| (heading, self.group(part.shown, lines)));
+        let groups: Vec<_> = groups.filter(|(_, lines)| !lines.is_empty()).collect();
+        if groups.is_empty() {
+            return Html::default();
+        }
+        html! {
+            <section key={part.name}>
+                <h3>{ part.name }<small>{ " " }{ part.when }</small></h3>
+                for (heading, lines) in groups {
+                    if !heading.is_empty() {
+                        <h4>{ heading }</h4>
+                    }
+                    <ol class={(part.shown == RuleText::OneByOne).then_some("named")}>
+                        { for lines.iter().map(|line| self.draw(line, on)) }
+                    </ol>
+                }
+            </section>
+        }
+    }
+
+    fn group(&self, shown: RuleText, lines: &'static [RuleLine]) -> Vec<LineView> {
+        let mut mattering = lines.iter().filter(|line| line.rule.is_some_and(|rule| self.matters(rule)));
+        let name = |line: &RuleLine| line.rule.map_or("", Rule::name).to_owned();
+        match shown {
+            RuleText::OneByOne => mattering.map(|line| self.line(line, name(line))).collect(),
+            RuleText::With(rule) if !self.matters(rule) && mattering.next().is_none() => Vec::new(),
+            _ => lines.iter().zip(1..).map(|(line, number)| self.line(line, number.to_string())).collect(),
+        }
+    }
+
+    /// Whether a rule that is not in Figure 2 has an effect in this run.
+    fn matters(&self, rule: Rule) -> bool {
+        lines::is_on(rule, &self.hall.world().setup().config)
+            || self.hall.run.firings().has(rule)
+            || self.flaws(Some(rule)).next().is_some()
+    }
+
+    fn flaws(&self, rule: Option<Rule>) -> impl Iterator<Item = Flaw> {
+        let config = &self.hall.world().setup().config;
+        config.flaws.iter().filter(move |flaw| Some(flaw.rule()) == rule && flaw.matters(config))
+    }
+
+    fn line(&self, line: &'static RuleLine, label: String) -> LineView {
+        let place = self.now.iter().position(|(known, _)| Some(*known) == line.rule);
+        let (rule, filter) = (line.rule, self.hall.screen.filter);
+        let chosen = filter.server.zip(filter.rule);
+        LineView {
+            line,
+            label,
+            fired: place.map(|place| Fired::InStep(place + 1)).or_else(|| self.fired(rule?)),
+            numbers: place.map_or_else(Vec::new, |place| self.now[place].1.clone()),
+            flaws: self.flaws(rule).collect(),
+            is_listed: self.has_why && chosen.is_some() && chosen == self.server.zip(rule),
+        }
+    }
+
+    fn fired(&self, rule: Rule) -> Option<Fired> {
+        let at = self.hall.run.firings().last(self.server?, rule)?.moment.at;
+        Some(if self.since.is_some_and(|since| since <= at) { Fired::Lately } else { Fired::Before(at) })
+    }
+
+    fn draw(&self, view: &LineView, on: &Callback<crate::features::Command>) -> Html {
+        let is = |class: &'static str, it_is: bool| it_is.then_some(class);
+        let class = classes!(
+            is("lit", view.fired.is_some_and(Fired::is_now)),
+            is("struck", !view.flaws.is_empty()),
+            is("listed", view.is_listed),
+        );
+        let words = if view.flaws.is_empty() {
+            html! { view.line.words }
+        } else {
+            html! { <><span class="unseen">{ "Broken: " }</span><s>{ view.line.words }</s></> }
+        };
+        html! {
+            <li {class}>
+                <b>{ &view.label }</b>
+                <div>
+                    if let (Some(rule), Some(server), Some(fired), true) = (view.line.rule, self.server, view.fired, self.is_open) {
+                        <button type="button" data-rule={rule.name()} title={format!("{}: go to where it last fired", rule.section())}
+                            onclick={click(Command::ChooseRule(server, rule), on)}>
+                            { words }
+                            <span class="unseen">{ spoken(fired) }</span>
+                        </button>
+                    } else {
+                        <span>{ words }</span>
+                    }
+                    for flaw in view.flaws.iter() {
+                        <p class="became">{ text::capital(scenario::flaw_does(*flaw)) }{ "." }</p>
+                    }
+                    if !view.numbers.is_empty() {
+                        <p class="numbers">
+                            for number in view.numbers.iter() {
+                                <span>{ number }{ " " }</span>
+                            }
+                        </p>
+                    }
+                    if view.is_listed {
+                        // The focus moves along, because this button goes away.
+                        <button type="button" class="all" onclick={click(look::Command::OpenByKey(Tab::Why), on)}>
+                            { "List every time" }
+                        </button>
+                    }
+                </div>
+                { view.fired.map(mark) }
+            </li>
+        }
+    }
+}
+
+/// The rules that a server followed in the latest step, in order, each with its numbers.
+fn latest_step(player: &Player, server: ServerId) -> Vec<(Rule, Vec<String>)> {
+    let step = player.run.moment().events;
+    let items = player.run.feed().latest(true).take_while(|item| item.moment().events == step);
+    let reasons = items.filter_map(|item| match &item.news {
+        News::Explained(_, decided, reason) if *decided == server => Some(*reason),
+        _ => None,
+    });
+    let reasons: Vec<_> = reasons.collect();
+    let mut rules: Vec<(Rule, Vec<String>)> = Vec::new();
+    for (reason, rule) in reasons.iter().rev().flat_map(|why| why.rules().map(move |rule| (why, rule))) {
+        let numbers = numbers::numbers(server, rule, reason);
+        let numbers = numbers.lines().map(str::to_owned);
+        match rules.iter_mut().find(|(known, _)| *known == rule) {
+            Some((_, known)) => known.extend(numbers),
+            None => rules.push((rule, numbers.collect())),
+        }
+    }
+    rules
+}
+
+/// When a line last fired, for a screen reader.
+fn spoken(fired: Fired) -> String {
+    match fired {
+        Fired::InStep(number) => format!(" Number {number} in this step."),
+        Fired::Lately => " Now.".to_owned(),
+        Fired::Before(at) => format!(" Last at {} seconds.", text::seconds(at)),
+    }
+}
+
+fn mark(fired: Fired) -> Html {
+    match fired {
+        Fired::InStep(number) => html! { <i aria-hidden="true">{ number }</i> },
+        Fired::Lately => html! { <time aria-hidden="true">{ "now" }</time> },
+        Fired::Before(at) => html! { <time aria-hidden="true">{ text::seconds(at) }</time> },
+    }
+}
+
+#[cfg(test)]
+mod tests;

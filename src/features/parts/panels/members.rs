@@ -1,0 +1,50 @@
+//! The members and the timers of the cluster.
+
+mod command;
+mod panel;
+
+use player::servers::membership;
+
+use crate::features::prelude::*;
+
+pub use command::Command;
+
+/// What the visitor prepares.
+#[derive(Default)]
+pub struct State {
+    /// The new set of voters, if the visitor has chosen one.
+    voters: Option<ServerSet>,
+}
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        panel::cluster(&hall.enter(), on)
+    }
+
+    fn begin_run(&mut self) {
+        *self = State::default();
+    }
+}
+
+impl State {
+    /// The chosen voters; by default the current ones.
+    pub(in crate::features) fn chosen_voters(&self, player: &Player) -> ServerSet {
+        self.voters.unwrap_or_else(|| membership(player.world()).voters)
+    }
+
+    fn choose_voter(&mut self, server: ServerId, player: &Player) {
+        let mut voters = self.chosen_voters(player);
+        let is_new = voters.insert(server);
+        self.voters = Some(if is_new { voters } else { voters.without(server) });
+    }
+}
+
+pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
+    name: "cluster",
+    shows: "members and election timers",
+    tab: "Setup",
+    control: crate::control::button("open-cluster", "Cluster", "Members and timers")
+        .help("Manage members and timers"),
+    is_wide: false,
+    pane: Pane::lazy(Follows::Events, LazyFeature::Members).unless(Player::hides_commits),
+};

@@ -1,0 +1,45 @@
+//! Replacing all voters at once.
+
+use raft::Change;
+use sim::{Action, ClusterAction};
+
+use super::State;
+use crate::features::prelude::*;
+
+commands! {
+    "cluster", "Cluster" {
+        /// Replace the voters with the chosen set.
+        ReplaceVoters = button("replace", "Replace", "Replace all voters")
+            .help("Switch to the chosen voters through a joint configuration, in which both sets must agree (§6)");
+        /// Include a server in the new set of voters, or exclude it.
+        ChooseVoter(ServerId) = button("choose-voter", "", "Choose the new voters");
+    }
+}
+
+impl State {
+    fn replacement(&self, player: &Player) -> Action {
+        Action::Cluster(ClusterAction::ChangeMembership {
+            via: None,
+            change: Change::Replace(self.chosen_voters(player)),
+        })
+    }
+}
+
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        match self {
+            Command::ReplaceVoters => Offer::of(room.check(Ok(room.own.replacement(room)))),
+            Command::ChooseVoter(_) => Offer::Yes,
+        }
+    }
+
+    fn run(self, own: &mut State, player: &mut Player, _: &mut Screen) {
+        match self {
+            Command::ReplaceVoters => {
+                player.act(own.replacement(player));
+                own.voters = None;
+            }
+            Command::ChooseVoter(server) => own.choose_voter(server, player),
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! The Cluster panel: the members, and the controls for the whole cluster.
+
+use player::servers::membership;
+use raft::{LogIndex, Membership};
+use sim::{Event, EventKind, MessagePattern, Setup};
+
+use super::State;
+use crate::features::prelude::*;
+use crate::features::{cluster, members};
+
+/// The panel.
+pub(super) fn cluster(room: &Room<State>, on: &Callback<Command>) -> Html {
+    use cluster::Command::{LineUpTimers, SpreadTimers};
+    let world = room.world();
+    let (leader, members) = (text::server(world.leader()), text::configuration(membership(world)));
+    let chosen = text::configuration(Membership::of(room.own.chosen_voters(room)));
+    html! {
+        <div role="group" class="cluster" aria-label="Members and timers" tabindex="0">
+            <h2>{ format!("Leader: {leader}. Members: {members}") }</h2>
+            <ul class="members">
+                for server in world.hosts().iter().map(Host::id).chain(newcomers(room)) {
+                    { member(room, server, on) }
+                }
+            </ul>
+            <div class="acts">
+                { room.button(members::Command::ReplaceVoters, on) }
+                <span>{ "with " }{ chosen }{ ", through a joint configuration" }</span>
+            </div>
+            <h3>{ "Election timers" }</h3>
+            <div class="acts">{ room.buttons([SpreadTimers, LineUpTimers], on) }</div>
+            if !world.rules().is_empty() {
+                <h3>{ "Rules for messages" }</h3>
+                <ul class="waiting">
+                    for (pattern, how) in world.rules() {
+                        <li>
+                            <span>{ rule(room, *pattern, *how) }</span>
+                            { button(cluster::Command::EndRule(*pattern), None, on) }
+                        </li>
+                    }
+                </ul>
+            }
+        </div>
+    }
+}
+
+/// A rule for future messages in words.
+fn rule(player: &Player, pattern: MessagePattern, how: sim::Interception) -> Option<String> {
+    let action = sim::Action::Cluster(sim::ClusterAction::Intercept(pattern, how));
+    let event = Event { at: player.world().now(), step: 0, kind: EventKind::Acted(action) };
+    scenario::narrate(&event).map(|sentence| sentence.headline)
+}
+
+/// The servers that can be added: the next one, and if that or later ones are chosen, one more.
+fn newcomers(room: &Room<State>) -> impl Iterator<Item = ServerId> {
+    let there = room.world().hosts().len() as u8;
+    let chosen = room.own.chosen_voters(room).iter().last().map_or(0, ServerId::number);
+    (there + 1..=there.max(chosen) + 1).filter(|number| *number <= Setup::MAX_SERVERS).map(ServerId::new)
+}
+
+/// A server with its role in the current configuration, or the next one that can be added.
+fn member(room: &Room<State>, server: ServerId, on: &Callback<Command>) -> Html {
+    use cluster::Command::*;
+    let (membership, host) = (membership(room.world()), room.world().host(server));
+    let learns = membership.learners.contains(server);
+    let role = match (membership.voters.contains(server), membership.outgoing.contains(server)) {
+        (true, true) => "voter, old and new",
+        (true, false) if membership.is_joint() => "voter, new",
+        (true, false) => "voter",
+        (false, true) => "voter, old",
+        (false, false) if learns => "learner",
+        (false, false) if host.is_none() => "not created",
+        (false, false) => "not a member",
+    };
+    let controls = if membership.is_voter(server) {
+        vec![HandOver(server), Demote(server), Remove(server)]
+    } else if learns {
+        vec![Promote(server), Remove(server)]
+    } else {
+        vec![AddVoter(server), AddLearner(server)]
+    };
+    let choose = members::Command::ChooseVoter(server);
+    let id = choose.control().id;
+    let onchange = on.reform(move |_| choose.clone().into());
+    html! {
+        <li data-member={server.number().to_string()} key={server.number()}>
+            <input type="checkbox" data-control={id} checked={room.own.chosen_voters(room).contains(server)}
+                aria-label={format!("{server} is a new voter")} {onchange} />
+            <b>{ server.to_string() }</b>
+            <span>{ role }</span>
+            <span class="uses">{ host.map(uses) }</span>
+            <div class="acts">{ room.buttons(controls, on) }</div>
+        </li>
+    }
+}
+
+/// The configuration that a server uses, its entry, and whether the server knows that it is committed.
+fn uses(host: &Host) -> String {
+    let members = text::configuration(host.membership());
+    let Some(server) = host.server() else {
+        return format!("uses {members}, on disk");
+    };
+    let state = server.state();
+    match state.log().membership_index() {
+        LogIndex::ZERO if host.membership() == Membership::default() => "no configuration yet".to_owned(),
+        LogIndex::ZERO => format!("uses {members}, from the start"),
+        index if index <= state.commit_index() => format!("uses {members}, entry {index} ✓"),
+        index => format!("uses {members}, entry {index}, not committed"),
+    }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;

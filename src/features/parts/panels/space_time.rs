@@ -1,0 +1,29 @@
+//! The space–time diagram: a lane for each server, with time from left to right.
+
+mod command;
+mod diagram;
+mod drawing;
+pub(crate) mod panel;
+mod state;
+mod words;
+
+use crate::features::prelude::*;
+use crate::features::shared::pane::Drawing;
+
+pub use command::Command;
+pub use state::{Pixel, State};
+
+pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
+    name: "space-time",
+    shows: "messages between servers, with time from left to right",
+    tab: "History",
+    control: crate::control::button("open-space-time", "Space–time", "Space–time diagram")
+        .help("Show messages between servers over time")
+        .keys(&["S"]),
+    is_wide: false,
+    pane: Pane::lazy(Follows::Time, LazyFeature::SpaceTime).unless(Player::waits_for_answer),
+};
+
+fn draw_panel(hall: &Hall, on: &Callback<crate::features::Command>) -> Drawing {
+    Drawing::Moving(Box::new(panel::view(&hall.enter(), on)))
+}

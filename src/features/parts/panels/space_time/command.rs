@@ -1,0 +1,87 @@
+//! The space–time diagram.
+
+use super::State;
+use super::state::Pixel;
+use crate::effect::{Picture, PictureForm};
+use crate::features::prelude::*;
+use crate::features::shared::screen::Redraw;
+
+commands! {
+    "space-time", "Space–time" {
+        /// Scroll back by a quarter of the width.
+        Earlier = button("strip-earlier", "", "Scroll back").icon(icon::BACK).keys(&["["]).inside();
+        /// Scroll forward by a quarter of the width.
+        Later = button("strip-later", "", "Scroll forward").icon(icon::FORWARD).keys(&["]"]).inside();
+        /// Zoom out.
+        ZoomOut = button("strip-zoom-out", "", "Zoom out").icon(icon::ZOOM_OUT).keys(&["{"]).inside();
+        /// Zoom in.
+        ZoomIn = button("strip-zoom-in", "", "Zoom in").icon(icon::ZOOM_IN).keys(&["}"]).inside();
+        /// Follow the cursor again.
+        ToCursor = button("strip-to-cursor", "", "Follow the cursor").icon(icon::END).help("Follow the cursor again");
+        /// Show or hide heartbeats.
+        Heartbeats = button("strip-heartbeats", "Heartbeats", "Heartbeats")
+            .help("Show heartbeats and their replies");
+        /// Save the diagram as a picture.
+        Save = button("strip-save", "Save SVG", "Save SVG").help("Save the diagram as SVG");
+        /// The diagram has this size now.
+        Measure(u32, u32) = IDLE;
+        /// Scroll to this time, while the visitor drags.
+        BeginAt(Time) = IDLE;
+        /// The visitor has stopped dragging.
+        Rest = IDLE;
+        /// The pointer is here, in pixels, or has left.
+        Hover(Option<Pixel>) = IDLE;
+        /// The visitor clicked here: explain the message, or go to the time.
+        Press(Pixel) = GOING;
+        /// Select the next message in the order of sending, or the previous one.
+        Walk(bool);
+        /// Select the message closest in time that was sent from the next lane, or from the previous one.
+        WalkLanes(bool);
+        /// Explain the selected message.
+        Tell = GOING;
+    }
+}
+
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        let (less, more) = room.own.can_zoom();
+        match self {
+            Command::Measure(..) => Offer::Yes,
+            _ if !room.screen.is_open(Tab::SpaceTime) => Offer::Absent,
+            Command::ZoomIn => Offer::unless(!less, "This is the highest zoom"),
+            Command::ZoomOut => Offer::unless(!more, "The diagram shows 30 s at most"),
+            Command::ToCursor => Offer::present(room.own.is_pinned),
+            _ => Offer::Yes,
+        }
+    }
+
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+        let (from, quarter) = (own.from, own.part(4));
+        screen.redraw = match self {
+            Command::Press(_) | Command::Tell => Redraw::All,
+            // Until the visitor stops, only the drawing follows.
+            Command::BeginAt(_) | Command::Hover(_) => Redraw::Played(0),
+            _ => Redraw::Panel,
+        };
+        match self {
+            Command::Earlier => own.pan_to(from - quarter, player),
+            Command::Later => own.pan_to(from + quarter, player),
+            Command::ZoomOut => own.zoom(1, player),
+            Command::ZoomIn => own.zoom(-1, player),
+            Command::ToCursor => own.is_pinned = false,
+            Command::Heartbeats => own.hides_routine = !own.hides_routine,
+            Command::Save => {
+                let (selector, name, form) = (".drawing", "raft-space-time".to_owned(), PictureForm::Svg);
+                screen.effects.push(SideEffect::SavePicture(Picture { selector, name, form }));
+            }
+            Command::Measure(width, height) => own.size = (width.max(1), height),
+            Command::BeginAt(time) => own.pan_to(time, player),
+            Command::Rest => {}
+            Command::Hover(spot) => own.pointed = spot.and_then(|spot| own.message_at(spot, player)),
+            Command::Press(spot) => own.press(spot, player, screen),
+            Command::Walk(forward) => own.point_at(own.next_sent(forward).cloned(), player),
+            Command::WalkLanes(down) => own.point_at(own.next_lane(down, player).cloned(), player),
+            Command::Tell => own.tell(own.pointed, player, screen),
+        }
+    }
+}

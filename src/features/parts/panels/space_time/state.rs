@@ -1,0 +1,488 @@
+//! The state of the space–time diagram: its visible part, and the positions of lanes and arrows.
+
+use experiment::{Passage, SpaceTime};
+use sim::{Endpoint, MessageId};
+
+use crate::features::look;
+use crate::features::prelude::*;
+use crate::features::shared::pane::Drawing;
+use crate::ui::point::Vector;
+
+/// The state of the space–time diagram.
+pub struct State {
+    /// The start of the visible part.
+    pub from: Time,
+    /// The length of the visible part, as an index into [`SPANS_MS`].
+    zoom: usize,
+    /// Whether the visitor has scrolled away from the cursor. The diagram follows it otherwise, and again after a jump to
+    /// another moment.
+    pub(super) is_pinned: bool,
+    /// Whether heartbeats and their replies are hidden.
+    pub hides_routine: bool,
+    /// The width and height of the diagram, in pixels.
+    pub(super) size: (u32, u32),
+    /// The message under the pointer.
+    pub pointed: Option<MessageId>,
+    /// Whether events in the visible part are still missing.
+    is_behind: bool,
+    /// The events in the diagram, while it is open.
+    diagram: Option<Box<SpaceTime>>,
+}
+
+/// The zoom levels: the length of the visible part in milliseconds.
+const SPANS_MS: [u64; 11] = [10, 20, 50, 120, 250, 500, 1_000, 2_500, 5_000, 10_000, 30_000];
+/// The first zoom level, at which a round trip takes a tenth of the width.
+const FIRST_ZOOM: usize = 3;
+/// The most events to replay per frame. Missing ones follow with the next frames.
+const MOST_STEPS: u64 = 600;
+/// How close the pointer must be to an arrow, in pixels.
+const NEAR: f64 = 8.0;
+
+/// A position in the diagram, in pixels.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Pixel {
+    /// From the left edge of the visible part.
+    pub x: i32,
+    /// From the top.
+    pub y: i32,
+}
+
+impl Default for State {
+    fn default() -> State {
+        State {
+            from: Time::ZERO,
+            zoom: FIRST_ZOOM,
+            is_pinned: false,
+            hides_routine: false,
+            size: (420, 240),
+            pointed: None,
+            is_behind: false,
+            diagram: None,
+        }
+    }
+}
+
+impl Feature for State {
+    fn drawing(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Drawing {
+        super::draw_panel(hall, on)
+    }
+
+    fn begin_run(&mut self) {
+        *self = State { size: self.size, ..State::default() };
+    }
+
+    fn hear(&mut self, cue: &Cue, _: &mut Player, _: &mut Screen) {
+        self.is_pinned &= !matches!(cue, Cue::Arrived);
+    }
+
+    fn see(&mut self, run: &Experiment) {
+        if let Some(diagram) = &mut self.diagram {
+            diagram.note(run);
+        }
+    }
+
+    /// Follows the cursor, and collects the events of the visible part.
+    fn follow(&mut self, player: &Player, screen: &mut Screen) {
+        if !screen.is_open(Tab::SpaceTime) {
+            (self.diagram, self.is_behind, screen.tools.window) = (None, false, None);
+            return;
+        }
+        let run = &player.run;
+        self.see(run);
+        if !self.is_pinned {
+            self.keep_in_sight(run.world().now());
+        }
+        screen.tools.window = Some([self.from, self.until()]);
+        let (from, until) = self.drawing();
+        let diagram = self.diagram.get_or_insert_with(|| Box::new(SpaceTime::new(run, from, until)));
+        self.is_behind = !diagram.cover(run, from, until, MOST_STEPS);
+    }
+
+    fn is_busy(&self) -> bool {
+        self.is_behind
+    }
+}
+
+impl State {
+    /// The length of the visible part.
+    pub fn span(&self) -> Duration {
+        Duration::from_millis(SPANS_MS[self.zoom])
+    }
+
+    /// A fraction of that.
+    pub(super) fn part(&self, parts: u64) -> Duration {
+        Duration::from_micros(self.span().as_micros() / parts)
+    }
+
+    /// The end of the visible part.
+    pub fn until(&self) -> Time {
+        self.from + self.span()
+    }
+
+    /// Whether it can zoom in, and whether it can zoom out.
+    pub fn can_zoom(&self) -> (bool, bool) {
+        (0 < self.zoom, self.zoom + 1 < SPANS_MS.len())
+    }
+
+    /// The part that is drawn: the visible part with a margin, so that short scrolls need no new drawing.
+    pub fn drawing(&self) -> (Time, Time) {
+        let half = self.span().as_micros() / 2;
+        let first = self.from.as_micros() / half;
+        let at = |halves: u64| Time::from_micros(halves * half);
+        (at(first.saturating_sub(1)), at(first + 4))
+    }
+
+    /// The layout for a world.
+    pub(crate) fn sheet(&self, world: &World) -> Sheet {
+        let (width, height) = self.size;
+        Sheet { width, height, span: self.span(), servers: world.hosts().len() }
+    }
+
+    /// Scrolls so that the cursor is visible. During playback the cursor stays in place and everything else
+    /// moves.
+    fn keep_in_sight(&mut self, now: Time) {
+        if now < self.from + self.part(20) {
+            self.from = now - self.part(2);
+        } else if self.until() - self.part(4) < now {
+            self.from = now + self.part(4) - self.span();
+        }
+    }
+
+    /// Zooms in with -1, and out with 1. The cursor keeps its position, or else the middle.
+    pub(super) fn zoom(&mut self, by: isize, player: &Player) {
+        let now = player.world().now();
+        let fix = if self.from <= now && now <= self.until() { now } else { self.from + self.part(2) };
+        let (before, ahead) = (self.span().as_micros(), fix.since(self.from).as_micros());
+        self.zoom = self.zoom.saturating_add_signed(by).min(SPANS_MS.len() - 1);
+        self.from = fix - Duration::from_micros(ahead * self.span().as_micros() / before);
+    }
+}
+
+/// The layout, in pixels.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Sheet {
+    /// The width of the visible part.
+    pub width: u32,
+    height: u32,
+    span: Duration,
+    servers: usize,
+}
+
+impl Sheet {
+    /// The height of the axis.
+    pub(crate) const TOP: f64 = 34.0;
+    const NARROWEST: f64 = 24.0;
+    const BROADEST: f64 = 46.0;
+
+    /// The number of lanes: one for each server, and one for the clients.
+    pub(crate) fn lanes(self) -> usize {
+        self.servers + 1
+    }
+
+    /// The distance between two lanes.
+    pub(crate) fn pitch(self) -> f64 {
+        let all = f64::from(self.height) - Sheet::TOP;
+        (all / self.lanes() as f64).clamp(Sheet::NARROWEST, Sheet::BROADEST)
+    }
+
+    /// The smallest possible height.
+    pub(crate) fn lowest(self) -> f64 {
+        Sheet::TOP + self.lanes() as f64 * Sheet::NARROWEST
+    }
+
+    /// The height with all lanes.
+    pub(crate) fn height(self) -> f64 {
+        Sheet::TOP + self.lanes() as f64 * self.pitch()
+    }
+
+    /// The middle of a lane.
+    pub(crate) fn y(self, lane: usize) -> f64 {
+        Sheet::TOP + (lane as f64 + 0.5) * self.pitch()
+    }
+
+    /// The lane of a server or client.
+    pub(crate) fn lane(self, end: Endpoint) -> usize {
+        match end {
+            Endpoint::Server(server) => usize::from(server.number()).saturating_sub(1).min(self.servers),
+            Endpoint::Client(_) => self.servers,
+        }
+    }
+
+    /// The distance between two times, in pixels.
+    pub(crate) fn x(self, at: Time, from: Time) -> f64 {
+        let us = at.as_micros() as f64 - from.as_micros() as f64;
+        us * f64::from(self.width) / self.span.as_micros() as f64
+    }
+
+    /// The time at this distance from another one, in pixels.
+    pub(crate) fn time(self, from: Time, x: f64) -> Time {
+        let us = x * self.span.as_micros() as f64 / f64::from(self.width.max(1));
+        Time::from_micros((from.as_micros() as f64 + us).max(0.0) as u64)
+    }
+
+    /// The arrow of a message, from its sending to its arrival, its loss or its planned arrival.
+    pub(crate) fn arrow(self, message: &Passage, from: Time, diagram: &SpaceTime) -> [Vector; 2] {
+        let [y0, y1] = [message.from, message.to].map(|end| self.y(self.lane(end)));
+        let start = Vector { x: self.x(message.sent, from), y: y0 };
+        let at = match message.end {
+            Some(end) => end.moment.at,
+            None => message.due.max(diagram.until().at),
+        };
+        // A message for a paused server waits at its receiver.
+        let at = diagram.waits_since(message).unwrap_or(at);
+        let x = self.x(at, from);
+        let end = match message.end.and_then(|end| end.lost) {
+            None => Vector { x, y: y1 },
+            // A message that was never sent ends next to its sender.
+            Some(_) if at <= message.sent => Vector { x: x + 9.0, y: y0 + (y1 - y0).signum() * 12.0 },
+            Some(_) => {
+                let way = message.due.max(at).since(message.sent).as_micros() as f64;
+                let part = at.since(message.sent).as_micros() as f64 / way;
+                // The arrow ends a little before the receiver, to show that the message did not arrive.
+                Vector { x, y: y0 + (y1 - y0) * part.min(0.8) }
+            }
+        };
+        [start, end]
+    }
+}
+
+impl State {
+    /// Explains the message at a position, or goes to the time there.
+    pub(super) fn press(&self, spot: Pixel, player: &mut Player, screen: &mut Screen) {
+        let time = self.sheet(player.world()).time(self.from, spot.x.into());
+        match self.message_at(spot, player) {
+            None => player.drag_to(time.min(player.run.end().at)),
+            id => self.tell(id, player, screen),
+        }
+    }
+
+    /// The events in the diagram, while it is open.
+    pub(super) fn diagram(&self) -> Option<&SpaceTime> {
+        self.diagram.as_deref()
+    }
+
+    /// A message, if the diagram has it.
+    pub(super) fn message(&self, id: Option<MessageId>) -> Option<&Passage> {
+        self.diagram()?.message(id?)
+    }
+
+    /// Whether a message has a visible arrow.
+    pub(super) fn shows(&self, message: &Passage) -> bool {
+        !(self.hides_routine && message.is_routine)
+    }
+
+    /// The messages with a visible arrow, in the order of sending.
+    fn messages(&self) -> impl DoubleEndedIterator<Item = &Passage> {
+        self.diagram().into_iter().flat_map(SpaceTime::messages).filter(|message| self.shows(message))
+    }
+
+    /// Those between two times.
+    pub(super) fn messages_between(&self, from: Time, until: Time) -> impl Iterator<Item = &Passage> {
+        let begun = self.messages().filter(move |message| message.sent <= until);
+        begun.filter(move |message| message.end.is_none_or(|end| from <= end.moment.at))
+    }
+
+    pub(super) fn pan_to(&mut self, time: Time, player: &Player) {
+        self.is_pinned = true;
+        self.from = time.clamp(Time::ZERO, player.run.end().at);
+    }
+
+    /// The message with the arrow closest to a position, if one is close enough.
+    pub(super) fn message_at(&self, spot: Pixel, player: &Player) -> Option<MessageId> {
+        let diagram = self.diagram()?;
+        let (sheet, from) = (self.sheet(player.world()), self.from);
+        let at = Vector { x: spot.x.into(), y: spot.y.into() };
+        let [first, last] = [-NEAR, NEAR].map(|near| sheet.time(from, at.x + near));
+        let far = |message: &Passage| {
+            let [start, end] = sheet.arrow(message, from, diagram);
+            at.distance_to_line(start, end)
+        };
+        let all = self.messages_between(first, last).map(|message| (far(message), message.id));
+        let nearest = all.min_by(|one, other| one.0.total_cmp(&other.0));
+        nearest.filter(|(far, _)| *far <= NEAR).map(|(_, id)| id)
+    }
+
+    /// Selects a message in flight. For any other message, goes to its end and explains it.
+    pub(super) fn tell(&self, id: Option<MessageId>, player: &mut Player, screen: &mut Screen) {
+        match self.message(id) {
+            Some(&Passage { id, .. }) if player.world().flight(id).is_some() => {
+                screen.then(look::Command::SelectMessage(id));
+            }
+            Some(Passage { end: Some(end), .. }) => player.tell(end.moment, None),
+            Some(message) => player.drag_to(message.sent),
+            None => {}
+        }
+    }
+
+    /// The message after the selected one in the order of sending, or the one before it.
+    pub(super) fn next_sent(&self, forward: bool) -> Option<&Passage> {
+        match self.message(self.pointed) {
+            Some(here) if forward => self.messages().find(|message| here.id < message.id),
+            Some(here) => self.messages().rfind(|message| message.id < here.id),
+            None if forward => self.messages().find(|message| self.from <= message.sent),
+            None => self.messages().rfind(|message| message.sent <= self.until()),
+        }
+    }
+
+    /// The message closest in time to the selected one, from the next lane that has one around that time.
+    pub(super) fn next_lane(&self, down: bool, player: &Player) -> Option<&Passage> {
+        let Some(here) = self.message(self.pointed) else {
+            return self.next_sent(down);
+        };
+        let sheet = self.sheet(player.world());
+        let (own, lane) = (sheet.lane(here.from), |message: &Passage| sheet.lane(message.from));
+        let apart = |message: &Passage| message.sent.as_micros().abs_diff(here.sent.as_micros());
+        let is_further = |other: &&Passage| if down { own < lane(other) } else { lane(other) < own };
+        let near = self.messages().filter(is_further).filter(|other| apart(other) <= self.span().as_micros());
+        near.min_by_key(|other| (lane(other).abs_diff(own), apart(other)))
+    }
+
+    /// Selects a message, and scrolls to it.
+    pub(super) fn point_at(&mut self, message: Option<Passage>, player: &Player) {
+        let Some(Passage { id, sent, .. }) = message else {
+            return;
+        };
+        self.pointed = Some(id);
+        if sent < self.from || self.until() < sent {
+            self.pan_to(sent - self.part(3), player);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use player::Speed;
+
+    use super::*;
+    use crate::features::shared::options::Options;
+    use crate::features::{Page, look, space_time, time};
+
+    fn update(page: &mut Page, action: impl Into<Command>) {
+        page.update(action, &mut Vec::new());
+    }
+
+    fn look(page: &mut Page, action: space_time::Command) {
+        update(page, action);
+    }
+
+    /// A second of a cluster, with the diagram open.
+    fn page() -> Page {
+        let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
+        update(&mut page, Command::Look(look::Command::Open(Tab::SpaceTime)));
+        update(&mut page, Command::Time(time::Command::SetSpeed(Speed::parse("1").unwrap())));
+        for _ in 0..60 {
+            update(&mut page, Command::Time(time::Command::Pass(20_000)));
+        }
+        update(&mut page, Command::Time(time::Command::Pause));
+        page
+    }
+
+    fn known(page: &mut Page) {
+        while page.state::<State>().is_busy() {
+            update(page, Command::Time(time::Command::Pass(0)));
+        }
+    }
+
+    #[test]
+    fn the_diagram_follows_the_cursor_until_the_visitor_scrolls() {
+        let mut page = page();
+        let is_in_sight = |page: &Page| {
+            let (now, state) = (page.world().now(), page.state::<State>());
+            state.from <= now && now <= state.until()
+        };
+        assert!(is_in_sight(&page));
+        for _ in 0..6 {
+            look(&mut page, space_time::Command::Earlier);
+        }
+        let from = page.state::<State>().from;
+        assert!(!is_in_sight(&page) && page.state::<State>().is_pinned);
+        update(&mut page, Command::Time(time::Command::Play));
+        update(&mut page, Command::Time(time::Command::Pass(20_000)));
+        assert_eq!(page.state::<State>().from, from, "the visible part does not move");
+        look(&mut page, space_time::Command::ToCursor);
+        assert!(is_in_sight(&page));
+        for action in
+            [time::Command::Beginning, time::Command::To(time::Step::Next(experiment::Landmark::Election))]
+        {
+            update(&mut page, action);
+            assert!(is_in_sight(&page));
+        }
+        for zoom in [space_time::Command::ZoomIn, space_time::Command::ZoomOut] {
+            for _ in 0..SPANS_MS.len() + 2 {
+                look(&mut page, zoom.clone());
+                assert!(is_in_sight(&page));
+            }
+        }
+        assert_eq!(page.state::<State>().can_zoom(), (true, false));
+    }
+
+    #[test]
+    fn live_and_replayed_events_are_the_same_and_a_closed_panel_costs_nothing() {
+        let mut page = page();
+        known(&mut page);
+        let diagram = page.state::<State>().diagram().expect("it is open");
+        let listened: Vec<Passage> = diagram.messages().cloned().collect();
+        assert!(20 < listened.len(), "{}", listened.len());
+        update(&mut page, Command::Look(look::Command::Open(Tab::Why)));
+        assert!(page.state::<State>().diagram().is_none() && !page.state::<State>().is_busy());
+        update(&mut page, Command::Look(look::Command::Open(Tab::SpaceTime)));
+        known(&mut page);
+        let replayed: Vec<Passage> =
+            page.state::<State>().diagram().expect("it is open").messages().cloned().collect();
+        assert_eq!(replayed, listened);
+    }
+
+    #[test]
+    fn clicking_an_arrow_explains_it_or_selects_the_message_in_flight() {
+        let mut page = page();
+        look(&mut page, space_time::Command::Measure(600, 240));
+        known(&mut page);
+        let (sheet, from) = (page.state::<State>().sheet(page.world()), page.state::<State>().from);
+        let diagram = page.state::<State>().diagram().expect("it is open");
+        let seen = diagram.messages().rfind(|message| message.end.is_some() && from <= message.sent);
+        let arrived = seen.expect("a heartbeat comes every 50 ms").clone();
+        let [a, b] = sheet.arrow(&arrived, from, diagram);
+        let spot = Pixel { x: ((a.x + b.x) / 2.0) as i32, y: ((a.y + b.y) / 2.0) as i32 };
+        look(&mut page, space_time::Command::Hover(Some(spot)));
+        let pointed = page.state::<State>().pointed.expect("an arrow is there");
+        look(&mut page, space_time::Command::Press(spot));
+        let end = page
+            .state::<space_time::State>()
+            .diagram()
+            .and_then(|diagram| diagram.message(pointed))
+            .and_then(|message| message.end);
+        assert_eq!(page.spotlight.story().map(|story| story.moment), end.map(|end| end.moment));
+        assert_eq!(Some(page.run.moment()), end.map(|end| end.moment));
+        // Go back to when it was in flight.
+        update(&mut page, Command::Time(time::Command::PreviousEvent));
+        assert!(page.world().flight(pointed).is_some());
+        page.state_mut::<State>().pointed = Some(pointed);
+        look(&mut page, space_time::Command::Tell);
+        assert_eq!(page.selection, Some(Selected::Message(pointed)));
+    }
+
+    #[test]
+    fn the_arrow_keys_select_messages_in_the_order_of_sending() {
+        let mut page = page();
+        known(&mut page);
+        let mut seen: Vec<MessageId> = Vec::new();
+        for _ in 0..8 {
+            look(&mut page, space_time::Command::Walk(false));
+            seen.extend(page.state::<State>().pointed);
+            known(&mut page);
+        }
+        assert!(seen.len() == 8 && seen.is_sorted_by(|one, next| next < one), "{seen:?}");
+        look(&mut page, space_time::Command::Walk(true));
+        assert_eq!(page.state::<State>().pointed, Some(seen[6]));
+        look(&mut page, space_time::Command::Heartbeats);
+        page.state_mut::<State>().pointed = None;
+        look(&mut page, space_time::Command::Walk(false));
+        let diagram = page.state::<State>().diagram().expect("it is open");
+        assert!(
+            page.state::<space_time::State>()
+                .pointed
+                .and_then(|id| diagram.message(id))
+                .is_none_or(|told| !told.is_routine)
+        );
+    }
+}

@@ -1,0 +1,30 @@
+//! The question about what has not happened.
+
+mod command;
+mod panel;
+mod question;
+
+use crate::features::prelude::*;
+
+pub use command::Command;
+
+/// The player keeps the question, because links contain it.
+#[derive(Default)]
+pub struct State;
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        panel::why_not(&hall.enter(), on)
+    }
+}
+
+pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
+    name: "why-not",
+    shows: "reasons why something has not happened",
+    tab: "Reasons",
+    control: crate::control::button("open-why-not", "Why not?", "Why not?")
+        .help("Explain why something has not happened")
+        .keys(&["w"]),
+    is_wide: false,
+    pane: Pane::lazy(Follows::Events, LazyFeature::WhyNot).unless(Player::waits_for_answer),
+};

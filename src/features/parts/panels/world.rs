@@ -1,0 +1,75 @@
+//! The network, the disks, the clocks and the load, and Raft's options.
+
+mod axis;
+mod command;
+mod flaws;
+mod machines;
+mod network;
+mod options;
+mod preset;
+mod slider;
+mod timing;
+
+use crate::features::prelude::*;
+use crate::features::shared::dial::Ways;
+use crate::features::shared::typed::Typed;
+
+pub use command::Command;
+
+/// What the settings apply to, and what is being typed.
+#[derive(Default)]
+pub struct State {
+    /// The links that the settings apply to.
+    ways: Ways,
+    /// The disk that the setting applies to; `None` for all disks.
+    disk: Option<ServerId>,
+    typed: Typed,
+}
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        panel(&hall.enter(), on)
+    }
+
+    fn begin_run(&mut self) {
+        *self = State::default();
+    }
+
+    fn hear(&mut self, cue: &Cue, _: &mut Player, _: &mut Screen) {
+        if let Cue::Selected = cue {
+            self.typed = Typed::default();
+        }
+    }
+}
+
+pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
+    name: "world",
+    shows: "network, disks, clocks, and the options and flaws of Raft",
+    tab: "Setup",
+    control: crate::control::button("open-world", "World", "Network, options and flaws")
+        .help("Change the network, Raft's options and its flaws")
+        .keys(&["W"]),
+    is_wide: true,
+    pane: Pane::lazy(Follows::Actions, LazyFeature::World),
+};
+
+/// The panel, with two columns on wide screens. The most useful sections come first.
+fn panel(room: &Room<State>, on: &Callback<crate::features::Command>) -> Html {
+    html! {
+        <div role="group" class="world" aria-label="World" tabindex="0">
+            <h2 class="unseen">{ "World" }</h2>
+            { preset::presets(room, on) }
+            { axis::timing(room, on) }
+            <div class="world-columns">
+                <div class="world-left">
+                    { network::network(room, on) }
+                    { machines::machines(room, on) }
+                </div>
+                <div class="world-right">
+                    { options::options(room, on) }
+                    { flaws::flaws(room, on) }
+                </div>
+            </div>
+        </div>
+    }
+}

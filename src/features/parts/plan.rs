@@ -1,0 +1,98 @@
+//! Plan a cluster: how long it is without a leader, and how slow a write is.
+
+mod command;
+mod form;
+pub(crate) mod view;
+
+use planner::{Forecast, FormField, PlanForm};
+
+use crate::features::prelude::*;
+
+pub use command::Command;
+
+/// The events that are simulated in a frame: about 10 ms on a laptop.
+const EVENTS_PER_FRAME: u64 = 8_000;
+/// The line of the preferences that keeps the plan.
+const HABIT: &str = "plan ";
+
+/// The visitor's plan.
+#[derive(Default)]
+pub struct State {
+    form: PlanForm,
+    /// Whether the visitor or a link has set it, so that an earlier visit doesn't.
+    is_set: bool,
+    /// It stays while a field is wrong.
+    forecast: Option<Forecast>,
+    error: Option<(FormField, String)>,
+    /// The place of the chosen what-if, its name, and its forecast.
+    other: Option<(usize, String, Forecast)>,
+    /// The latest report. It stays until a changed plan has one, so that the page doesn't jump.
+    report: Option<Rc<planner::PlanReport>>,
+    is_shown: bool,
+}
+
+impl State {
+    fn set(&mut self, form: PlanForm) {
+        self.error = None;
+        match form.read() {
+            Ok(blueprint) if self.forecast.as_ref().is_some_and(|old| *old.blueprint() == blueprint) => {}
+            Ok(blueprint) => (self.forecast, self.other) = (Some(Forecast::new(blueprint)), None),
+            Err(error) => self.error = Some(error),
+        }
+        self.form = form;
+    }
+
+    fn forecasts(&self) -> impl Iterator<Item = &Forecast> {
+        self.forecast.iter().chain(self.other.iter().map(|(.., other)| other))
+    }
+}
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        view::plan(&hall.enter(), on)
+    }
+
+    fn follow(&mut self, player: &Player, screen: &mut Screen) {
+        screen.tools.plays_plan = self.report.is_some() && player.scenario_title() == Some(planner::TITLE);
+        self.is_shown = player.scene == Scene::Plan;
+        if self.is_shown && self.forecast.is_none() && self.error.is_none() {
+            self.set(self.form.clone());
+        }
+    }
+
+    fn pass(&mut self, _: u64, _: &mut Player, _: &mut Screen) {
+        let Some(own) = self.forecast.as_mut().filter(|_| self.is_shown) else { return };
+        let (before, mut work) = (own.percent(), 0);
+        while work < EVENTS_PER_FRAME {
+            let other =
+                self.other.as_mut().map(|(.., other)| other).filter(|other| other.percent() < own.percent());
+            match other.unwrap_or(own).sharpen() {
+                0 => break,
+                events => work += events,
+            }
+        }
+        if before < own.percent() {
+            self.report = own.report().map(Rc::new);
+        }
+    }
+
+    fn is_busy(&self) -> bool {
+        self.is_shown && self.forecasts().any(|forecast| forecast.percent() < 100)
+    }
+
+    fn habits(&self, _: &Player, _: &Screen, lines: &mut Vec<String>) {
+        lines.extend(
+            Some(self.form.line()).filter(|line| !line.is_empty()).map(|line| format!("{HABIT}{line}")),
+        );
+    }
+
+    fn resume(&mut self, line: &str, _: &mut Player, _: &mut Screen) -> bool {
+        if let Some(Ok(form)) = line.strip_prefix(HABIT).filter(|_| !self.is_set).map(PlanForm::from_line) {
+            (self.form, self.forecast) = (form, None);
+        }
+        line.starts_with(HABIT)
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,55 @@
+use planner::FormField;
+
+use crate::features::prelude::*;
+use crate::features::shared::options::Options;
+use crate::features::{Page, look, plan, time};
+
+fn page(query: &str) -> Page {
+    let (options, notices) = Options::parse(query);
+    assert_eq!(notices, [""; 0]);
+    let mut page = Page::new(&options, 1, notices);
+    page.screen.address = "https://raft.example/".to_owned();
+    page
+}
+
+fn run(page: &mut Page, command: impl Into<Command>) -> Vec<SideEffect> {
+    let mut effects = Vec::new();
+    page.update(command.into(), &mut effects);
+    effects
+}
+
+/// The headline after a second of frames.
+fn headline(page: &mut Page) -> String {
+    (0..60).for_each(|_| _ = run(page, time::Command::Pass(16_667)));
+    page.state::<plan::State>().report.as_ref().expect("a second is enough").headline.clone()
+}
+
+#[test]
+fn a_link_opens_the_same_plan_whatever_the_visitor_has_planned_before() {
+    let mut first = page("plan");
+    run(&mut first, plan::Command::Enter(FormField::Ping, "40 80 75".to_owned()));
+    let said = headline(&mut first);
+    let [SideEffect::Copy(link)] = &run(&mut first, plan::Command::CopyLink)[..] else {
+        panic!("it is copied")
+    };
+    let mut second = page(link.split_once('?').unwrap().1);
+    second.resume("plan product:k3s");
+    assert_eq!(headline(&mut second), said);
+}
+
+#[test]
+fn a_wrong_field_keeps_the_last_figures_and_offers_no_link() {
+    let mut page = page("plan");
+    let said = headline(&mut page);
+    run(&mut page, plan::Command::Enter(FormField::Disk, "slow".to_owned()));
+    assert_eq!(headline(&mut page)[..20], said[..20]);
+    assert_ne!(page.hall().offer(plan::Command::CopyLink), Offer::Yes);
+}
+
+#[test]
+fn nothing_is_simulated_while_the_plan_is_not_shown() {
+    let mut page = page("plan");
+    assert!(page.is_busy());
+    run(&mut page, look::Command::Show(Scene::Lessons));
+    assert!(!page.is_busy());
+}

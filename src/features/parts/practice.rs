@@ -1,0 +1,37 @@
+//! Questions about new clusters, and questions that come back.
+
+use lessons::Practice;
+
+use crate::features::prelude::*;
+
+/// The player keeps the progress.
+#[derive(Default)]
+pub struct State;
+
+impl Feature for State {}
+
+commands! {
+    "scenario", "Lessons" {
+        /// Ask the questions of a finished lesson again.
+        AskAgain = button("ask-again", "Ask me again", "Ask me again")
+            .help("Repeat a question with other servers").always();
+        /// Ask the next question that is due.
+        Review = button("review", "Next question", "Answer earlier questions again").always();
+        /// Ask a question about a new cluster.
+        Practice(Practice) = button("practice", "", "Answer a question about a new cluster").always();
+    }
+}
+
+impl Does<State> for Command {
+    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
+        let answered = player.predicted().1;
+        match self {
+            Command::AskAgain => player.ask_again(),
+            Command::Review => player.review(),
+            Command::Practice(practice) => player.practise(practice),
+        }
+        if answered < player.predicted().1 {
+            screen.focus(Focus::Turn);
+        }
+    }
+}

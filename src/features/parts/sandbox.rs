@@ -1,0 +1,138 @@
+//! What runs in the sandbox of *Write Raft*: it puts servers that are functions in JavaScript in the simulated world, and
+//! judges them. `www/write/server.js` has those servers, and `www/write/runner.js` decides what to run.
+
+use guests::{Attempt, Programs, Wrong};
+use raft::{Duration, ServerId, Time};
+use scenario::{Instruction, Statement};
+use serde_json::json;
+use swarm::{Plan, TrialFailure};
+use wasm_bindgen::JsValue;
+
+use crate::features::shared::part::entry;
+use crate::platform::learner::LearnersServers;
+
+const SERVERS: u8 = 5;
+
+/// The functions behind the exports in `sandbox`, which describes them.
+pub(crate) struct SimulationCode {
+    pub(crate) attempt: fn(&LearnersServers, u32, &str, u32) -> Box<dyn Judged>,
+    pub(crate) play: Play,
+}
+
+type Play = fn(&LearnersServers, u32, &str, f64) -> Result<Box<dyn Judged>, String>;
+
+/// A run that is over.
+pub(crate) trait Judged {
+    fn verdict(&self, is_strict: bool) -> String;
+    fn is_stuck(&self) -> bool;
+    fn shortened(self: Box<Self>, servers: &LearnersServers, calls: f64) -> Box<dyn Judged>;
+    fn acts(&self) -> String;
+    fn end(&self) -> f64;
+    fn log(&self) -> String;
+}
+
+entry! {
+    pub(crate) fn runs() -> &'static SimulationCode, in sandbox { &SimulationCode { attempt, play } }
+}
+
+struct Functions<'a>(&'a LearnersServers);
+
+/// JavaScript keeps the error itself.
+fn failed(_: JsValue) -> String {
+    "the code has failed".to_owned()
+}
+
+impl Programs for Functions<'_> {
+    fn begin_run(&mut self) {
+        self.0.begin();
+    }
+
+    fn logs_plainly(&self) -> bool {
+        true
+    }
+
+    fn start(&mut self, server: ServerId, first: &str) -> Result<bool, String> {
+        self.0.start(server.number(), first).map(|()| true).map_err(failed)
+    }
+
+    fn tell(&mut self, server: ServerId, line: &str) -> Result<Vec<String>, String> {
+        Ok(self.0.tell(server.number(), line).map_err(failed)?.lines().map(str::to_owned).collect())
+    }
+
+    fn stop(&mut self, server: ServerId) {
+        self.0.stop(server.number());
+    }
+
+    fn hear(&mut self, _: Time) -> Option<(Time, ServerId, Result<String, String>)> {
+        None
+    }
+}
+
+fn attempt(servers: &LearnersServers, seed: u32, faults: &str, seconds: u32) -> Box<dyn Judged> {
+    let named = guests::FAULTS.iter().filter(|(name, _)| faults.split(' ').any(|wanted| wanted == *name));
+    let kinds: Vec<_> = named.flat_map(|(_, kinds)| *kinds).copied().collect();
+    let length = Duration::from_millis(1_000 * u64::from(seconds));
+    let plan = Plan { length, ..Plan::for_guests(seed.into(), SERVERS, &kinds) };
+    Box::new(guests::attempt(&plan, &mut Functions(servers)))
+}
+
+fn play(servers: &LearnersServers, seed: u32, acts: &str, end_us: f64) -> Result<Box<dyn Judged>, String> {
+    let read = |line: &str| {
+        let (at, statement) = line.split_once(' ')?;
+        let Ok(Some(Statement::Do(instruction))) = Statement::parse(statement) else { return None };
+        Some((Time::from_micros(at.parse().ok()?), instruction))
+    };
+    let acts = acts.lines().map(|line| read(line).ok_or_else(|| format!("“{line}” is not an action")));
+    let acts = acts.collect::<Result<Vec<_>, _>>()?;
+    let setup = Plan::for_guests(seed.into(), SERVERS, &[]).setup;
+    Ok(Box::new(guests::play(&setup, &acts, Time::from_micros(end_us as u64), &mut Functions(servers))))
+}
+
+impl Judged for Attempt {
+    fn verdict(&self, is_strict: bool) -> String {
+        let Attempt { wrong, harmless, log, .. } = self;
+        let first = wrong.as_ref().or(harmless.first().filter(|_| is_strict));
+        let told = |Wrong { at, line, headline, detail, rule, section, decision }: &Wrong| {
+            json!({
+                "sign": decision.map_or_else(|| (*rule).to_owned(), |(_, mistake)| sign(&format!("{mistake:?}"))),
+                "server": decision.map(|(server, _)| server.number()),
+                "event": line.and_then(|line| log.lines().nth(line as usize - 1)),
+                "isHarmless": wrong.is_none(),
+                "at": at.as_micros(),
+                "headline": headline,
+                "detail": detail,
+                "section": section,
+            })
+        };
+        json!(first.map(told)).to_string()
+    }
+
+    fn is_stuck(&self) -> bool {
+        matches!(self.outcome.failure, Some(TrialFailure::Stuck { .. }))
+    }
+
+    fn shortened(self: Box<Self>, servers: &LearnersServers, calls: f64) -> Box<dyn Judged> {
+        let end = servers.work() + calls;
+        Box::new(guests::with_fewer_actions(*self, &|| end < servers.work(), &mut Functions(servers)))
+    }
+
+    fn acts(&self) -> String {
+        let deeds = self.outcome.deeds.iter().filter(|deed| deed.at <= self.outcome.end);
+        deeds.map(|deed| format!("{} {}\n", deed.at.as_micros(), Instruction::from(&deed.action))).collect()
+    }
+
+    fn end(&self) -> f64 {
+        self.outcome.end.as_micros() as f64
+    }
+
+    fn log(&self) -> String {
+        self.log.clone()
+    }
+}
+
+/// The name of a mistake, and of its reason if it has one: *GrantedVote AlreadyVoted*.
+fn sign(mistake: &str) -> String {
+    let first = |text: &str| text.split([' ', '(']).next().unwrap_or_default().to_owned();
+    let because = mistake.split_once("because: ").map(|(_, because)| format!(" {}", first(because)));
+    first(mistake) + &because.unwrap_or_default()
+}

@@ -1,0 +1,40 @@
+//! Opening the text of a session: from a link, after a reload, or with the browser's *Back*.
+
+use player::SessionSource;
+
+use crate::features::prelude::*;
+use crate::features::shared::session::{is_trusted, open_text};
+
+/// The player replays the session.
+#[derive(Default)]
+pub struct State;
+
+impl Feature for State {}
+
+commands! {
+    "share", "Sharing" {
+        /// Open a session, or report why it could not be read.
+        OpenText(SessionSource, Result<String, String>);
+    }
+}
+
+impl Does<State> for Command {
+    fn needs(&self, room: &Room<State>) -> Vec<Need> {
+        let Command::OpenText(source, Ok(text)) = self else { return Vec::new() };
+        let mut needs = match is_trusted(*source) {
+            true => Vec::from_iter(Need::of_text(text)),
+            false => room.screen.allowed.needs_for_text(text),
+        };
+        needs.extend(Player::lesson_in_session(text).map(Need::Lesson));
+        needs
+    }
+
+    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
+        let Command::OpenText(source, text) = self;
+        screen.is_unpacking = false;
+        screen.close_dialog(player);
+        if let Err(error) = text.and_then(|text| open_text(source, &text, player, screen)) {
+            player.refuse_to_open(source, &error);
+        }
+    }
+}

@@ -1,0 +1,269 @@
+use super::*;
+use crate::features::embed::snippet::Form;
+use crate::features::embed::wish::{EmbedWish, PANELS};
+use crate::features::shared::options::Theme;
+use crate::features::tests::{page, update};
+use crate::features::{Command, Page, embed, notices, share, time};
+
+const S1: raft::ServerId = raft::ServerId::new(1);
+const FRAME: Command = Command::Time(time::Command::Pass(16_667));
+
+fn embed(page: &mut Page, action: impl Into<crate::features::Command>) -> Vec<SideEffect> {
+    update(page, action)
+}
+
+fn wish(page: &mut Page, change: impl Fn(&mut EmbedWish)) -> Vec<SideEffect> {
+    let mut wish = page.state::<embed::State>().wish.clone();
+    change(&mut wish);
+    embed(page, embed::Command::Wish(Box::new(wish)))
+}
+
+fn step(page: &mut Page, events: usize) {
+    for _ in 0..events {
+        update(page, Command::Time(time::Command::NextEvent));
+    }
+}
+
+/// Steps to a moment that a time alone identifies.
+fn step_to_a_time(page: &mut Page, events: usize) {
+    step(page, events);
+    while page.run.next_at() == Some(page.world().now()) {
+        step(page, 1);
+    }
+}
+
+/// Waits until the starting moment is found. Returns the side effects.
+fn arrive(page: &mut Page) -> Vec<SideEffect> {
+    let mut out = Vec::new();
+    for _ in 0..10_000 {
+        if !page.is_busy() {
+            return out;
+        }
+        out.extend(update(page, FRAME));
+    }
+    panic!("it does not arrive");
+}
+
+/// Creates the requested link, as the page does, and returns its session.
+fn pack(page: &mut Page, out: &[SideEffect]) -> String {
+    let session = out.iter().find_map(|effect| match effect {
+        SideEffect::Pack(session) => Some(session.clone()),
+        _ => None,
+    });
+    update(page, Command::Share(share::Command::Packed("https://raft.example/#r1z.AAAA".to_owned())));
+    session.expect("a link is to be made")
+}
+
+/// Opens a snippet as a host page does, and returns the digest of its starting moment.
+fn opened(snippet: &Snippet) -> u64 {
+    let settings = snippet.attributes().filter(|(name, _)| *name != "link");
+    let (mut options, notices) = Options::parse(&snippet::query(settings));
+    assert_eq!(notices, [""; 0]);
+    options.autoplay = Some(false);
+    if let Reproduction::Text { text, .. } = &snippet.way {
+        options.text = Some(text.clone());
+    }
+    let mut page = Page::new(&options, options.seed.unwrap_or(99), Vec::new());
+    for _ in 0..10_000 {
+        if !page.is_under_way() {
+            break;
+        }
+        update(&mut page, FRAME);
+    }
+    assert!(page.notices.list().is_empty(), "{:?}", page.notices.list());
+    page.world().digest()
+}
+
+fn names(snippet: &Snippet) -> Vec<&str> {
+    snippet.attributes().map(|(name, _)| name).collect()
+}
+
+#[test]
+fn a_lesson_is_embedded_by_its_name_and_moment() {
+    let mut page = page("scenario=election-first");
+    step_to_a_time(&mut page, 40);
+    let out = embed(&mut page, embed::Command::Open);
+    assert_eq!(out, [SideEffect::Focus(Focus::Dialog)], "no link is needed");
+    let snippet = page.state::<embed::State>().snippet(&page.screen).expect("all is known at once");
+    assert_eq!(names(&snippet), ["scenario", "start", "autoplay", "speed", "pin"]);
+    assert_eq!(opened(&snippet), page.world().digest());
+    assert!(snippet.title.ends_with(&format!(", at {} s", text::seconds(page.world().now()))));
+}
+
+#[test]
+fn free_play_is_embedded_with_its_seed_and_settings() {
+    let mut page = page("seed=7&servers=3&load=250");
+    step_to_a_time(&mut page, 60);
+    embed(&mut page, embed::Command::Open);
+    let snippet = page.state::<embed::State>().snippet(&page.screen).expect("all is known at once");
+    assert_eq!(names(&snippet), ["seed", "servers", "load", "start", "autoplay", "speed", "pin"]);
+    assert_eq!(opened(&snippet), page.world().digest());
+    assert!(snippet.title.starts_with("Raft cluster with 3 servers, at "), "{}", snippet.title);
+}
+
+#[test]
+fn manual_actions_are_embedded_as_a_link() {
+    let mut page = page("seed=7");
+    step(&mut page, 60);
+    page.act(sim::Action::Server(S1, sim::ServerAction::Crash));
+    let out = embed(&mut page, embed::Command::Open);
+    assert_eq!(page.state::<embed::State>().snippet(&page.screen), None, "the link is still being made");
+    assert_eq!(Ok(pack(&mut page, &out)), page.screen.session_with(Vec::new(), &page));
+    let snippet = page.state::<embed::State>().snippet(&page.screen).expect("now it is there");
+    assert_eq!(snippet.way, Reproduction::Link("r1z.AAAA".to_owned()));
+    assert!(names(&snippet).contains(&"pin"));
+}
+
+#[test]
+fn a_scenario_text_is_part_of_the_tag_unless_it_would_end_it() {
+    for (say, fits) in [("a < b", true), ("</script>", false)] {
+        let mut page = page("seed=7");
+        page.begin_text(&format!("title Mine\nservers 3\nsay {say}\nuntil a leader\nwait 1s\n"))
+            .expect("it is one");
+        step_to_a_time(&mut page, 30);
+        let out = embed(&mut page, embed::Command::Open);
+        pack(&mut page, &out);
+        let snippet = page.state::<embed::State>().snippet(&page.screen).expect("all is known");
+        assert_eq!(matches!(snippet.way, Reproduction::Text { .. }), fits, "{say}");
+        if fits {
+            assert_eq!(opened(&snippet), page.world().digest());
+        }
+    }
+}
+
+#[test]
+fn a_moment_without_an_exact_time_is_embedded_as_a_link() {
+    let mut page = page("scenario=log-figure-8");
+    while !page.has_past() || page.run.next_at() != Some(page.world().now()) {
+        step(&mut page, 1);
+    }
+    let out = embed(&mut page, embed::Command::Open);
+    pack(&mut page, &out);
+    assert!(matches!(
+        page.state::<embed::State>().snippet(&page.screen).expect("all is known").way,
+        Reproduction::Link(_)
+    ));
+}
+
+#[test]
+fn it_can_start_at_the_beginning_at_a_time_or_at_a_line() {
+    let mut page = page("scenario=election-first");
+    step(&mut page, 40);
+    let here = page.world().digest();
+    embed(&mut page, embed::Command::Open);
+    for start in
+        [StartChoice::Beginning, StartChoice::At("1.5s".to_owned()), StartChoice::At("line 6".to_owned())]
+    {
+        wish(&mut page, |wish| wish.start = start.clone());
+        arrive(&mut page);
+        let snippet = page.state::<embed::State>().snippet(&page.screen).expect("it is there");
+        let words = match &start {
+            StartChoice::At(words) => Some(&**words),
+            StartChoice::Here | StartChoice::Beginning => None,
+        };
+        assert_eq!(snippet.attributes().find(|(name, _)| *name == "start").map(|(_, value)| value), words);
+        let (_, pin) = snippet.settings.last().expect("it is pinned");
+        assert!(pin.contains(&format!("{:016x}", opened(&snippet))), "{start:?}");
+    }
+    assert_eq!(page.world().digest(), here, "and nothing has moved here");
+}
+
+#[test]
+fn a_run_with_manual_actions_can_start_at_other_moments() {
+    let mut page = page("seed=7");
+    step(&mut page, 60);
+    page.act(sim::Action::Server(S1, sim::ServerAction::Crash));
+    step(&mut page, 60);
+    let here = page.session();
+    embed(&mut page, embed::Command::Open);
+    wish(&mut page, |wish| wish.start = StartChoice::Beginning);
+    let out = arrive(&mut page);
+    let session = pack(&mut page, &out);
+    assert!(session.contains("event 0\n") && session.contains("crash"), "{session}");
+    assert_eq!(page.session(), here);
+}
+
+#[test]
+fn an_invalid_start_or_size_is_reported_and_nothing_can_be_copied() {
+    let mut page = page("scenario=election-first");
+    embed(&mut page, embed::Command::Open);
+    let mut check = |change: &dyn Fn(&mut EmbedWish), expected: &str| {
+        wish(&mut page, change);
+        arrive(&mut page);
+        let error = page.state::<embed::State>().embed_error().expect(expected);
+        assert!(error.contains(expected), "{error}");
+        assert_eq!(page.state::<embed::State>().snippet(&page.screen), None);
+        assert_eq!(embed(&mut page, embed::Command::Copy(Form::Tag)), []);
+        wish(&mut page, |wish| *wish = EmbedWish::default());
+    };
+    check(&|wish| wish.start = StartChoice::At("yesterday".to_owned()), "“yesterday” is not a moment");
+    check(&|wish| wish.start = StartChoice::At("line 999".to_owned()), "no statement at or after line 999");
+    check(
+        &|wish| wish.height = "tall".to_owned(),
+        "The height must be a whole number of pixels from 160 to 4000",
+    );
+    check(&|wish| wish.width = "9".to_owned(), "The width must be a whole number of pixels from 240 to 4000");
+}
+
+#[test]
+fn if_the_address_is_too_long_only_the_tag_can_be_copied() {
+    let mut page = page("seed=7");
+    page.act(sim::Action::Server(S1, sim::ServerAction::Crash));
+    embed(&mut page, embed::Command::Open);
+    let long = format!("https://raft.example/#r1z.{}", "A".repeat(LONGEST_ADDRESS));
+    update(&mut page, Command::Share(share::Command::Packed(long)));
+    for form in Form::ALL {
+        let out = embed(&mut page, embed::Command::Copy(form));
+        assert_eq!(out.len(), usize::from(form == Form::Tag), "{form:?}");
+    }
+}
+
+#[test]
+fn the_chosen_settings_are_used() {
+    let mut page = page("scenario=election-first");
+    embed(&mut page, embed::Command::Open);
+    let set = |page: &Page| -> Vec<String> {
+        let snippet = page.state::<embed::State>().snippet(&page.screen).expect("it is ready");
+        let own = snippet.settings.iter().filter(|(name, _)| *name != "pin");
+        own.map(|(name, value)| format!("{name}={value}")).collect()
+    };
+    assert_eq!(set(&page), ["autoplay=false", "speed=1/50"]);
+    wish(&mut page, |wish| {
+        (wish.autoplay, wish.theme, wish.panels) = (true, Theme::Dark, vec!["caption", "why", "transport"]);
+        for (name, is_locked) in [("crash", true), ("share", true), ("crash", false)] {
+            wish.lock(name, is_locked);
+        }
+    });
+    assert_eq!(
+        set(&page),
+        ["panels=why caption transport", "controls=-share", "autoplay=", "speed=1/50", "theme=dark"]
+    );
+    wish(&mut page, |wish| wish.panels = Vec::new());
+    assert_eq!(set(&page)[0], "panels=none");
+    wish(&mut page, |wish| ["tape", "why"].into_iter().for_each(|name| wish.show(name, true)));
+    assert_eq!(set(&page)[0], "panels=why tape");
+    page.screen.tab = Tab::SpaceTime;
+    wish(&mut page, |wish| wish.panels = PANELS.into());
+    assert_eq!(set(&page)[0], "panels=all space-time");
+}
+
+#[test]
+fn playback_pauses_for_the_dialog_and_its_notices_close_with_it() {
+    let mut page = page("seed=7");
+    assert!(page.is_moving());
+    embed(&mut page, embed::Command::Open);
+    assert!(!page.is_moving());
+    update(&mut page, Command::Notices(notices::Command::Notify("copied")));
+    assert_eq!(page.screen.told_in_dialog(&page).map(|notice| &*notice.text), Some("copied"));
+    let out = embed(&mut page, embed::Command::Close);
+    assert_eq!(out, [SideEffect::Focus(Focus::Back)]);
+    assert!(page.is_moving() && page.notices.list().is_empty());
+}
+
+#[test]
+fn it_replaces_the_dialog_that_it_was_opened_from() {
+    let mut page = page("seed=7");
+    update(&mut page, Command::Share(share::Command::Open));
+    embed(&mut page, embed::Command::Open);
+    assert!(page.state::<share::State>().session.is_none() && page.state::<embed::State>().found.is_some());
+}

@@ -1,0 +1,85 @@
+//! Sharing and saving the current moment.
+
+use super::{DIALOG, State};
+use crate::effect::{Download, Picture, PictureForm};
+use crate::features::embed;
+use crate::features::prelude::*;
+
+const TOO_LONG: &str = "The link is too long. Save a file instead";
+
+commands! {
+    "share", "Sharing" {
+        /// Open the dialog for the current moment.
+        Open = button("share", "Share", "Share this moment, save it, or open a file").icon(icon::SHARE).keys(&["s"]);
+        /// Close the dialog.
+        Close = button("close-share", "", "Close").icon(icon::CLOSE).always();
+        /// Type a line for the reader.
+        Note(String);
+        /// Copy the link to the clipboard.
+        CopyLink = button("copy-link", "Copy link", "Copy the link");
+        /// Put the link into the address bar.
+        PutAddress = button("put-address", "Update address", "Update the address bar")
+            .help("Put the link into the address bar, so that you can bookmark this moment");
+        /// Save the session as a file.
+        SaveFile = button("save-session", "Save file", "Save this session as a file");
+        /// Save the stage as SVG.
+        SaveSvg = button("save-svg", "Save SVG", "Save the picture of the cluster as SVG");
+        /// Save the stage as PNG.
+        SavePng = button("save-png", "Save PNG", "Save the picture of the cluster as PNG");
+        /// The link for a session is ready.
+        Packed(String) = IDLE;
+    }
+}
+
+impl Does<State> for Command {
+    fn offer(&self, room: &Room<State>) -> Offer {
+        match self {
+            Command::PutAddress if !room.screen.has_address => Offer::Absent,
+            Command::CopyLink | Command::PutAddress => {
+                Offer::unless(room.own.short_link().is_none(), TOO_LONG)
+            }
+            Command::SaveFile => Offer::present(room.own.session.as_ref().is_none_or(Result::is_ok)),
+            _ => Offer::Yes,
+        }
+    }
+
+    fn needs(&self, _: &Room<State>) -> Vec<Need> {
+        // For *Embed*, which then replaces this dialog at once.
+        vec![Need::Part(Part::Texts)]
+    }
+
+    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+        let stage = |form| Picture { selector: ".picture > svg", name: "raft-playground".to_owned(), form };
+        let link = own.short_link().map(str::to_owned);
+        match self {
+            Command::Open => {
+                *own = State::default();
+                own.pack(player, screen);
+                screen.open_dialog(DIALOG, player);
+            }
+            Command::Note(note) => {
+                own.note = note.replace(char::is_control, " ");
+                own.pack(player, screen);
+            }
+            Command::Close if screen.has_dialog(DIALOG) => screen.close_dialog(player),
+            Command::Close => {}
+            Command::Packed(link) if own.session.is_some() => {
+                own.link = Some(link);
+                if own.packing.take().map(Ok) != own.session {
+                    own.pack(player, screen);
+                }
+            }
+            Command::Packed(link) => screen.then(embed::Command::Packed(link)),
+            Command::CopyLink => screen.effects.extend(link.map(SideEffect::Copy)),
+            Command::PutAddress => screen.effects.extend(link.map(SideEffect::PutAddress)),
+            Command::SaveFile => {
+                if let Some(Ok(text)) = own.session.clone() {
+                    let name = "raft-playground.raft-session".to_owned();
+                    screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
+                }
+            }
+            Command::SaveSvg => screen.effects.push(SideEffect::SavePicture(stage(PictureForm::Svg))),
+            Command::SavePng => screen.effects.push(SideEffect::SavePicture(stage(PictureForm::Png))),
+        }
+    }
+}

@@ -1,0 +1,38 @@
+//! What the log of another implementation shows.
+
+mod verdict;
+
+use crate::features::prelude::*;
+use crate::features::shared::part::entry;
+
+/// The player has the log.
+#[derive(Default)]
+pub struct State;
+
+impl Feature for State {
+    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
+        verdict::trace(hall, on)
+    }
+}
+
+commands! {
+    "share", "Sharing" {
+        /// Show another run of the open log.
+        ShowRun(usize) = one_of(FILES);
+    }
+}
+
+impl Does<State> for Command {
+    fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
+        let Command::ShowRun(index) = self;
+        player.choose_run(index);
+    }
+}
+
+/// The type of [`Player::show_guests`].
+pub(crate) type ShowGuests = fn(&mut Player, &str, Option<Time>, bool) -> Result<(), String>;
+
+entry! {
+    /// Shows the run of a learner's servers in *Write Raft*.
+    pub(crate) fn show_guests() -> ShowGuests, in traces { Player::show_guests }
+}

@@ -1,0 +1,222 @@
+//! What the open log of another implementation shows: the first decision that Raft doesn't allow, and the other runs.
+
+use ::trace::{Remark, Run};
+use player::{OpenLog, WrongDecision};
+use scenario::{Sentence, narrate_mistake};
+
+use crate::features::prelude::*;
+use crate::features::shared::draw::{menu, worded};
+use crate::features::{cluster, evidence, evidence_card, lesson, traces};
+use crate::ui::memo;
+
+/// The strip above the cluster, for a run that comes from a log.
+pub(crate) fn trace(hall: &Hall, on: &Callback<Command>) -> Html {
+    let verdict = wrong(hall, on).or_else(|| harmless(hall)).ok_or_else(|| until(hall));
+    html! {
+        <section class="trace" aria-label="Log of your Raft">
+            if let Some((log, shown)) = hall.log() {
+                { file(log, shown, on) }
+                { taken(log, shown) }
+                { remarks(log.runs.get(shown).map(|(run, _)| run), |line| line_of(hall, line), verdict.as_ref().err().map(|until| &**until)) }
+            } else if let Some(trace) = &hall.world().setup().trace {
+                { memo(reopened, Reopened { trace: trace.clone(), until: verdict.as_ref().err().cloned() }) }
+            }
+            { verdict.ok() }
+            if hall.world().is_replaying() && hall.run.has_surroundings() {
+                { worded(evidence_card::Command::WithoutFlaws, "Try it on correct Raft", on) }
+            }
+            { hall.present([cluster::Command::FollowRaft], on) }
+        </section>
+    }
+}
+
+/// A choice of the file's runs, the servers' names in it, and how much of it isn't part of the trace.
+fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
+    let item = |(place, (run, is_wrong)): (usize, &(Run, bool))| {
+        let sign = match is_wrong {
+            true => '✗',
+            false if run.trace.has_decisions() => '✓',
+            false => '?',
+        };
+        let name = run.name.clone().unwrap_or_else(|| format!("run {}", place + 1));
+        (format!("{sign} {name}"), traces::Command::ShowRun(place).into())
+    };
+    let servers = log.runs.get(shown).map(|(run, _)| own_names(run)).unwrap_or_default();
+    let skipped = log.file_of(shown).map_or(0, |file| file.skipped);
+    let other_lines = text::count(skipped.into(), "other line", "other lines");
+    // The header has the file's name.
+    if log.runs.len() == 1 && servers.is_empty() && skipped == 0 {
+        return Html::default();
+    }
+    html! {
+        <p class="file">
+            if 1 < log.runs.len() {
+                { menu("run", "Run", log.runs.iter().enumerate().map(item).collect(), traces::Command::ShowRun(shown), on) }
+            }
+            <span>{ servers }</span>
+            if 0 < skipped {
+                <span>{ format!("{other_lines} skipped") }</span>
+            }
+        </p>
+    }
+}
+
+/// How the log was read, where that isn't obvious.
+fn taken(log: &OpenLog, shown: usize) -> Html {
+    let of_file = log.file_of(shown).into_iter().flat_map(|file| &file.taken).map(String::as_str);
+    let of_run = log.runs.get(shown).into_iter().flat_map(|(run, _)| run.taken.iter().copied());
+    let all: Vec<&str> = of_file.chain(of_run).collect();
+    html! {
+        if !all.is_empty() {
+            <p class="file">{ "Read like this: " }{ all.join("; ") }{ "." }</p>
+        }
+    }
+}
+
+/// A line of the log, with its file if there are several.
+fn line_of(player: &Player, line: u32) -> String {
+    let file = player.log().and_then(|(log, shown)| log.file_of(shown));
+    match file.map(|file| file.place(line)) {
+        Some((Some(name), line)) => format!("Line {line} of {name}"),
+        _ => format!("Line {line}"),
+    }
+}
+
+/// How the servers are called in the log, unless that is obvious.
+fn own_names(run: &Run) -> String {
+    let name = |(number, name)| format!("S{number} is {name}");
+    let names = (1..).zip(&run.servers).map(name).collect::<Vec<_>>().join(", ");
+    if run.has_own_names() { names } else { String::new() }
+}
+
+/// What isn't understood, and the verdict if there is no mistake. It starts with how far the log reaches.
+fn remarks(run: Option<&Run>, place: impl Fn(u32) -> String, until: Option<&str>) -> Html {
+    let line =
+        |remark: &Remark| html! { <p class="file">{ format!("{}: {remark}.", place(remark.line)) }</p> };
+    let verdict = run.map_or_else(|| "no mistake found".to_owned(), Run::verdict);
+    html! {
+        <>
+            { for run.iter().flat_map(|run| &run.remarks).map(line) }
+            if let Some(until) = until {
+                <p class="follows">{ text::capital(&format!("{until}{verdict}.")) }</p>
+            }
+        </>
+    }
+}
+
+/// A log that comes from a link or a saved session.
+#[derive(PartialEq)]
+struct Reopened {
+    trace: sim::Trace,
+    until: Option<String>,
+}
+
+fn reopened(Reopened { trace, until }: &Reopened) -> Html {
+    let run = ::trace::reread(trace);
+    let names = run.as_ref().map(own_names).filter(|names| !names.is_empty());
+    html! {
+        <>
+            if let Some(names) = names {
+                <p class="file">{ names }</p>
+            }
+            { remarks(run.as_ref(), |line| format!("Line {line}"), until.as_deref()) }
+        </>
+    }
+}
+
+/// The first wrong decision, with the way there.
+fn wrong(player: &Player, on: &Callback<Command>) -> Option<Html> {
+    let mut mistakes = player::mistakes(&player.run);
+    let Some(WrongDecision { moment, server, line, mistake }) = mistakes.next() else {
+        return broken(player, on);
+    };
+    let Sentence { headline, .. } = narrate_mistake(server, mistake);
+    let more = match mistakes.count() {
+        0 => String::new(),
+        1 => " Another one may follow from it.".to_owned(),
+        more => format!(" {more} more may follow from it."),
+    };
+    let lesson = mistake.flaw().and_then(lessons::with_flaw);
+    Some(html! {
+        <p class="mistake">
+            <span><b>{ format!("{}: {headline}.", line_of(player, line)) }</b>{ more }</span>
+            { go_there(player, moment, on) }
+            if let Some(lesson) = lesson {
+                { worded(lesson::Command::Open(lesson.name), "Lesson", on) }
+            }
+        </p>
+    })
+}
+
+/// A mistake that has the same effect as a lost message. A link only knows those up to the current moment.
+fn harmless(player: &Player) -> Option<Html> {
+    let in_file = player.log().and_then(|(log, shown)| *log.harmless.get(shown)?);
+    let made = in_file.or_else(|| player.world().harmless_mistakes().first().copied())?;
+    let Sentence { headline, .. } = narrate_mistake(made.server, made.mistake);
+    let told = format!(
+        "{}: {headline}. This does no harm, and no other mistake was found.",
+        line_of(player, made.line)
+    );
+    Some(html! { <p class="follows">{ told }</p> })
+}
+
+fn go_there(player: &Player, moment: Moment, on: &Callback<Command>) -> Html {
+    html! {
+        if player.run.moment() != moment {
+            { worded(evidence::Command::GoToBreak(moment), "Go there", on) }
+        }
+    }
+}
+
+/// A log can break a guarantee although every decision in it looks right, because it doesn't tell everything.
+fn broken(player: &Player, on: &Callback<Command>) -> Option<Html> {
+    let is_in_log = |moment: &Moment| player::taken_over(&player.run).is_none_or(|end| *moment <= end);
+    let (property, moment) = player::broken_guarantee(&player.run).filter(|(_, moment)| is_in_log(moment))?;
+    Some(html! {
+        <p class="mistake">
+            <span><b>{ format!("{} is broken.", property.name()) }</b>{ " The log doesn't tell why." }</span>
+            { go_there(player, moment, on) }
+        </p>
+    })
+}
+
+/// How far the log reaches, if our own servers have taken over.
+fn until(player: &Player) -> String {
+    let taken_over = player::taken_over(&player.run);
+    taken_over.map_or_else(String::new, |end| format!("Up to {} s, ", text::seconds(end.at)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Whether the strip says this about a log that comes from a link.
+    #[track_caller]
+    fn check(log: &str, expected: &[&str]) {
+        let trace = ::trace::read(log.as_bytes()).expect("it has events").runs[0].trace.clone();
+        let html = format!("{:?}", reopened(&Reopened { trace, until: Some("Up to 1 s, ".to_owned()) }));
+        for text in expected {
+            assert!(html.contains(text), "{text}: {html}");
+        }
+    }
+
+    #[test]
+    fn a_link_to_a_log_still_tells_names_and_what_is_not_understood() {
+        check(
+            r#"{"server":"n1","event":"VoteRequest"}"#,
+            &[
+                "S1 is n1",
+                "Line 1: “VoteRequest” isn't a known event.",
+                "Up to 1 s, no decision was read, because the events lack these fields: currentTerm, state, votedFor, log, commitIndex.",
+            ],
+        );
+        check(
+            r#"{"server":1,"event":"VoteRequest","state":"leader"}"#,
+            &["Up to 1 s, no mistake found, but not everything is understood."],
+        );
+        check(
+            r#"{"server":1,"level":"info","state":"leader"}"#,
+            &["ignored: level", "Up to 1 s, every decision follows Raft."],
+        );
+    }
+}

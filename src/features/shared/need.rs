@@ -1,0 +1,35 @@
+//! What has to be downloaded.
+
+use lessons::Lesson;
+use scenario::Scenario;
+
+use crate::features::Part;
+
+/// Something to download before a command can run or a view can be drawn.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Need {
+    /// A part of the program.
+    Part(Part),
+    /// The text of a lesson.
+    Lesson(&'static Lesson),
+}
+
+impl Need {
+    /// What parsing a scenario or a session needs.
+    pub(crate) fn of_text(text: &str) -> Option<Need> {
+        Scenario::has_log(text).then_some(Need::Part(Part::Traces))
+    }
+
+    /// What opening a host page's scenario needs: the name of a lesson, or a text.
+    pub(crate) fn of_scenario(given: &str) -> Option<Need> {
+        Lesson::named(given.trim()).map(Need::Lesson).or_else(|| Need::of_text(given))
+    }
+
+    /// Whether it has not arrived yet.
+    pub(crate) fn is_missing(&self) -> bool {
+        match self {
+            Need::Part(part) => part.constructor().is_none(),
+            Need::Lesson(lesson) => lesson.loaded_text().is_none(),
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! The boundary between the first file and a [part](crate::features::parts).
+
+use std::any::Any;
+use std::rc::Rc;
+
+use player::Player;
+
+use super::feature::Feature;
+use super::need::Need;
+use super::offer::Offer;
+use super::room::Hall;
+use super::screen::Screen;
+use crate::features::{Command, LazyFeature};
+
+/// A large value in a command. The first file copies and compares commands, and with this it needs no code of the value's part.
+#[derive(Debug)]
+pub struct Parcel<T>(pub Rc<T>);
+
+impl<T: Clone> Parcel<T> {
+    pub(crate) fn unpack(self) -> T {
+        Rc::unwrap_or_clone(self.0)
+    }
+}
+
+impl<T> Clone for Parcel<T> {
+    fn clone(&self) -> Parcel<T> {
+        Parcel(Rc::clone(&self.0))
+    }
+}
+
+impl<T> PartialEq for Parcel<T> {
+    fn eq(&self, other: &Parcel<T>) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+/// A download has failed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct DownloadError;
+
+#[cfg(feature = "split")]
+impl From<wasm_split_helpers::SplitLoaderError> for DownloadError {
+    fn from(_: wasm_split_helpers::SplitLoaderError) -> DownloadError {
+        DownloadError
+    }
+}
+
+/// Creates the state of each feature of one part.
+pub(crate) type Constructor = fn(LazyFeature) -> Option<Box<dyn Loaded>>;
+
+/// The state of a feature whose part has arrived. Other features' commands are ignored.
+pub(crate) trait Loaded: Feature + Any {
+    fn offer(&self, command: &Command, hall: &Hall) -> Offer;
+    fn missing(&self, command: &Command, hall: &Hall) -> Option<&'static str>;
+    fn needs(&self, command: &Command, hall: &Hall) -> Vec<Need>;
+    fn run(&mut self, command: Command, player: &mut Player, screen: &mut Screen);
+}
+
+/// Defines an async function that downloads a part, and then returns a value from there. Code that only this value reaches
+/// is in that part's files.
+macro_rules! entry {
+    ($(#[$doc:meta])* $vis:vis fn $name:ident() -> $type:ty, in $part:ident { $($body:tt)* }) => {
+        $(#[$doc])*
+        #[cfg(feature = "split")]
+        #[wasm_split_helpers::wasm_split($part, fallible)]
+        $vis fn $name() -> Result<$type, $crate::features::shared::part::DownloadError> {
+            Ok({ $($body)* })
+        }
+
+        $(#[$doc])*
+        #[cfg(not(feature = "split"))]
+        $vis async fn $name() -> Result<$type, $crate::features::shared::part::DownloadError> {
+            Ok({ $($body)* })
+        }
+    };
+}
+pub(crate) use entry;

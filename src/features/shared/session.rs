@@ -1,0 +1,29 @@
+//! Opening the text of a session.
+
+use experiment::Session;
+use player::{Player, SessionSource};
+
+use super::locks::locked_content;
+use super::screen::Screen;
+
+/// The host page's own sessions may use locked controls.
+pub(crate) fn is_trusted(source: SessionSource) -> bool {
+    matches!(source, SessionSource::Page | SessionSource::Return)
+}
+
+/// Opens a session, unless it is damaged or uses a locked control.
+pub(crate) fn open_text(
+    source: SessionSource,
+    text: &str,
+    player: &mut Player,
+    screen: &Screen,
+) -> Result<(), String> {
+    let session = Session::parse(text).map_err(|error| error.to_string())?;
+    if !is_trusted(source)
+        && let Some(right) = screen.allowed.missing_for_session(&session, player)
+    {
+        return Err(locked_content(right));
+    }
+    player.open_session(source, session);
+    Ok(())
+}

@@ -1,0 +1,51 @@
+use lessons::Practice;
+
+use super::*;
+use crate::features::shared::options::Options;
+use crate::features::{lesson, time};
+
+fn update(page: &mut Page, action: impl Into<Command>) {
+    page.update(action, &mut Vec::new());
+}
+
+/// Goes on to the question, or to the end.
+fn go_on(page: &mut Page) {
+    for _ in 0..100 {
+        if !page.waits_for_answer() {
+            update(page, Command::Lesson(lesson::Command::Next));
+        }
+        update(page, Command::Time(time::Command::Pass(100_000)));
+    }
+}
+
+/// Answers a new question, and returns the number of servers in it.
+fn practise(page: &mut Page, answer: impl Fn(&Page) -> lesson::Command) -> u64 {
+    update(page, practice::Command::Practice(Practice::Win));
+    go_on(page);
+    assert!(page.waits_for_answer());
+    let answer = answer(page);
+    update(page, answer);
+    go_on(page);
+    assert!(page.is_over());
+    u64::from(page.world().setup().servers)
+}
+
+#[test]
+fn questions_get_harder_after_right_answers_and_easier_without() {
+    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    let right = |page: &Page| {
+        // A copy of the run has the answer.
+        let scenario = page.run.scenario();
+        let outcome = experiment::run(scenario, &mut |_, _| {}).expect("it runs");
+        lesson::Command::Answer(outcome.questions[0].answer.expect("it is decided"))
+    };
+    let none = |_: &Page| lesson::Command::ShowMe;
+    let servers = [practise(&mut page, right), practise(&mut page, right), practise(&mut page, none)];
+    assert_eq!(servers, [3, 5, 5]);
+    assert_eq!(practise(&mut page, none), 5);
+    assert_eq!(practise(&mut page, none), 3);
+
+    let mut beginner = Page::new(&Options::default(), 1, Vec::new());
+    beginner.welcome();
+    assert_eq!(practise(&mut beginner, right), 3);
+}

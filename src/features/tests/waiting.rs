@@ -1,0 +1,181 @@
+use std::pin::pin;
+use std::task::{Context, Waker};
+
+use sim::ServerAction;
+
+use crate::features::loading::{self, DownloadFailure};
+use crate::features::prelude::*;
+use crate::features::shared::options::Options;
+use crate::features::{ARRIVED, Page, all, console, help, look, plan, server};
+
+/// A page that has only its first file.
+fn first_file(query: &str) -> Page {
+    ARRIVED.with(|arrived| arrived.iter().for_each(|part| part.set(None)));
+    Page::new(&Options::parse(query).0, 1, Vec::new())
+}
+
+fn update(page: &mut Page, command: impl Into<Command>) -> Vec<SideEffect> {
+    let mut effects = Vec::new();
+    page.update(command, &mut effects);
+    effects
+}
+
+/// Ends the download of a part.
+fn end(page: &mut Page, part: Part, result: Result<(), DownloadFailure>) {
+    if result.is_ok() {
+        assert!(pin!(part.load()).poll(&mut Context::from_waker(Waker::noop())).is_ready());
+    }
+    update(page, loading::Command::Ended(Need::Part(part), result));
+}
+
+/// Ends all downloads, also those that follow from them, and returns their parts.
+fn download(page: &mut Page, result: Result<(), DownloadFailure>) -> Vec<Part> {
+    let mut parts = Vec::new();
+    while let needs @ [_, ..] = &page.start_downloads()[..] {
+        for need in needs {
+            let Need::Part(part) = *need else { panic!("all lessons are in this build") };
+            end(page, part, result);
+            parts.push(part);
+        }
+    }
+    parts
+}
+
+#[test]
+fn a_lesson_and_free_play_need_no_part() {
+    for query in ["", "scenario=log-figure-8", "scenario=basics-1-crash"] {
+        assert_eq!(first_file(query).start_downloads(), [], "{query}");
+    }
+}
+
+#[test]
+fn a_panel_opens_when_its_part_has_arrived_and_the_cluster_works_meanwhile() {
+    let mut page = first_file("");
+    update(&mut page, look::Command::Open(Tab::World));
+    update(&mut page, look::Command::Select(ServerId::new(1)));
+    update(&mut page, server::Command::Do(ServerAction::Crash));
+    assert!(
+        page.is_loading() && page.screen.tab == Tab::Why && page.world().server(ServerId::new(1)).is_none()
+    );
+    assert_eq!(download(&mut page, Ok(())), [Part::Panels]);
+    assert!(!page.is_loading() && page.screen.tab == Tab::World);
+}
+
+#[test]
+fn the_view_that_was_chosen_last_is_open_whatever_arrives_first() {
+    let mut page = first_file("");
+    for tab in [Tab::World, Tab::Scenario, Tab::Why] {
+        update(&mut page, look::Command::Open(tab));
+    }
+    end(&mut page, Part::Library, Ok(()));
+    end(&mut page, Part::Panels, Ok(()));
+    assert_eq!(page.screen.tab, Tab::Why);
+}
+
+#[test]
+fn a_second_click_while_waiting_does_not_close_the_dialog_again() {
+    let mut page = first_file("");
+    update(&mut page, help::Command::Toggle);
+    update(&mut page, help::Command::Toggle);
+    download(&mut page, Ok(()));
+    assert!(page.screen.has_any_dialog());
+}
+
+#[test]
+fn no_dialog_hides_the_wait() {
+    let mut page = first_file("");
+    update(&mut page, help::Command::Toggle);
+    download(&mut page, Ok(()));
+    update(&mut page, look::Command::Show(Scene::Lessons));
+    assert!(page.is_holding() && !page.screen.has_any_dialog());
+}
+
+#[test]
+fn after_a_failure_nothing_is_downloaded_until_the_visitor_tries_again() {
+    let mut page = first_file("");
+    update(&mut page, look::Command::Open(Tab::World));
+    assert_eq!(download(&mut page, Err(DownloadFailure::Network)), [Part::Panels]);
+    assert!(page.has_failed_to_load() && page.offer(&loading::Command::Reload.into()) == Offer::Absent);
+    update(&mut page, loading::Command::Retry);
+    download(&mut page, Ok(()));
+    assert!(!page.has_failed_to_load() && page.screen.tab == Tab::World);
+}
+
+#[test]
+fn a_command_whose_download_has_failed_runs_when_another_playground_gets_the_part() {
+    let mut page = first_file("");
+    update(&mut page, look::Command::Open(Tab::World));
+    download(&mut page, Err(DownloadFailure::Network));
+    end(&mut Page::new(&Options::default(), 1, Vec::new()), Part::Panels, Ok(()));
+    update(&mut page, crate::features::time::Command::Pass(16_667));
+    assert!(!page.has_failed_to_load() && page.screen.tab == Tab::World);
+}
+
+#[test]
+fn escape_or_another_view_ends_the_wait() {
+    for other in [look::Command::Close, look::Command::Open(Tab::Why)] {
+        let mut page = first_file("");
+        update(&mut page, look::Command::Open(Tab::World));
+        download(&mut page, Err(DownloadFailure::Outdated));
+        update(&mut page, other);
+        end(&mut page, Part::Panels, Ok(()));
+        assert!(!page.has_failed_to_load() && page.screen.tab == Tab::Why);
+    }
+}
+
+#[test]
+fn a_view_that_the_settings_name_is_downloaded_at_once() {
+    assert_eq!(download(&mut first_file("panels=world,logs"), Ok(())), [Part::Panels]);
+    let mut page = first_file("plan");
+    assert_eq!(download(&mut page, Ok(())), [Part::Plan]);
+    assert_eq!(page.scene, Scene::Plan);
+}
+
+#[test]
+fn a_locked_control_and_a_key_of_a_closed_panel_download_nothing() {
+    let mut page = first_file("controls=-help");
+    update(&mut page, help::Command::Toggle);
+    assert!(page.key("]").is_none() && page.start_downloads().is_empty());
+}
+
+#[test]
+fn what_is_typed_for_the_console_before_it_arrives_is_no_shortcut() {
+    let mut page = first_file("");
+    update(&mut page, console::Command::GoTo);
+    assert_eq!(page.key("1"), None);
+    assert_eq!(page.key("Escape"), Some(look::Command::Close.into()));
+}
+
+#[test]
+fn the_preferences_of_a_part_survive_a_visit_without_it() {
+    let remembered = |effects: Vec<SideEffect>| {
+        effects
+            .into_iter()
+            .find_map(|effect| if let SideEffect::Remember(text) = effect { Some(text) } else { None })
+    };
+    let mut page = Page::new(&Options::parse("plan").0, 1, Vec::new());
+    let change = plan::Command::Enter(planner::FormField::Product, "consul".to_owned());
+    let plan = remembered(update(&mut page, change)).expect("a plan is kept");
+
+    let mut page = first_file("");
+    page.resume(&plan);
+    let expected = Some(format!("scene simple\n{plan}"));
+    assert_eq!(remembered(update(&mut page, look::Command::Show(Scene::Simple))), expected);
+    end(&mut page, Part::Plan, Ok(()));
+    assert_eq!(remembered(update(&mut page, look::Command::Show(Scene::Simple))), expected);
+}
+
+#[test]
+fn every_command_has_the_same_effect_whether_its_part_is_there_or_arrives_later() {
+    let state =
+        |page: &Page| (page.session(), page.scene, page.screen.has_any_dialog(), page.notices.list().len());
+    for command in all().into_iter().flat_map(|group| group.commands).filter_map(|(command, _)| command) {
+        let mut late = first_file("");
+        update(&mut late, command.clone());
+        download(&mut late, Ok(()));
+        Part::ALL.iter().for_each(|part| end(&mut late, *part, Ok(())));
+        let mut whole = Page::new(&Options::default(), 1, Vec::new());
+        update(&mut whole, command.clone());
+        assert_eq!(state(&late), state(&whole), "{command:?}");
+    }
+}

@@ -1,0 +1,21 @@
+//! The servers that a learner has written in JavaScript (`www/write/server.js`).
+
+use wasm_bindgen::prelude::*;
+
+#[wasm_bindgen]
+extern "C" {
+    /// The learner's servers.
+    pub type LearnersServers;
+    #[wasm_bindgen(method)]
+    pub(crate) fn begin(this: &LearnersServers);
+    #[wasm_bindgen(method, catch)]
+    pub(crate) fn start(this: &LearnersServers, server: u8, first: &str) -> Result<(), JsValue>;
+    /// Returns the lines that the server writes.
+    #[wasm_bindgen(method, catch)]
+    pub(crate) fn tell(this: &LearnersServers, server: u8, line: &str) -> Result<String, JsValue>;
+    #[wasm_bindgen(method)]
+    pub(crate) fn stop(this: &LearnersServers, server: u8);
+    /// How often the learner's functions were called, in all runs.
+    #[wasm_bindgen(method, getter)]
+    pub(crate) fn work(this: &LearnersServers) -> f64;
+}

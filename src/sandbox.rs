@@ -1,0 +1,80 @@
+//! The interface for `www/write/runner.js`, in the sandbox of *Write Raft*.
+
+use wasm_bindgen::prelude::*;
+
+use crate::features::parts::sandbox::{Judged, SimulationCode, runs};
+use crate::platform::learner::LearnersServers;
+
+/// The simulated world and its judge.
+#[wasm_bindgen]
+pub struct Simulation(&'static SimulationCode);
+
+/// A run that is over.
+#[wasm_bindgen]
+pub struct JudgedRun(Box<dyn Judged>);
+
+/// The simulation.
+///
+/// # Errors
+///
+/// If its part is missing.
+#[wasm_bindgen]
+pub async fn open_simulation() -> Result<Simulation, JsValue> {
+    Ok(Simulation(runs().await?))
+}
+
+#[wasm_bindgen]
+impl Simulation {
+    /// Tries the servers for some seconds, under random faults with these names.
+    pub fn attempt(&self, servers: &LearnersServers, seed: u32, faults: &str, seconds: u32) -> JudgedRun {
+        JudgedRun((self.0.attempt)(servers, seed, faults, seconds))
+    }
+
+    /// Runs the cluster of this seed with these actions: lines such as `2300000 crash S1`, with the microseconds.
+    ///
+    /// # Errors
+    ///
+    /// If a line is no such action.
+    pub fn play(
+        &self,
+        servers: &LearnersServers,
+        seed: u32,
+        acts: &str,
+        end_us: f64,
+    ) -> Result<JudgedRun, String> {
+        (self.0.play)(servers, seed, acts, end_us).map(JudgedRun)
+    }
+}
+
+#[wasm_bindgen]
+impl JudgedRun {
+    /// The first wrong decision or broken guarantee as JSON, or `null`. Mistakes that do no harm count if it is strict.
+    pub fn verdict(&self, is_strict: bool) -> String {
+        self.0.verdict(is_strict)
+    }
+
+    /// Whether no client got an answer after everything was repaired.
+    pub fn is_stuck(&self) -> bool {
+        self.0.is_stuck()
+    }
+
+    /// The run with as few actions as can be found with this many calls.
+    pub fn shortened(self, servers: &LearnersServers, calls: f64) -> JudgedRun {
+        JudgedRun(self.0.shortened(servers, calls))
+    }
+
+    /// Its actions up to its end, for [`Simulation::play`].
+    pub fn acts(&self) -> String {
+        self.0.acts()
+    }
+
+    /// When it went wrong, or else ended, in microseconds.
+    pub fn end(&self) -> f64 {
+        self.0.end()
+    }
+
+    /// Its log, for the picture.
+    pub fn log(&self) -> String {
+        self.0.log()
+    }
+}

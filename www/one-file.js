@@ -1,0 +1,29 @@
+// Loads the program from the page itself. The single file has this instead of files.js (xtask/one_file.mjs).
+
+import createProgram from "./playground.js";
+
+export { SANDBOX } from "./addresses.js";
+
+/** @param {string} id */
+const textOf = (id) => document.getElementById(id)?.textContent ?? "";
+/** @param {string} text */
+const css = (text) => `data:text/css,${encodeURIComponent(text)}`;
+
+const poster = /** @type {HTMLTemplateElement} */ (document.getElementById("poster"));
+export const style = css(poster.content.querySelector("style")?.textContent ?? "");
+export const panels = css(textOf("panels.css"));
+/** It comes with the parts. */
+export const tools = undefined;
+
+/** @param {string} name a file of the program */
+export async function fetchFile(name) {
+  const { body } = await fetch(`data:application/gzip;base64,${textOf(name)}`);
+  return new Response(body?.pipeThrough(new DecompressionStream("gzip")), { headers: { "content-type": "application/wasm" } });
+}
+
+/** Each call creates another instance, with memory that no panic has damaged. */
+export async function load() {
+  const program = createProgram();
+  await program.start(fetchFile("playground_bg.wasm"), { part: fetchFile });
+  return program;
+}

@@ -1,0 +1,53 @@
+// Bundles and minifies scripts and styles with esbuild.
+import { createRequire } from "node:module";
+import { relative, resolve, sep } from "node:path";
+
+/** @type {typeof import("esbuild")} */
+const esbuild = createRequire(new URL("../tests/page/", import.meta.url))("esbuild");
+/** The oldest browsers in which the page runs: see docs/embedding.md. */
+const COMMON = { minify: true, target: ["chrome112", "firefox121", "safari16.5"] };
+/** wasm-bindgen's glue code has the same key for each import of a module. */
+const QUIET = /** @type {const} */ ({ "duplicate-object-key": "silent" });
+/** What www/files.js tells the bundlers of host pages, and esbuild drops. */
+const UNTOUCHED = "/* @vite-ignore */ /* webpackIgnore: true */";
+
+/**
+ * The options for a classic script, which puts its exports into a variable.
+ *
+ * @param {string} globalName
+ * @returns {import("esbuild").BuildOptions}
+ */
+export const asScript = (globalName) => ({ format: "iife", globalName, define: { "import.meta.url": '""' } });
+
+/** @param {string} css */
+export const minifyStyle = (css) => esbuild.transformSync(css, { ...COMMON, loader: "css" }).code;
+
+/**
+ * One script of a module and all that it imports.
+ *
+ * @param {string} folder where the modules are
+ * @param {string} entry
+ * @param {object} [how]
+ * @param {Record<string, string>} [how.modules] sources by their path in the folder, which replace the files
+ * @param {boolean} [how.isWhole] whether it also has the modules that are imported later, with `import()`
+ * @param {import("esbuild").BuildOptions} [how.options]
+ * @returns {Promise<{ code: string, inputs: string[] }>} the script, and the paths of the modules in it
+ */
+export async function bundle(folder, entry, { modules = {}, isWhole = false, options } = {}) {
+  const root = resolve(folder);
+  /** @param {string} path */
+  const nameOf = (path) => relative(root, path).replaceAll(sep, "/");
+  /** @type {import("esbuild").Plugin} */
+  const plugin = {
+    name: "modules",
+    setup(build) {
+      build.onResolve({ filter: /./ }, ({ kind, path, resolveDir }) =>
+        (kind === "dynamic-import" && !isWhole) || options?.external?.includes(path) ? { external: true } : { path: resolve(resolveDir, path) });
+      build.onLoad({ filter: /./ }, ({ path }) => (nameOf(path) in modules ? { contents: modules[nameOf(path)] } : undefined));
+    },
+  };
+  const { outputFiles, metafile } = await esbuild.build({
+    ...COMMON, format: "esm", logOverride: QUIET, ...options, absWorkingDir: root, entryPoints: [entry], bundle: true, plugins: [plugin], write: false, metafile: true,
+  });
+  return { code: outputFiles[0].text.replace(/\bimport\((?!")/g, `import(${UNTOUCHED}`), inputs: Object.keys(metafile.inputs) };
+}

@@ -1,0 +1,25 @@
+//! Makes the files of the page's program, for `cargo xtask dist`.
+//!
+//! * `split parts FILE DIRECTORY` splits it into the first file and the parts.
+//! * `split finish FILE LISTING` compacts the first file after wasm-bindgen, and lists its functions for a test.
+
+mod compact;
+mod parts;
+
+use std::path::Path;
+use std::{env, fs};
+
+type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+
+fn main() -> Result<()> {
+    let words: Vec<String> = env::args().skip(1).collect();
+    match &words[..] {
+        [step, file, folder] if step == "parts" => parts::split(&fs::read(file)?, Path::new(folder)),
+        [step, file, listing] if step == "finish" => {
+            let program = fs::read(file)?;
+            fs::write(listing, compact::listing(&program)?)?;
+            Ok(fs::write(file, compact::compact(&program)?.finish())?)
+        }
+        _ => Err("usage: split parts FILE DIRECTORY, or split finish FILE LISTING".into()),
+    }
+}
