@@ -14,8 +14,7 @@ use crate::features::shared::need::Need;
 use crate::features::shared::part::DownloadError;
 
 /// What the host page is told.
-pub(crate) const FAILED: &str =
-    "A part of Raft Playground could not be downloaded. Check your connection and try again.";
+pub(crate) const FAILED: &str = "A part of Raft Playground could not be downloaded.";
 
 #[wasm_bindgen]
 extern "C" {

@@ -14,6 +14,8 @@ pub struct State {
     pub(super) requested: Vec<Need>,
     /// Why something that is missing has not arrived. Nothing is downloaded until the visitor tries again.
     pub(super) failure: Option<DownloadFailure>,
+    /// Whether the visitor has tried again, and so needs to see that it has failed again.
+    pub(super) has_retried: bool,
 }
 
 /// Who has sent a command.
@@ -60,7 +62,7 @@ impl Does<State> for Command {
 
     fn run(self, own: &mut State, _: &mut Player, screen: &mut Screen) {
         match self {
-            Command::Retry => own.failure = None,
+            Command::Retry => (own.failure, own.has_retried) = (None, true),
             Command::Reload => screen.effects.push(SideEffect::Reload),
             Command::Cancel => own.cancel(screen),
             Command::Ended(need, result) => {
@@ -84,7 +86,12 @@ impl Does<State> for Command {
 impl State {
     pub(super) fn cancel(&mut self, screen: &mut Screen) {
         self.held.clear();
-        (self.failure, screen.is_unpacking) = (None, false);
+        (self.failure, self.has_retried, screen.is_unpacking) = (None, false, false);
+    }
+
+    /// Whether a session or a file waits, which the visitor would have to bring again.
+    pub(super) fn holds_data(&self) -> bool {
+        self.held.iter().any(|(command, _)| matches!(command, AnyCommand::Sessions(_) | AnyCommand::Files(_)))
     }
 
     /// Whether the console is on its way. What the visitor types for it must not count as shortcuts.
@@ -110,18 +117,19 @@ fn status(room: &Room<State>, class: &'static str, on: &Callback<AnyCommand>) ->
         Some(Need::Part(part)) => part.words(),
         _ => "the lesson",
     };
+    let cannot = if room.own.has_retried { "Still can't load" } else { "Can't load" };
     let (state, role, sentence) = match room.own.failure {
         None => ("coming", "status", format!("Loading {what} …")),
         Some(DownloadFailure::Network) => (
             "failed",
             "alert",
-            format!("Can't load {what}. Check your connection and try again. Your run is kept."),
+            format!("{cannot} {what}. Check your connection and try again. Nothing is lost."),
         ),
         Some(DownloadFailure::Outdated) => (
             "failed",
             "alert",
             format!(
-                "Can't load {what}, because this site has been updated. Reload the page. Your run is kept."
+                "{cannot} {what}, because this site has been updated. Reload the page, or try again later. Nothing is lost."
             ),
         ),
     };

@@ -55,11 +55,13 @@ impl Page {
             Command::Look(look::Command::Open(_) | look::Command::OpenByKey(_) | look::Command::Show(_))
         );
         let (loading, is_ordered) = (&mut self.features.loading, opens || !needs.is_empty());
-        if is_ordered && loading.failure.is_some() && !super::is_idle(&command) {
+        let is_answer = matches!(command, Command::Loading(_) | Command::Look(look::Command::Close));
+        if loading.failure.is_some() && !is_answer && !super::is_idle(&command) {
             match sender {
                 // The visitor has gone on to something else.
-                Sender::Visitor => loading.cancel(&mut self.screen),
-                Sender::Host => loading.failure = None,
+                Sender::Visitor if is_ordered || !loading.holds_data() => loading.cancel(&mut self.screen),
+                Sender::Host if is_ordered => loading.failure = None,
+                _ => {}
             }
         }
         let is_behind = is_ordered && !loading.held.is_empty() && loading.failure.is_none();
@@ -121,6 +123,7 @@ impl Page {
         }
         let loading = &mut self.features.loading;
         loading.failure.take_if(|_| missing.is_empty());
+        loading.has_retried &= !missing.is_empty();
         loading.missing = missing;
     }
 }

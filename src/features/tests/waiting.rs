@@ -112,8 +112,10 @@ fn a_command_whose_download_has_failed_runs_when_another_playground_gets_the_par
 }
 
 #[test]
-fn escape_or_another_view_ends_the_wait() {
-    for other in [look::Command::Close, look::Command::Open(Tab::Why)] {
+fn whatever_the_visitor_does_next_ends_a_failure() {
+    for other in
+        [look::Command::Close, look::Command::Open(Tab::Why), look::Command::Select(ServerId::new(1))]
+    {
         let mut page = first_file("");
         update(&mut page, look::Command::Open(Tab::World));
         download(&mut page, Err(DownloadFailure::Outdated));
