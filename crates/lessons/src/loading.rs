@@ -30,6 +30,7 @@ impl Lesson {
 
 /// Copies the lines `title` and `flaw` of a text, and the first word of each question, as far as `out` has room. Returns the
 /// length of all of it.
+#[cfg(any(test, feature = "split"))]
 pub(crate) const fn outline(text: &str, out: &mut [u8]) -> usize {
     let (mut rest, mut length) = (text.as_bytes(), 0);
     while !rest.is_empty() {
@@ -39,7 +40,7 @@ pub(crate) const fn outline(text: &str, out: &mut [u8]) -> usize {
         }
         let kept = match rest {
             [b't', b'i', b't', b'l', b'e', b' ', ..] | [b'f', b'l', b'a', b'w', b' ', ..] => end,
-            [b'a', b's', b'k', b' ', ..] => 3,
+            [b'a', b's', b'k', b' ', ..] => 4,
             _ => 0,
         };
         let mut at = 0;
@@ -61,10 +62,12 @@ mod tests {
     #[test]
     fn a_lesson_knows_its_title_its_flaws_and_its_questions_without_its_text() {
         for lesson in LESSONS {
-            let lines = |start| lesson.text().lines().filter(move |line| line.starts_with(start));
-            assert_eq!(Some(lesson.title()), crate::title(lesson.text()));
-            assert_eq!(lesson.questions(), lines("ask ").count(), "{}", lesson.name);
-            assert!(lesson.outline.lines().filter(|line| line.starts_with("flaw")).eq(lines("flaw")));
+            let mut bytes = vec![0; outline(lesson.text(), &mut [])];
+            outline(lesson.text(), &mut bytes);
+            let short = Lesson { outline: String::from_utf8(bytes).unwrap().leak(), ..*lesson };
+            let known = |lesson: &Lesson| (lesson.title(), lesson.flaw(), lesson.questions());
+            assert_eq!(known(&short), known(lesson));
+            assert!(short.outline.len() < 200, "{}", short.outline);
         }
     }
 
