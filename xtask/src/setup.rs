@@ -317,7 +317,7 @@ fn compile_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
     for setting in ["DEBUG", "DEBUG_ASSERTIONS", "OVERFLOW_CHECKS", "INCREMENTAL"] {
         install.env(format!("CARGO_PROFILE_DEV_{setting}"), "false");
     }
-    install.env("CARGO_PROFILE_DEV_LTO", "off");
+    install.env("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1");
     if tool.package == "wasm-bindgen-cli" {
         // As in xtask/bindgen.
         install.args(["--config", "profile.dev.package.walrus.opt-level=1"]);
