@@ -11,11 +11,10 @@ use web_sys::{Document, Element, HtmlElement};
 wasm_bindgen_test_configure!(run_in_browser);
 
 /// The modules that `www/element.js` imports.
-const IMPORTED: [(&str, &str); 6] = [
+const IMPORTED: [(&str, &str); 5] = [
     ("early", include_str!("../www/early.js")),
     ("history", include_str!("../www/history.js")),
     ("manners", include_str!("../www/manners.js")),
-    ("parts", include_str!("../www/parts.js")),
     ("screens", include_str!("../www/screens.js")),
     ("sight", include_str!("../www/sight.js")),
 ];
@@ -263,6 +262,8 @@ async fn define_once() {
     let nothing = nothing.into_js_value();
     set(&program, "number_instance", &nothing);
     set(&program, "set_worker", &nothing);
+    // This program is in one piece.
+    set(&program, "prepare", &nothing);
     let program = JsValue::from(program);
     let load = Closure::<dyn Fn() -> Promise>::new(move || Promise::resolve(&program));
     let how = Object::new();
