@@ -129,7 +129,7 @@ fn status(room: &Room<State>, class: &'static str, on: &Callback<AnyCommand>) ->
             "failed",
             "alert",
             format!(
-                "{cannot} {what}, because this site has been updated. Reload the page, or try again later. Nothing is lost."
+                "{cannot} {what}, probably because this site has been updated. Reload the page, or try again later. Nothing is lost."
             ),
         ),
     };
