@@ -193,6 +193,7 @@ async function diagram() {
   await page.evaluate(() => window.harness.goOn());
   await page.keyboard.press("Space");
   await page.keyboard.press("S");
+  await page.locator("[data-strip]").waitFor();
   for (let zoom = 0; zoom < 8; zoom += 1) await page.keyboard.press("{");
   const words = page.locator(".strip-words");
   await words.filter({ hasText: "messages shown as" }).waitFor({ timeout: 60_000 });

@@ -304,7 +304,10 @@ fn shipped(tools: &mut Toolbox) -> Result<Tally> {
     let lab_for_node = lab::build_for_node(tools, false)?;
     let linted = lint(&mut dist::splitter(tools, "build"))?;
     crate::need_page(tools)?;
-    Ok(linted + count(page_tests(tools, "--release")?.env("LAB_FOR_NODE", lab_for_node))?)
+    let mut tests = page_tests(tools, "--release")?;
+    // Otherwise the README's commands would build the page again while other tests use it.
+    tests.env(BUILT_PAGE, env::var_os(BUILT_PAGE).unwrap_or("dist".into()));
+    Ok(linted + count(tests.env("LAB_FOR_NODE", lab_for_node))?)
 }
 
 fn page_tests(tools: &Toolbox, group: &str) -> Result<Command> {
