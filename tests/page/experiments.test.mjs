@@ -75,9 +75,10 @@ test("what happened can be traced back to the event that decided it, also in the
   await aLeader(page);
   await page.evaluate(() => document.querySelector("raft-playground").run("wait 200ms\ncrash leader\nuntil a leader"));
   await control(page, "decide").click();
-  // The timeline shows the curve once it is complete.
   await page.locator(".track .chances").waitFor();
-  assert.match(await page.locator("section .acts ~ p").first().innerText(), /^At 0\.\d+ s, one event raised the chance that S\d leads from \d+ % to \d+ %\.$/);
+  // The sentence changes while the curve grows.
+  const decided = /^At 0\.\d+ s, one event raised the chance that S\d leads from \d+ % to \d+ %\.$/;
+  await page.locator("section .acts ~ p").getByText(decided).waitFor();
   const before = (await state(page)).now_us;
   await control(page, "to-decision").click();
   await holds(page, ({ now_us }, before) => now_us < before, before);
