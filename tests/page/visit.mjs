@@ -182,9 +182,12 @@ export const state = (page) => settled(page).then(() => page.evaluate(() => docu
 export const look = (page, read, argument) =>
   page.evaluate(`(${read})(document.querySelector("raft-playground").shadowRoot, ${JSON.stringify(argument)})`);
 
-/** Lets time pass until something holds in the first playground's shadow root. */
+/** Lets time pass until something holds in the first playground's shadow root, and no part of it is still coming. */
 export const shows = (page, condition, argument) =>
-  until(page, `(argument) => (${condition})(document.querySelector("raft-playground").shadowRoot, argument)`, argument);
+  until(page, `(argument) => {
+    const root = document.querySelector("raft-playground").shadowRoot;
+    return !root.querySelector(".coming") && (${condition})(root, argument);
+  }`, argument);
 
 /** The first button or field of a control. */
 export const control = (page, name) => page.locator(`[data-control="${name}"]`).first();
