@@ -89,6 +89,19 @@ test("a slow part says that it is coming, and the cluster can be used meanwhile"
   await close();
 });
 
+test("the keyboard goes on in the evidence of a search, also if the cards arrive late", async () => {
+  const { page, close } = await embed('seed="1" panels="all experiments"');
+  await ready(page);
+  const release = await hold(page, fileOf("cards"));
+  await page.locator('[data-menu="suspect"]').selectOption("vote twice");
+  await control(page, "search").click();
+  await control(page, "watch-found").press("Enter");
+  await page.getByText("Loading the details").waitFor();
+  release();
+  await until(page, () => document.querySelector("raft-playground").shadowRoot.activeElement?.closest(".evidence"));
+  await close();
+});
+
 test("after a failed download the visitor can try again with the keyboard, and the run stays", async () => {
   const { page, close } = await embed('seed="1" speed="1"');
   await aLeader(page);

@@ -90,6 +90,11 @@ impl Does<State> for Command {
             .then(|| room.screen.allowed.missing_for_any_text())?
     }
 
+    fn needs(&self, _: &Room<State>) -> Vec<Need> {
+        // It moves the focus into the evidence.
+        Vec::from_iter((*self == Command::WatchFound).then_some(Need::Part(Part::Cards)))
+    }
+
     fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Measure => own.measure(player, screen),
