@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { after, test } from "node:test";
 import { brotliCompressSync } from "node:zlib";
+import { versionOf } from "../../xtask/version.mjs";
 import { DIST } from "./serve.mjs";
 import { newPage, ready, start } from "./visit.mjs";
 
@@ -65,7 +66,7 @@ test("the first file has no code of a part", () => {
 });
 
 test("the first file has the text of no lesson", () => {
-  const app = `${DIST}${readdirSync(DIST).find((name) => name.startsWith("app-"))}/`;
+  const app = `${DIST}${versionOf(DIST)}/`;
   const [first, lessons] = [readFileSync(`${app}playground_bg.wasm`), readdirSync(`${app}lessons`)];
   assert.ok(100 < lessons.length);
   assert.deepEqual(lessons.filter((name) => first.includes(readFileSync(`${app}lessons/${name}`))), []);
