@@ -107,6 +107,41 @@ pub struct HarmlessMistake {
 }
 
 impl Mistake {
+    /// A stable identifier for programs, such as `KeptTerm` or `GrantedVote AlreadyVoted`. The exercises of *Write Raft*
+    /// match it, so it stays the same if a variant is renamed.
+    #[must_use]
+    pub const fn code(self) -> &'static str {
+        match self {
+            Mistake::GrantedVote { because: Refusal::StaleTerm { .. }, .. } => "GrantedVote StaleTerm",
+            Mistake::GrantedVote { because: Refusal::AlreadyVoted { .. }, .. } => "GrantedVote AlreadyVoted",
+            Mistake::GrantedVote { because: Refusal::LogBehind { .. }, .. } => "GrantedVote LogBehind",
+            Mistake::RefusedVote { .. } => "RefusedVote",
+            Mistake::ChangedVote { .. } => "ChangedVote",
+            Mistake::IgnoredTerm { .. } => "IgnoredTerm",
+            Mistake::TermWentBack { .. } => "TermWentBack",
+            Mistake::LedWithoutMajority { .. } => "LedWithoutMajority",
+            Mistake::StayedCandidate { .. } => "StayedCandidate",
+            Mistake::ObeyedStaleLeader { .. } => "ObeyedStaleLeader",
+            Mistake::SkippedCheck { .. } => "SkippedCheck",
+            Mistake::RefusedEntries { .. } => "RefusedEntries",
+            Mistake::DeletedEntries { .. } => "DeletedEntries",
+            Mistake::KeptConflict { .. } => "KeptConflict",
+            Mistake::LostNewEntries { .. } => "LostNewEntries",
+            Mistake::RewroteOwnLog { .. } => "RewroteOwnLog",
+            Mistake::CommittedWithoutMajority { .. } => "CommittedWithoutMajority",
+            Mistake::CommittedOldTerm { .. } => "CommittedOldTerm",
+            Mistake::CommittedTooMuch { .. } => "CommittedTooMuch",
+            Mistake::ForgotTerm { .. } => "ForgotTerm",
+            Mistake::ForgotVote { .. } => "ForgotVote",
+            Mistake::ForgotEntries { .. } => "ForgotEntries",
+            Mistake::IgnoredReply { .. } => "IgnoredReply",
+            Mistake::KeptTerm { .. } => "KeptTerm",
+            Mistake::KeptVote { .. } => "KeptVote",
+            Mistake::OtherCommand { .. } => "OtherCommand",
+            Mistake::RefusedVoteAgain { .. } => "RefusedVoteAgain",
+        }
+    }
+
     /// Whether it has the same effect as a lost message, which Raft tolerates (§5.1). Such a mistake is no event of a
     /// replay: the run is judged as if the message had been lost, and
     /// [`World::harmless_mistakes`](crate::World::harmless_mistakes) lists it.

@@ -94,7 +94,7 @@ impl Judged for Attempt {
         let first = wrong.as_ref().or(harmless.first().filter(|_| is_strict));
         let told = |Wrong { at, line, headline, detail, rule, section, decision }: &Wrong| {
             json!({
-                "sign": decision.map_or_else(|| (*rule).to_owned(), |(_, mistake)| sign(&format!("{mistake:?}"))),
+                "sign": decision.map_or(*rule, |(_, mistake)| mistake.code()),
                 "server": decision.map(|(server, _)| server.number()),
                 "event": line.and_then(|line| log.lines().nth(line as usize - 1)),
                 "isHarmless": wrong.is_none(),
@@ -128,11 +128,4 @@ impl Judged for Attempt {
     fn log(&self) -> String {
         self.log.clone()
     }
-}
-
-/// The name of a mistake, and of its reason if it has one: *GrantedVote AlreadyVoted*.
-fn sign(mistake: &str) -> String {
-    let first = |text: &str| text.split([' ', '(']).next().unwrap_or_default().to_owned();
-    let because = mistake.split_once("because: ").map(|(_, because)| format!(" {}", first(because)));
-    first(mistake) + &because.unwrap_or_default()
 }
