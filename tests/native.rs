@@ -2,6 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod answers;
+mod architecture;
 mod candidate_server;
 mod common;
 mod declarations;
@@ -11,13 +12,11 @@ mod flaws;
 mod follower_server;
 mod history;
 mod imports;
-mod knot;
 #[path = "language/main.rs"]
 mod language;
 mod leader_election;
 mod leader_server;
 mod log_replication;
-mod names;
 mod paper;
 mod properties;
 mod random_walk;
