@@ -28,7 +28,7 @@ broken, 1 if one can, if there are more than 10 million states, or if the file h
 ";
 
 /// The most states of a search, which need up to a gigabyte.
-const MOST_STATES: usize = 10_000_000;
+const MAX_STATES: usize = 10_000_000;
 
 /// The options of `explore`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,7 +57,7 @@ pub(crate) fn explore(options: &Options, input: &mut dyn Read, screen: &mut Term
     let Options { timeouts, requests, crashes, .. } = *options;
     let bounds = Bounds::from(&start, timeouts, requests, crashes);
     let (begun, mut search) = (Instant::now(), Search::new(start, bounds));
-    while !search.is_over() && search.states() < MOST_STATES {
+    while !search.is_over() && search.states() < MAX_STATES {
         search.run(1_000);
     }
     let (states, seconds) = (search.states(), begun.elapsed().as_secs_f64());

@@ -49,7 +49,7 @@ pub(crate) struct Options {
 }
 
 /// The most lines that are listed because they make no difference.
-const MOST_UNUSED: usize = 10;
+const MAX_UNUSED: usize = 10;
 
 /// Runs the experiment, and returns whether it could.
 pub(crate) fn measure(options: &Options, input: &mut dyn Read, screen: &mut Terminal<'_>) -> bool {
@@ -80,8 +80,8 @@ pub(crate) fn measure(options: &Options, input: &mut dyn Read, screen: &mut Term
             screen.say(&format!("# Each run starts from the cluster at {at} ms, with empty logs."));
             changes_in(&world).iter().for_each(|line| screen.say(&format!("# {line}")));
         }
-        unused.iter().take(MOST_UNUSED).for_each(|line| screen.say(&format!("# Not used: {line}")));
-        if let Some(more) = unused.len().checked_sub(MOST_UNUSED + 1) {
+        unused.iter().take(MAX_UNUSED).for_each(|line| screen.say(&format!("# Not used: {line}")));
+        if let Some(more) = unused.len().checked_sub(MAX_UNUSED + 1) {
             screen.say(&format!("# Not used: {} more", more + 1));
         }
     }

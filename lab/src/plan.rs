@@ -98,8 +98,8 @@ fn print(report: &PlanReport, screen: &mut Terminal<'_>) {
         }
         screen.say(&format!("  {}", section.text));
     }
-    for (row, flags) in report.sections.last().iter().flat_map(|last| &last.rows[1..]).zip(&report.settings) {
-        screen.say(&format!("  {}: {flags}", row[0]));
+    for (name, flags) in report.named_settings() {
+        screen.say(&format!("  {name}: {flags}"));
     }
     screen.say(&format!("\n{}", screen.paint(Tone::Quiet, &report.method)));
 }

@@ -57,7 +57,7 @@ impl Causes {
     /// The number of steps to keep.
     const KEPT: usize = 256;
     /// The maximum length of a chain of causes.
-    pub(crate) const LONGEST_CHAIN: usize = 8;
+    pub(crate) const MAX_CHAIN_LENGTH: usize = 8;
 
     /// Adds a step.
     pub(crate) fn note(&mut self, happened: &[Event], world: &World) {
@@ -163,7 +163,7 @@ impl Causes {
         let mut chain = Vec::new();
         let mut next = self.cause(moment);
         while let Some(link) = next
-            && chain.len() < Causes::LONGEST_CHAIN
+            && chain.len() < Causes::MAX_CHAIN_LENGTH
         {
             chain.push(link);
             next = link.moment.and_then(|moment| self.cause(moment));

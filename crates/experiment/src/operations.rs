@@ -93,9 +93,9 @@ impl Operations {
     pub const KEPT: usize = 500;
     /// The maximum number of open or given-up operations. There are ten clients, each with one open
     /// operation.
-    const MOST_OPEN: usize = 32;
+    const MAX_OPEN: usize = 32;
     /// The maximum number of requests, and of effects, to keep for each operation.
-    const MOST_ATTEMPTS: usize = 8;
+    const MAX_ATTEMPTS: usize = 8;
 
     /// The kept operations: first the finished ones, in the order in which they ended, then the open and
     /// given-up ones, in the order in which they were sent.
@@ -168,7 +168,7 @@ impl Operations {
             effects: Vec::new(),
             end: None,
         }));
-        if Operations::MOST_OPEN < self.open.len() {
+        if Operations::MAX_OPEN < self.open.len() {
             self.close(0);
         }
     }
@@ -177,7 +177,7 @@ impl Operations {
         let asks = |asked: &&mut Arc<Asked>| asked.client == client && asked.end.is_none();
         if let Some(asked) = self.open.iter_mut().find(asks).map(Arc::make_mut) {
             asked.times += 1;
-            if asked.attempts.len() == Operations::MOST_ATTEMPTS {
+            if asked.attempts.len() == Operations::MAX_ATTEMPTS {
                 asked.attempts.remove(1);
             }
             asked.attempts.push(attempt);
@@ -189,7 +189,7 @@ impl Operations {
         let known = &self.open[place].effects;
         // The other servers execute the same entry, which doesn't count again.
         let is_known = effect.index.is_some() && known.iter().any(|known| known.index == effect.index);
-        if !is_known && known.len() < Operations::MOST_ATTEMPTS {
+        if !is_known && known.len() < Operations::MAX_ATTEMPTS {
             let asked = Arc::make_mut(&mut self.open[place]);
             asked.effects.push(effect);
             if asked.end.is_some() {

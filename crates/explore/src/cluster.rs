@@ -28,7 +28,7 @@ struct Spent {
     crashes: u8,
 }
 
-const MOST_SERVERS: usize = sim::Setup::MAX_SERVERS as usize;
+const MAX_SERVERS: usize = sim::Setup::MAX_SERVERS as usize;
 
 impl ClusterState {
     pub(crate) fn new(
@@ -128,7 +128,7 @@ impl ClusterState {
         (server, does): (usize, Move),
         effect: &MoveEffect,
     ) -> Result<(), Law> {
-        let mut hosts = [atlas.host(self.hosts[0]); MOST_SERVERS];
+        let mut hosts = [atlas.host(self.hosts[0]); MAX_SERVERS];
         for (host, number) in hosts.iter_mut().zip(&self.hosts) {
             *host = atlas.host(*number);
         }

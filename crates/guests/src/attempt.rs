@@ -18,6 +18,13 @@ pub const FAULTS: [(&str, &[Kind]); 6] = [
     ("clocks", &[Kind::Clock]),
 ];
 
+/// A plan of that many seconds with the [`FAULTS`] whose names `is_chosen` accepts.
+pub fn plan(seed: u64, servers: u8, seconds: u64, is_chosen: impl Fn(&str) -> bool) -> Plan {
+    let chosen = FAULTS.iter().filter(|(name, _)| is_chosen(name));
+    let kinds: Vec<Kind> = chosen.flat_map(|(_, kinds)| *kinds).copied().collect();
+    Plan { length: Duration::from_millis(1_000 * seconds), ..Plan::for_guests(seed, servers, &kinds) }
+}
+
 /// How long a cluster may take to answer a client after everything was repaired: the limit of the MIT labs, four times.
 const PATIENCE: Duration = Duration::from_millis(20_000);
 /// The client that tests for progress. No plan uses it earlier.

@@ -13,9 +13,9 @@ use crate::line::{self, GuestLine};
 use crate::log::GuestLog;
 
 /// A program that writes a new note in each turn must not flood the screen.
-const MOST_NOTES: usize = 10;
+const MAX_NOTES: usize = 10;
 /// With a turn in each microsecond, a run would take hours.
-const MOST_RESTLESS: u32 = 10_000;
+const MAX_RESTLESS: u32 = 10_000;
 
 /// Runs the programs of the servers.
 pub trait Programs {
@@ -288,7 +288,7 @@ impl<'a> GuestCluster<'a> {
                     self.guest(server).writing = Some((text, lines));
                     return self.world.write_as_guest(server);
                 }
-                GuestLine::Note(note) if self.notes.len() < MOST_NOTES && !self.notes.contains(&note) => {
+                GuestLine::Note(note) if self.notes.len() < MAX_NOTES && !self.notes.contains(&note) => {
                     self.notes.push(note);
                 }
                 GuestLine::Disk(_) | GuestLine::Message { .. } | GuestLine::Note(_) => {}
@@ -296,9 +296,9 @@ impl<'a> GuestCluster<'a> {
                     let wait = until.since(self.local_time(server));
                     let restless = &mut self.guest(server).restless;
                     *restless = if wait == Duration::ZERO { *restless + 1 } else { 0 };
-                    if *restless == MOST_RESTLESS {
+                    if *restless == MAX_RESTLESS {
                         let what = format!(
-                            "the program never rests: {MOST_RESTLESS} times in a row, its “wait” wasn't after “now”"
+                            "the program never rests: {MAX_RESTLESS} times in a row, its “wait” wasn't after “now”"
                         );
                         return self.trouble = Some((server, what));
                     }

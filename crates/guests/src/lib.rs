@@ -12,6 +12,6 @@ mod log;
 mod names;
 mod verdict;
 
-pub use attempt::{Attempt, FAULTS, attempt, play, repeats, shorten, start, with_fewer_actions};
+pub use attempt::{Attempt, FAULTS, attempt, plan, play, repeats, shorten, start, with_fewer_actions};
 pub use cluster::Programs;
 pub use verdict::{Findings, Wrong, findings, judge};

@@ -22,13 +22,13 @@ impl Code {
         let texts =
             (1..).zip(needed).filter_map(|(place, test)| Some(plain(place, test.scenario.as_ref().ok()?)));
         let text: String = texts.collect();
-        (!text.is_empty()).then(|| Code {
-            lesson: CATCH.to_owned(),
-            number: number.clone(),
-            digest: short_hash(&text),
-            answers: vec![Some(packed_answer(&text))],
-            actions: Vec::new(),
-        })
+        (!text.is_empty()).then(|| Code::of_text(CATCH.to_owned(), number, &text))
+    }
+
+    /// A code that contains a student's text instead of answers and actions.
+    pub(crate) fn of_text(lesson: String, number: &Number, text: &str) -> Code {
+        let answers = vec![Some(packed_answer(text))];
+        Code { lesson, number: number.clone(), digest: short_hash(text), answers, actions: Vec::new() }
     }
 }
 

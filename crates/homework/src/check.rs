@@ -12,7 +12,7 @@ use crate::task::{Task, has_goal, is_in_reach};
 use crate::{Code, Past, Problem, Variant, own_name};
 
 /// How many events a goal may need after the last action.
-const MOST_EVENTS: u64 = 200_000;
+const MAX_EVENTS: u64 = 200_000;
 
 /// What a code says about its student.
 #[derive(Clone, Debug)]
@@ -177,7 +177,7 @@ fn solves(mut scenario: Scenario, code: &Code) -> Result<bool, Problem> {
         let director = experiment.director();
         director.has_ended() && director.goals().iter().all(|goal| goal.reached)
     };
-    let last = experiment.moment().events + MOST_EVENTS;
+    let last = experiment.moment().events + MAX_EVENTS;
     while !is_done(&experiment) && experiment.moment().events < last && experiment.step() {}
     Ok(is_done(&experiment))
 }

@@ -13,8 +13,8 @@ state S3 term 2 log 1 1\nstate S1 S2 term 2 log 2\nstate all term 1 log 1\nuntil
 request get x\nrequest C2 set x 2\nrequest add x 1\nrequest set x 1\nuntil C1 answered\nuntil a leader\nwait 1s\nwait 50ms\nwait 200ms\nwait 100ms\n\
 title 1\nservers 3\nelect S1\n";
 /// The shortest and the longest piece that is copied from before.
-const SHORTEST: usize = 2;
-const LONGEST: usize = SHORTEST + DIGITS.len() - 2;
+const MIN_MATCH: usize = 2;
+const MAX_MATCH: usize = MIN_MATCH + DIGITS.len() - 2;
 /// How far back it can be.
 const FARTHEST: usize = 1 << 15;
 
@@ -25,12 +25,12 @@ pub(crate) fn pack(text: &str) -> String {
     let (mut packed, mut at) = (String::new(), KNOWN.len());
     while at < all.len() {
         let common = |from: usize| {
-            all[from..].iter().zip(&all[at..]).take(LONGEST).take_while(|(one, other)| one == other).count()
+            all[from..].iter().zip(&all[at..]).take(MAX_MATCH).take_while(|(one, other)| one == other).count()
         };
         let from = (at.saturating_sub(FARTHEST - 1)..at).max_by_key(|from| common(*from));
-        let piece = from.map(|from| (at - from, common(from))).filter(|(_, length)| SHORTEST <= *length);
+        let piece = from.map(|from| (at - from, common(from))).filter(|(_, length)| MIN_MATCH <= *length);
         let (number, digits) = match piece {
-            Some((back, length)) => ((length - SHORTEST + 1) << 15 | back, 4),
+            Some((back, length)) => ((length - MIN_MATCH + 1) << 15 | back, 4),
             None => (usize::from(all[at]), 3),
         };
         for place in (0..digits).rev() {
@@ -55,7 +55,7 @@ pub(crate) fn unpack(packed: &str) -> Option<String> {
             continue;
         }
         let start = all.len().checked_sub(number(3)?)?;
-        for place in start..start + first + SHORTEST - 1 {
+        for place in start..start + first + MIN_MATCH - 1 {
             all.push(*all.get(place)?);
         }
     }

@@ -8,7 +8,7 @@ use crate::Number;
 use crate::own::{is_own, normalized, own_name};
 
 /// Not every lesson works with every seed: some need a certain server to time out first.
-const MOST_SEEDS: u64 = 40;
+const MAX_SEEDS: u64 = 40;
 
 /// A variant of a lesson, in which everything happens as the text says.
 #[derive(Clone, Debug)]
@@ -54,7 +54,7 @@ impl Variant {
 }
 
 fn nth(lesson: &str, round: u64, works: fn(&Outcome) -> bool) -> Variant {
-    let seeds = (0..MOST_SEEDS).map(|attempt| round.wrapping_mul(MOST_SEEDS).wrapping_add(attempt) + 1);
+    let seeds = (0..MAX_SEEDS).map(|attempt| round.wrapping_mul(MAX_SEEDS).wrapping_add(attempt) + 1);
     let others = seeds.clone().map(|seed| with_seed(&renamed(lesson, seed), seed));
     // Some lessons need the servers in their order.
     let mut texts = others.chain(seeds.map(|seed| with_seed(lesson, seed)));

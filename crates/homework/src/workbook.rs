@@ -3,7 +3,7 @@
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
 /// The largest file in a workbook that is read: much more than the list of a class, and no danger for the memory.
-const LONGEST: usize = 100_000_000;
+const MAX_FILE_BYTES: usize = 100_000_000;
 /// The limits of Excel. Cells further to the right than a class needs are read, too, but without the empty ones before.
 const ROWS: usize = 1_048_576;
 const COLUMNS: usize = 200;
@@ -177,7 +177,7 @@ fn parts(file: &[u8]) -> Option<Vec<(String, String)>> {
             let data = file.get(data..data + size)?;
             let bytes = match number(at + 10, 2)? {
                 0 => data.to_vec(),
-                _ => decompress_to_vec_with_limit(data, LONGEST).ok()?,
+                _ => decompress_to_vec_with_limit(data, MAX_FILE_BYTES).ok()?,
             };
             // Some programs write a prefix before each name.
             let text = String::from_utf8_lossy(&bytes).replace("<x:", "<").replace("</x:", "</");

@@ -3,8 +3,7 @@
 
 use lessons::Lesson;
 
-use crate::caught::{packed_answer, text_in};
-use crate::digest::short_hash;
+use crate::caught::text_in;
 use crate::{Checked, Code, Number, Problem, Task};
 
 /// Stands before the task, where other codes have a lesson.
@@ -14,13 +13,7 @@ impl Code {
     /// The code for a task, such as `3` or `all`, with the student's JavaScript.
     #[must_use]
     pub fn of_written(task: &str, number: &Number, text: &str) -> Code {
-        Code {
-            lesson: format!("{WRITE}{task}"),
-            number: number.clone(),
-            digest: short_hash(text),
-            answers: vec![Some(packed_answer(text))],
-            actions: Vec::new(),
-        }
+        Code::of_text(format!("{WRITE}{task}"), number, text)
     }
 
     /// The task and the text, if this is such a code.

@@ -5,6 +5,8 @@ mod ring;
 
 use std::fmt::Write;
 
+use formats::svg;
+
 use crate::model::{Episode, EpisodeKind, Incident};
 use crate::wall::{Millis, SECOND};
 
@@ -111,18 +113,12 @@ impl SvgNode {
     }
 
     fn write(&self, out: &mut String) {
-        let escaped = |text: &str| {
-            text.replace('&', "&amp;")
-                .replace('<', "&lt;")
-                .replace('"', "&quot;")
-                .replace(char::is_control, " ")
-        };
         let _ = write!(out, "<{}", self.tag);
         let paints = self.paints.iter().map(|(name, Paint(_, value))| (name, *value));
         for (name, value) in self.attributes.iter().map(|(name, value)| (name, &**value)).chain(paints) {
-            let _ = write!(out, " {name}=\"{}\"", escaped(value));
+            let _ = write!(out, " {name}=\"{}\"", svg::escape(value));
         }
-        let _ = write!(out, ">{}", escaped(&self.text));
+        let _ = write!(out, ">{}", svg::escape(&self.text));
         self.children.iter().for_each(|child| child.write(out));
         let _ = writeln!(out, "</{}>", self.tag);
     }
@@ -164,7 +160,8 @@ impl Incident {
         for (text, size, paint) in
             [(&told.headline, 20, INK), (&when, 13, SOFT), (&told.detail, 13, INK), (&told.advice, 13, INK)]
         {
-            for row in wrapped(text, (WIDTH - 48) * 13 / size * if size == 20 { 9 } else { 10 } / 10) {
+            let width = (WIDTH - 48) * 13 / size * if size == 20 { 9 } else { 10 } / 10;
+            for row in svg::wrap(text, (2 * width / width_of("mm")) as usize) {
                 y += size * 3 / 2;
                 let text = words((24, y), row, paint).with("font-size", size.to_string());
                 children.push(if size == 20 { text.with("font-weight", "600") } else { text });
@@ -218,15 +215,4 @@ impl Window {
     fn place(self, at: Millis, width: i64) -> i64 {
         (at.clamp(self.from, self.to) - self.from) * width / (self.to - self.from).max(1)
     }
-}
-
-fn wrapped(text: &str, width: i64) -> Vec<String> {
-    let mut rows: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        match rows.last_mut().filter(|row| width_of(row) + width_of(word) < width) {
-            Some(row) => *row += &format!(" {word}"),
-            None => rows.push(word.to_owned()),
-        }
-    }
-    rows
 }

@@ -151,10 +151,7 @@ impl Dossier {
     /// *a, b and c*
     fn names(&self, servers: &[usize]) -> String {
         let names: Vec<&str> = servers.iter().map(|server| self.name(*server)).collect();
-        match names.split_last() {
-            Some((last, others @ [_, ..])) => format!("{} and {last}", others.join(", ")),
-            _ => names.concat(),
-        }
+        formats::list(&names)
     }
 
     fn time(&self, at: Millis) -> String {

@@ -11,7 +11,7 @@ use crate::staging::{Mishap, Staging};
 use crate::wall::{Millis, SECOND, duration};
 
 /// A trouble that lasted longer is played for this long.
-const LONGEST: Millis = 60 * SECOND;
+const MAX_DURATION: Millis = 60 * SECOND;
 /// The number of runs behind each figure.
 const RUNS: u64 = 9;
 
@@ -131,7 +131,7 @@ impl Incident {
                     })
                 }
                 Mishap::Disk(one, ms) => {
-                    [(ms.clamp(1, LONGEST), "slow"), (2, "fast again")].map(|(ms, words)| {
+                    [(ms.clamp(1, MAX_DURATION), "slow"), (2, "fast again")].map(|(ms, words)| {
                         (
                             format!("disk S{} {ms}ms", one + 1),
                             format!("The disk of {} is {words}.", name(one)),
@@ -145,8 +145,11 @@ impl Incident {
                     )
                 }),
             };
-            let from = (from - begin).min(LONGEST);
-            steps.extend([(from, start, starts), ((to - begin).clamp(from + 1, from + LONGEST), end, ends)]);
+            let from = (from - begin).min(MAX_DURATION);
+            steps.extend([
+                (from, start, starts),
+                ((to - begin).clamp(from + 1, from + MAX_DURATION), end, ends),
+            ]);
         }
         steps.sort_by_key(|(at, ..)| *at);
         let mut now = 0;

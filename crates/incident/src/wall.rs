@@ -1,5 +1,7 @@
 //! Wall-clock time: how logs write it, and how we do.
 
+use formats::time::{date, days_since_epoch, parse_duration, tenths};
+
 /// Milliseconds: a duration, or a time since 1970 in UTC.
 pub type Millis = i64;
 
@@ -40,8 +42,8 @@ impl Timestamp {
             return self.at;
         }
         let ((year, ..), (_, month, day)) = (date_of(other), date_of(self.at));
-        let times =
-            [year - 1, year, year + 1].map(|year| days(year, month, day) * DAY + self.at.rem_euclid(DAY));
+        let times = [year - 1, year, year + 1]
+            .map(|year| days_since_epoch(year, month, day) * DAY + self.at.rem_euclid(DAY));
         times.into_iter().min_by_key(|at| (at - other).abs()).unwrap_or(self.at)
     }
 }
@@ -95,7 +97,8 @@ fn calendar(bytes: &[u8], colon: usize) -> Option<(usize, usize, Timestamp)> {
         }
         _ => None,
     };
-    let at = days(year.unwrap_or(NO_YEAR), month, day) * DAY + time + ms.unwrap_or(0) - zone.unwrap_or(0);
+    let at = days_since_epoch(year.unwrap_or(NO_YEAR), month, day) * DAY + time + ms.unwrap_or(0)
+        - zone.unwrap_or(0);
     let slack = if ms.is_some() { 0 } else { SECOND - 1 };
     Some((begin, end, Timestamp { at, slack, zone, has_year: year.is_some() }))
 }
@@ -119,33 +122,14 @@ fn date_before(text: &[u8]) -> Option<(usize, Option<i64>, i64, i64)> {
     })
 }
 
-/// The days since 1970. Counting from March puts the leap day last.
-fn days(year: i64, month: i64, day: i64) -> i64 {
-    let (year, month) = if month <= 2 { (year - 1, month + 9) } else { (year, month - 3) };
-    365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 719_469
-}
-
 fn date_of(at: Millis) -> (i64, i64, i64) {
-    let day = at.div_euclid(DAY);
-    let guess = 1970 + day * 400 / 146_097;
-    let year = [guess + 1, guess].into_iter().find(|year| days(*year, 1, 1) <= day).unwrap_or(guess - 1);
-    let month = (1..=12).rfind(|month| days(year, *month, 1) <= day).unwrap_or(1);
-    (year, month, day - days(year, month, 1) + 1)
+    date(at.div_euclid(DAY))
 }
 
-/// A duration as Go writes it, such as `1m2.5s` or `505.97ms`.
+/// Parses a duration such as `1m2.5s` at the start of a text. It is capped at a year, so that sums can't overflow.
 pub(crate) fn go_duration(text: &str) -> Option<Millis> {
-    let (mut rest, mut sum) = (text, None);
-    while rest.starts_with(|c: char| c.is_ascii_digit()) {
-        let whole = rest.bytes().take_while(u8::is_ascii_digit).count();
-        let (part, end) = fraction(rest.as_bytes(), whole);
-        let units = [("ms", 1), ("µs", 0), ("us", 0), ("ns", 0), ("s", SECOND), ("m", MINUTE), ("h", HOUR)];
-        let (name, unit) = units.into_iter().find(|(name, _)| rest[end..].starts_with(name))?;
-        let whole = i64::from(rest[..whole].parse::<u32>().ok()?);
-        sum = Some((sum.unwrap_or(0) + whole * unit + part.unwrap_or(0) * unit / 1000).min(365 * DAY));
-        rest = &rest[end + name.len()..];
-    }
-    sum
+    let (micros, _) = parse_duration(text)?;
+    Some(Millis::try_from(micros / 1_000).ok()?.min(365 * DAY))
 }
 
 /// A duration for people: *120 ms*, *13.6 s*, *2 min 5 s*.
@@ -156,7 +140,7 @@ pub(crate) fn duration(ms: Millis) -> String {
     };
     match ms {
         ..950 => format!("{ms} ms"),
-        950..100_000 => format!("{}.{} s", (ms + 50) / 1000, (ms + 50) / 100 % 10),
+        950..100_000 => format!("{} s", tenths(ms.unsigned_abs(), 1_000)),
         100_000..HOUR => two(MINUTE, "min", SECOND, "s"),
         _ => two(HOUR, "h", MINUTE, "min"),
     }
@@ -263,15 +247,6 @@ mod tests {
         let eve = read("2026-12-31T23:59:59Z").at;
         for line in ["Jan  1 00:00:01 host", "Jan 1 00:00:01 host", "jan 01 00:00:01 host"] {
             assert_eq!(read(line).near(eve) - eve, 2 * SECOND, "{line}");
-        }
-    }
-
-    #[test]
-    fn every_day_has_its_own_date() {
-        for day in 0..40_000 {
-            let (year, month, date) = date_of(day * DAY);
-            assert_eq!(days(year, month, date), day);
-            assert!((1..=31).contains(&date));
         }
     }
 

@@ -92,7 +92,8 @@ fn a_rotated_log_may_come_in_any_order_and_a_file_twice() {
 #[test]
 fn a_file_may_come_in_parts_as_utf_16_or_in_a_tar_archive() {
     let recording = named("etcd-json-quorum-lost");
-    let (mut parts, mut wide, mut archive) = (ClusterLogs::default(), ClusterLogs::default(), Vec::new());
+    let (mut parts, mut wide, mut archive) =
+        (ClusterLogs::default(), ClusterLogs::default(), tar::Builder::new(Vec::new()));
     for (name, text) in &recording.files {
         parts.begin(name);
         text.as_bytes().chunks(77).for_each(|part| parts.push(part, false));
@@ -101,13 +102,12 @@ fn a_file_may_come_in_parts_as_utf_16_or_in_a_tar_archive() {
             name,
             &format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>(),
         );
-        let header =
-            format!("{name:\0<124}{:011o}\0{:\0<20}0{:\0<100}ustar{:\0<250}", text.len(), "", "", "");
-        archive.extend(header.bytes().chain(text.bytes()));
-        archive.resize(archive.len().next_multiple_of(512), 0);
+        let mut header = tar::Header::new_gnu();
+        header.set_size(text.len() as u64);
+        archive.append_data(&mut header, name, text.as_bytes()).unwrap();
     }
     let mut tar = ClusterLogs::default();
-    tar.add("logs.tar", &archive);
+    tar.add("logs.tar", &archive.into_inner().unwrap());
     for logs in [parts, wide, tar] {
         assert_eq!(Some(logs.incident(logs.groups()[0], Naming::Own)), read(&recording.files));
     }

@@ -20,7 +20,7 @@ const RESULTS: [u32; 45] = [
     112, 112, 114, 114, 120, 124, 128, 128, 134, 134, 140, 140, 144, 145, 146, 166, 166, 168, 170, 186,
 ];
 /// The most that a participant could get, in quarters of a point.
-const MOST: u32 = 240;
+const MAX_SCORE: u32 = 240;
 
 /// The lessons with questions of the study.
 pub fn lessons() -> impl Iterator<Item = &'static Lesson> {
@@ -31,7 +31,7 @@ pub fn lessons() -> impl Iterator<Item = &'static Lesson> {
 #[must_use]
 pub fn surpassed(right: usize, all: usize) -> usize {
     let share = |result: u32| u64::from(result) * all as u64;
-    RESULTS.iter().filter(|result| share(**result) < right as u64 * u64::from(MOST)).count()
+    RESULTS.iter().filter(|result| share(**result) < right as u64 * u64::from(MAX_SCORE)).count()
 }
 
 #[cfg(test)]

@@ -118,7 +118,7 @@ impl Forecast {
     #[must_use]
     pub fn typical_crash(&self) -> Option<String> {
         let Takeover { crashed, seed, .. } =
-            quantile(&self.studies[0].takeovers, 50).filter(|run| run.next.is_some())?;
+            experiment::quantile(&self.studies[0].takeovers, 500).filter(|run| run.next.is_some())?;
         Some(self.blueprint().crash(crashed, seed))
     }
 }
@@ -154,9 +154,4 @@ impl Study {
                 Blueprint { disk: 0, disk_tail: 0, ..self.blueprint.clone() }.stability(&lines, seed, work);
         }
     }
-}
-
-/// The value that this percentage of sorted values doesn't exceed.
-pub(crate) fn quantile<T: Copy>(sorted: &[T], percent: usize) -> Option<T> {
-    sorted.get((sorted.len() * percent).div_ceil(100).checked_sub(1)?).copied()
 }

@@ -26,5 +26,5 @@ pub use forecast::Forecast;
 pub use form::{FormField, PlanForm};
 pub use product::{Product, Timeouts};
 pub use regions::regions;
-pub use report::{PlanReport, ReportSection};
+pub use report::{PlanReport, ReportSection, ReportTopic};
 pub use runs::{Stability, TITLE, Takeover};

@@ -1,7 +1,11 @@
 //! A forecast in sentences and tables, for the page, the terminal and the picture.
 
+use experiment::quantile;
+use formats::list;
+use formats::time::tenths;
+
 use crate::blueprint::Blueprint;
-use crate::forecast::{Forecast, Study, quantile};
+use crate::forecast::{Forecast, Study};
 use crate::runs::{Stability, Takeover};
 
 /// What a forecast says.
@@ -13,7 +17,7 @@ pub struct PlanReport {
     pub cluster: String,
     /// Writes, crashes, what may fail, and settings.
     pub sections: Vec<ReportSection>,
-    /// The settings of each row of the last section, as the product wants them.
+    /// The settings of each row of [`ReportTopic::Settings`], in the product's own syntax.
     pub settings: Vec<String>,
     /// What the figures are, and what they leave out.
     pub method: String,
@@ -22,6 +26,8 @@ pub struct PlanReport {
 /// A part of a report.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ReportSection {
+    /// What it is about.
+    pub topic: ReportTopic,
     /// Its title.
     pub title: String,
     /// Its table, with the names of the columns first. It may be empty.
@@ -30,29 +36,49 @@ pub struct ReportSection {
     pub text: String,
 }
 
+/// What a [`ReportSection`] is about.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ReportTopic {
+    /// The latency of writes.
+    Writes,
+    /// The outage after a leader's crash.
+    Crashes,
+    /// The members and sites that may fail.
+    Failures,
+    /// The plan's timeouts, and alternatives.
+    Settings,
+    /// The figures of two plans.
+    Comparison,
+}
+
+impl PlanReport {
+    /// The name of each set of settings, and the settings in the product's own syntax. The plan's own come first.
+    pub fn named_settings(&self) -> impl Iterator<Item = (&str, &str)> {
+        let sections = self.sections.iter().filter(|section| section.topic == ReportTopic::Settings);
+        let names = sections.flat_map(|section| section.rows.iter().skip(1).filter_map(|row| row.first()));
+        names.zip(&self.settings).map(|(name, settings)| (&**name, &**settings))
+    }
+
+    pub(crate) fn own_settings(&self) -> &str {
+        self.settings.first().map_or("", |settings| settings)
+    }
+}
+
 /// The name of a figure, and its value for a plan.
 type ComparedFigure = (&'static str, fn(&Forecast) -> String);
 
 /// *2.7 ms*, *152 ms*, *1.8 s*
 fn time(micros: u64) -> String {
-    let tenths = |unit: u64| (10 * micros + unit / 2) / unit;
     match micros {
-        ..9_950 => format!("{}.{} ms", tenths(1_000) / 10, tenths(1_000) % 10),
+        ..9_950 => format!("{} ms", tenths(micros, 1_000)),
         9_950..999_500 => format!("{} ms", (micros + 500) / 1_000),
-        _ => format!("{}.{} s", tenths(1_000_000) / 10, tenths(1_000_000) % 10),
-    }
-}
-
-fn listed(names: &[impl AsRef<str>]) -> String {
-    match names.iter().map(AsRef::as_ref).collect::<Vec<&str>>().split_last() {
-        Some((last, others @ [_, ..])) => format!("{} and {last}", others.join(", ")),
-        all => all.map_or("", |(only, _)| only).to_owned(),
+        _ => format!("{} s", tenths(micros, 1_000_000)),
     }
 }
 
 /// The outage at a quantile, or that there is no end to it.
-fn outage(takeovers: &[Takeover], percent: usize) -> String {
-    match quantile(takeovers, percent) {
+fn outage(takeovers: &[Takeover], permille: u64) -> String {
+    match quantile(takeovers, permille) {
         Some(Takeover { outage, next: Some(_), .. }) => time(outage),
         Some(Takeover { outage, .. }) => format!("more than {}", time(outage)),
         None => "until it is back".to_owned(),
@@ -86,7 +112,7 @@ impl Forecast {
                 "This cluster has no leader most of the time".to_owned()
             }
             0 => "One crash stops this cluster".to_owned(),
-            _ => format!("After a crash, no leader for {}", outage(&own.takeovers, 50)),
+            _ => format!("After a crash, no leader for {}", outage(&own.takeovers, 500)),
         };
         let sites: Vec<&str> =
             blueprint.leaders().into_iter().map(|member| blueprint.site_of(member)).collect();
@@ -102,7 +128,7 @@ impl Forecast {
                 product.name(),
                 if product.is_measured() { "" } else { " (not measured)" },
                 members(blueprint.members.len()),
-                listed(&sites),
+                list(&sites),
                 time(blueprint.longest_round_trip()),
                 time(disk),
                 time(disk_tail)
@@ -125,7 +151,7 @@ impl Forecast {
 
     /// From the lowest median to the highest.
     fn write_range(&self) -> String {
-        let medians = || self.writes.iter().filter_map(|times| quantile(times, 50));
+        let medians = || self.writes.iter().filter_map(|times| quantile(times, 500));
         match (medians().min().map(time), medians().max().map(time)) {
             (Some(least), Some(most)) if least != most => format!("{least} to {most}"),
             (least, _) => least.unwrap_or_else(|| "longer than a leader lasts".to_owned()),
@@ -136,7 +162,7 @@ impl Forecast {
         let blueprint = self.blueprint();
         let clients = blueprint.clients.iter().map(|site| format!("from {}", blueprint.sites[*site]));
         let mut rows = vec![["leader in".to_owned()].into_iter().chain(clients).collect()];
-        let cell = |times: &Vec<u64>| match quantile(times, 50).zip(quantile(times, 99)) {
+        let cell = |times: &Vec<u64>| match quantile(times, 500).zip(quantile(times, 990)) {
             Some((median, worst)) => format!("{} ({})", time(median), time(worst)),
             None => "fails".to_owned(),
         };
@@ -149,7 +175,7 @@ impl Forecast {
         }
         let text = "The median, and in brackets the worst in a hundred. Any member may become the leader."
             .to_owned();
-        ReportSection { title: "How long a write takes".to_owned(), rows, text }
+        ReportSection { topic: ReportTopic::Writes, title: "How long a write takes".to_owned(), rows, text }
     }
 
     fn about_crashes(&self) -> ReportSection {
@@ -172,13 +198,18 @@ impl Forecast {
             let next: Vec<String> = blueprint.leaders().into_iter().filter_map(share).collect();
             rows.push(row(&[
                 blueprint.site_of(leader),
-                &outage(&runs, 50),
-                &outage(&runs, 99),
+                &outage(&runs, 500),
+                &outage(&runs, 990),
                 &next.join(", "),
             ]));
         }
         let text = "From the crash until a new leader has committed an entry.".to_owned();
-        ReportSection { title: "How long there is no leader after a crash".to_owned(), rows, text }
+        ReportSection {
+            topic: ReportTopic::Crashes,
+            title: "How long there is no leader after a crash".to_owned(),
+            rows,
+            text,
+        }
     }
 
     fn about_settings(&self) -> ReportSection {
@@ -187,7 +218,7 @@ impl Forecast {
             vec![row(&["settings", "heartbeat, timeout", "after a crash", "needless changes of leader"])];
         for Study { name, blueprint: Blueprint { timeouts, .. }, takeovers, calm, .. } in &self.studies {
             let times = format!("{}, {}", time(1_000 * timeouts.heartbeat), time(1_000 * timeouts.election));
-            rows.push(row(&[name, &times, &outage(takeovers, 50), &needless(*calm)]));
+            rows.push(row(&[name, &times, &outage(takeovers, 500), &needless(*calm)]));
         }
         let mut text = vec![match (own.calm.losses, own.without_disk.losses) {
             _ if own.calm.led == 0 => "With your settings, no leader is ever elected.".to_owned(),
@@ -205,8 +236,8 @@ impl Forecast {
             }
         }];
         for other in &self.studies[1..] {
-            let (from, to) = (outage(&own.takeovers, 50), outage(&other.takeovers, 50));
-            let change = match quantile(&own.takeovers, 50).zip(quantile(&other.takeovers, 50)) {
+            let (from, to) = (outage(&own.takeovers, 500), outage(&other.takeovers, 500));
+            let change = match quantile(&own.takeovers, 500).zip(quantile(&other.takeovers, 500)) {
                 _ if from == to => "the outage stays the same".to_owned(),
                 Some((before, after)) if after < before => format!("the outage shortens from {from} to {to}"),
                 _ => format!("the outage lengthens from {from} to {to}"),
@@ -221,7 +252,12 @@ impl Forecast {
             };
             text.push(format!("With {}, {change}, and {calm}.", other.name.replace("Longer", "longer")));
         }
-        ReportSection { title: "Settings".to_owned(), rows, text: text.join(" ") }
+        ReportSection {
+            topic: ReportTopic::Settings,
+            title: "Settings".to_owned(),
+            rows,
+            text: text.join(" "),
+        }
     }
 
     /// The main figures of this plan and of another one, once both have them.
@@ -229,11 +265,11 @@ impl Forecast {
     pub fn compared(&self, name: &str, other: &Forecast) -> Option<ReportSection> {
         let figures: [ComparedFigure; 6] = [
             ("a write", Forecast::write_range),
-            ("no leader after a crash", |plan| outage(&plan.studies[0].takeovers, 50)),
-            ("worst in 100 crashes", |plan| outage(&plan.studies[0].takeovers, 99)),
+            ("no leader after a crash", |plan| outage(&plan.studies[0].takeovers, 500)),
+            ("worst in 100 crashes", |plan| outage(&plan.studies[0].takeovers, 990)),
             ("members that may fail", |plan| plan.blueprint().spare().to_string()),
             ("must not fail", |plan| {
-                Some(listed(&plan.blueprint().vital_sites()))
+                Some(list(&plan.blueprint().vital_sites()))
                     .filter(|sites| !sites.is_empty())
                     .unwrap_or("–".to_owned())
             }),
@@ -242,6 +278,7 @@ impl Forecast {
         let mut rows = vec![row(&["figure", "your plan", name])];
         rows.extend(figures.map(|(figure, of)| row(&[figure, &of(self), &of(other)])));
         (0 < self.percent().min(other.percent())).then(|| ReportSection {
+            topic: ReportTopic::Comparison,
             title: format!("What if: {name}"),
             rows,
             text: String::new(),
@@ -268,5 +305,5 @@ fn about_failures(blueprint: &Blueprint) -> ReportSection {
     if all % 2 == 0 {
         text += &format!(" With {}, just as many may fail.", members(all - 1));
     }
-    ReportSection { title: "What may fail".to_owned(), rows: Vec::new(), text }
+    ReportSection { topic: ReportTopic::Failures, title: "What may fail".to_owned(), rows: Vec::new(), text }
 }

@@ -2,6 +2,8 @@
 
 use std::fmt::Write;
 
+use formats::svg;
+
 use crate::report::PlanReport;
 
 const MARGIN: usize = 24;
@@ -17,19 +19,12 @@ struct Pen {
 
 impl Pen {
     fn put(&mut self, x: usize, text: &str, style: &str) {
-        let text = text.replace('&', "&amp;").replace('<', "&lt;");
+        let text = svg::escape(text);
         let _ = writeln!(self.elements, r#"<text x="{x}" y="{}" {style}>{text}</text>"#, self.y);
     }
 
     fn paragraph(&mut self, text: &str, letters: usize, height: usize, style: &str) {
-        let mut rows: Vec<String> = Vec::new();
-        for word in text.split_ascii_whitespace() {
-            match rows.last_mut().filter(|row| row.len() + word.len() < letters) {
-                Some(row) => *row += &format!(" {word}"),
-                None => rows.push(word.to_owned()),
-            }
-        }
-        for row in rows {
+        for row in svg::wrap(text, letters) {
             self.y += height;
             self.put(MARGIN, &row, style);
         }
@@ -67,7 +62,7 @@ impl PlanReport {
             pen.y += if section.rows.is_empty() { 0 } else { 6 };
             pen.paragraph(&section.text, 110, 21, "");
         }
-        pen.paragraph(&format!("Your settings: {}", self.settings[0]), 110, 21, "");
+        pen.paragraph(&format!("Your settings: {}", self.own_settings()), 110, 21, "");
         pen.y += 14;
         pen.paragraph(&self.method, 110, 21, soft);
         let height = pen.y + MARGIN;

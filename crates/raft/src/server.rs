@@ -359,15 +359,15 @@ impl Server {
         turn.explain(Reason::HigherTerm { from: message.from, old, new });
         self.state.enter_term(new, turn);
         self.become_follower(turn);
-        if let (true, Role::Follower(follower)) = (self.state.config.ticks, &mut self.role) {
-            follower.timer = self.state.election_timer(turn.now);
-        }
     }
 
     /// Becomes a follower without a known leader. Only a leader needs a new election timer. The others keep
-    /// theirs, because a new term alone does not reset it.
+    /// theirs, because a new term alone does not reset it, except with `ticks`: etcd restarts it in every term.
     fn become_follower(&mut self, turn: &mut Turn<'_>) {
         let timer = match &mut self.role {
+            Role::Follower(_) | Role::Candidate(_) if self.state.config.ticks => {
+                self.state.election_timer(turn.now)
+            }
             Role::Follower(Follower { timer, .. }) | Role::Candidate(Candidate { timer, .. }) => *timer,
             Role::Leader(leader) => {
                 leader.resign(&self.state, turn);

@@ -21,7 +21,7 @@ pub struct Completion {
 }
 
 /// The maximum number of messages in flight to suggest.
-const MOST_MESSAGES: usize = 16;
+const MAX_MESSAGES: usize = 16;
 /// The number of clients that a scenario can name.
 const CLIENTS: u32 = 9;
 /// Statements that make no sense outside of a scenario.
@@ -84,7 +84,7 @@ fn named(wishes: &[Wish], world: Option<&World>) -> impl Iterator<Item = String>
         wishes.contains(&Wish::Client).then(|| (1..=CLIENTS).map(|n| ClientName(raft::ClientId(n))));
     let clients = clients.into_iter().flatten().map(|client| client.to_string());
     let flights = world.filter(|_| wishes.contains(&Wish::Message)).into_iter().flat_map(World::flights);
-    let messages = flights.take(MOST_MESSAGES).map(|(id, _)| format!("#{}", id.0));
+    let messages = flights.take(MAX_MESSAGES).map(|(id, _)| format!("#{}", id.0));
     servers.chain(words).chain(clients).chain(messages)
 }
 

@@ -77,7 +77,7 @@ impl RecordExcerpt {
 
     fn note_refusal(&mut self, server: ServerId, reason: Reason) {
         self.refusals.retain(|known| *known != (server, reason));
-        if self.refusals.len() == MOST_REFUSALS {
+        if self.refusals.len() == MAX_REFUSALS {
             self.refusals.remove(0);
         }
         self.refusals.push((server, reason));
@@ -100,7 +100,7 @@ impl RecordExcerpt {
 }
 
 /// How many refusals are remembered.
-const MOST_REFUSALS: usize = 3;
+const MAX_REFUSALS: usize = 3;
 
 /// Whether a server refused a membership change or a leadership transfer.
 pub(crate) fn is_refusal(reason: &Reason) -> bool {

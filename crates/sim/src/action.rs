@@ -2,7 +2,7 @@
 
 use raft::{Change, ClientId, Duration, ServerId, ServerSet};
 
-use crate::setting::MOST_SERVERS;
+use crate::setting::MAX_SERVERS;
 use crate::{Interception, MessageId, MessagePattern, Operation, Permille, ServerAction, Setting, Span};
 
 /// An action. The groups follow the statements of the scenario language.
@@ -113,7 +113,7 @@ pub struct Links {
 impl Links {
     /// All links of a cluster of any size.
     pub const ALL: Links =
-        Links { from: ServerSet::first(MOST_SERVERS), to: ServerSet::first(MOST_SERVERS), both_ways: false };
+        Links { from: ServerSet::first(MAX_SERVERS), to: ServerSet::first(MAX_SERVERS), both_ways: false };
 
     /// The pairs of distinct servers that these links connect, each pair once.
     pub fn iter(self) -> impl Iterator<Item = (ServerId, ServerId)> {

@@ -2,7 +2,7 @@
 
 use raft::Duration;
 
-use crate::setting::LONGEST;
+use crate::setting::MAX_DURATION;
 use crate::{Setting, Span};
 
 /// What people need to know about a setting.
@@ -153,7 +153,7 @@ impl SettingUnit {
     #[must_use]
     pub fn allows(self, SettingValue { min, max }: SettingValue) -> bool {
         let (least, most) = match self {
-            SettingUnit::Span | SettingUnit::Duration => (0, LONGEST.as_micros()),
+            SettingUnit::Span | SettingUnit::Duration => (0, MAX_DURATION.as_micros()),
             SettingUnit::Percent => (0, u32::MAX.into()),
             SettingUnit::Count | SettingUnit::Switch => (1, u32::MAX.into()),
         };

@@ -7,7 +7,7 @@ use raft::{
 
 use crate::clock::Clock;
 use crate::refused::is_news;
-use crate::setting::LONGEST;
+use crate::setting::MAX_DURATION;
 use crate::{ClockRate, Disk, HostLog, Key, KeyValue, Refused, Setting, Span, purpose};
 
 /// A host that runs one server, or did until it crashed.
@@ -252,7 +252,7 @@ impl Host {
             ServerAction::Prefer => has_data.and(is_news(!self.is_preferred)),
             ServerAction::StopPreferring => is_news(self.is_preferred),
             ServerAction::MakeWitness => is_news(!self.is_witness).and(is_readable).and(has_room),
-            ServerAction::ClockForward(by) | ServerAction::ClockBack(by) if LONGEST < by => {
+            ServerAction::ClockForward(by) | ServerAction::ClockBack(by) if MAX_DURATION < by => {
                 Err(Refused::TooLong(by))
             }
             ServerAction::ClockForward(_) => Ok(()),

@@ -6,9 +6,9 @@ use std::mem::discriminant;
 use raft::{ConfigError, Dice, Duration, Flaw, ServerId};
 
 /// The maximum cluster size.
-pub(crate) const MOST_SERVERS: u8 = 9;
+pub(crate) const MAX_SERVERS: u8 = 9;
 /// The maximum of any duration: one hour.
-pub(crate) const LONGEST: Duration = Duration::from_millis(3_600_000);
+pub(crate) const MAX_DURATION: Duration = Duration::from_millis(3_600_000);
 
 /// A setting. It is part of the [`Setup`](crate::Setup) and can be changed later with [`Action::Set`](crate::Action::Set).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -171,7 +171,7 @@ impl Span {
         if self.max < self.min {
             return Err(SetupError::SpanCrossed(self));
         }
-        if LONGEST < self.max {
+        if MAX_DURATION < self.max {
             return Err(SetupError::TooLong(self.max));
         }
         Ok(())
@@ -209,7 +209,7 @@ impl fmt::Display for SetupError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             SetupError::Servers(n) => {
-                write!(f, "a cluster can't have {n} servers: choose 1 to {}", MOST_SERVERS)
+                write!(f, "a cluster can't have {n} servers: choose 1 to {}", MAX_SERVERS)
             }
             SetupError::NoPause => f.write_str(
                 "a client's patience, the pause between requests and apply-time must be longer than 0",
@@ -222,7 +222,7 @@ impl fmt::Display for SetupError {
                 write!(f, "{} s is too long: at most 1 hour", length.as_millis() / 1_000)
             }
             SetupError::NoSuchServer(server) => {
-                write!(f, "there can be no {server}: servers are S1 to S{}", MOST_SERVERS)
+                write!(f, "there can be no {server}: servers are S1 to S{}", MAX_SERVERS)
             }
             SetupError::MustBeSame => f.write_str("this is the same for all servers: leave the server out"),
             SetupError::LeaseAcrossTimeouts(server) => write!(

@@ -2,7 +2,7 @@
 
 use raft::{Config, Duration, Flaws, ServerId};
 
-use crate::setting::{LONGEST, MOST_SERVERS};
+use crate::setting::{MAX_DURATION, MAX_SERVERS};
 use crate::{Setting, SettingKind, SettingValue, SetupError, Span, Trace};
 
 /// The initial setup of a world. Together with the actions applied, it determines everything that happens.
@@ -69,9 +69,9 @@ impl Default for Setup {
 
 impl Setup {
     /// The maximum cluster size.
-    pub const MAX_SERVERS: u8 = MOST_SERVERS;
+    pub const MAX_SERVERS: u8 = MAX_SERVERS;
     /// The maximum of any duration: one hour.
-    pub const LONGEST: Duration = LONGEST;
+    pub const LONGEST: Duration = MAX_DURATION;
 
     /// Makes the servers and their connections those of etcd.
     pub fn make_like_etcd(&mut self) {
@@ -175,6 +175,30 @@ impl Setup {
             setup.set(*setting);
         }
         setup
+    }
+
+    /// The value of one setting for a server, without the copy that [`Setup::of`] makes. `pick` recognizes the setting.
+    fn value_for<T>(&self, server: ServerId, shared: T, pick: impl Fn(Setting) -> Option<T>) -> T {
+        let mut own = self.own.iter().rev().filter(|(whose, _)| *whose == server);
+        own.find_map(|(_, setting)| pick(*setting)).unwrap_or(shared)
+    }
+
+    pub(crate) fn apply_time_of(&self, server: ServerId) -> Option<Duration> {
+        self.value_for(server, self.apply_time, |own| {
+            if let Setting::ApplyTime(value) = own { Some(value) } else { None }
+        })
+    }
+
+    pub(crate) fn disk_tail_of(&self, server: ServerId) -> Option<Duration> {
+        self.value_for(server, self.disk_tail, |own| {
+            if let Setting::DiskTail(value) = own { Some(value) } else { None }
+        })
+    }
+
+    pub(crate) fn client_latency_of(&self, server: ServerId) -> Option<Span> {
+        self.value_for(server, self.client_latency, |own| {
+            if let Setting::ClientLatency(value) = own { Some(value) } else { None }
+        })
     }
 
     /// The flaws that are on for any server.

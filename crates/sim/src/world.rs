@@ -330,7 +330,7 @@ impl World {
         let host = self.host_mut(server);
         if host.paused || !host.server().is_some_and(|server| server.state().is_applying()) {
             host.applies_at = None;
-        } else if let Some(time) = self.setup.of(server).apply_time {
+        } else if let Some(time) = self.setup.apply_time_of(server) {
             let (done, host) = (self.now + time, self.host_mut(server));
             if host.applies_at.is_none_or(|at| done < at) {
                 host.applies_at = Some(done);
@@ -341,7 +341,7 @@ impl World {
 
     fn schedule_sync(&mut self, server: ServerId, mark: Mark) {
         let (now, usual) = (self.now, self.setup.disk_latency);
-        let tail = self.setup.of(server).disk_tail;
+        let tail = self.setup.disk_tail_of(server);
         let host = self.host_mut(server);
         let mut took = host.disk_latency.unwrap_or(usual).roll(&mut host.disk_dice);
         if let Some(tail) = tail.filter(|_| host.disk_dice.below(50) == 0) {

@@ -45,18 +45,13 @@ impl Point {
     /// The smallest value that at least this many thousandths of the trials don't exceed.
     #[must_use]
     pub fn quantile(&self, permille: u64) -> Option<u64> {
-        self.at(permille).map(|(value, _)| value)
+        experiment::quantile(&self.values, permille).map(|(value, _)| value)
     }
 
     /// The seed of the trial with this value.
     #[must_use]
     pub fn run_at(&self, permille: u64) -> Option<u64> {
-        self.at(permille).map(|(_, seed)| seed)
-    }
-
-    fn at(&self, permille: u64) -> Option<(u64, u64)> {
-        let place = (self.values.len() as u64 * permille).div_ceil(1_000).max(1) - 1;
-        self.values.get(place as usize).copied()
+        experiment::quantile(&self.values, permille).map(|(_, seed)| seed)
     }
 }
 

@@ -7,9 +7,8 @@ mod report;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use guests::{Attempt, FAULTS};
-use raft::Duration;
-use swarm::{Kind, Plan};
+use guests::Attempt;
+use swarm::Plan;
 
 use crate::machine::{Launch, Machine};
 use crate::screen::{Terminal, Tone, harmless};
@@ -97,11 +96,9 @@ impl Options {
     fn plan(&self, seed: u64, is_simulated: bool) -> Plan {
         // A program for Maelstrom expects no other faults, and has no disk to survive a crash.
         let is_default = |name: &str| is_simulated || name == "partitions";
-        let is_chosen = |name| self.faults.as_ref().map_or(is_default(name), |chosen| chosen.contains(&name));
-        let named = FAULTS.iter().filter(|(name, _)| is_chosen(name));
-        let kinds: Vec<Kind> = named.flat_map(|(_, kinds)| kinds.iter().copied()).collect();
-        let length = Duration::from_millis(1_000 * self.seconds);
-        Plan { length, ..Plan::for_guests(seed, self.servers, &kinds) }
+        let is_chosen =
+            |name: &str| self.faults.as_ref().map_or(is_default(name), |chosen| chosen.contains(&name));
+        guests::plan(seed, self.servers, self.seconds, is_chosen)
     }
 }
 
@@ -223,7 +220,7 @@ mod tests {
             (0..20).map(|seed| format!("{:?}", options.plan(seed, is_simulated))).collect::<Vec<_>>()
         };
         assert_eq!(with(None, false), with(Some(vec!["partitions"]), true));
-        assert_eq!(with(None, true), with(Some(FAULTS.map(|(name, _)| name).to_vec()), false));
+        assert_eq!(with(None, true), with(Some(guests::FAULTS.map(|(name, _)| name).to_vec()), false));
         assert_ne!(with(None, true), with(None, false));
     }
 }

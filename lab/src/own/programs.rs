@@ -15,9 +15,9 @@ const ANSWERS_WITHIN: Duration = Duration::from_secs(10);
 /// How soon it notices Ctrl-C.
 const NOTICES_WITHIN: Duration = Duration::from_millis(200);
 /// The most that a program may write in a turn.
-const MOST_LINES: usize = 10_000;
+const MAX_LINES: usize = 10_000;
 /// The longest line.
-const LONGEST: usize = 16 << 20;
+const MAX_LINE_BYTES: usize = 16 << 20;
 /// How many of its last lines are shown if it fails.
 const SHOWN: usize = 8;
 
@@ -99,7 +99,7 @@ impl<'a> ServerProcesses<'a> {
         let mut say = |line| self.lines.push_back(ProcessLine { server, number, line, is_error });
         for piece in bytes.split_inclusive(|byte| *byte == b'\n') {
             part.extend(piece);
-            if piece.ends_with(b"\n") || LONGEST < part.len() {
+            if piece.ends_with(b"\n") || MAX_LINE_BYTES < part.len() {
                 say(Some(text(part)));
             }
         }
@@ -193,7 +193,7 @@ impl Programs for ServerProcesses<'_> {
         }
         let process = self.running[slot(server)].as_mut();
         let has_begun = process.is_some_and(|process| std::mem::replace(&mut process.has_begun, true));
-        while lines.len() < MOST_LINES {
+        while lines.len() < MAX_LINES {
             let line = self.line_of(server, if has_begun { ANSWERS_WITHIN } else { STARTS_WITHIN })?;
             let is_last = line.starts_with("{\"wait\"");
             lines.push(line);
@@ -201,7 +201,7 @@ impl Programs for ServerProcesses<'_> {
                 return Ok(lines);
             }
         }
-        Err(self.trouble(server, &format!("has written {MOST_LINES} lines in one turn")))
+        Err(self.trouble(server, &format!("has written {MAX_LINES} lines in one turn")))
     }
 
     fn stop(&mut self, server: ServerId) {

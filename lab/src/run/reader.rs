@@ -9,7 +9,7 @@ use super::Options;
 use crate::screen::Terminal;
 
 /// The longest line that a reader can type.
-const LONGEST: u64 = 1_000;
+const MAX_LINE_BYTES: u64 = 1_000;
 
 /// Standard input, and the answers from the command line.
 pub(crate) struct AnswerInput<'a> {
@@ -54,7 +54,7 @@ impl<'a> AnswerInput<'a> {
     /// A line of input. None at its end.
     fn line(&mut self) -> Option<String> {
         let mut line = String::new();
-        let length = self.input.take(LONGEST).read_line(&mut line);
+        let length = self.input.take(MAX_LINE_BYTES).read_line(&mut line);
         length.is_ok_and(|length| 0 < length).then_some(line)
     }
 }

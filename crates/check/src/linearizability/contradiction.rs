@@ -97,7 +97,7 @@ enum KeyContent {
 }
 
 /// The maximum number of possible states.
-const MOST_WAYS: usize = 1_024;
+const MAX_WAYS: usize = 1_024;
 
 impl ExchangeHistory<'_> {
     /// The fewest of the latest operations that contradict each other.
@@ -135,7 +135,7 @@ impl ExchangeHistory<'_> {
             }
             let forgotten = self.forgotten_until.is_some_and(|until| event < until);
             self.go_on(&mut ways, &open, kept, forgotten);
-            if MOST_WAYS < ways.len() {
+            if MAX_WAYS < ways.len() {
                 return false;
             }
         }
@@ -145,7 +145,7 @@ impl ExchangeHistory<'_> {
     /// Adds all states that open operations can lead to.
     fn go_on(&self, ways: &mut Vec<PossibleState>, open: &[usize], kept: &[bool], forgotten: bool) {
         let mut next = 0;
-        while next < ways.len() && ways.len() <= MOST_WAYS {
+        while next < ways.len() && ways.len() <= MAX_WAYS {
             let way = ways[next].clone();
             let add = |ways: &mut Vec<PossibleState>, way: PossibleState| {
                 if !ways.contains(&way) {

@@ -50,7 +50,7 @@ const GARBAGE: [&str; 8] = [
 ];
 
 /// A run takes a few thousand turns.
-const MOST_TURNS: u64 = 500_000;
+const MAX_TURNS: u64 = 500_000;
 
 /// The servers of a cluster.
 pub(crate) struct Talkers {
@@ -151,7 +151,7 @@ impl Programs for Talkers {
 
     fn tell(&mut self, server: ServerId, line: &str) -> Result<Vec<String>, String> {
         self.turns += 1;
-        assert!(self.turns < MOST_TURNS, "the run doesn't end");
+        assert!(self.turns < MAX_TURNS, "the run doesn't end");
         // The nonsense is for us. A student only gets the time.
         let time = line.split_once(",\"message\"").filter(|_| line.contains("\"spoiled\""));
         let line = time.map_or_else(|| line.to_owned(), |(time, _)| format!("{time}}}"));

@@ -8,7 +8,7 @@ use crate::model::Member;
 use crate::wall::{SECOND, WallClock};
 
 /// The most servers in a picture. More than that are not one Raft group.
-const MOST: usize = 32;
+const MAX_SERVERS: usize = 32;
 
 /// The servers of a group, and what their lines prove.
 pub(crate) struct Roster {
@@ -192,7 +192,7 @@ impl Roster {
         let writing =
             proofs.iter().filter(|proof| logs.lines[proof.line].group == group).map(|proof| proof.by);
         for set in writing.chain(proofs.iter().filter(is_of_raft).flat_map(|proof| proof.other)) {
-            if sets.len() < MOST && !sets.contains(&set) {
+            if sets.len() < MAX_SERVERS && !sets.contains(&set) {
                 sets.push(set);
             }
         }

@@ -1,11 +1,13 @@
 //! Cuts files into lines, and removes what other programs have wrapped around them.
 
-use std::borrow::Cow;
+use std::io::Cursor;
+
+use formats::utf16::Transcoder;
 
 use crate::wall::Timestamp;
 
 /// The rest of a longer line is ignored.
-const LONGEST: usize = 4_000;
+const MAX_LINE_BYTES: usize = 4_000;
 
 /// Cuts a file that arrives in parts.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -14,17 +16,13 @@ pub(super) struct Splitter {
     rest: Vec<u8>,
     /// The number of complete lines.
     pub(super) count: u64,
-    /// PowerShell saves the output of a command as UTF-16. Known after the first part.
-    is_wide: Option<bool>,
+    transcoder: Transcoder,
 }
 
 impl Splitter {
     /// Calls `each` with the lines that this part completes, and their numbers.
     pub(super) fn push(&mut self, part: &[u8], each: &mut impl FnMut(&[u8], u64)) {
-        let is_wide = *self.is_wide.get_or_insert(matches!(part, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]));
-        // All words that matter are ASCII.
-        let narrow = || part.iter().copied().filter(|byte| matches!(byte, 1..=127)).collect();
-        let part = if is_wide { Cow::Owned(narrow()) } else { Cow::Borrowed(part) };
+        let part = self.transcoder.push(part);
         let mut begin = 0;
         for end in memchr::memchr_iter(b'\n', &part) {
             self.count += 1;
@@ -39,10 +37,12 @@ impl Splitter {
         self.rest.extend_from_slice(&part[begin..]);
     }
 
-    /// The same for a last line without an end.
+    /// Calls `each` with the last line, if it has no newline.
     pub(super) fn finish(&mut self, each: &mut impl FnMut(&[u8], u64)) {
+        self.rest.extend(self.transcoder.finish());
         if !self.rest.is_empty() {
-            self.push(b"\n", each);
+            self.count += 1;
+            records(&std::mem::take(&mut self.rest), self.count, each);
         }
     }
 }
@@ -52,25 +52,21 @@ fn records(line: &[u8], number: u64, each: &mut impl FnMut(&[u8], u64)) {
     let mut begin = 0;
     let is_end = |at: &usize| line[*at] == b'\r' || line[at + 1..].starts_with(b"{\"");
     for end in memchr::memchr2_iter(b'}', b'\r', line).filter(is_end).map(|at| at + 1).chain([line.len()]) {
-        each(&line[begin..end.min(begin + LONGEST)], number);
+        each(&line[begin..end.min(begin + MAX_LINE_BYTES)], number);
         begin = end;
     }
 }
 
-/// The files in a tar archive, if it is one.
-pub(super) fn untarred(mut rest: &[u8]) -> Option<Vec<(String, &[u8])>> {
-    let mut files = Vec::new();
-    while let Some((header, after)) =
-        rest.split_at_checked(512).filter(|(header, _)| header[257..].starts_with(b"ustar"))
-    {
-        let text = |field: &[u8]| String::from_utf8_lossy(field).trim_matches(['\0', ' ']).to_owned();
-        let size = usize::from_str_radix(&text(&header[124..136]), 8).ok()?.min(after.len());
-        if matches!(header[156], b'0' | 0) {
-            files.push((text(&header[..100]), &after[..size]));
-        }
-        rest = after.get(size.next_multiple_of(512)..).unwrap_or_default();
-    }
-    (!files.is_empty()).then_some(files)
+/// The names and contents of the files in a tar archive, if it is one. A truncated archive is read as far as it goes.
+pub(super) fn untarred(bytes: &[u8]) -> Option<Vec<(String, &[u8])>> {
+    let mut archive = tar::Archive::new(Cursor::new(bytes));
+    let entries = archive.entries_with_seek().ok()?.map_while(Result::ok);
+    let files = entries.filter(|entry| entry.header().entry_type().is_file()).filter_map(|entry| {
+        let content = bytes.get(usize::try_from(entry.raw_file_position()).ok()?..)?;
+        let size = usize::try_from(entry.size()).unwrap_or(usize::MAX).min(content.len());
+        Some((String::from_utf8_lossy(&entry.path_bytes()).into_owned(), &content[..size]))
+    });
+    Some(files.collect::<Vec<_>>()).filter(|files| !files.is_empty())
 }
 
 /// What to do with a file that is packed in another way than with gzip or tar.

@@ -2,7 +2,7 @@
 
 use raft::Dice;
 
-use super::script::{PATIENT, Script, add, and, ask, below, copies, names, on_majority, pick, reply, those};
+use super::script::{PATIENT, Script, add, ask, below, copies, names, on_majority, pick, reply, those};
 
 /// What the question asks, in the order in which the levels add it.
 #[derive(Clone, Copy, PartialEq)]
@@ -67,7 +67,7 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
         let is = if *server == stuck[0] { " disk is stuck" } else { "" };
         format!("S{}'s{is} after entry {}", server + 1, saved[*server])
     };
-    let disks = and(&stuck.iter().map(disk).collect::<Vec<_>>().join(", "));
+    let disks = formats::list(&stuck.iter().map(disk).collect::<Vec<_>>());
     let next = match asked {
         Commit => "All other writes have finished.".to_owned(),
         Wiped => format!("Now all servers lose power, and S{s}'s disk is erased."),

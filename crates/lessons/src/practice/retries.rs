@@ -2,7 +2,7 @@
 
 use raft::Dice;
 
-use super::script::{PATIENT, Script, add, and, ask, below, pick, reply, those};
+use super::script::{PATIENT, Script, add, ask, below, pick, reply, those};
 
 pub(super) fn retry(text: &mut Script, servers: usize, level: u64, dice: &mut Dice) {
     let clients = if level == 0 { 2 } else { 3 };
@@ -80,7 +80,7 @@ pub(super) fn retry(text: &mut Script, servers: usize, level: u64, dice: &mut Di
             format!("Without sessions, S{s} can't recognize a repeat, so it executes every retry."),
         )
     };
-    let amounts_text = and(&amounts.iter().map(usize::to_string).collect::<Vec<_>>().join(", "));
+    let amounts_text = formats::list(&amounts.iter().map(usize::to_string).collect::<Vec<_>>());
     ask!(text, answer, "They want to add {amounts_text} to x, respectively. What will x be in the end?");
     for wrong in [once, before + once, before] {
         reply!(text, wrong, "{why}");

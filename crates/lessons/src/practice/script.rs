@@ -120,10 +120,5 @@ pub(super) fn names(servers: &[usize]) -> String {
 
 /// `S1, S3 and S4`.
 pub(super) fn list(servers: &[usize]) -> String {
-    and(&names(servers).replace(' ', ", "))
-}
-
-/// Replaces the last comma with *and*.
-pub(super) fn and(items: &str) -> String {
-    items.rsplit_once(", ").map_or(items.to_owned(), |(all, last)| format!("{all} and {last}"))
+    formats::list(&names(servers).split(' ').collect::<Vec<_>>())
 }

@@ -10,8 +10,8 @@ use scenario::Scenario;
 use super::*;
 
 /// The most characters that fit a phone, in a step or reply and in a question.
-const LONGEST_TEXT: usize = 130;
-const LONGEST_QUESTION: usize = 85;
+const MAX_TEXT_LENGTH: usize = 130;
+const MAX_QUESTION_LENGTH: usize = 85;
 
 /// Runs a scenario, and returns the answer to its question.
 fn answer(text: &str) -> String {
@@ -105,7 +105,7 @@ fn check(practice: Practice, level: u64, seed: u64) -> String {
             Some(("reply", reply)) => reply.split_once(": ").expect("it has a text"),
             _ => continue,
         };
-        assert!(prose.len() <= LONGEST_TEXT, "too long for a phone: {prose}");
+        assert!(prose.len() <= MAX_TEXT_LENGTH, "too long for a phone: {prose}");
         for statement in statements(prose) {
             // A reply may quote the reader's answer.
             let is_quoted = statement.split_once(' ').is_some_and(|(_, number)| number == wrong);
@@ -116,7 +116,7 @@ fn check(practice: Practice, level: u64, seed: u64) -> String {
         }
     }
     let (setup, question) = text.split_once("\nask ").expect("it asks");
-    assert!(question.find('\n') <= Some(LONGEST_QUESTION), "the question is too long for a phone\n{text}");
+    assert!(question.find('\n') <= Some(MAX_QUESTION_LENGTH), "the question is too long for a phone\n{text}");
     let sentences = setup.lines().filter(|line| line.starts_with("say ")).flat_map(|line| line.matches('.'));
     assert!(sentences.count() <= 2, "more than two sentences before the question\n{text}");
     let last_step = text.rsplit_once("\ndecide ").is_some_and(|(_, rest)| rest.contains("\nsay "));

@@ -98,7 +98,7 @@ impl Leader {
     /// Handles expired timers. Returns false if the leader must step down.
     pub(crate) fn on_timeout(&mut self, state: &State, turn: &mut Turn<'_>) -> bool {
         self.abort_transfer_if_late(turn);
-        if self.lost_quorum(state, turn.now) {
+        if !self.check_quorum(state, turn.now) {
             turn.explain(Reason::LostQuorum { term: state.current_term });
             return false;
         }
@@ -353,8 +353,8 @@ impl Leader {
     }
 
     /// "A leader steps down if an election timeout elapses without a successful round of heartbeats
-    /// to a majority of its cluster" (thesis 6.2).
-    fn lost_quorum(&mut self, state: &State, now: Time) -> bool {
+    /// to a majority of its cluster" (thesis 6.2). Starts the next window if one is due, and returns whether it may stay leader.
+    fn check_quorum(&mut self, state: &State, now: Time) -> bool {
         // A leader that has waited for one write since its last heartbeat has asked no follower.
         let waits_after =
             (state.config.leader_waits && state.durable < state.written).then_some(state.durable);
@@ -365,11 +365,11 @@ impl Leader {
             let window = now.since(self.since);
             let is_over = state.config.election_timeout_min <= window;
             self.since = if is_over { now } else { self.since };
-            return is_over && !self.has_recent_quorum(state, now, window);
+            return !is_over || self.has_recent_quorum(state, now, window);
         }
         let timeout = state.config.election_timeout_max;
         let is_due = state.config.check_quorum && timeout <= now.since(self.since);
-        is_due && !self.has_recent_quorum(state, now, timeout)
+        !is_due || self.has_recent_quorum(state, now, timeout)
     }
 
     pub(crate) fn has_recent_quorum(&self, state: &State, now: Time, within: crate::Duration) -> bool {

@@ -73,11 +73,7 @@ pub(super) fn range(first: LogIndex, last: LogIndex) -> String {
 /// *S1, S2 and S4*.
 pub(crate) fn list(servers: ServerSet) -> String {
     let names: Vec<String> = servers.iter().map(|server| server.to_string()).collect();
-    match names.as_slice() {
-        [] => "no server".to_owned(),
-        [only] => only.clone(),
-        [others @ .., last] => format!("{} and {last}", others.join(", ")),
-    }
+    if names.is_empty() { "no server".to_owned() } else { formats::list(&names) }
 }
 
 /// *3 of 5, a majority*. A joint configuration needs a majority of each half (§6). Servers with a flaw accept less, and so do

@@ -219,12 +219,12 @@ fn must_write(world: &World, from: ServerId, asked: &Host, asks: &[MessageKind])
 
 /// When a full disk or a corrupt entry stops a server, if it does soon. That depends on what it is sent, so a copy of the world finds out.
 fn stops_at(world: &World, server: ServerId) -> Option<Time> {
-    const MOST_EVENTS: u32 = 500;
+    const MAX_EVENTS: u32 = 500;
     world
         .host(server)
         .filter(|host| (host.is_disk_full() || host.disk().corrupt().is_some()) && host.server().is_some())?;
     let (mut world, mut record) = (world.clone(), Vec::new());
-    (0..MOST_EVENTS)
+    (0..MAX_EVENTS)
         .find_map(|_| (world.step(&mut record) && world.server(server).is_none()).then(|| world.now()))
 }
 

@@ -34,7 +34,7 @@ pub enum Question {
 }
 
 /// The maximum number of sentences in an answer.
-const MOST: usize = 5;
+const MAX_SENTENCES: usize = 5;
 
 /// Answers a question in one to five sentences, the deciding reason first. If its premise is wrong, one
 /// sentence says so.
@@ -66,7 +66,7 @@ fn answer(world: &World, judges: Option<&Judges>, question: Question) -> Vec<Sen
         Question::Commits(server, index) => commits::why_not_committed(world, judges, server, index),
         Question::Answers(client) => answers::why_not_answered(world, judges, client),
     };
-    told.truncate(MOST);
+    told.truncate(MAX_SENTENCES);
     if world.has_new_cluster() {
         warn_of_two_clusters(&mut told);
     }
@@ -76,7 +76,7 @@ fn answer(world: &World, judges: Option<&Judges>, question: Question) -> Vec<Sen
 /// What follows from Raft's guarantees is no longer certain.
 fn warn_of_two_clusters(told: &mut Vec<Sentence>) {
     use Prediction::*;
-    told.truncate(MOST - 1);
+    told.truncate(MAX_SENTENCES - 1);
     for sentence in told.iter_mut() {
         sentence.predictions.retain(|prediction| {
             !matches!(

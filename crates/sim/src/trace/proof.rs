@@ -294,8 +294,8 @@ impl TraceEvidence {
 
     /// Whether all leaders since then, up to this term, had nothing else in the place of these entries.
     fn all_leaders_agree(&self, before: &Seen, term: Term, last_index: LogIndex, place: usize) -> bool {
-        const MOST_TERMS: u64 = 20;
-        let Some(from) = before.term.filter(|from| term.0 - from.0.min(term.0) < MOST_TERMS) else {
+        const MAX_TERMS: u64 = 20;
+        let Some(from) = before.term.filter(|from| term.0 - from.0.min(term.0) < MAX_TERMS) else {
             return false;
         };
         (from.0..=term.0).map(Term).all(|term| {

@@ -3,7 +3,7 @@
 use raft::{Change, Duration, Input, Membership, Server, ServerId, ServerSet, Term, Time};
 
 use super::World;
-use super::placed::{MOST_PLACED, placed};
+use super::placed::{MAX_PLACED, placed};
 use crate::interception::Rules;
 use crate::refused::is_news;
 use crate::{
@@ -244,7 +244,7 @@ impl World {
         for server in [server].into_iter().chain(voted_for).chain(named.iter()) {
             self.existing(server)?;
         }
-        if MOST_PLACED < log.len() {
+        if MAX_PLACED < log.len() {
             return Err(Refused::LogTooLong(server));
         }
         let terms = || log.iter().copied().chain([term]);

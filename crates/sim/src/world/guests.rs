@@ -49,9 +49,9 @@ impl World {
     /// Wakes a guest after this time by its own clock, and not earlier.
     pub fn wake_guest_in(&mut self, server: ServerId, wait: Duration) {
         /// A year. Programs write the highest number for never, and a clock can't count that far.
-        const LONGEST: Duration = Duration::from_millis(365 * 24 * 3_600_000);
+        const MAX_DELAY: Duration = Duration::from_millis(365 * 24 * 3_600_000);
         let now = self.now;
-        let deadline = self.host_mut(server).local_time(now) + wait.min(LONGEST);
+        let deadline = self.host_mut(server).local_time(now) + wait.min(MAX_DELAY);
         if let Some(guests) = &mut self.guests {
             guests.deadlines[usize::from(server.number()) - 1] = Some(deadline);
         }

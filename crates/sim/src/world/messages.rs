@@ -13,7 +13,7 @@ impl World {
         let (from, to) = (packet.from(), packet.to());
         let (Endpoint::Server(from), Endpoint::Server(to)) = (from, to) else {
             let ((Endpoint::Server(server), _) | (_, Endpoint::Server(server))) = (from, to) else { return };
-            let latency = self.setup.of(server).client_latency.unwrap_or(usual);
+            let latency = self.setup.client_latency_of(server).unwrap_or(usual);
             let arrives = now + self.network.roll_client_latency(from, to, latency);
             self.launch(packet, arrives, false, None, out);
             return;

@@ -10,7 +10,7 @@ use raft::{
 use crate::{Key, KeyValue, Operation, PlacedState};
 
 /// The maximum number of entries in a given log.
-pub(super) const MOST_PLACED: usize = 1_000;
+pub(super) const MAX_PLACED: usize = 1_000;
 
 /// The client named in the entries of a given log. It has no session.
 const PLACER: ClientId = ClientId(0);

@@ -97,9 +97,9 @@ impl World {
     #[must_use]
     pub fn logged_commit(&self, server: ServerId) -> Option<LogIndex> {
         /// A server that has been silent for longer isn't worth the search.
-        const MOST: usize = 1_000;
+        const MAX_SEARCHED: usize = 1_000;
         let replay = self.replay.as_ref()?;
-        let mut latest = replay.trace.reports()[..replay.next].iter().rev().take(MOST);
+        let mut latest = replay.trace.reports()[..replay.next].iter().rev().take(MAX_SEARCHED);
         latest.find(|report| report.server == server)?.after.commit
     }
 

@@ -1,5 +1,6 @@
 //! Reads times.
 
+use formats::time::{days_since_epoch, decimal, parse_duration};
 use raft::Time;
 
 use crate::objects::json;
@@ -41,7 +42,8 @@ impl TimeReader {
         if micros.is_some() {
             self.unit = Some(unit);
         }
-        micros.or_else(|| duration(text)).or_else(|| timestamp(text)).map(Time::from_micros)
+        let duration = || parse_duration(text).and_then(|(micros, rest)| rest.is_empty().then_some(micros));
+        micros.or_else(duration).or_else(|| timestamp(text)).map(Time::from_micros)
     }
 
     /// What its numbers are, if not milliseconds.
@@ -69,57 +71,15 @@ impl TimeUnit {
     }
 }
 
-/// A number such as `1.25` or `1.25e+12`, multiplied by ten that many times. Further digits are dropped.
-fn decimal(text: &str, places: u32) -> Option<u64> {
-    let (text, places) = match text.split_once(['e', 'E']) {
-        Some((text, exponent)) => (text, places.checked_add_signed(exponent.parse().ok()?)?),
-        None => (text, places),
-    };
-    let (whole, part) = text.split_once('.').unwrap_or((text, ""));
-    if !part.bytes().all(|letter| letter.is_ascii_digit()) {
-        return None;
-    }
-    let part = part.get(..places as usize).unwrap_or(part);
-    let digits: u64 = if part.is_empty() { 0 } else { part.parse().ok()? };
-    let digits = digits.checked_mul(10_u64.checked_pow(places - part.len() as u32)?)?;
-    whole.parse::<u64>().ok()?.checked_mul(10_u64.checked_pow(places)?)?.checked_add(digits)
-}
-
-/// A time with its units, as Go and Rust print it: `1m2.5s` or `150µs`.
-fn duration(text: &str) -> Option<u64> {
-    let (mut rest, mut micros) = (text, 0_u64);
-    while !rest.is_empty() {
-        let unit = rest.find(|letter: char| !letter.is_ascii_digit() && letter != '.')?;
-        let (number, after) = rest.split_at(unit);
-        let end = after.find(|letter: char| letter.is_ascii_digit()).unwrap_or(after.len());
-        let (unit, after) = after.split_at(end);
-        let part = match unit {
-            "h" => decimal(number, 6)?.checked_mul(3_600)?,
-            "m" => decimal(number, 6)?.checked_mul(60)?,
-            "s" => decimal(number, 6)?,
-            "ms" => decimal(number, 3)?,
-            "us" | "µs" | "μs" => decimal(number, 0)?,
-            "ns" => decimal(number, 0)? / 1000,
-            _ => return None,
-        };
-        micros = micros.checked_add(part)?;
-        rest = after;
-    }
-    (!text.is_empty()).then_some(micros)
-}
-
 /// A date, a time of day and a time zone. Microseconds since 1970, like most numbers.
 fn timestamp(text: &str) -> Option<u64> {
     let (date, rest) = text.split_once(['T', 't', ' '])?;
-    let mut date = date.splitn(3, ['-', '/']).map(|part| part.parse::<u64>().ok());
+    let mut date = date.splitn(3, ['-', '/']).map(|part| part.parse::<u16>().ok().map(i64::from));
     let (year, month, day) = (date.next()??, date.next()??, date.next()??);
     if 9999 < year || !(1..=12).contains(&month) || !(1..=31).contains(&day) {
         return None;
     }
-    const DAYS_TO_1970: u64 = 865_566;
-    // Counting from March, a leap day is the last day of its year.
-    let (year, month) = if month < 3 { (year + 399, month + 9) } else { (year + 400, month - 3) };
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day;
+    let days = u64::try_from(days_since_epoch(year, month, day)).ok()?;
 
     let zone = rest.find(['Z', 'z', '+', '-', ' ']).unwrap_or(rest.len());
     let (clock, zone) = rest.split_at(zone);
@@ -127,7 +87,7 @@ fn timestamp(text: &str) -> Option<u64> {
     let mut clock = clock.splitn(3, ':');
     let minutes = minutes(clock.next()?, clock.next()?)?;
     let seconds = decimal(clock.next().unwrap_or("0"), 6).filter(|micros| *micros < 61_000_000)?;
-    let micros = (days.checked_sub(DAYS_TO_1970)? * 24 * 60 + minutes) * 60_000_000 + seconds;
+    let micros = (days * 24 * 60 + minutes) * 60_000_000 + seconds;
 
     let Some((sign, offset)) = zone.split_at_checked(1).filter(|(sign, _)| ["+", "-"].contains(sign)) else {
         return Some(micros);

@@ -156,8 +156,8 @@ impl FileSet {
         }
         let names = named(&self.files);
         let mut file = reader.finish();
-        if let (Ok(file), Some((last, first))) = (&mut file, names.split_last()) {
-            file.taken.insert(0, format!("{} and {last} are one run: {}", first.join(", "), self.why));
+        if let Ok(file) = &mut file {
+            file.taken.insert(0, format!("{} are one run: {}", formats::list(&names), self.why));
         }
         vec![Opened { names, file }]
     }

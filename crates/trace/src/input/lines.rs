@@ -2,72 +2,34 @@
 
 use std::borrow::Cow;
 
+use formats::utf16::Transcoder;
+
 /// Collects chunks, which may be cut anywhere.
 pub(crate) struct Lines {
     /// The longest line that is read. The rest of a longer one is dropped.
     longest: usize,
-    encoding: Encoding,
-    /// Bytes that can't be decoded yet: the beginning of the file, or half a character of UTF-16.
-    undecoded: Vec<u8>,
+    transcoder: Transcoder,
     /// The beginning of the current line.
     line: Vec<u8>,
-}
-
-#[derive(Clone, Copy)]
-enum Encoding {
-    /// The file is still too short to tell.
-    Unknown,
-    Utf8,
-    /// PowerShell writes this when it redirects output to a file.
-    Utf16 {
-        unit: fn([u8; 2]) -> u16,
-    },
 }
 
 impl Default for Lines {
     fn default() -> Lines {
         // A program may write all its events as one list.
-        Lines { longest: 1 << 28, encoding: Encoding::Unknown, undecoded: Vec::new(), line: Vec::new() }
+        Lines { longest: 1 << 28, transcoder: Transcoder::default(), line: Vec::new() }
     }
 }
 
 impl Lines {
     /// Passes on each line that is complete now, without its end.
     pub(crate) fn push(&mut self, bytes: &[u8], take: &mut impl FnMut(&str)) {
-        let joined;
-        let bytes = if self.undecoded.is_empty() {
-            bytes
-        } else {
-            self.undecoded.extend_from_slice(bytes);
-            joined = std::mem::take(&mut self.undecoded);
-            &joined
-        };
-        if let Encoding::Unknown = self.encoding {
-            if bytes.len() < 2 {
-                self.undecoded = bytes.to_vec();
-                return;
-            }
-            self.encoding = Encoding::of(bytes);
-        }
-        match self.encoding {
-            Encoding::Utf16 { unit } => {
-                let (pairs, rest) = bytes.as_chunks();
-                let mut units: Vec<u16> = pairs.iter().copied().map(unit).collect();
-                self.undecoded = rest.to_vec();
-                // The second half of the last character is in the next chunk.
-                if let Some(0xD800..0xDC00) = units.last() {
-                    units.pop();
-                    self.undecoded = bytes[bytes.len() - rest.len() - 2..].to_vec();
-                }
-                self.cut(String::from_utf16_lossy(&units).as_bytes(), take);
-            }
-            _ => self.cut(bytes, take),
-        }
+        let bytes = self.transcoder.push(bytes);
+        self.cut(&bytes, take);
     }
 
     /// Passes on the last line, which may have no end.
     pub(crate) fn finish(mut self, take: &mut impl FnMut(&str)) {
-        let rest = std::mem::take(&mut self.undecoded);
+        let rest = self.transcoder.finish();
         self.cut(&rest, take);
         if !self.line.is_empty() {
             pass(&self.line, take);
@@ -91,17 +53,6 @@ impl Lines {
     fn keep(&mut self, bytes: &[u8]) {
         let room = self.longest - self.line.len();
         self.line.extend_from_slice(&bytes[..bytes.len().min(room)]);
-    }
-}
-
-impl Encoding {
-    /// Without a byte-order mark, a zero next to the first letter gives UTF-16 away.
-    fn of(start: &[u8]) -> Encoding {
-        match start {
-            [0xFF, 0xFE, ..] | [1..=255, 0, ..] => Encoding::Utf16 { unit: u16::from_le_bytes },
-            [0xFE, 0xFF, ..] | [0, 1..=255, ..] => Encoding::Utf16 { unit: u16::from_be_bytes },
-            _ => Encoding::Utf8,
-        }
     }
 }
 

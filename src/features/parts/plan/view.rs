@@ -75,7 +75,7 @@ fn answer(room: &Room<State>, report: &PlanReport, on: &Callback<Command>) -> Ht
     }
 }
 
-fn section(ReportSection { title, rows, text }: &ReportSection, more: Html) -> Html {
+fn section(ReportSection { title, rows, text, .. }: &ReportSection, more: Html) -> Html {
     html! {
         <section>
             <h3>{ title }</h3>
