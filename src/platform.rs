@@ -2,11 +2,11 @@
 
 pub(crate) mod focus;
 pub(crate) mod frames;
-pub(crate) mod habits;
 pub mod keyboard;
 pub mod learner;
 pub(crate) mod listener;
 pub mod panic;
+pub(crate) mod preferences;
 pub(crate) mod reply;
 pub(crate) mod scroll;
 pub(crate) mod size;
@@ -19,13 +19,13 @@ use web_sys::{Document, Element, Event, MediaQueryList, Window};
 use yew::Callback;
 
 /// Random seeds are short, so that they are easy to read out.
-const LARGEST_FRESH_SEED: u32 = 999_999;
+const MAX_FRESH_SEED: u32 = 999_999;
 
 /// A random seed.
 pub(crate) fn fresh_seed() -> u64 {
     // Without a source of randomness, any seed will do.
     let random = getrandom::u32().unwrap_or_default();
-    u64::from(random % LARGEST_FRESH_SEED + 1)
+    u64::from(random % MAX_FRESH_SEED + 1)
 }
 
 /// The visitor's date, in days since 1970.

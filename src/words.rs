@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::platform::is_in;
 use crate::platform::listener::Listener;
-use crate::ui::use_kept;
+use crate::ui::use_stored;
 pub(crate) use crate::words::glossary::{GlossaryWord, WORDS};
 
 /// A sentence whose technical words are marked. It belongs into [`Explained`].
@@ -43,7 +43,7 @@ struct OpenWord {
 #[component]
 pub(crate) fn Explained(ExplainedProps { children }: &ExplainedProps) -> Html {
     let open = use_state_eq(|| None::<OpenWord>);
-    let kept = use_kept(Html::default);
+    let kept = use_stored(Html::default);
     if open.is_none() {
         kept.set(children.clone());
     }

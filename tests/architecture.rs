@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use crate::imports::circle;
 
 /// What is in `src/features` besides the features.
-const NO_FEATURES: [&str; 5] = ["page", "parts", "prelude", "shared", "tests"];
+const NO_FEATURES: [&str; 6] = ["locks", "page", "parts", "prelude", "shared", "tests"];
 
 /// The code of each part of a folder, without tests, comments and texts. Words and signs are separated by spaces.
 fn parts(folder: &str) -> BTreeMap<String, String> {
@@ -84,6 +84,18 @@ fn a_feature_names_nothing_of_another_one_but_its_commands() {
         }
     }
     assert!(wrong.is_empty(), "{} dependencies:\n{}", wrong.len(), wrong.join("\n"));
+}
+
+#[test]
+fn what_features_share_imports_no_feature() {
+    let (features, mut wrong) = (features(), Vec::new());
+    for (file, code) in parts("src/features/shared") {
+        let imports = code.split(" ; ").filter(|line| !line.contains("shared : : "));
+        let named = imports.filter_map(|line| Some(line.split_once("crate : : features : : ")?.1));
+        let used = named.flat_map(|path| path.split(' ')).filter(|name| features.contains_key(*name));
+        wrong.extend(used.map(|feature| format!("{file} imports {feature}")));
+    }
+    assert_eq!(wrong, [""; 0]);
 }
 
 /// `tests/page/sizes.test.mjs` checks the built program, where small functions are inlined and have lost their names.
@@ -174,9 +186,8 @@ fn no_part_of_the_player_serves_only_one_feature() {
         .filter(|(part, code)| code.contains("impl Player {") && !["frame", "lib"].contains(&&***part))
     {
         let inside = needs.values().filter(|used| used.contains(&vec![part.clone()])).count();
-        let outside = features
-            .values()
-            .filter(|code| used(code, &["player", "hall", "room"], &homes).contains(&**part));
+        let outside =
+            features.values().filter(|code| used(code, &["player", "cx"], &homes).contains(&**part));
         assert!(0 < inside || 1 < outside.count(), "{part} belongs to a feature");
     }
 }

@@ -134,7 +134,7 @@ const LESSONS: [&str; 123] = [
 ];
 
 /// The maximum length of a lesson. Split longer ones.
-const MOST_LINES: usize = 60;
+const MAX_LINES: usize = 60;
 
 /// The names and texts of all scenarios in a folder, by name.
 fn scenarios(folder: &str) -> Vec<(String, String)> {
@@ -220,7 +220,7 @@ fn a_lesson_is_short_and_has_a_title_and_text_and_expectations() {
         let breaks = !Director::new(scenario.clone()).expected_violations().is_empty();
         let claims = [
             (scenario.title.is_some(), "it has no title"),
-            (text.lines().count() <= MOST_LINES, "it is longer than 60 lines"),
+            (text.lines().count() <= MAX_LINES, "it is longer than 60 lines"),
             (has(|statement| matches!(statement, Statement::Say(_))), "it says nothing"),
             (has(|statement| matches!(statement, Statement::Expect(_))), "it expects nothing"),
             (

@@ -7,7 +7,7 @@ use sim::{ClusterAction, Host, Operation, Refused, World};
 use crate::Player;
 use crate::caption::last_step;
 use crate::changed::Changed;
-use crate::cue::{Cue, Dropped};
+use crate::event::{Dropped, PlayerEvent};
 use crate::refusal::Unavailable;
 use crate::servers::{all_of, decides, membership, sides};
 
@@ -87,7 +87,7 @@ impl Player {
     pub fn act_all(&mut self, actions: impl IntoIterator<Item = sim::Action>) -> Result<(), sim::Refused> {
         if self.has_guests() {
             let statements = actions.into_iter().map(|action| Instruction::from(&action).to_string());
-            self.cues.push(Cue::AskedOfGuests(statements.collect()));
+            self.events.push(PlayerEvent::AskedOfGuests(statements.collect()));
             return Ok(());
         }
         self.stop();
@@ -109,7 +109,7 @@ impl Player {
     pub(crate) fn act_unseen(&mut self, action: sim::Action) -> Result<(), sim::Refused> {
         let dropped = Dropped::by(&action, self.world());
         self.run.act(action)?;
-        self.cues.extend(dropped.map(Cue::Dropped));
+        self.events.extend(dropped.map(PlayerEvent::Dropped));
         Ok(())
     }
 }

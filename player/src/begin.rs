@@ -9,7 +9,7 @@ use sim::Setup;
 
 use crate::Player;
 use crate::changed::Changed;
-use crate::cue::Cue;
+use crate::event::PlayerEvent;
 use crate::playback::Motion;
 use crate::reading::{Played, Reading};
 use crate::run::{fresh, start_of};
@@ -58,7 +58,7 @@ impl Player {
         (self.playback.left_over, self.playback.quiet_us) = (0, 0);
         self.playback.rest();
         self.caption = self.caption.anew();
-        self.cues.push(Cue::RunBegan);
+        self.events.push(PlayerEvent::RunBegan);
         std::mem::replace(&mut self.run, run)
     }
 
@@ -83,7 +83,7 @@ impl Player {
             Some(played) => self.begin_reading(run, Reading { played: Some(played), ..Reading::default() }),
             None => self.begin(run),
         }
-        self.cues.push(Cue::Opened(before));
+        self.events.push(PlayerEvent::Opened(before));
         self.playback.motion = Motion::Paused;
     }
 

@@ -14,7 +14,7 @@ pub(crate) use events::{arrived, last_step, sentence_at, words_at};
 #[derive(Default)]
 pub struct Caption {
     /// How much a screen reader announces.
-    pub say: Say,
+    pub say: Verbosity,
     shown: Option<Sentence>,
     /// The latest event, if the caption is still about a more important one.
     waiting: Option<Sentence>,
@@ -33,7 +33,7 @@ pub struct Caption {
 
 /// How much a screen reader announces.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub enum Say {
+pub enum Verbosity {
     /// Everything in the list.
     Everything,
     /// Decisions of Raft's rules, and everything more important.
@@ -45,26 +45,27 @@ pub enum Say {
     Nothing,
 }
 
-impl Say {
+impl Verbosity {
     /// All of them, from the most to the least.
-    pub const ALL: [Say; 4] = [Say::Everything, Say::Decisions, Say::Changes, Say::Nothing];
+    pub const ALL: [Verbosity; 4] =
+        [Verbosity::Everything, Verbosity::Decisions, Verbosity::Changes, Verbosity::Nothing];
 
     /// Its name, which is also stored as a preference.
     pub const fn name(self) -> &'static str {
         match self {
-            Say::Everything => "everything",
-            Say::Decisions => "decisions",
-            Say::Changes => "only leaders and faults",
-            Say::Nothing => "nothing",
+            Verbosity::Everything => "everything",
+            Verbosity::Decisions => "decisions",
+            Verbosity::Changes => "only leaders and faults",
+            Verbosity::Nothing => "nothing",
         }
     }
 
     fn admits(self, weight: Weight) -> bool {
         match self {
-            Say::Everything => true,
-            Say::Decisions => Weight::Decision <= weight,
-            Say::Changes => Weight::Change <= weight,
-            Say::Nothing => false,
+            Verbosity::Everything => true,
+            Verbosity::Decisions => Weight::Decision <= weight,
+            Verbosity::Changes => Weight::Change <= weight,
+            Verbosity::Nothing => false,
         }
     }
 }
@@ -83,7 +84,7 @@ impl Caption {
     }
 
     /// Chooses how much a screen reader announces.
-    pub fn choose(&mut self, say: Say) {
+    pub fn choose(&mut self, say: Verbosity) {
         (self.say, self.unspoken) = (say, None);
     }
 
@@ -134,7 +135,7 @@ impl Caption {
         self.shown_us += elapsed_us;
         self.silent_us += elapsed_us;
         let is_due = |(weight, _): &(Weight, String)| {
-            let is_urgent = Weight::Turn <= *weight || self.say == Say::Everything;
+            let is_urgent = Weight::Turn <= *weight || self.say == Verbosity::Everything;
             (if is_urgent { SPEAKING_US } else { RESTING_US }) <= self.silent_us
         };
         if self.unspoken.as_ref().is_some_and(is_due) {
@@ -161,7 +162,7 @@ impl Caption {
     /// Announces the result of a visitor's action, however unimportant.
     pub(crate) fn answer(&mut self, words: String) {
         self.unspoken = None;
-        if self.say != Say::Nothing {
+        if self.say != Verbosity::Nothing {
             self.utter(words);
         }
     }
@@ -251,12 +252,16 @@ mod tests {
 
     #[test]
     fn actions_of_the_visitor_are_always_announced_unless_speech_is_off() {
-        for say in Say::ALL {
+        for say in Verbosity::ALL {
             let mut player = Player::new(Setup::default());
             player.caption.choose(say);
             player.send(None);
             player.act(on_s1(ServerAction::Crash));
-            assert_eq!(player.caption.times_spoken(), if say == Say::Nothing { 0 } else { 2 }, "{say:?}");
+            assert_eq!(
+                player.caption.times_spoken(),
+                if say == Verbosity::Nothing { 0 } else { 2 },
+                "{say:?}"
+            );
         }
     }
 

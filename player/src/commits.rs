@@ -29,21 +29,19 @@ impl<'a> Commits<'a> {
         self.world.logged_commit(server.state().id()).map_or(own, |logged| logged.min(own))
     }
 
-    /// Whether an entry of a server's log is committed, as far as the server knows. A crashed server knows nothing, so
-    /// what any other has known counts.
-    pub fn has(self, host: &Host, entry: &Entry) -> bool {
-        let knows = |server: &raft::Server| entry.index <= self.known_to(server);
-        match host.server() {
-            Some(server) => knows(server),
+    /// A predicate for the entries in a server's log: whether one is committed, as far as the server knows. A crashed server
+    /// knows nothing, so what any other has known counts.
+    pub fn in_log_of(self, host: &'a Host) -> impl Fn(&Entry) -> bool + 'a {
+        let own = host.server().map(|server| self.known_to(server));
+        let others = self.world.hosts().iter().filter_map(Host::server).filter(|_| own.is_none());
+        let others: Vec<_> = others.map(|other| (other.state().log(), self.known_to(other))).collect();
+        move |entry| match own {
+            Some(known) => entry.index <= known,
             None => {
-                let agrees = |server: &raft::Server| server.state().log().holds(entry.index, entry.term);
                 self.judges.is_committed(entry.index, entry.term)
-                    || self
-                        .world
-                        .hosts()
+                    || others
                         .iter()
-                        .filter_map(Host::server)
-                        .any(|other| knows(other) && agrees(other))
+                        .any(|(log, known)| entry.index <= *known && log.holds(entry.index, entry.term))
             }
         }
     }

@@ -1,18 +1,18 @@
 //! What follows from a frame, and from each change.
 
-mod haste;
+mod fast_forward;
 
 use experiment::{Experiment, Landmark, Ran};
 use raft::Duration;
 
 use crate::Player;
 use crate::changed::Changed;
-use crate::cue::Cue;
-use crate::playback::{Motion, Whose};
-use crate::run::MOST_EVENTS_PER_FRAME;
+use crate::event::PlayerEvent;
+use crate::playback::{Motion, Recipient};
+use crate::run::MAX_EVENTS_PER_FRAME;
 
 /// After an hour in the background, a tab continues where it was. Between two frames the program may rest.
-const LONGEST_FRAME_US: u64 = 250_000;
+const MAX_FRAME_US: u64 = 250_000;
 
 impl Player {
     /// Continues whatever moves, because this much wall-clock time has passed. `see` gets each event of playback.
@@ -29,7 +29,7 @@ impl Player {
                 rest => {
                     self.playback.motion = rest;
                     if self.is_moving() {
-                        self.live(elapsed_us.min(LONGEST_FRAME_US), see);
+                        self.live(elapsed_us.min(MAX_FRAME_US), see);
                     }
                 }
             }
@@ -55,7 +55,7 @@ impl Player {
         let (until, said) =
             (self.world().now() + Duration::from_micros(virtual_us), self.run.last(Landmark::Sentence));
         // What doesn't fit into this frame follows in the next one.
-        let ran = self.run.run(until, MOST_EVENTS_PER_FRAME, |run| {
+        let ran = self.run.run(until, MAX_EVENTS_PER_FRAME, |run| {
             see(run);
             run.last(Landmark::Sentence) != said
         });
@@ -89,12 +89,12 @@ impl Player {
         self.follow_selection();
         while !self.is_under_way()
             && !self.is_opening()
-            && let Some(statement) = self.orders.next_statement()
+            && let Some(statement) = self.host_requests.next_statement()
         {
-            self.set_out_on(statement, Whose::Order);
+            self.set_out_on(statement, Recipient::HostRequest);
             self.follow_selection();
         }
-        self.cues.append(&mut self.orders.answers);
+        self.events.append(&mut self.host_requests.answers);
         self.opening.follow(self.runs);
         self.caption.follow(self.run.feed());
         self.spotlight.follow(&self.run);
@@ -106,7 +106,7 @@ impl Player {
     }
 
     /// What has happened since the last call, oldest first.
-    pub fn take_cues(&mut self) -> Vec<Cue> {
-        std::mem::take(&mut self.cues)
+    pub fn take_events(&mut self) -> Vec<PlayerEvent> {
+        std::mem::take(&mut self.events)
     }
 }

@@ -15,7 +15,7 @@ use crate::Player;
 use crate::progress::Reviewed;
 
 pub use open::lesson_given;
-pub use scenes::Touch;
+pub use scenes::ClickAction;
 
 /// The reader, from lesson to lesson.
 #[derive(Default)]

@@ -1,7 +1,7 @@
 //! A run that can be watched, moved through and acted on, with a lesson in it.
 //!
 //! A [`Player`] knows no browser and no panels, so a page, a dialog and a test can each have one. Change it, call
-//! [`Player::settle`], and read its [`Cue`]s. Wall-clock time arrives through [`Player::frame`], so what happens never depends
+//! [`Player::settle`], and read its [`PlayerEvent`]s. Wall-clock time arrives through [`Player::frame`], so what happens never depends
 //! on the frame rate.
 //!
 //! ```
@@ -24,12 +24,12 @@ mod caption;
 mod changed;
 mod commits;
 mod coursework;
-mod cue;
+mod event;
 mod frame;
+mod host_requests;
 mod lesson;
 mod notices;
 mod opening;
-mod orders;
 mod playback;
 mod progress;
 mod reading;
@@ -49,26 +49,26 @@ use experiment::Experiment;
 use sim::{Moment, Setup};
 
 pub use branches::{NO_FLAW, SideBySide};
-pub use caption::{Caption, Say};
+pub use caption::{Caption, Verbosity};
 pub use changed::Changed;
 pub use commits::Commits;
 pub use coursework::link_homework;
-pub use cue::{Cue, Dropped, SessionSource, StatementResult};
-pub use lesson::{Touch, lesson_given};
+pub use event::{Dropped, PlayerEvent, SessionSource, StatementResult};
+pub use host_requests::{HostRequest, StatementError, read_statement};
+pub use lesson::{ClickAction, lesson_given};
 pub use notices::{Notice, Notices};
-pub use opening::{Arriving, FilePart, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
-pub use orders::{NoStatement, Order, read_statement};
+pub use opening::{FilePart, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 pub use playback::Speed;
 pub use progress::{LearningProgress, Reviewed, Reviews, TestRecord};
-pub use reading::{ANSWER_FIRST, Above, BETWEEN_ANSWERS, Quiz, QuizStage, Reading};
+pub use reading::{ANSWER_FIRST, BETWEEN_ANSWERS, Prompt, Quiz, QuizStage, Reading};
 pub use refusal::{LOCKED, Unavailable};
 pub use request::NextRequest;
 pub use run::fresh;
 pub use scene::{Audience, Scene};
-pub use seek::{Outset, Pin, Place};
+pub use seek::{Pin, Place, StartPosition};
 pub use selection::{LogCell, Selected};
-pub use session::LONGEST_NOTE;
-pub use spotlight::{Cause, Lit, Spotlight, Story, broken, broken_later, moment_of};
+pub use session::MAX_NOTE_LENGTH;
+pub use spotlight::{Cause, Highlight, Spotlight, Story, broken, broken_later, moment_of};
 
 /// A run, its time, and what the visitor does with it.
 pub struct Player {
@@ -107,12 +107,12 @@ pub struct Player {
     begin: begin::Before,
     branches: Option<Box<SideBySide>>,
     lesson: lesson::Learner,
-    opening: opening::Intake,
-    orders: orders::Orders,
+    opening: opening::LoadState,
+    host_requests: host_requests::HostRequests,
     seek: Option<seek::Seek>,
     playback: playback::Playback,
     undo: undo::Undo,
-    cues: Vec<Cue>,
+    events: Vec<PlayerEvent>,
 }
 
 impl Player {
@@ -130,7 +130,7 @@ impl Player {
             asked: None,
             branches: None,
             seek: None,
-            cues: Vec::new(),
+            events: Vec::new(),
             changed: Default::default(),
             scene: Default::default(),
             request: Default::default(),
@@ -142,7 +142,7 @@ impl Player {
             begin: Default::default(),
             lesson: Default::default(),
             opening: Default::default(),
-            orders: Default::default(),
+            host_requests: Default::default(),
             playback: Default::default(),
             undo: Default::default(),
         }

@@ -29,7 +29,7 @@ enum Until {
 /// The end of a notice about a run that was made with another version.
 pub(crate) const MAY_DIFFER: &str = "so this run may differ";
 
-const MOST_NOTICES: usize = 6;
+const MAX_NOTICES: usize = 6;
 
 /// The notices that are shown.
 #[derive(Default)]
@@ -94,7 +94,7 @@ impl Player {
 
     fn note(&mut self, text: String, is_error: bool, until: Until) {
         self.notices.list.retain(|notice| notice.text != text);
-        if self.notices.list.len() == MOST_NOTICES {
+        if self.notices.list.len() == MAX_NOTICES {
             self.notices.list.remove(0);
         }
         self.notices.told += 1;

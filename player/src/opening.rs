@@ -10,26 +10,26 @@ use raft::Time;
 use scenario::Instruction;
 
 use crate::Player;
-use crate::cue::SessionSource;
+use crate::event::SessionSource;
 use crate::notices::MAY_DIFFER;
 use crate::run::EVENTS_PER_FRAME_OF_OPENING;
-use crate::seek::Outset;
+use crate::seek::StartPosition;
 use crate::text::seconds;
 
-pub use log::{Arriving, FilePart, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
+pub use log::{FilePart, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 
 /// What is being opened, and the log that is open.
 #[derive(Default)]
-pub(crate) struct Intake {
+pub(crate) struct LoadState {
     /// The run that all this belongs to.
     of_run: u64,
     /// The session that is being opened.
     session: Option<Box<dyn InProgress>>,
-    arriving: Option<Box<dyn InProgress>>,
+    incoming: Option<Box<dyn InProgress>>,
     /// The log of another implementation that is open, and which of its runs is shown.
     log: Option<(Rc<OpenLog>, usize)>,
     /// Where the next session starts.
-    start: Option<Outset>,
+    start: Option<StartPosition>,
 }
 
 /// Something that takes several frames to open. Behind this trait, its code stays out of the page's first file.
@@ -66,18 +66,18 @@ impl InProgress for SessionReplay {
     }
 }
 
-impl Intake {
+impl LoadState {
     /// Another run ends all of it.
     pub(crate) fn follow(&mut self, run: u64) {
         if self.of_run != run {
-            *self = Intake { of_run: run, start: self.start.take(), ..Intake::default() };
+            *self = LoadState { of_run: run, start: self.start.take(), ..LoadState::default() };
         }
     }
 }
 
 impl Player {
     /// The next session that opens goes on to this place.
-    pub fn start_session_at(&mut self, start: Outset) {
+    pub fn start_session_at(&mut self, start: StartPosition) {
         self.opening.start = Some(start);
     }
 
@@ -88,18 +88,18 @@ impl Player {
 
     /// Whether a log is being opened.
     pub fn is_opening_log(&self) -> bool {
-        self.opening.arriving.is_some()
+        self.opening.incoming.is_some()
     }
 
     /// The progress of opening, in percent.
     pub fn percent_opened(&self) -> Option<u64> {
-        self.opening.session.as_ref().or(self.opening.arriving.as_ref()).map(|opening| opening.percent())
+        self.opening.session.as_ref().or(self.opening.incoming.as_ref()).map(|opening| opening.percent())
     }
 
     /// Cancels a jump, and what is being opened.
     pub fn cancel_all(&mut self) {
         self.stop();
-        (self.opening.session, self.opening.arriving) = (None, None);
+        (self.opening.session, self.opening.incoming) = (None, None);
     }
 
     /// Opens a session, or tells why that is not possible. A short one opens at once.
@@ -116,7 +116,7 @@ impl Player {
 
     /// Continues opening.
     pub(crate) fn go_on_opening(&mut self) {
-        if let Some(opening) = self.opening.session.take().or_else(|| self.opening.arriving.take()) {
+        if let Some(opening) = self.opening.session.take().or_else(|| self.opening.incoming.take()) {
             opening.advance(self);
         }
     }
@@ -124,9 +124,9 @@ impl Player {
     fn show_session(&mut self, SessionReplay { source, opening, view }: SessionReplay) {
         let told = opening.has_changed().then(|| updated(source, opening.skipped()));
         // Orders that wait for the session run there.
-        let orders = std::mem::take(&mut self.orders);
+        let host_requests = std::mem::take(&mut self.host_requests);
         self.reopen(opening.finish());
-        self.orders = orders;
+        self.host_requests = host_requests;
         let notices = self.notices.told();
         self.view_as(view, source);
         self.arrive(None);
@@ -165,17 +165,17 @@ fn updated(source: SessionSource, skipped: &[(Time, Instruction)]) -> String {
     let mut text = format!("Raft Playground has changed since {since}, {MAY_DIFFER}");
     if let Some(more) = skipped.len().checked_sub(1) {
         let listed =
-            skipped.iter().take(MOST_LISTED).map(|(at, what)| format!("{what} at {} s", seconds(*at)));
+            skipped.iter().take(MAX_LISTED).map(|(at, what)| format!("{what} at {} s", seconds(*at)));
         text +=
             &format!(". Skipped, because it no longer applies: {}", listed.collect::<Vec<_>>().join("; "));
-        if MOST_LISTED <= more {
-            text += &format!("; and {} more", more + 1 - MOST_LISTED);
+        if MAX_LISTED <= more {
+            text += &format!("; and {} more", more + 1 - MAX_LISTED);
         }
     }
     text
 }
 
 /// A longer list would fill the screen.
-const MOST_LISTED: usize = 3;
+const MAX_LISTED: usize = 3;
 
 const OPENED: &str = "You opened a shared moment. Press play, or go back to the start";

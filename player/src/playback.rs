@@ -7,7 +7,7 @@ mod statement;
 
 use crate::Player;
 
-pub(crate) use motion::{Jump, Motion, Whose};
+pub(crate) use motion::{Jump, Motion, Recipient};
 pub use speed::Speed;
 
 /// How fast time passes, and how it moves at the moment.

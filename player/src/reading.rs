@@ -21,7 +21,7 @@ use crate::undo::Undo;
 
 pub use hand_in::BETWEEN_ANSWERS;
 pub(crate) use hand_in::SHOWN;
-pub use position::Above;
+pub use position::Prompt;
 pub use questions::ANSWER_FIRST;
 
 /// The open scenario, and the position in it.

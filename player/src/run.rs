@@ -8,7 +8,7 @@ use crate::Player;
 
 /// A longer frame is cut short: playback slows down, and a long jump takes several frames. This is just
 /// enough to go from a snapshot to any moment before the next one.
-pub(crate) const MOST_EVENTS_PER_FRAME: u64 = 4_200;
+pub(crate) const MAX_EVENTS_PER_FRAME: u64 = 4_200;
 /// The same for opening a session, for jumps to a named place, and before the first rendering. These show
 /// their progress, so a frame may take longer.
 pub(crate) const EVENTS_PER_FRAME_OF_OPENING: u64 = 30_000;

@@ -15,13 +15,13 @@ pub use pin::Pin;
 pub use place::Place;
 
 /// Going further would take half a minute on a slow machine.
-const MOST_EVENTS: u64 = if cfg!(test) { 150_000 } else { 2_000_000 };
+const MAX_EVENTS: u64 = if cfg!(test) { 150_000 } else { 2_000_000 };
 /// No scenario takes longer, because a statement that waits for more than a day does not parse.
-const LONGEST: Duration = Duration::from_millis(100 * 24 * 60 * 60 * 1_000);
+const MAX_DURATION: Duration = Duration::from_millis(100 * 24 * 60 * 60 * 1_000);
 
 /// Where a run starts, and how.
 #[derive(Default)]
-pub struct Outset {
+pub struct StartPosition {
     /// The place; `None` for where the run is.
     pub place: Option<Place>,
     /// What the cluster was like there, when the place was chosen.
@@ -32,7 +32,7 @@ pub struct Outset {
 
 /// A place that may exist.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Sought {
+enum SeekTarget {
     Beginning,
     End,
     /// A time, with or without an event.
@@ -46,9 +46,9 @@ enum Sought {
 
 /// A jump to such a place.
 pub(crate) struct Seek {
-    sought: Sought,
+    sought: SeekTarget,
     from: Time,
-    start: Outset,
+    start: StartPosition,
     /// Whether it must get there whatever was done by hand since the start.
     is_later: bool,
 }
@@ -57,12 +57,12 @@ impl Seek {
     /// The progress in percent.
     fn percent(&self, run: &Experiment) -> u64 {
         let (come, all) = match self.sought {
-            Sought::Beginning | Sought::End => (0, 1),
-            Sought::Time(time) => {
+            SeekTarget::Beginning | SeekTarget::End => (0, 1),
+            SeekTarget::Time(time) => {
                 let since = |time: Time| time.as_micros().saturating_sub(self.from.as_micros());
                 (since(run.world().now()), since(time))
             }
-            Sought::Line { own, .. } => {
+            SeekTarget::Line { own, .. } => {
                 let line = run.director().line();
                 (line.map_or(0, |line| line.number.into()), u64::from(own))
             }
@@ -83,11 +83,11 @@ impl Player {
         self.find(place).err()
     }
 
-    fn find(&self, place: Place) -> Result<Sought, String> {
+    fn find(&self, place: Place) -> Result<SeekTarget, String> {
         Ok(match place {
-            Place::Start => Sought::Beginning,
-            Place::End => Sought::End,
-            Place::At(time) => Sought::Time(time),
+            Place::Start => SeekTarget::Beginning,
+            Place::End => SeekTarget::End,
+            Place::At(time) => SeekTarget::Time(time),
             Place::Line(_) if !self.has_scenario() => {
                 return Err("no scenario is open, so there are no lines".to_owned());
             }
@@ -98,7 +98,7 @@ impl Player {
                 let line = lines.find(|(_, shown)| number <= *shown);
                 let (own, shown) =
                     line.ok_or_else(|| format!("the scenario has no statement at or after line {number}"))?;
-                Sought::Line { own, shown }
+                SeekTarget::Line { own, shown }
             }
         })
     }
@@ -106,15 +106,15 @@ impl Player {
     /// Goes to a place and pauses there.
     pub fn seek(&mut self, place: Place) {
         self.set_playing(false);
-        self.set_out_for_place(Outset { place: Some(place), ..Outset::default() }, true);
+        self.set_out_for_place(StartPosition { place: Some(place), ..StartPosition::default() }, true);
     }
 
     /// Goes to where the run starts.
-    pub fn start_at(&mut self, start: Outset) {
+    pub fn start_at(&mut self, start: StartPosition) {
         self.set_out_for_place(start, false);
     }
 
-    fn set_out_for_place(&mut self, start: Outset, is_later: bool) {
+    fn set_out_for_place(&mut self, start: StartPosition, is_later: bool) {
         let Some(place) = start.place else {
             return self.be_at_start(&start);
         };
@@ -122,9 +122,9 @@ impl Player {
         let set_out = self.find(place).and_then(|sought| {
             let end = self.run.end().at;
             let destination = match sought {
-                Sought::Beginning | Sought::Line { .. } => Destination::Beginning,
-                Sought::Time(time) if time < end => Destination::Time(time),
-                Sought::End | Sought::Time(_) => Destination::End,
+                SeekTarget::Beginning | SeekTarget::Line { .. } => Destination::Beginning,
+                SeekTarget::Time(time) if time < end => Destination::Time(time),
+                SeekTarget::End | SeekTarget::Time(_) => Destination::End,
             };
             self.aim(destination).map(|()| sought).map_err(|error| error.to_string())
         });
@@ -145,7 +145,7 @@ impl Player {
             Ok(true) => {
                 self.arrive(None);
                 let now = self.world().now();
-                let is_now = seek.is_later && seek.sought == Sought::Time(now);
+                let is_now = seek.is_later && seek.sought == SeekTarget::Time(now);
                 match is_now.then(|| self.done_by_hand().find(|moment| moment.at == now)).flatten() {
                     Some(before) => self.go(Destination::Moment(before)),
                     None => self.be_at_start(&seek.start),
@@ -162,7 +162,7 @@ impl Player {
         }
     }
 
-    fn be_at_start(&mut self, start: &Outset) {
+    fn be_at_start(&mut self, start: &StartPosition) {
         let differences = start.pin.and_then(|pin| pin.differences(&Pin::of(self.world())));
         if let Some(differences) = differences {
             // This notice says more than the one about the link.
@@ -179,14 +179,14 @@ impl Player {
 }
 
 /// Continues the jump; true once it has arrived. A jump that was already under way comes first.
-fn go_on_to(run: &mut Experiment, sought: Sought) -> Result<bool, String> {
+fn go_on_to(run: &mut Experiment, sought: SeekTarget) -> Result<bool, String> {
     if run.go_on(EVENTS_PER_FRAME_OF_OPENING) == Arrival::Underway {
         return Ok(false);
     }
     let (until, line) = match sought {
-        Sought::Beginning | Sought::End => return Ok(true),
-        Sought::Time(time) => (time, None),
-        Sought::Line { own, .. } => (run.world().now() + LONGEST, Some(own)),
+        SeekTarget::Beginning | SeekTarget::End => return Ok(true),
+        SeekTarget::Time(time) => (time, None),
+        SeekTarget::Line { own, .. } => (run.world().now() + MAX_DURATION, Some(own)),
     };
     let begins = |run: &Experiment| line.is_some_and(|line| begins_here(run, line));
     let is_over = |run: &Experiment| begins(run) || line.is_some() && run.director().has_ended();
@@ -195,11 +195,11 @@ fn go_on_to(run: &mut Experiment, sought: Sought) -> Result<bool, String> {
         false => run.run(until, EVENTS_PER_FRAME_OF_OPENING, is_over),
     };
     match (ran, sought) {
-        (Ran::OutOfSteps, _) if run.world().events() < MOST_EVENTS => Ok(false),
-        (Ran::OutOfSteps, _) => Err(format!(
-            "this moment is more than {MOST_EVENTS} events after the beginning, which is too far"
-        )),
-        (_, Sought::Line { shown, .. }) if !begins(run) => Err(never_reached(run, shown)),
+        (Ran::OutOfSteps, _) if run.world().events() < MAX_EVENTS => Ok(false),
+        (Ran::OutOfSteps, _) => {
+            Err(format!("this moment is more than {MAX_EVENTS} events after the beginning, which is too far"))
+        }
+        (_, SeekTarget::Line { shown, .. }) if !begins(run) => Err(never_reached(run, shown)),
         _ => Ok(true),
     }
 }

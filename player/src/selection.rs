@@ -4,7 +4,7 @@ use raft::{LogIndex, ServerId};
 use sim::MessageId;
 
 use crate::Player;
-use crate::cue::Cue;
+use crate::event::PlayerEvent;
 
 /// The server or message that the visitor looks at.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -61,7 +61,7 @@ impl Player {
     /// Selects an entry, or none. The question follows the selection again.
     pub fn select_cell(&mut self, cell: Option<LogCell>) {
         (self.cell, self.asked) = (cell, None);
-        self.cues.push(Cue::Selected);
+        self.events.push(PlayerEvent::Selected);
     }
 
     /// A message is no longer selected once it is gone.

@@ -7,20 +7,20 @@ use scenario::Question;
 use sim::MessageId;
 
 use crate::Player;
-use crate::cue::{Cue, SessionSource};
+use crate::event::{PlayerEvent, SessionSource};
 use crate::playback::{Motion, Speed};
 use crate::scene::Scene;
 use crate::selection::{LogCell, Selected};
 use crate::servers::all_of;
 
 /// The most characters in the sender's note.
-pub const LONGEST_NOTE: usize = 200;
+pub const MAX_NOTE_LENGTH: usize = 200;
 
 const SIMPLE: &str = "simple";
 
 impl Player {
     /// The session as text, for links, files and reloads. `view` has the lines of those who show the player; see
-    /// [`Cue::Reopened`].
+    /// [`PlayerEvent::Reopened`].
     ///
     /// # Errors
     ///
@@ -85,7 +85,7 @@ impl Player {
                 }
                 ("why-not", words) => self.asked = question_in(words, self),
                 ("note", note) if !source.is_again() => {
-                    let note: String = note.chars().take(LONGEST_NOTE).collect();
+                    let note: String = note.chars().take(MAX_NOTE_LENGTH).collect();
                     self.pass_on(format!("The sender writes: “{note}”"));
                 }
                 _ if !source.is_again() && !is_simple => {}
@@ -98,7 +98,7 @@ impl Player {
                 _ => {}
             }
         }
-        self.cues.push(Cue::Reopened(source, lines));
+        self.events.push(PlayerEvent::Reopened(source, lines));
     }
 }
 

@@ -1,7 +1,7 @@
 //! What is explained: the causes and effects of an event, or the evidence of a broken guarantee.
 
 mod evidence;
-mod lit;
+mod highlight;
 mod story;
 
 use experiment::{Evidence, Experiment};
@@ -11,11 +11,11 @@ use sim::{BranchId, Moment};
 use crate::Player;
 
 pub use evidence::{broken, broken_later, moment_of};
-pub use lit::Lit;
+pub use highlight::Highlight;
 pub use story::{Cause, Story};
 
 /// The most events to replay for the evidence. No snapshot of the run is further away.
-const MOST_EVENTS: u64 = 20_000;
+const MAX_EVENTS: u64 = 20_000;
 
 /// What is explained.
 #[derive(Default)]
@@ -28,7 +28,7 @@ pub enum Spotlight {
     /// The guarantee that breaks at this moment, once the cursor is there: the violation with this index, or the latest one.
     Awaited(Moment, Option<usize>),
     /// Why a guarantee is broken on this branch.
-    Evidence(Box<Evidence>, BranchId, Lit),
+    Evidence(Box<Evidence>, BranchId, Highlight),
 }
 
 impl Spotlight {
@@ -43,11 +43,11 @@ impl Spotlight {
     }
 
     /// The servers and messages that take part.
-    pub fn lit(&self) -> &Lit {
-        static NOTHING: Lit = Lit::NOTHING;
+    pub fn highlight(&self) -> &Highlight {
+        static NOTHING: Highlight = Highlight::NOTHING;
         match self {
-            Spotlight::Story(story) => &story.lit,
-            Spotlight::Evidence(.., lit) => lit,
+            Spotlight::Story(story) => &story.highlight,
+            Spotlight::Evidence(.., highlight) => highlight,
             Spotlight::Off | Spotlight::Awaited(..) => &NOTHING,
         }
     }
@@ -63,9 +63,9 @@ impl Spotlight {
                 let violations = run.judges().violations();
                 let verdict = place.map_or(violations.last(), |place| violations.get(place));
                 *self = verdict.map_or(Spotlight::Off, |verdict| {
-                    let found = run.evidence(verdict, MOST_EVENTS);
-                    let lit = evidence::lit(&found);
-                    Spotlight::Evidence(Box::new(found), here, lit)
+                    let found = run.evidence(verdict, MAX_EVENTS);
+                    let highlight = evidence::highlight(&found);
+                    Spotlight::Evidence(Box::new(found), here, highlight)
                 });
             }
             _ => *self = Spotlight::Off,

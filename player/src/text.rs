@@ -190,12 +190,7 @@ pub fn server(server: Option<ServerId>) -> String {
 
 /// Several servers in a sentence: *S1, S2 and S4*.
 pub fn servers(set: ServerSet) -> String {
-    list(&names(set))
-}
-
-/// A list in a sentence, from one with commas: *S1, S2 and S4*.
-pub fn list(items: &str) -> String {
-    items.rsplit_once(", ").map_or_else(|| items.to_owned(), |(others, last)| format!("{others} and {last}"))
+    formats::list(&set.iter().map(|server| server.to_string()).collect::<Vec<_>>())
 }
 
 /// Several servers where there is little room: *S1, S2, S4*.

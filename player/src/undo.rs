@@ -6,7 +6,7 @@ use crate::Player;
 use crate::run::Spot;
 
 /// The most actions that can be undone.
-const MOST_UNDONE: usize = 200;
+const MAX_UNDONE: usize = 200;
 
 #[derive(Default)]
 pub(crate) struct Undo {
@@ -17,7 +17,7 @@ pub(crate) struct Undo {
 impl Undo {
     /// The visitor has acted there.
     pub(crate) fn did(&mut self, there: Spot) {
-        if self.done.len() == MOST_UNDONE {
+        if self.done.len() == MAX_UNDONE {
             self.done.remove(0);
         }
         self.done.push(there);

@@ -81,7 +81,7 @@ events! {
 
 /// What the host page already knows.
 #[derive(Default)]
-pub struct Known {
+pub struct HostSnapshot {
     shown: Option<AtRest>,
     leader: Option<(Option<ServerId>, Term)>,
     commit: LogIndex,
@@ -112,7 +112,7 @@ struct AtRest {
     rest: Option<Moment>,
 }
 
-impl Known {
+impl HostSnapshot {
     /// The new events; usually none.
     pub fn catch_up(&mut self, page: &Page) -> Vec<Announcement> {
         let mut news = Vec::new();
@@ -293,7 +293,7 @@ fn scenario_name(page: &Page) -> Option<&str> {
 
 #[cfg(test)]
 mod tests {
-    use player::{Order, Place};
+    use player::{HostRequest, Place};
 
     use super::*;
     use crate::features::shared::options::Options;
@@ -302,14 +302,14 @@ mod tests {
     /// A playground, and what its host page knows.
     struct Watched {
         page: Page,
-        known: Known,
+        known: HostSnapshot,
     }
 
     impl Watched {
         fn new(query: &str) -> Watched {
             let (options, notices) = Options::parse(query);
             let page = Page::new(&options, options.seed.unwrap_or(1), notices);
-            Watched { page, known: Known::default() }
+            Watched { page, known: HostSnapshot::default() }
         }
 
         fn news(&mut self) -> Vec<Announcement> {
@@ -335,7 +335,7 @@ mod tests {
         }
 
         fn run(&mut self, line: &str) -> Vec<Announcement> {
-            self.all(Command::Cluster(cluster::Command::CarryOut(Order::read(line, true).expect(line))))
+            self.all(Command::Cluster(cluster::Command::CarryOut(HostRequest::read(line, true).expect(line))))
         }
     }
 

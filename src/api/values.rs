@@ -177,7 +177,7 @@ mod tests {
         let (options, _) = Options::parse("servers=3&paused");
         let mut page = Page::new(&options, 8, Vec::new());
         for line in ["elect S1", "request set x 7", "until all value x 7 and C1 answered", "crash S3"] {
-            let order = player::Order::read(line, true).expect(line);
+            let order = player::HostRequest::read(line, true).expect(line);
             page.update(Command::Cluster(cluster::Command::CarryOut(order)), &mut Vec::new());
             while page.is_under_way() {
                 page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
@@ -290,7 +290,7 @@ mod tests {
     #[test]
     fn earlier_reasons_count_as_for_a_statement_that_starts_here() {
         let mut page = page();
-        let order = player::Order::read("timeout S2", true).expect("it is one");
+        let order = player::HostRequest::read("timeout S2", true).expect("it is one");
         page.update(Command::Cluster(cluster::Command::CarryOut(order)), &mut Vec::new());
         assert_eq!(holds("S2 said started-election", &page), Ok(true));
         assert_eq!(holds("S1 said started-election", &page), Ok(false));

@@ -1,7 +1,7 @@
 //! Saving and opening files.
 
 use js_sys::{Array, Uint8Array};
-use player::{Arriving, FilePart};
+use player::{FilePart, IncomingLog};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::JsFuture;
@@ -157,7 +157,7 @@ const GZIP: [u8; 2] = [0x1f, 0x8b];
 async fn whole(file: &web_sys::File) -> Option<FilePart> {
     let mut bytes = read(file, 0.0, file.size()).await?;
     if bytes.starts_with(&GZIP) {
-        bytes = pack::unzipped(&bytes, Arriving::MAX_BYTES as usize).await?;
+        bytes = pack::unzipped(&bytes, IncomingLog::MAX_BYTES as usize).await?;
     }
     Some(FilePart { name: file.name(), size: bytes.len() as u64, from: 0, bytes })
 }

@@ -181,10 +181,10 @@ fn ground(shown: &Element) -> Option<String> {
 /// The pixels of the file for each one of the page.
 const SCALE: f64 = 2.0;
 /// The largest size that every browser supports.
-const MOST_DOTS: f64 = 8_192.0;
+const MAX_DOTS: f64 = 8_192.0;
 
 async fn png(svg: &Download, width: f64, height: f64) -> Result<Blob, JsValue> {
-    let scale = SCALE.min(MOST_DOTS / width.max(height));
+    let scale = SCALE.min(MAX_DOTS / width.max(height));
     let document = document().ok_or(JsValue::NULL)?;
     let image = HtmlImageElement::new()?;
     let address = Url::create_object_url_with_blob(&file::blob(svg).ok_or(JsValue::NULL)?)?;

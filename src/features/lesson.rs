@@ -4,6 +4,7 @@ pub(crate) mod class;
 mod command;
 mod completion_code;
 pub(crate) mod question;
+pub(crate) mod review;
 pub(crate) mod step;
 pub(crate) mod task;
 
@@ -34,8 +35,8 @@ struct Votes {
 }
 
 impl Feature for State {
-    fn hear(&mut self, cue: &Cue, _: &mut Player, _: &mut Screen) {
-        if let Cue::Opened(_) | Cue::Reopened(..) = cue {
+    fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
+        if let PlayerEvent::Opened(_) | PlayerEvent::Reopened(..) = event {
             *self = State { presented: self.presented, ..State::default() };
         }
     }

@@ -50,26 +50,26 @@ commands! {
 
 impl Feature for State {}
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
-        Offer::present(match self {
-            Command::Retry => room.own.failure.is_some(),
-            Command::Reload => room.own.failure == Some(DownloadFailure::Outdated),
-            Command::Cancel => !room.own.held.is_empty(),
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        Availability::visible_if(match self {
+            Command::Retry => cx.state.failure.is_some(),
+            Command::Reload => cx.state.failure == Some(DownloadFailure::Outdated),
+            Command::Cancel => !cx.state.held.is_empty(),
             Command::Ended(..) => true,
         })
     }
 
-    fn run(self, own: &mut State, _: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, _: &mut Player, screen: &mut Screen) {
         match self {
-            Command::Retry => (own.failure, own.has_retried) = (None, true),
+            Command::Retry => (state.failure, state.has_retried) = (None, true),
             Command::Reload => screen.effects.push(SideEffect::Reload),
-            Command::Cancel => own.cancel(screen),
+            Command::Cancel => state.cancel(screen),
             Command::Ended(need, result) => {
-                own.requested.retain(|requested| *requested != need);
+                state.requested.retain(|requested| *requested != need);
                 // If it was only fetched in advance, its first use tries again.
-                let failure = result.err().filter(|_| own.missing.contains(&need));
-                if failure.is_some() && own.held.iter().any(|(_, sender)| *sender == Sender::Visitor) {
+                let failure = result.err().filter(|_| state.missing.contains(&need));
+                if failure.is_some() && state.held.iter().any(|(_, sender)| *sender == Sender::Visitor) {
                     let way_out = if failure == Some(DownloadFailure::Outdated) {
                         Command::Reload
                     } else {
@@ -77,7 +77,7 @@ impl Does<State> for Command {
                     };
                     screen.focus(Focus::Control(way_out.control().id));
                 }
-                own.failure = own.failure.or(failure);
+                state.failure = state.failure.or(failure);
             }
         }
     }
@@ -102,23 +102,23 @@ impl State {
 }
 
 /// Above the page, while a command waits.
-pub(crate) fn banner(room: &Room<State>, on: &Callback<AnyCommand>) -> Html {
-    if room.own.held.is_empty() { Html::default() } else { status(room, "opening", on) }
+pub(crate) fn banner(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
+    if cx.state.held.is_empty() { Html::default() } else { status(cx, "opening", on) }
 }
 
 /// In place of a view whose part hasn't arrived.
-pub(crate) fn placeholder(room: &Room<State>, on: &Callback<AnyCommand>) -> Html {
-    if room.own.held.is_empty() { status(room, "placeholder", on) } else { Html::default() }
+pub(crate) fn placeholder(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
+    if cx.state.held.is_empty() { status(cx, "placeholder", on) } else { Html::default() }
 }
 
 /// The style sheet hides it for the first 200 ms, in which most downloads end.
-fn status(room: &Room<State>, class: &'static str, on: &Callback<AnyCommand>) -> Html {
-    let what = match room.own.missing.first() {
+fn status(cx: &FeatureContext<State>, class: &'static str, on: &Callback<AnyCommand>) -> Html {
+    let what = match cx.state.missing.first() {
         Some(Need::Part(part)) => part.words(),
         _ => "the lesson",
     };
-    let cannot = if room.own.has_retried { "Still can't load" } else { "Can't load" };
-    let (state, role, sentence) = match room.own.failure {
+    let cannot = if cx.state.has_retried { "Still can't load" } else { "Can't load" };
+    let (state, role, sentence) = match cx.state.failure {
         None => ("coming", "status", format!("Loading {what} …")),
         Some(DownloadFailure::Network) => (
             "failed",
@@ -136,7 +136,7 @@ fn status(room: &Room<State>, class: &'static str, on: &Callback<AnyCommand>) ->
     html! {
         <div class={classes!(class, state)} {role}>
             <span>{ sentence }</span>
-            { room.present([Command::Reload, Command::Retry, Command::Cancel], on) }
+            { cx.view.visible_buttons([Command::Reload, Command::Retry, Command::Cancel], on) }
         </div>
     }
 }

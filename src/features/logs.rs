@@ -21,12 +21,12 @@ pub struct LogView {
     /// The first visible index; `None` while the view stays at the end.
     pub from: Option<u64>,
     /// The number of columns that fit.
-    pub room: u64,
+    pub capacity: u64,
 }
 
 impl Default for LogView {
     fn default() -> LogView {
-        LogView { from: None, room: 8 }
+        LogView { from: None, capacity: 8 }
     }
 }
 
@@ -42,8 +42,8 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     tab: "Logs",
     control: crate::control::button("open-logs", "Logs", "Logs").help("Show the logs of all servers"),
     is_wide: false,
-    pane: Pane::new(Follows::Events, |hall, on| {
-        let table = Rc::new(Table::new(&hall.enter(), hall.extent));
-        html! { <Logs {table} entry={entry::entry(hall, on)} {on} /> }.into()
+    pane: Pane::new(Follows::Events, |cx, on| {
+        let table = Rc::new(Table::new(&cx.for_feature(), cx.extent));
+        html! { <Logs {table} entry={entry::entry(cx.player, on)} {on} /> }.into()
     }),
 };

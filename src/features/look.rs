@@ -2,7 +2,7 @@
 
 mod command;
 
-use player::Say;
+use player::Verbosity;
 
 use crate::features::prelude::*;
 
@@ -24,22 +24,22 @@ pub struct State {
 }
 
 impl Feature for State {
-    fn follow(&mut self, player: &Player, _: &mut Screen) {
+    fn sync(&mut self, player: &Player, _: &mut Screen) {
         let has_changed = !std::mem::replace(&mut self.could_undo, player.can_undo()) && self.could_undo;
         self.has_acted |= player.scene == Scene::Full && (has_changed || player.selection.is_some());
     }
 
-    fn habits(&self, player: &Player, screen: &Screen, lines: &mut Vec<String>) {
+    fn preferences(&self, player: &Player, screen: &Screen, lines: &mut Vec<String>) {
         let say = player.caption.say;
         lines.extend(self.last_scene.map(|scene| format!("{SCENE}{}", scene.name())));
-        lines.extend(screen.habits.ignores_characters.then(|| NO_SHORTCUTS.to_owned()));
-        lines.extend((say != Say::default()).then(|| format!("{SAY}{}", say.name())));
+        lines.extend(screen.preferences.ignores_characters.then(|| NO_SHORTCUTS.to_owned()));
+        lines.extend((say != Verbosity::default()).then(|| format!("{SAY}{}", say.name())));
     }
 
-    fn resume(&mut self, line: &str, player: &mut Player, screen: &mut Screen) -> bool {
+    fn restore_preference(&mut self, line: &str, player: &mut Player, screen: &mut Screen) -> bool {
         self.last_scene = line.strip_prefix(SCENE).and_then(Scene::named).or(self.last_scene);
-        screen.habits.ignores_characters |= line == NO_SHORTCUTS;
-        if let Some(say) = Say::ALL.into_iter().find(|say| Some(say.name()) == line.strip_prefix(SAY)) {
+        screen.preferences.ignores_characters |= line == NO_SHORTCUTS;
+        if let Some(say) = Verbosity::ALL.into_iter().find(|say| Some(say.name()) == line.strip_prefix(SAY)) {
             player.caption.choose(say);
         }
         [SCENE, NO_SHORTCUTS, SAY].iter().any(|start| line.starts_with(start))

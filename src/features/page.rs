@@ -1,5 +1,6 @@
 //! A playground as a whole: the one door for commands, and the hooks that follow each of them.
 
+mod keys;
 mod waiting;
 
 use std::ops::Deref;
@@ -10,10 +11,10 @@ use scenario::Scenario;
 
 use super::loading::{self, Sender};
 use super::prelude::*;
-use super::shared::locks::locked;
+use super::shared::allowed::locked;
 use super::shared::options::Options;
 use super::{Features, Page, files, plan, scenarios, time};
-use crate::features::shared::offer::Offered;
+use crate::features::shared::availability::CheckedCommand;
 use crate::features::shared::screen::Redraw;
 
 impl Deref for Page {
@@ -59,7 +60,7 @@ impl Page {
         };
         if let Some(why) = self.lock(&command) {
             self.player.notify(why);
-        } else if let Offer::No(why) = command.offer(self) {
+        } else if let Availability::Disabled(why) = command.availability(self) {
             self.player.refuse(why);
             out.extend((why == Unavailable::Said(ANSWER_FIRST)).then_some(SideEffect::Focus(Focus::Answers)));
         } else {
@@ -101,7 +102,7 @@ impl Page {
     }
 
     fn run(&mut self, command: Command) {
-        if let Some(command) = self.unless_held(command.instead(self).unwrap_or(command), Sender::Host) {
+        if let Some(command) = self.unless_held(command.redirect(self).unwrap_or(command), Sender::Host) {
             command.run(self);
         }
     }
@@ -109,8 +110,8 @@ impl Page {
     fn pass(&mut self, elapsed_us: u64) {
         let (was_under_way, wanted_frames) = (self.is_under_way(), self.wants_frames());
         let Page { player, screen, features } = self;
-        player.frame(elapsed_us, &mut |run| features.see(run));
-        features.each_mut().for_each(|feature| feature.pass(elapsed_us, player, screen));
+        player.frame(elapsed_us, &mut |run| features.on_step(run));
+        features.each_mut().for_each(|feature| feature.tick(elapsed_us, player, screen));
         self.settle();
         self.screen.redraw = match () {
             // During a jump, the moments pass too fast to read, and drawing each one would slow the jump down.
@@ -127,41 +128,41 @@ impl Page {
         loop {
             let Page { player, screen, features } = self;
             player.settle();
-            let cues = player.take_cues();
-            for cue in &cues {
-                screen.hear(cue, player);
+            let events = player.take_events();
+            for event in &events {
+                screen.on_event(event, player);
                 for feature in features.each_mut() {
-                    if let Cue::RunBegan = cue {
+                    if let PlayerEvent::RunBegan = event {
                         feature.begin_run();
                     }
-                    feature.hear(cue, player, screen);
+                    feature.on_event(event, player, screen);
                 }
             }
             match screen.next.pop_front() {
                 Some(command) => self.run(command),
-                None if cues.is_empty() => break,
+                None if events.is_empty() => break,
                 None => {}
             }
         }
         let Page { player, screen, features } = self;
-        features.each_mut().for_each(|feature| feature.follow(player, screen));
+        features.each_mut().for_each(|feature| feature.sync(player, screen));
         let is_only_for_show = player.scene == Scene::Welcome && screen.reduced_motion;
         player.set_waiting(screen.has_any_dialog() || screen.is_unpacking || is_only_for_show);
-        if std::mem::take(&mut screen.habits.has_changed) {
+        if std::mem::take(&mut screen.preferences.has_changed) {
             let mut lines = Vec::new();
-            features.each().for_each(|feature| feature.habits(player, screen, &mut lines));
-            lines.extend_from_slice(&screen.habits.unclaimed);
+            features.each().for_each(|feature| feature.preferences(player, screen, &mut lines));
+            lines.extend_from_slice(&screen.preferences.unclaimed);
             screen.effects.push(SideEffect::Remember(lines.join("\n")));
         }
         self.note_missing();
     }
 
     /// Restores the preferences of an earlier visit. Unknown lines are kept, because they may belong to a part that hasn't arrived.
-    pub fn resume(&mut self, habits: &str) {
+    pub fn restore_preferences(&mut self, preferences: &str) {
         let Page { player, screen, features } = self;
-        for line in habits.lines() {
-            if !features.each_mut().any(|feature| feature.resume(line, player, screen)) {
-                screen.habits.unclaimed.push(line.to_owned());
+        for line in preferences.lines() {
+            if !features.each_mut().any(|feature| feature.restore_preference(line, player, screen)) {
+                screen.preferences.unclaimed.push(line.to_owned());
             }
         }
     }
@@ -211,22 +212,24 @@ impl Page {
     }
 
     /// Whether a command is available at the moment.
-    pub fn offer(&self, command: &Command) -> Offer {
+    pub fn availability(&self, command: &Command) -> Availability {
         let control = command.control();
         let is_hidden = control.panel.is_some_and(|panel| !self.screen.visible(self).has(panel));
         if is_hidden || self.screen.allowed.missing(control).is_some() {
-            Offer::Absent
+            Availability::Hidden
         } else {
-            command.offer(self)
+            command.availability(self)
         }
     }
 
     /// A command, with the reason if it is not available.
-    pub(crate) fn offered(&self, command: Command) -> Offered {
-        let refusal = match self.offer(&command) {
-            Offer::No(why) => Some(why),
-            Offer::Absent => self.screen.allowed.missing(command.control()).map(|_| Unavailable::Locked),
-            Offer::Yes => None,
+    pub(crate) fn checked(&self, command: Command) -> CheckedCommand {
+        let refusal = match self.availability(&command) {
+            Availability::Disabled(why) => Some(why),
+            Availability::Hidden => {
+                self.screen.allowed.missing(command.control()).map(|_| Unavailable::Locked)
+            }
+            Availability::Enabled => None,
         };
         (command, refusal)
     }
@@ -240,7 +243,7 @@ fn is_idle(command: &Command) -> bool {
 
 #[cfg(test)]
 impl Page {
-    pub(crate) fn state<S: super::Resident>(&self) -> &S {
+    pub(crate) fn state<S: super::FeatureState>(&self) -> &S {
         S::of(self)
     }
 

@@ -18,8 +18,8 @@ pub const NO_SERVER: &str = "Select a server first. Click it or press its number
 pub struct State(Typed);
 
 impl Feature for State {
-    fn hear(&mut self, cue: &Cue, _: &mut Player, _: &mut Screen) {
-        if let Cue::RunBegan | Cue::Selected = cue {
+    fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
+        if let PlayerEvent::RunBegan | PlayerEvent::Selected = event {
             *self = State::default();
         }
     }

@@ -1,10 +1,11 @@
-//! What all features are built from, and what several of them draw.
+//! What all features are built from, and what several of them draw. Nothing here imports a feature.
 
 pub mod allowed;
+pub mod availability;
 pub(crate) mod card;
-pub(crate) mod causes;
 pub(crate) mod classes;
 pub mod command;
+pub(crate) mod context;
 pub mod controls;
 pub mod dial;
 pub(crate) mod draw;
@@ -14,9 +15,7 @@ pub mod filter;
 pub mod keys;
 mod lists;
 pub(crate) mod local;
-pub(crate) mod locks;
 pub mod need;
-pub mod offer;
 pub mod options;
 pub(crate) mod pace;
 pub(crate) mod pane;
@@ -24,8 +23,6 @@ pub mod panels;
 pub mod part;
 pub mod quantity;
 pub(crate) mod request;
-pub(crate) mod review;
-pub(crate) mod room;
 pub mod screen;
 pub(crate) mod session;
 pub(crate) mod typed;

@@ -5,7 +5,7 @@ mod bar;
 mod beside;
 mod clients;
 mod command;
-mod gaze;
+mod inputs;
 mod islands;
 mod legend;
 mod links;
@@ -59,17 +59,17 @@ impl Feature for State {
         *self = State::default();
     }
 
-    fn hear(&mut self, cue: &Cue, player: &mut Player, _: &mut Screen) {
-        if let Cue::Dropped(dropped) = cue {
+    fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, _: &mut Screen) {
+        if let PlayerEvent::Dropped(dropped) = event {
             self.dropped = Some((dropped.clone(), player.run.branch().id()));
         }
     }
 
-    fn see(&mut self, run: &Experiment) {
+    fn on_step(&mut self, run: &Experiment) {
         self.traffic.note(run.happened());
     }
 
-    fn pass(&mut self, _: u64, player: &mut Player, _: &mut Screen) {
+    fn tick(&mut self, _: u64, player: &mut Player, _: &mut Screen) {
         self.traffic.now = player.world().now();
     }
 }

@@ -1,7 +1,7 @@
 //! Playing, and moving through time.
 
 mod command;
-pub(crate) mod tape;
+pub(crate) mod timeline;
 pub(crate) mod transport;
 
 use experiment::Landmark;

@@ -1,5 +1,6 @@
 //! The list of events, and the causes and effects of one of them.
 
+pub(super) mod causes;
 mod command;
 mod panel;
 
@@ -14,7 +15,7 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
     control: crate::control::button("open-why", "Why", "What happened, and why")
         .help("Explain what happened"),
     is_wide: false,
-    pane: Pane::new(Follows::Events, |hall, on| panel::why(&hall.enter(), on).into())
+    pane: Pane::new(Follows::Events, |cx, on| panel::why(&cx.for_feature(), on).into())
         .unless(Player::waits_for_answer),
 };
 
@@ -26,8 +27,8 @@ pub struct State {
 }
 
 impl Feature for State {
-    fn hear(&mut self, cue: &Cue, _: &mut Player, _: &mut Screen) {
-        if let Cue::Dragged = cue {
+    fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
+        if let PlayerEvent::Dragged = event {
             self.drags = self.drags.wrapping_add(1);
         }
     }

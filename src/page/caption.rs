@@ -11,21 +11,21 @@ use crate::ui::memo;
 use crate::words::{Explained, marked};
 
 /// The area above the stage: the caption or the current step of a lesson, with its announcements.
-pub(crate) fn caption(hall: &Hall, on: &Callback<Command>) -> Html {
+pub(crate) fn caption(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <div class="caption">
-            if hall.is_simple() {
-                { simple::sentence(hall) }
-            } else if has_words(hall) {
-                { lesson(&hall.enter(), on) }
+            if cx.player.is_simple() {
+                { simple::sentence(cx) }
+            } else if has_words(cx.player) {
+                { lesson(&cx.for_feature(), on) }
             } else {
-                { latest(hall) }
+                { latest(cx) }
             }
             // For beginners, the events have too many technical words.
-            if hall.is_plain() {
-                { simple::spoken(hall) }
-            } else if !hall.has_guests() {
-                { spoken(hall) }
+            if cx.player.is_plain() {
+                { simple::spoken(cx.player) }
+            } else if !cx.player.has_guests() {
+                { spoken(cx.player) }
             }
         </div>
     }
@@ -59,16 +59,16 @@ fn number(number: u64) -> String {
 }
 
 /// The latest event. If the list of events has it already, how things stand instead.
-fn latest(hall: &Hall) -> Html {
-    let (headline, detail) = match hall.headline() {
+fn latest(cx: &ViewContext) -> Html {
+    let (headline, detail) = match cx.player.headline() {
         // The reason stands beside the learner's code.
-        _ if hall.has_guests() => match hall.mistaken_guest() {
+        _ if cx.player.has_guests() => match cx.player.mistaken_guest() {
             Some((server, mistake)) => (scenario::narrate_mistake(server, mistake).headline, String::new()),
-            None => (standing(&hall.run).0, String::new()),
+            None => (standing(&cx.player.run).0, String::new()),
         },
-        Some(_) if hall.screen.lists_events(hall) => standing(&hall.run),
+        Some(_) if cx.screen.lists_events(cx.player) => standing(&cx.player.run),
         Some(sentence) => (sentence.headline.clone(), sentence.detail.clone()),
-        None => beginning(hall.world().hosts().len()),
+        None => beginning(cx.player.world().hosts().len()),
     };
     memo(draw, (headline, detail))
 }
@@ -88,7 +88,7 @@ fn standing(run: &Experiment) -> (String, String) {
         leaders.map(|host| format!("{} leads term {}", host.id(), host.term())).collect();
     let headline = match that(those(|host| host.status() == Status::Candidate), ["asks", "ask"], "for votes")
     {
-        _ if !leaders.is_empty() => text::list(&leaders.join(", ")),
+        _ if !leaders.is_empty() => formats::list(&leaders),
         Some(candidates) => format!("There is no leader, and {candidates}"),
         None => "There is no leader".to_owned(),
     };

@@ -17,7 +17,7 @@ use crate::features::{Page, stage};
 pub(super) enum PanePlace {
     Stage,
     Logs,
-    Tape,
+    Timeline,
     Header,
     Card,
     Panel,
@@ -26,7 +26,7 @@ pub(super) enum PanePlace {
 const PLACES: [PanePlace; 6] = [
     PanePlace::Stage,
     PanePlace::Logs,
-    PanePlace::Tape,
+    PanePlace::Timeline,
     PanePlace::Header,
     PanePlace::Card,
     PanePlace::Panel,
@@ -34,24 +34,24 @@ const PLACES: [PanePlace; 6] = [
 
 /// The panes that are drawn in the same frame.
 const TURNS: [&[PanePlace]; 3] =
-    [&[PanePlace::Logs], &[PanePlace::Tape, PanePlace::Header, PanePlace::Card], &[PanePlace::Panel]];
+    [&[PanePlace::Logs], &[PanePlace::Timeline, PanePlace::Header, PanePlace::Card], &[PanePlace::Panel]];
 
 /// The wall-clock time in which each has its turn.
 const ROUND_US: u64 = 120_000;
 
 impl PanePlace {
     /// What stands there at the moment, with its name.
-    fn pane(self, hall: &Hall) -> Option<(&'static str, Pane)> {
+    fn pane(self, cx: &ViewContext) -> Option<(&'static str, Pane)> {
         let of = |tab: Tab| (tab.name(), tab.entry().pane);
         let (name, pane) = match self {
             PanePlace::Stage => return Some(("stage", stage::PANE)),
             PanePlace::Logs => of(Tab::Logs),
-            PanePlace::Tape => ("tape", timeline::PANE),
+            PanePlace::Timeline => ("tape", timeline::PANE),
             PanePlace::Header => ("header", header::PANE),
             PanePlace::Card => ("card", tray::PANE),
-            PanePlace::Panel => of(Some(hall.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
+            PanePlace::Panel => of(Some(cx.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
         };
-        hall.screen.visible(hall).has(name).then_some((name, pane))
+        cx.screen.visible(cx.player).has(name).then_some((name, pane))
     }
 }
 
@@ -120,7 +120,7 @@ impl Drawings {
         let mut round_us = ROUND_US;
         for place in PLACES {
             if let Some(Sketch { drawing: Drawing::Moving(backdrop), .. }) = &self.sketches[place as usize]
-                && !backdrop.fits(&page.hall())
+                && !backdrop.fits(&page.view_context())
             {
                 self.draw(place, page);
                 // This frame has enough to do, so the others can wait for another one.
@@ -150,20 +150,20 @@ impl Drawings {
     }
 
     fn draw(&mut self, place: PanePlace, page: &Page) {
-        let mut hall = page.hall();
-        hall.extent = self.extent;
-        self.sketches[place as usize] = place.pane(&hall).map(|(name, pane @ Pane { follows, .. })| Sketch {
+        let mut cx = page.view_context();
+        cx.extent = self.extent;
+        self.sketches[place as usize] = place.pane(&cx).map(|(name, pane @ Pane { follows, .. })| Sketch {
             name,
-            drawing: pane.draw(&hall, &self.on),
+            drawing: pane.draw(&cx, &self.on),
             follows,
             seen: seen(follows, page),
         });
     }
 
-    pub(super) fn show(&self, place: PanePlace, hall: &Hall) -> Html {
+    pub(super) fn show(&self, place: PanePlace, cx: &ViewContext) -> Html {
         match &self.sketches[place as usize] {
             Some(Sketch { name, drawing: Drawing::Still(drawn), .. }) => drawn.show(name),
-            Some(Sketch { drawing: Drawing::Moving(backdrop), .. }) => backdrop.show(hall, &self.on),
+            Some(Sketch { drawing: Drawing::Moving(backdrop), .. }) => backdrop.show(cx, &self.on),
             None => Html::default(),
         }
     }

@@ -16,7 +16,7 @@ use crate::ui::menu;
 pub(crate) use simple::simple;
 
 /// A broken guarantee, or a wrong decision.
-struct Breach {
+struct Alert {
     /// *Election Safety broken*, or only *broken* if it is still to come.
     short: String,
     headline: String,
@@ -26,39 +26,39 @@ struct Breach {
 }
 
 /// A guarantee that is broken now: the place of the first violation, and their number.
-fn now(violations: &[Verdict], (place, count): (usize, usize)) -> Breach {
+fn now(violations: &[Verdict], (place, count): (usize, usize)) -> Alert {
     let first = &violations[place];
     let Sentence { headline, detail, .. } = narrate_verdict(first);
     let control = Command::Evidence(evidence::Command::Broken(place));
     let short = format!("{} broken", first.property.name());
-    Breach { short, headline, detail: told(&detail, count), at: first.at, control }
+    Alert { short, headline, detail: told(&detail, count), at: first.at, control }
 }
 
 /// A guarantee that will be broken.
-fn later((property, moment): (Property, Moment)) -> Breach {
+fn later((property, moment): (Property, Moment)) -> Alert {
     let headline = format!("{} will be broken on this branch", property.name());
     let control = Command::Evidence(evidence::Command::BrokenLater(moment));
-    Breach { short: "broken".to_owned(), headline, detail: String::new(), at: moment.at, control }
+    Alert { short: "broken".to_owned(), headline, detail: String::new(), at: moment.at, control }
 }
 
 /// A wrong decision of another implementation.
-fn decided(wrong: &WrongDecision) -> Breach {
+fn decided(wrong: &WrongDecision) -> Alert {
     let Sentence { headline, detail, .. } = narrate_mistake(wrong.server, wrong.mistake);
     let control = Command::Evidence(evidence::Command::GoToBreak(wrong.moment));
-    Breach { short: "mistake".to_owned(), headline, detail, at: wrong.moment.at, control }
+    Alert { short: "mistake".to_owned(), headline, detail, at: wrong.moment.at, control }
 }
 
 /// The header.
-pub(crate) fn header(hall: &Hall, on: &Callback<Command>) -> Html {
-    let has_flaws = !hall.world().setup().flaws().is_empty();
+pub(crate) fn header(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let has_flaws = !cx.player.world().setup().flaws().is_empty();
     html! {
         <div class={classes!("top", has_flaws.then_some("stamped"))}>
             <p class="title">{ "Raft" }<span>{ " Playground" }</span></p>
-            { run(hall, on) }
-            { stamp(hall, on) }
+            { run(cx, on) }
+            { stamp(cx, on) }
             <span class="grow" />
-            { verdict(hall, on) }
-            if has_present(hall) {
+            { verdict(cx.player, on) }
+            if has_present(cx) {
                 { button(look::Command::Present, None, on) }
             }
             { button(share::Command::Open, None, on) }
@@ -68,13 +68,13 @@ pub(crate) fn header(hall: &Hall, on: &Callback<Command>) -> Html {
 }
 
 /// The run, with a menu to restart it or to open another one.
-fn run(hall: &Hall, on: &Callback<Command>) -> Html {
-    let title = hall.scenario_title();
-    let has_scenarios = hall.screen.panels.shows(Panel::Tab(Tab::Scenario));
+fn run(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let title = cx.player.scenario_title();
+    let has_scenarios = cx.screen.panels.shows(Panel::Tab(Tab::Scenario));
     let name = html! {
         <>
             <b class="played">{ title.unwrap_or("Free play").to_owned() }</b>
-            <small>{ "seed " }<b data-show="seed">{ hall.seed() }</b></small>
+            <small>{ "seed " }<b data-show="seed">{ cx.player.seed() }</b></small>
             { icon(icon::DOWN) }
         </>
     };
@@ -89,45 +89,45 @@ fn run(hall: &Hall, on: &Callback<Command>) -> Html {
                 }
                 { button(lesson::Command::Leave, None, on) }
             }
-            if hall.screen.has_address {
+            if cx.screen.has_address {
                 { worded(look::Command::Show(Scene::Welcome), "Start page", on) }
             }
-            if !has_present(hall) {
+            if !has_present(cx) {
                 { button(look::Command::Present, None, on) }
             }
             { button(cluster::Command::StartAgain, None, on) }
             { button(cluster::Command::NewSeed, None, on) }
-            { sizes(hall, on) }
+            { sizes(cx, on) }
         </>
     };
     menu(classes!("run"), name, content)
 }
 
 /// Whether *Present* stands in the header: in a lesson on the playground's own page.
-fn has_present(hall: &Hall) -> bool {
-    hall.has_scenario() && hall.screen.has_address
+fn has_present(cx: &ViewContext) -> bool {
+    cx.player.has_scenario() && cx.screen.has_address
 }
 
 /// The usual sizes of a cluster.
-fn sizes(hall: &Hall, on: &Callback<Command>) -> Html {
+fn sizes(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let size = |servers: u8| {
         let (command, is_chosen) =
-            (cluster::Command::Resize(servers), hall.world().setup().servers == servers);
+            (cluster::Command::Resize(servers), cx.player.world().setup().servers == servers);
         html! {
             <button type="button" data-control={command.control().id} aria-pressed={is_chosen.to_string()}
                 aria-label={format!("{servers} servers")} onclick={click(command, on)}>{ servers }</button>
         }
     };
     html! {
-        if hall.offer(cluster::Command::Resize(5)) == Offer::Yes {
+        if cx.availability(cluster::Command::Resize(5)) == Availability::Enabled {
             <div class="words sizes" role="group" aria-label="Start again with"><span>{ "Servers" }</span>{ for [3, 5, 7].map(size) }</div>
         }
     }
 }
 
 /// Shown while a flaw is on, because this is not correct Raft. Opens the switch.
-fn stamp(hall: &Hall, on: &Callback<Command>) -> Html {
-    let flaws: Vec<Flaw> = hall.world().setup().flaws().iter().collect();
+fn stamp(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let flaws: Vec<Flaw> = cx.player.world().setup().flaws().iter().collect();
     let Some(&first) = flaws.first() else { return Html::default() };
     let control = Command::Evidence(evidence::Command::ShowFlaw(first));
     let more = (1 < flaws.len()).then(|| format!(" and {} more", flaws.len() - 1));
@@ -137,10 +137,10 @@ fn stamp(hall: &Hall, on: &Callback<Command>) -> Html {
             <b>{ first.name() }{ more }</b>
         </>
     };
-    if hall.screen.tools.keeps_secret {
+    if cx.screen.tools.keeps_secret {
         return html! { <p class="stamp">{ "⚠ broken Raft" }</p> };
     }
-    if !hall.screen.panels.shows(Panel::Tab(Tab::World)) {
+    if !cx.screen.panels.shows(Panel::Tab(Tab::World)) {
         return html! { <p class="stamp">{ words }</p> };
     }
     html! {
@@ -155,9 +155,8 @@ fn stamp(hall: &Hall, on: &Callback<Command>) -> Html {
 fn verdict(player: &Player, on: &Callback<Command>) -> Html {
     let run = &player.run;
     let violations = run.judges().violations();
-    let mut broken: Vec<Breach> =
-        broken(violations).into_iter().map(|found| now(violations, found)).collect();
-    let mut later: Vec<Breach> = broken_later(run).into_iter().map(later).collect();
+    let mut broken: Vec<Alert> = broken(violations).into_iter().map(|found| now(violations, found)).collect();
+    let mut later: Vec<Alert> = broken_later(run).into_iter().map(later).collect();
     // What is broken follows from it.
     if let Some(wrong) = mistakes(run).next() {
         let list = if wrong.moment <= run.moment() { &mut broken } else { &mut later };
@@ -216,7 +215,7 @@ fn holds(property: Property, judges: &Judges) -> String {
         return format!("✓ {name}, {section}");
     }
     let sign = if unjudged.len() < judges.keys().count() { '✓' } else { '–' };
-    format!("{sign} {name}, {section}, not checked for {}", text::list(&unjudged.join(", ")))
+    format!("{sign} {name}, {section}, not checked for {}", formats::list(&unjudged))
 }
 
 fn told(detail: &str, count: usize) -> String {
@@ -228,7 +227,7 @@ fn told(detail: &str, count: usize) -> String {
 }
 
 /// A button that goes to a violation and shows the evidence.
-fn violation(Breach { headline, detail, at, control, .. }: &Breach, on: &Callback<Command>) -> Html {
+fn violation(Alert { headline, detail, at, control, .. }: &Alert, on: &Callback<Command>) -> Html {
     let description = control.control();
     html! {
         <li>
@@ -243,4 +242,4 @@ fn violation(Breach { headline, detail, at, control, .. }: &Breach, on: &Callbac
     }
 }
 
-pub(super) const PANE: Pane = Pane::new(Follows::Time, |hall, on| header(hall, on).into());
+pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, on| header(cx, on).into());

@@ -10,7 +10,7 @@ use crate::features::{look, scenarios};
 use crate::ui::memo;
 
 /// With more panels than this, several share a tab.
-const MOST_TABS: usize = 5;
+const MAX_TABS: usize = 5;
 
 /// The id of the element with the open panel.
 const PANEL: &str = "panel";
@@ -20,20 +20,20 @@ pub(super) fn open(tab: Tab) -> Command {
 }
 
 /// The logs and the open panel below them; on narrow screens only the open panel. Nothing if all of it is hidden.
-pub(super) fn side(hall: &Hall, slow: &Drawings, beside: Html, on: &Callback<Command>) -> Html {
+pub(super) fn side(cx: &ViewContext, slow: &Drawings, beside: Html, on: &Callback<Command>) -> Html {
     // Wide screens have no tab for the logs, so it comes last.
     let others = Tab::ALL.iter().copied().filter(|tab| *tab != Tab::Logs);
     let all: Vec<Tab> =
-        others.chain([Tab::Logs]).filter(|tab| hall.offer(open(*tab)) != Offer::Absent).collect();
+        others.chain([Tab::Logs]).filter(|tab| cx.availability(open(*tab)) != Availability::Hidden).collect();
 
-    if all.is_empty() || hall.is_large() && !hall.has_entry() && !hall.has_guests() {
+    if all.is_empty() || cx.player.is_large() && !cx.player.has_entry() && !cx.player.has_guests() {
         return Html::default();
     }
     // With few tools there are only the logs.
     let tab =
-        Some(hall.screen.tab).filter(|tab| hall.screen.visible(hall).has(tab.name())).unwrap_or(Tab::Logs);
-    let (panel, is_shared) = (hall.screen.open_panel(), MOST_TABS < all.len());
-    let has_panel = panel != Tab::Logs && hall.screen.visible(hall).shows(Panel::Tab(panel));
+        Some(cx.screen.tab).filter(|tab| cx.screen.visible(cx.player).has(tab.name())).unwrap_or(Tab::Logs);
+    let (panel, is_shared) = (cx.screen.open_panel(), MAX_TABS < all.len());
+    let has_panel = panel != Tab::Logs && cx.screen.visible(cx.player).shows(Panel::Tab(panel));
     // The panels in the same tab as this one.
     let with = |one: Tab| {
         all.iter()
@@ -45,7 +45,7 @@ pub(super) fn side(hall: &Hall, slow: &Drawings, beside: Html, on: &Callback<Com
     let firsts = all.iter().copied().filter(|one| with(*one).next() == Some(*one));
     let tabs: Vec<_> = firsts.map(|first| (label(first), open(first))).collect();
     let parts: Vec<_> =
-        with(panel).filter(|_| has_panel).flat_map(|one| parts(one, one == panel, hall)).collect();
+        with(panel).filter(|_| has_panel).flat_map(|one| parts(one, one == panel, cx)).collect();
     let (has_tabs, name) = (1 < tabs.len(), panel.entry().control.name);
     html! {
         <div class={classes!("side", tab.entry().is_wide.then_some("wide"), is_shared.then_some("shared-tabs"))} data-tab={open(tab).id()}>
@@ -59,11 +59,11 @@ pub(super) fn side(hall: &Hall, slow: &Drawings, beside: Html, on: &Callback<Com
                     }
                 </div>
             }
-            { slow.show(PanePlace::Logs, hall) }
+            { slow.show(PanePlace::Logs, cx) }
             if has_panel {
                 <div class="panel" id={PANEL} tabindex="-1" role={if has_tabs { "tabpanel" } else { "group" }} aria-label={name}>
                     <h2 class="unseen">{ name }</h2>
-                    { slow.show(PanePlace::Panel, hall) }
+                    { slow.show(PanePlace::Panel, cx) }
                     if matches!(panel, Tab::Compare | Tab::Scenario) {
                         <div class="narrow">{ beside }</div>
                     }
@@ -74,11 +74,11 @@ pub(super) fn side(hall: &Hall, slow: &Drawings, beside: Html, on: &Callback<Com
 }
 
 /// The buttons that lead to a panel or to its parts, and whether each is open.
-fn parts(panel: Tab, is_open: bool, hall: &Hall) -> Vec<(Command, bool)> {
+fn parts(panel: Tab, is_open: bool, cx: &ViewContext) -> Vec<(Command, bool)> {
     match panel {
         Tab::Scenario => [ScenarioTab::Library, ScenarioTab::Text, ScenarioTab::Catch]
             .map(|part| {
-                (scenarios::Command::Show(part).into(), is_open && part == hall.screen.tools.scenario_tab)
+                (scenarios::Command::Show(part).into(), is_open && part == cx.screen.tools.scenario_tab)
             })
             .into(),
         _ => vec![(open(panel), is_open)],

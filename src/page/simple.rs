@@ -5,14 +5,14 @@ mod state;
 
 use lessons::Lesson;
 use player::servers::{all_of, is_any_cut};
-use player::{Above, Audience, Quiz, QuizStage};
+use player::{Audience, Prompt, Quiz, QuizStage};
 use sim::{Operation, Status};
 
+use crate::features::lesson::review::due;
 use crate::features::lesson::step::{OFF_COURSE, StepText, flaws, live, said, sentence as step};
 use crate::features::lesson::{class, code, question, task};
 use crate::features::prelude::*;
 use crate::features::shared::draw::worded;
-use crate::features::shared::review::due;
 use crate::features::stage::plain;
 use crate::features::{lesson, look, practice, server, stage, time};
 use crate::ui::{aloud, memo};
@@ -21,21 +21,22 @@ const RAFT: &str =
     "Raft is a way to keep the same data on several servers, so that it survives when some of them crash.";
 
 /// The sentence above the cluster. It is the name of its group, so that a screen reader reads it if the focus goes there.
-pub(super) fn sentence(hall: &Hall) -> Html {
-    let text = words(hall);
+pub(super) fn sentence(cx: &ViewContext) -> Html {
+    let text = words(cx.player);
     // At the end, the last sentence returns, which was read before.
-    let is_new = above(hall) == Above::Step && (hall.is_at_sentence() || hall.sentence().is_none());
-    let live = if is_new { live(hall) } else { "off" };
+    let is_new =
+        above(cx.player) == Prompt::Step && (cx.player.is_at_sentence() || cx.player.sentence().is_none());
+    let live = if is_new { live(cx.player) } else { "off" };
     html! {
         <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
             <div id="sentence" aria-live={live}>
-                if hall.is_plain() {
+                if cx.player.is_plain() {
                     <p class="sentence" data-sentence="" aria-atomic="true">{ text }</p>
                 } else {
                     { memo(step, StepText { text, is_past: false, is_told: false }) }
                 }
             </div>
-            { flaws(hall) }
+            { flaws(cx) }
         </div>
     }
 }
@@ -45,17 +46,17 @@ pub(super) fn spoken(player: &Player) -> Html {
     let words = match above(player) {
         _ if player.is_readers_turn() && player.is_plain() => state::sentence(player.world()),
         _ if player.is_readers_turn() => happened(player),
-        Above::Event => words(player),
-        Above::Step | Above::StepBefore => String::new(),
+        Prompt::Event => words(player),
+        Prompt::Step | Prompt::StepBefore => String::new(),
     };
     let words = aloud(words, player.caption.times_spoken());
     html! { <div class="unseen" aria-live={live(player)}>{ words }</div> }
 }
 
-fn above(player: &Player) -> Above {
+fn above(player: &Player) -> Prompt {
     match player.scene {
-        Scene::Welcome => Above::Step,
-        _ if player.is_free() => Above::Event,
+        Scene::Welcome => Prompt::Step,
+        _ if player.is_free() => Prompt::Event,
         _ => player.above(),
     }
 }
@@ -63,14 +64,14 @@ fn above(player: &Player) -> Above {
 fn words(player: &Player) -> String {
     match above(player) {
         _ if player.scene == Scene::Welcome => RAFT.to_owned(),
-        Above::Step => said(player, 0),
+        Prompt::Step => said(player, 0),
         // The question itself is below the cluster.
-        Above::StepBefore => said(player, 1),
-        Above::Event if player.is_free() || player.is_readers_turn() && player.is_plain() => {
+        Prompt::StepBefore => said(player, 1),
+        Prompt::Event if player.is_free() || player.is_readers_turn() && player.is_plain() => {
             state::sentence(player.world())
         }
-        Above::Event if player.is_plain() => state::event(player.world()),
-        Above::Event => happened(player),
+        Prompt::Event if player.is_plain() => state::event(player.world()),
+        Prompt::Event => happened(player),
     }
 }
 
@@ -79,46 +80,46 @@ fn happened(player: &Player) -> String {
 }
 
 /// What the reader can do next, below the cluster.
-pub(crate) fn turn(hall: &Hall, on: &Callback<Command>) -> Html {
-    let acts = match hall.scene {
-        Scene::Welcome => welcome(hall, on),
-        _ if hall.is_free() => play(hall, on),
-        _ => next(hall, on),
+pub(crate) fn turn(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let acts = match cx.player.scene {
+        Scene::Welcome => welcome(cx, on),
+        _ if cx.player.is_free() => play(cx.player, on),
+        _ => next(cx, on),
     };
     html! {
         <div class="turn" role="group" aria-label="Your turn" tabindex="-1">
             // It is always there, because a screen reader only reads what changes in it.
-            <div class="told" aria-live={live(hall)}>{ told(hall, on) }</div>
+            <div class="told" aria-live={live(cx.player)}>{ told(cx, on) }</div>
             { acts }
         </div>
     }
 }
 
 /// The question, its answer, and what to remember.
-fn told(hall: &Hall, on: &Callback<Command>) -> Html {
-    let quiz = hall.quiz().filter(|_| hall.is_trying() || !hall.is_free());
+fn told(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let quiz = cx.player.quiz().filter(|_| cx.player.is_trying() || !cx.player.is_free());
     let is_open = quiz.as_ref().is_some_and(|quiz| quiz.stage == QuizStage::Open);
     html! {
         <>
             if let Some(quiz) = &quiz {
-                { question::explained(hall, quiz) }
+                { question::explained(cx.player, quiz) }
                 if !is_open {
-                    { class::votes(&hall.enter()) }
+                    { class::votes(&cx.for_feature()) }
                 }
             }
-            if is_open && hall.is_plain() {
-                <p class="unseen">{ plain::drawn(hall) }</p>
+            if is_open && cx.player.is_plain() {
+                <p class="unseen">{ plain::drawn(cx.player) }</p>
             }
             // Here it moves no button of the first picture to another place in the tree.
-            if hall.scene == Scene::Welcome {
-                { due(hall, on) }
+            if cx.player.scene == Scene::Welcome {
+                { due(cx.player, on) }
             }
-            if hall.is_off_course() {
-                <p class="known">{ if hall.is_at_task() { task::BROKE_RULE } else { OFF_COURSE } }</p>
-            } else if !hall.is_free() && is_at_end(hall) {
-                { known(hall, on) }
-            } else if !hall.is_free() {
-                { task::hint(hall) }
+            if cx.player.is_off_course() {
+                <p class="known">{ if cx.player.is_at_task() { task::BROKE_RULE } else { OFF_COURSE } }</p>
+            } else if !cx.player.is_free() && is_at_end(cx.player) {
+                { known(cx, on) }
+            } else if !cx.player.is_free() {
+                { task::hint(cx.player) }
             }
         </>
     }
@@ -129,16 +130,16 @@ fn is_at_end(player: &Player) -> bool {
     !player.has_next_sentence() && player.has_reached_goals()
 }
 
-fn welcome(hall: &Hall, on: &Callback<Command>) -> Html {
+fn welcome(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let lessons = format!("{} short lessons, 10 minutes", lessons::basics().count());
-    let next = hall.progress.next().or_else(|| lessons::basics().next());
+    let next = cx.player.progress.next().or_else(|| lessons::basics().next());
     html! {
         <>
             if let Some(lesson) = next {
                 { choice(lesson::Command::Open(lesson.name), "Learn Raft", if lesson.is_basic() { &lessons } else { lesson.title() }, on) }
             }
             { choice(look::Command::Show(Scene::Simple), "Let me play", "crash a server and watch", on) }
-            <p class="audiences">{ hall.buttons(Audience::ALL.map(|audience| look::Command::Show(Scene::For(audience))), on) }</p>
+            <p class="audiences">{ cx.buttons(Audience::ALL.map(|audience| look::Command::Show(Scene::For(audience))), on) }</p>
         </>
     }
 }
@@ -151,50 +152,50 @@ fn choice(control: impl Into<Command>, words: &'static str, about: &str, on: &Ca
 
 /// A button that follows another one at the same place is pressed by mistake. So *Back* and *Next* have places of their
 /// own at the bottom, and the place of *Next* stays empty at a question and at the end.
-fn next(hall: &Hall, on: &Callback<Command>) -> Html {
-    let quiz = hall.quiz();
-    let instead = match &quiz {
+fn next(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let quiz = cx.player.quiz();
+    let redirect = match &quiz {
         Some(Quiz { question, stage: QuizStage::Open, .. }) => {
-            Some(class::answers(&hall.enter(), question, on))
+            Some(class::answers(&cx.for_feature(), question, on))
         }
-        _ if is_at_end(hall) => Some(html! {
+        _ if is_at_end(cx.player) => Some(html! {
             <>
-                { code(hall, on) }
-                if !hall.presents {
+                { code(cx, on) }
+                if !cx.player.presents {
                     <div class="onward">
-                        { onward(hall, on) }
-                        if !hall.is_locked(lesson::Command::Leave) {
+                        { onward(cx, on) }
+                        if !cx.is_locked(lesson::Command::Leave) {
                             { worded(look::Command::Show(Scene::Simple), "Free play", on) }
                         }
                     </div>
                 }
             </>
         }),
-        _ if hall.is_readers_turn() && hall.is_plain() => Some(html! {
+        _ if cx.player.is_readers_turn() && cx.player.is_plain() => Some(html! {
             <>
-                <p class="state">{ state::sentence(hall.world()) }</p>
-                if !hall.presents {
-                    <p class="hint">{ hands_on(hall) }</p>
+                <p class="state">{ state::sentence(cx.player.world()) }</p>
+                if !cx.player.presents {
+                    <p class="hint">{ hands_on(cx.player) }</p>
                 }
             </>
         }),
-        _ if hall.is_readers_turn() => Some(tools_for_task(hall, on)),
+        _ if cx.player.is_readers_turn() => Some(tools_for_task(cx, on)),
         _ => None,
     };
     // In front of a class, Next does what the remote does.
-    let has_next = instead.is_none() || hall.presents;
+    let has_next = redirect.is_none() || cx.player.presents;
     let other = match quiz {
-        _ if hall.presents => None,
-        _ if hall.is_readers_turn() && !is_at_end(hall) => {
+        _ if cx.player.presents => None,
+        _ if cx.player.is_readers_turn() && !is_at_end(cx.player) => {
             Some(worded(lesson::Command::ShowMe, "Show me how", on))
         }
-        quiz => quiz.filter(|_| has_next).and_then(|quiz| question::try_it(hall, &quiz, on)),
+        quiz => quiz.filter(|_| has_next).and_then(|quiz| question::try_it(cx, &quiz, on)),
     };
     html! {
         <>
-            { instead }
+            { redirect }
             <div class="way">
-                <div>{ hall.button(lesson::Command::Back, on) }</div>
+                <div>{ cx.button(lesson::Command::Back, on) }</div>
                 <div class="forward">{ has_next.then(|| button(lesson::Command::Next, None, on)) }</div>
                 <div>{ other }</div>
             </div>
@@ -203,20 +204,20 @@ fn next(hall: &Hall, on: &Callback<Command>) -> Html {
 }
 
 /// What the reader solves a task with. A phone has room for one line of words besides.
-fn tools_for_task(hall: &Hall, on: &Callback<Command>) -> Html {
-    let words = match hall.is_at_sentence() {
-        _ if hall.hint().is_some() || hall.is_off_course() => String::new(),
-        true if hall.presents => String::new(),
-        true if has_long_timers(hall.world()) => "Click or tap a server for its actions. Some election timers are very long here, but Time out ends one.".to_owned(),
-        true => format!("{} Then press Play.", hands_on(hall)),
-        false => happened(hall),
+fn tools_for_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let words = match cx.player.is_at_sentence() {
+        _ if cx.player.hint().is_some() || cx.player.is_off_course() => String::new(),
+        true if cx.player.presents => String::new(),
+        true if has_long_timers(cx.player.world()) => "Click or tap a server for its actions. Some election timers are very long here, but Time out ends one.".to_owned(),
+        true => format!("{} Then press Play.", hands_on(cx.player)),
+        false => happened(cx.player),
     };
     html! {
         <>
             <p class="state task-state">{ words }</p>
-            if !hall.presents {
-                { stage::task_tools(&hall.enter(), on) }
-                <div class="task">{ hall.button(play_or_pause(hall), on) }{ task::help(hall, on) }</div>
+            if !cx.player.presents {
+                { stage::task_tools(&cx.for_feature(), on) }
+                <div class="task">{ cx.button(play_or_pause(cx.player), on) }{ task::help(cx, on) }</div>
             }
         </>
     }
@@ -231,19 +232,19 @@ fn has_long_timers(world: &World) -> bool {
 }
 
 /// At the end of a lesson: what to remember, and what comes next.
-fn known(hall: &Hall, on: &Callback<Command>) -> Html {
-    let known = hall.reading.known();
+fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let known = cx.player.reading.known();
     html! {
         <>
-            if !known.is_empty() && hall.practice().is_none() {
+            if !known.is_empty() && cx.player.practice().is_none() {
                 <p class="known">
-                    <small>{ hall.is_readers_turn().then_some("✓ You did it. ") }{ "You now know" }</small>{ " " }{ known }
+                    <small>{ cx.player.is_readers_turn().then_some("✓ You did it. ") }{ "You now know" }</small>{ " " }{ known }
                 </p>
             }
-            if let Some((_, next)) = hall.current_lesson().and_then(|lesson| after(hall, lesson)) {
+            if let Some((_, next)) = cx.player.current_lesson().and_then(|lesson| after(cx, lesson)) {
                 <p class="hint">{ "Next: " }{ next.title() }</p>
             }
-            if let Some(related) = task::related(hall, on) {
+            if let Some(related) = task::related(cx, on) {
                 <p class="related">{ related }</p>
             }
         </>
@@ -252,27 +253,27 @@ fn known(hall: &Hall, on: &Callback<Command>) -> Html {
 
 /// The lesson that follows, with the words on its button. After the last lesson for beginners, it is the first one that
 /// isn't finished.
-fn after(hall: &Hall, lesson: &'static Lesson) -> Option<(&'static str, &'static Lesson)> {
+fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, &'static Lesson)> {
     let following = match lesson.next().filter(|next| next.is_basic() || !lesson.is_basic()) {
-        _ if hall.reviews_left() != 0 => return None,
-        _ if hall.is_review() => ("Continue the course", hall.progress.next()?),
+        _ if cx.player.reviews_left() != 0 => return None,
+        _ if cx.player.is_review() => ("Continue the course", cx.player.progress.next()?),
         Some(next) => ("Next lesson", next),
-        None => ("More lessons", hall.progress.next()?),
+        None => ("More lessons", cx.player.progress.next()?),
     };
-    (hall.offer(lesson::Command::Open(following.1.name)) != Offer::Absent).then_some(following)
+    (cx.availability(lesson::Command::Open(following.1.name)) != Availability::Hidden).then_some(following)
 }
 
 /// The way to the next lesson or question.
-fn onward(hall: &Hall, on: &Callback<Command>) -> Html {
-    if hall.reviews_left() != 0 {
-        return hall.button(practice::Command::Review, on);
+fn onward(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    if cx.player.reviews_left() != 0 {
+        return cx.button(practice::Command::Review, on);
     }
-    if let Some(practice) = hall.practice() {
+    if let Some(practice) = cx.player.practice() {
         return worded(practice::Command::Practice(practice), "Next question", on);
     }
-    match hall.current_lesson().and_then(|lesson| after(hall, lesson)) {
+    match cx.player.current_lesson().and_then(|lesson| after(cx, lesson)) {
         Some((words, next)) => worded(lesson::Command::Open(next.name), words, on),
-        None if hall.screen.has_address => worded(look::Command::Show(Scene::Lessons), "More lessons", on),
+        None if cx.screen.has_address => worded(look::Command::Show(Scene::Lessons), "More lessons", on),
         None => Html::default(),
     }
 }

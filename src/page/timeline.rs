@@ -2,23 +2,26 @@
 
 use crate::features::prelude::*;
 use crate::features::shared::pane::{Backdrop, Drawing};
-use crate::features::time::tape::{Here, Tape, TapePanel, cursor, here};
+use crate::features::time::timeline::{Here, TimelinePanel, TimelineView, cursor, here};
 
-pub(super) const PANE: Pane = Pane::new(Follows::Time, |hall, _| {
-    Drawing::Moving(Box::new(TapeBackdrop(Rc::new(Tape::new(hall, &hall.screen.tools.chances)), here(hall))))
+pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, _| {
+    Drawing::Moving(Box::new(TimelineBackdrop(
+        Rc::new(TimelineView::new(cx.player, &cx.screen.tools.chances)),
+        here(cx.player),
+    )))
 })
 .unless(|player| player.waits_for_answer() && (!player.run.is_at_end() || player.hides_commits()));
 
 /// The timeline without its cursor.
-struct TapeBackdrop(Rc<Tape>, Here);
+struct TimelineBackdrop(Rc<TimelineView>, Here);
 
-impl Backdrop for TapeBackdrop {
-    fn fits(&self, _: &Hall) -> bool {
+impl Backdrop for TimelineBackdrop {
+    fn fits(&self, _: &ViewContext) -> bool {
         true
     }
 
-    fn show(&self, hall: &Hall, on: &Callback<Command>) -> Html {
-        let TapeBackdrop(tape, here) = self;
-        html! { <TapePanel {tape} cursor={cursor(hall, tape, hall.screen.tools.window)} here={here.clone()} {on} /> }
+    fn show(&self, cx: &ViewContext, on: &Callback<Command>) -> Html {
+        let TimelineBackdrop(timeline, here) = self;
+        html! { <TimelinePanel {timeline} cursor={cursor(cx.player, timeline, cx.screen.tools.window)} here={here.clone()} {on} /> }
     }
 }

@@ -7,9 +7,9 @@ use crate::features::server::server_card;
 use crate::features::shared::pane::answer_first;
 use crate::features::{look, message, server};
 
-pub(super) const PANE: Pane = Pane::new(Follows::Time, |hall, on| {
-    let hides = hall.hides_commits() && hall.selected_server().is_some();
-    html! { <div class="tray">{ if hides { hidden_card(on) } else { tray(hall, on) } }</div> }.into()
+pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, on| {
+    let hides = cx.player.hides_commits() && cx.player.selected_server().is_some();
+    html! { <div class="tray">{ if hides { hidden_card(on) } else { tray(cx, on) } }</div> }.into()
 });
 
 fn hidden_card(on: &Callback<Command>) -> Html {
@@ -17,17 +17,17 @@ fn hidden_card(on: &Callback<Command>) -> Html {
 }
 
 /// The current content of the area.
-pub(super) fn tray(hall: &Hall, on: &Callback<Command>) -> Html {
-    if let Some(host) = hall.selected_server().and_then(|server| hall.world().host(server)) {
-        return server_card(&hall.enter(), host, on);
+pub(super) fn tray(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    if let Some(host) = cx.player.selected_server().and_then(|server| cx.player.world().host(server)) {
+        return server_card(&cx.for_feature(), host, on);
     }
-    LazyFeature::of_card(hall).map_or_else(|| hint(hall), |card| hall.view(card, on))
+    LazyFeature::of_card(cx.player).map_or_else(|| hint(cx), |card| cx.feature_view(card, on))
 }
 
 /// What the visitor can do, unless that is locked, and what the shapes mean.
-fn hint(hall: &Hall) -> Html {
+fn hint(cx: &ViewContext) -> Html {
     use {message::Command::Do as OnMessage, server::Command::Do as OnServer};
-    if hall.enter::<look::State>().own.has_acted {
+    if cx.for_feature::<look::State>().state.has_acted {
         // Its room stays free for the next card.
         return html! { <div class="hint" /> };
     }
@@ -35,7 +35,7 @@ fn hint(hall: &Hall) -> Html {
         .map(Command::from);
     let acts_on_messages =
         [MessageAction::Hold, MessageAction::Drop, MessageAction::Deliver].map(|deed| OnMessage(deed).into());
-    let is_locked = |command: Command| hall.is_locked(command);
+    let is_locked = |command: Command| cx.is_locked(command);
     let words = if is_locked(look::Command::ChooseServer(ServerId::new(1)).into()) {
         None
     } else if acts.into_iter().chain(acts_on_messages).any(is_locked) {

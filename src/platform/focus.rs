@@ -64,7 +64,7 @@ fn focused(root: &HtmlElement) -> Option<HtmlElement> {
 
 /// The way back for the focus, after a shortcut or a dialog has moved it.
 #[derive(Default)]
-pub(crate) struct Trail {
+pub(crate) struct FocusHistory {
     /// What had the focus before.
     from: Option<HtmlElement>,
     /// Where it was moved to.
@@ -73,7 +73,7 @@ pub(crate) struct Trail {
     pub(crate) left: Option<HtmlElement>,
 }
 
-impl Trail {
+impl FocusHistory {
     /// Moves the focus, and remembers where the visitor had it.
     pub(crate) fn follow(&mut self, root: &HtmlElement, go: impl FnOnce()) {
         // The click that asks for this may not be over.

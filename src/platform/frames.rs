@@ -12,7 +12,7 @@ use crate::platform::{document, window};
 
 /// What calls the page next.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Beat {
+pub(crate) enum Wakeup {
     /// The next animation frame.
     Frame,
     /// The first one after this many microseconds. Until then, the browser moves everything by itself.
@@ -27,7 +27,7 @@ pub(crate) struct Frames {
     /// Ends a rest.
     wake: Closure<dyn Fn()>,
     /// What was requested, with its number.
-    pending: Rc<Cell<Option<(Beat, i32)>>>,
+    pending: Rc<Cell<Option<(Wakeup, i32)>>>,
     /// The latest frame, in microseconds of the page's timeline.
     last_us: Rc<Cell<Option<u64>>>,
 }
@@ -38,7 +38,7 @@ impl Frames {
         let (pending, last_us) = (Rc::new(Cell::new(None)), Rc::new(Cell::new(None::<u64>)));
         let (fired, last) = (Rc::clone(&pending), Rc::clone(&last_us));
         let callback = Rc::new(Closure::new(move |at_ms: f64| {
-            let is_timer = matches!(fired.take(), Some((Beat::Timer, _)));
+            let is_timer = matches!(fired.take(), Some((Wakeup::Timer, _)));
             if has_panicked() {
                 return;
             }
@@ -48,7 +48,7 @@ impl Frames {
             frame(elapsed);
         }));
         let (rested, next) = (Rc::clone(&pending), Rc::clone(&callback));
-        let wake = Closure::new(move || rested.set(request(Beat::Frame, function(&next))));
+        let wake = Closure::new(move || rested.set(request(Wakeup::Frame, function(&next))));
         Frames { callback, wake, pending, last_us }
     }
 
@@ -67,23 +67,23 @@ impl Frames {
     }
 
     /// Requests the next call, or cancels it.
-    pub(crate) fn run(&self, wanted: Option<Beat>) {
+    pub(crate) fn run(&self, wanted: Option<Wakeup>) {
         let Some(window) = window() else {
             return;
         };
         match (self.pending.get(), wanted) {
-            (Some((Beat::Frame, _)), Some(Beat::Frame | Beat::Rest(_))) => return,
-            (Some((Beat::Timer, _)), Some(Beat::Timer)) => return,
+            (Some((Wakeup::Frame, _)), Some(Wakeup::Frame | Wakeup::Rest(_))) => return,
+            (Some((Wakeup::Timer, _)), Some(Wakeup::Timer)) => return,
             // This only fails if there is no such frame, which is fine.
-            (Some((Beat::Frame, number)), _) => _ = window.cancel_animation_frame(number),
+            (Some((Wakeup::Frame, number)), _) => _ = window.cancel_animation_frame(number),
             (Some((_, number)), _) => window.clear_timeout_with_handle(number),
             (None, _) => {}
         }
         self.pending.set(wanted.and_then(|beat| match beat {
-            Beat::Rest(_) => request(beat, self.wake.as_ref().unchecked_ref()),
-            Beat::Frame | Beat::Timer => request(beat, function(&self.callback)),
+            Wakeup::Rest(_) => request(beat, self.wake.as_ref().unchecked_ref()),
+            Wakeup::Frame | Wakeup::Timer => request(beat, function(&self.callback)),
         }));
-        if !matches!(wanted, Some(Beat::Frame | Beat::Rest(_))) {
+        if !matches!(wanted, Some(Wakeup::Frame | Wakeup::Rest(_))) {
             // The next frame starts a new series, so the time in between does not count.
             self.last_us.set(None);
         }
@@ -94,7 +94,7 @@ fn function(callback: &Closure<dyn Fn(f64)>) -> &Function {
     callback.as_ref().unchecked_ref()
 }
 
-fn request(beat: Beat, call: &Function) -> Option<(Beat, i32)> {
+fn request(beat: Wakeup, call: &Function) -> Option<(Wakeup, i32)> {
     let window = window()?;
     // The callback expects a number.
     let after = |us: u64| {
@@ -102,9 +102,9 @@ fn request(beat: Beat, call: &Function) -> Option<(Beat, i32)> {
         window.set_timeout_with_callback_and_timeout_and_arguments_1(call, ms, &0.into())
     };
     let number = match beat {
-        Beat::Frame => window.request_animation_frame(call),
-        Beat::Rest(us) => after(us),
-        Beat::Timer => after(0),
+        Wakeup::Frame => window.request_animation_frame(call),
+        Wakeup::Rest(us) => after(us),
+        Wakeup::Timer => after(0),
     };
     Some((beat, number.ok()?))
 }

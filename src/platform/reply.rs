@@ -6,14 +6,14 @@ use wasm_bindgen::JsValue;
 use crate::platform::panic::has_panicked;
 
 /// A reply to the host page: a promise that is always settled.
-pub(crate) struct Promised(Option<(Function, Function)>);
+pub(crate) struct PendingReply(Option<(Function, Function)>);
 
 const GONE: &str = "the playground was removed before it could reply";
 
-impl Promised {
+impl PendingReply {
     /// A promise, and the reply that settles it.
-    pub(crate) fn new() -> (Promise, Promised) {
-        let mut reply = Promised(None);
+    pub(crate) fn new() -> (Promise, PendingReply) {
+        let mut reply = PendingReply(None);
         let promise = Promise::new(&mut |resolve, reject| reply.0 = Some((resolve, reject)));
         (promise, reply)
     }
@@ -39,10 +39,10 @@ impl Promised {
     }
 }
 
-impl Drop for Promised {
+impl Drop for PendingReply {
     fn drop(&mut self) {
         if self.0.is_some() && !has_panicked() {
-            Promised(self.0.take()).settle(Err(GONE.to_owned()));
+            PendingReply(self.0.take()).settle(Err(GONE.to_owned()));
         }
     }
 }

@@ -14,9 +14,9 @@ pub(crate) fn show(root: &HtmlElement, selector: &str) -> bool {
     let Some(strip) = found.parent_element() else {
         return false;
     };
-    let (ours, room) = (found.get_bounding_client_rect(), strip.get_bounding_client_rect());
-    let past_end = (ours.right() - room.right()).max(0.0);
-    let before_start = (room.left() - ours.left()).max(0.0);
+    let (ours, space) = (found.get_bounding_client_rect(), strip.get_bounding_client_rect());
+    let past_end = (ours.right() - space.right()).max(0.0);
+    let before_start = (space.left() - ours.left()).max(0.0);
     strip.set_scroll_left(strip.scroll_left() + (past_end - before_start) as i32);
     found.offset_width() == 0 && strip.client_width() != 0
 }
@@ -26,12 +26,12 @@ pub(crate) fn reveal(panel: &Element, selector: &str) {
     let Ok(found) = panel.query_selector_all(selector) else {
         return;
     };
-    let room = panel.get_bounding_client_rect();
+    let space = panel.get_bounding_client_rect();
     for place in (0..found.length()).rev() {
         if let Some(ours) = found.item(place).and_then(|found| found.dyn_into::<Element>().ok()) {
             let ours = ours.get_bounding_client_rect();
-            let past_end = (ours.bottom() - room.bottom()).max(0.0);
-            let before_start = (room.top() - ours.top()).max(0.0);
+            let past_end = (ours.bottom() - space.bottom()).max(0.0);
+            let before_start = (space.top() - ours.top()).max(0.0);
             panel.set_scroll_top(panel.scroll_top() + (past_end - before_start) as i32);
         }
     }

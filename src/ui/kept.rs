@@ -7,9 +7,9 @@ use yew::prelude::*;
 
 /// A value that a component keeps without drawing it. It hands out copies and never lends its content, because the page
 /// draws within a callback: a borrow that is still alive then would end the program.
-pub(crate) struct Kept<T>(Rc<Cell<Option<T>>>);
+pub(crate) struct Stored<T>(Rc<Cell<Option<T>>>);
 
-impl<T: Clone> Kept<T> {
+impl<T: Clone> Stored<T> {
     pub(crate) fn get(&self) -> T {
         let value = self.0.take().expect("it is only empty here");
         self.0.set(Some(value.clone()));
@@ -26,14 +26,14 @@ impl<T: Clone> Kept<T> {
     }
 }
 
-impl<T> Clone for Kept<T> {
-    fn clone(&self) -> Kept<T> {
-        Kept(Rc::clone(&self.0))
+impl<T> Clone for Stored<T> {
+    fn clone(&self) -> Stored<T> {
+        Stored(Rc::clone(&self.0))
     }
 }
 
 /// Keeps a value. Changing it draws nothing.
 #[hook]
-pub(crate) fn use_kept<T: 'static>(first: impl FnOnce() -> T) -> Kept<T> {
-    Kept(use_memo((), |()| Cell::new(Some(first()))))
+pub(crate) fn use_stored<T: 'static>(first: impl FnOnce() -> T) -> Stored<T> {
+    Stored(use_memo((), |()| Cell::new(Some(first()))))
 }

@@ -4,7 +4,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::platform::focus;
-use crate::ui::use_kept;
+use crate::ui::use_stored;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct SelectProps {
@@ -33,7 +33,7 @@ pub(crate) fn Select(SelectProps { id, label, help, names, chosen, on }: &Select
         }
     });
     // After a choice with the pointer the focus returns to the playground. Keyboard users stay in the menu.
-    let by_pointer = use_kept(|| false);
+    let by_pointer = use_stored(|| false);
     let [pressed, typed, chosen_by_pointer] = [(); 3].map(|()| by_pointer.clone());
     let onpointerdown = move |_: PointerEvent| pressed.set(true);
     let onkeydown = move |event: KeyboardEvent| {

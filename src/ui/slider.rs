@@ -4,11 +4,11 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::platform::keyboard;
-use crate::ui::{typed_in, use_kept};
+use crate::ui::{typed_in, use_stored};
 
 /// What the visitor did.
 #[derive(Clone, PartialEq, Debug)]
-pub(crate) enum Dialed {
+pub(crate) enum SliderInput {
     /// Released the slider at this stop.
     Stop(usize),
     /// Typed this.
@@ -42,7 +42,7 @@ pub(crate) struct SliderProps {
     pub(crate) last: usize,
     /// The value at a stop, in words.
     pub(crate) tell: Callback<usize, String>,
-    pub(crate) on: Callback<Dialed>,
+    pub(crate) on: Callback<SliderInput>,
 }
 
 /// A slider with an input for the exact value. It only reports a value when the pointer or the key is
@@ -50,7 +50,7 @@ pub(crate) struct SliderProps {
 #[component]
 pub(crate) fn Slider(SliderProps { entry, at, last, tell, on }: &SliderProps) -> Html {
     let draft = use_state_eq(|| None::<usize>);
-    let key_is_down = use_kept(|| false);
+    let key_is_down = use_stored(|| false);
     let at = *at;
     let (drafted, ended, changed) = (draft.setter(), draft.setter(), on.clone());
     let oninput = move |event: InputEvent| drafted.set(place(&event));
@@ -59,7 +59,7 @@ pub(crate) fn Slider(SliderProps { entry, at, last, tell, on }: &SliderProps) ->
         let place = place(event);
         ended.set(None);
         if let Some(place) = place.filter(|place| *place != at) {
-            changed.emit(Dialed::Stop(place));
+            changed.emit(SliderInput::Stop(place));
         }
     };
     let (pressed, moved, dropped) = (key_is_down.clone(), key_is_down.clone(), let_go.clone());
@@ -92,7 +92,7 @@ pub(crate) fn Slider(SliderProps { entry, at, last, tell, on }: &SliderProps) ->
 }
 
 /// An input for an exact value, without a slider.
-pub(crate) fn entry(entry: &InputView, on: &Callback<Dialed>) -> Html {
+pub(crate) fn entry(entry: &InputView, on: &Callback<SliderInput>) -> Html {
     html! {
         <div class="dial" data-dial={entry.id.clone()}>
             <label for={entry.id.clone()}>{ &entry.name }</label>
@@ -101,15 +101,15 @@ pub(crate) fn entry(entry: &InputView, on: &Callback<Dialed>) -> Html {
     }
 }
 
-fn exact(InputView { id, label, error, .. }: &InputView, text: &str, on: &Callback<Dialed>) -> Html {
+fn exact(InputView { id, label, error, .. }: &InputView, text: &str, on: &Callback<SliderInput>) -> Html {
     let error_id = format!("{id}-error");
-    let oninput = on.reform(|event: InputEvent| Dialed::Typed(typed_in(event)));
-    let onchange = on.reform(|_: Event| Dialed::Entered);
+    let oninput = on.reform(|event: InputEvent| SliderInput::Typed(typed_in(event)));
+    let onchange = on.reform(|_: Event| SliderInput::Entered);
     let forget = on.clone();
     // The value takes effect when the focus leaves the input, which it does on Escape, too.
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
-            forget.emit(Dialed::Forgotten);
+            forget.emit(SliderInput::Forgotten);
         }
     };
     html! {

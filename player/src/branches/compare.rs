@@ -4,7 +4,7 @@ use experiment::{Comparison, Destination, Experiment};
 use sim::{BranchError, BranchId};
 
 use crate::Player;
-use crate::run::MOST_EVENTS_PER_FRAME;
+use crate::run::MAX_EVENTS_PER_FRAME;
 
 /// Another branch at the same time as the current one.
 pub struct SideBySide {
@@ -19,19 +19,19 @@ pub struct SideBySide {
 }
 
 /// The most events to replay when looking for the first difference.
-const MOST_EVENTS: u64 = 20_000;
+const MAX_EVENTS: u64 = 20_000;
 
 impl SideBySide {
     fn new(run: &Experiment, other: BranchId) -> Result<SideBySide, BranchError> {
         let shown = run.branch().id();
-        let found = run.compare(shown, other, MOST_EVENTS)?;
+        let found = run.compare(shown, other, MAX_EVENTS)?;
         let mut compare = SideBySide {
             branches: [shown, other],
             found,
             second: run.beside(other)?,
             follow: Player::move_second_cursor,
         };
-        compare.second.go_on(MOST_EVENTS_PER_FRAME);
+        compare.second.go_on(MAX_EVENTS_PER_FRAME);
         Ok(compare)
     }
 }
@@ -74,7 +74,7 @@ impl Player {
         }
         let now = self.run.moment().at;
         if compare.second.moment().at != now && compare.second.set_out(Destination::Time(now)).is_ok() {
-            compare.second.go_on(MOST_EVENTS_PER_FRAME);
+            compare.second.go_on(MAX_EVENTS_PER_FRAME);
         }
         // The difference may come later. The search is repeated when the branch is a quarter longer, so
         // that all searches together cost only a few times the last one.
@@ -82,7 +82,7 @@ impl Player {
         let is_due = known + known / 4 < all || !is_playing && known < all;
         if compare.found.difference.is_none()
             && is_due
-            && let Ok(found) = self.run.compare(shown, compare.branches[1], MOST_EVENTS)
+            && let Ok(found) = self.run.compare(shown, compare.branches[1], MAX_EVENTS)
         {
             compare.found = found;
         }

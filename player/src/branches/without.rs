@@ -4,7 +4,7 @@ use experiment::{MarkKind, Redo, TimelineMark, WithoutError};
 
 use crate::playback::Motion;
 use crate::refusal::Unavailable;
-use crate::run::MOST_EVENTS_PER_FRAME;
+use crate::run::MAX_EVENTS_PER_FRAME;
 use crate::{Player, text};
 
 /// Why there is nothing to replay.
@@ -37,7 +37,7 @@ impl Player {
 
     /// Continues the replay for one frame.
     pub(crate) fn repeat_on(&mut self, mut redo: Redo) {
-        match self.run.redo(&mut redo, MOST_EVENTS_PER_FRAME) {
+        match self.run.redo(&mut redo, MAX_EVENTS_PER_FRAME) {
             Ok(false) => {
                 self.playback.motion = Motion::Repeating(redo);
             }

@@ -6,7 +6,7 @@ use scenario::{QuizAnswer, QuizQuestion};
 use sim::World;
 
 use crate::Player;
-use crate::cue::Cue;
+use crate::event::PlayerEvent;
 use crate::reading::Phase;
 
 impl Player {
@@ -103,7 +103,7 @@ impl Player {
         }
         self.reading.is_finished = true;
         if self.note_answers() {
-            self.cues.push(Cue::Learned);
+            self.events.push(PlayerEvent::Learned);
         }
     }
 }

@@ -6,7 +6,7 @@ use scenario::{QuizQuestion, Scenario, ScenarioErrors};
 use sim::Setup;
 
 use crate::coursework::coursework;
-use crate::cue::Cue;
+use crate::event::PlayerEvent;
 use crate::reading::{BETWEEN_ANSWERS, Played, SHOWN};
 use crate::run::fresh;
 use crate::scene::Scene;
@@ -92,7 +92,7 @@ impl Player {
         } else if self.presents {
             self.skip_about();
         } else {
-            self.cues.push(Cue::Chose);
+            self.events.push(PlayerEvent::Chose);
         }
     }
 

@@ -11,7 +11,7 @@ use crate::scene::Scene;
 
 /// What a click on a server does where no card opens.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Touch {
+pub enum ClickAction {
     /// It answers a question.
     Answer(QuizAnswer),
     /// It includes the server in the answer, or excludes it.
@@ -70,7 +70,7 @@ impl Player {
 
     /// Crashes or restarts a server that was clicked. At the end of a lesson there is no Play button, so time passes by itself.
     pub fn touch(&mut self, server: ServerId) {
-        if let Some(Touch::Act(act)) = self.touch_on(server) {
+        if let Some(ClickAction::Act(act)) = self.touch_on(server) {
             self.act(sim::Action::Server(server, act));
             if !self.is_free() {
                 self.set_playing(true);
@@ -79,19 +79,19 @@ impl Player {
     }
 
     /// What a click on a server does where no card opens.
-    pub fn touch_on(&self, server: ServerId) -> Option<Touch> {
+    pub fn touch_on(&self, server: ServerId) -> Option<ClickAction> {
         if let Some(Quiz { question, stage: QuizStage::Open, .. }) = self.quiz() {
             return match question.kind {
                 AnswerKind::Server => {
-                    Some(Touch::Answer(QuizAnswer::Servers(ServerSet::from_iter([server]))))
+                    Some(ClickAction::Answer(QuizAnswer::Servers(ServerSet::from_iter([server]))))
                 }
-                AnswerKind::Servers => Some(Touch::Choose),
+                AnswerKind::Servers => Some(ClickAction::Choose),
                 _ => None,
             };
         }
         let is_hands_on = !self.has_scenario() || !self.has_next_sentence() || self.is_trying();
         let is_running = self.world().server(server).is_some();
         let act = if is_running { ServerAction::Crash } else { ServerAction::Restart };
-        (self.scene == Scene::Simple && is_hands_on).then_some(Touch::Act(act))
+        (self.scene == Scene::Simple && is_hands_on).then_some(ClickAction::Act(act))
     }
 }

@@ -10,7 +10,7 @@ use crate::reading::Phase;
 const WORD_US: u64 = 350_000;
 const SENTENCE_US: u64 = 1_200_000;
 /// Auto-play skips to the next step after this time.
-const LONGEST_STEP_US: u64 = 12_000_000;
+const MAX_STEP_US: u64 = 12_000_000;
 
 impl Player {
     /// Plays to the next step. If it is already playing, it skips there.
@@ -107,7 +107,7 @@ impl Player {
                 self.stop_at_end_or_sentence();
                 return true;
             }
-            let is_long = LONGEST_STEP_US <= self.playback.waited_us;
+            let is_long = MAX_STEP_US <= self.playback.waited_us;
             if is_long {
                 self.jump(self.reading.is_on_its_own());
             }

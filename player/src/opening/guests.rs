@@ -44,7 +44,7 @@ mod tests {
     use sim::{Action, ServerAction, Setup};
 
     use super::*;
-    use crate::{Commits, Cue};
+    use crate::{Commits, PlayerEvent};
 
     /// S1 is alone, so our server in its place would commit the entry at once. Then it deletes the entry.
     const LOG: &str = r#"{"run":"a","servers":1}
@@ -65,7 +65,9 @@ mod tests {
 
         player.act(Action::Server(server, ServerAction::Crash));
         assert!(player.world().is_replaying());
-        assert!(matches!(player.cues.last(), Some(Cue::AskedOfGuests(asked)) if *asked == ["crash S1"]));
+        assert!(
+            matches!(player.events.last(), Some(PlayerEvent::AskedOfGuests(asked)) if *asked == ["crash S1"])
+        );
         assert!(player.show_guests("<img>", None, false).is_err());
     }
 }

@@ -9,7 +9,7 @@ use scenario::{Scenario, Text, replayed};
 use sim::{HarmlessMistake, Mistake, Moment};
 use trace::{Reader, Run as Recorded};
 
-use super::{InProgress, Intake};
+use super::{InProgress, LoadState};
 use crate::Player;
 use crate::run::EVENTS_PER_FRAME_OF_OPENING;
 use crate::scene::Scene;
@@ -48,7 +48,7 @@ impl OpenLog {
 }
 
 /// A log that is being opened.
-pub struct Arriving {
+pub struct IncomingLog {
     name: String,
     size: u64,
     stage: LogStage,
@@ -72,28 +72,23 @@ struct Replaying {
     all: usize,
 }
 
-impl Arriving {
+impl IncomingLog {
     /// The most bytes that a log can have. The events of a larger one would not fit into the memory of a tab.
     pub const MAX_BYTES: u64 = 500_000_000;
 
     /// A file that begins with this part.
-    pub fn new(FilePart { name, size, bytes, .. }: &FilePart) -> Arriving {
+    pub fn new(FilePart { name, size, bytes, .. }: &FilePart) -> IncomingLog {
         let mut reader = Box::new(Reader::new());
         reader.push(bytes);
         let stage = LogStage::Reading { reader, read: bytes.len() as u64 };
-        Arriving { name: name.clone(), size: *size, stage }
+        IncomingLog { name: name.clone(), size: *size, stage }
     }
 
     /// Files that are read already, with their names.
-    pub fn read(files: Vec<(String, trace::File)>) -> Arriving {
+    pub fn read(files: Vec<(String, trace::File)>) -> IncomingLog {
         let name = files.iter().map(|(name, _)| &**name).collect::<Vec<_>>().join(", ");
         let stage = LogStage::Replaying(Box::new(Replaying::new(name.clone(), files)));
-        Arriving { name, size: 0, stage }
-    }
-
-    /// Whether the part read so far has events.
-    pub fn has_events(&self) -> bool {
-        matches!(&self.stage, LogStage::Reading { reader, .. } if reader.has_events())
+        IncomingLog { name, size: 0, stage }
     }
 
     /// Continues for a frame. Returns the log and the run to show once everything is replayed.
@@ -111,7 +106,7 @@ impl Arriving {
     }
 }
 
-impl InProgress for Arriving {
+impl InProgress for IncomingLog {
     /// Reading takes about as long as replaying.
     fn percent(&self) -> u64 {
         match &self.stage {
@@ -131,7 +126,7 @@ impl InProgress for Arriving {
 
     fn advance(mut self: Box<Self>, player: &mut Player) {
         match self.go_on() {
-            Ok(None) => player.opening.arriving = Some(self),
+            Ok(None) => player.opening.incoming = Some(self),
             Ok(Some((log, place, experiment))) => player.show_run(Rc::new(log), place, experiment),
             Err(problem) => player.notify(format!("Can't open {}: {problem}", self.name)),
         }
@@ -242,10 +237,10 @@ pub(super) fn goes_wrong(run: &Experiment) -> Option<Moment> {
 
 impl Player {
     /// Opens a log. The current run stays until it is replayed.
-    pub fn open_log(&mut self, log: Arriving) {
+    pub fn open_log(&mut self, log: IncomingLog) {
         self.stop();
         self.opening.follow(self.runs);
-        self.opening.arriving = Some(Box::new(log));
+        self.opening.incoming = Some(Box::new(log));
     }
 
     /// Whether the run comes from the log of another implementation, apart from *Write Raft*.
@@ -255,7 +250,7 @@ impl Player {
 
     /// Reads the next part of that log.
     pub fn read_on(&mut self, part: &FilePart) {
-        self.opening.arriving.iter_mut().for_each(|log| log.read_on(part));
+        self.opening.incoming.iter_mut().for_each(|log| log.read_on(part));
     }
 
     /// The log that is open, and which of its runs is shown.
@@ -281,7 +276,7 @@ impl Player {
         self.reopen(experiment);
         self.scene = Scene::Full;
         self.opening =
-            Intake { log: Some((log, place)), of_run: self.runs, ..std::mem::take(&mut self.opening) };
+            LoadState { log: Some((log, place)), of_run: self.runs, ..std::mem::take(&mut self.opening) };
         self.go(wrong.map_or(Destination::Beginning, Destination::Moment));
     }
 }

@@ -65,7 +65,7 @@ impl Motion {
 pub(crate) struct Running {
     pub(super) errand: Errand,
     pub(super) statement: Statement,
-    pub(super) whose: Whose,
+    pub(super) whose: Recipient,
     /// Where it started, and the number of events in the feed at that time.
     pub(super) from: Spot,
     pub(super) told: u64,
@@ -76,9 +76,9 @@ pub(crate) struct Running {
 
 /// Who receives the result.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Whose {
+pub(crate) enum Recipient {
     /// The console.
     Console,
     /// The current order of the host page.
-    Order,
+    HostRequest,
 }

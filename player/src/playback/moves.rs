@@ -7,8 +7,8 @@ use sim::{Moment, World};
 use super::motion::{Jump, Motion};
 use crate::caption::last_step;
 use crate::changed::Changed;
-use crate::cue::Cue;
-use crate::run::MOST_EVENTS_PER_FRAME;
+use crate::event::PlayerEvent;
+use crate::run::MAX_EVENTS_PER_FRAME;
 use crate::{Player, text};
 
 impl Player {
@@ -82,7 +82,7 @@ impl Player {
         {
             self.cancel(*running);
         }
-        self.orders.cancel(self.world().now());
+        self.host_requests.cancel(self.world().now());
     }
 
     /// Goes one event back and pauses.
@@ -127,7 +127,7 @@ impl Player {
     }
 
     pub(crate) fn jump_on(&mut self, jump: Jump) {
-        let arrival = self.run.go_on(MOST_EVENTS_PER_FRAME);
+        let arrival = self.run.go_on(MAX_EVENTS_PER_FRAME);
         if arrival == Arrival::Underway {
             self.playback.motion = Motion::Jumping(Box::new(jump));
             return;
@@ -146,7 +146,7 @@ impl Player {
 
     pub(crate) fn arrive(&mut self, before: Option<World>) {
         (self.playback.left_over, self.playback.waited_us) = (0, 0);
-        self.cues.push(Cue::Arrived);
+        self.events.push(PlayerEvent::Arrived);
         self.changed = before.map_or_else(Changed::default, Changed::since);
         self.caption.follow(self.run.feed());
         self.caption.arrive(self.run.feed());
@@ -157,7 +157,7 @@ impl Player {
     pub fn drag_to(&mut self, time: Time) {
         self.set_playing(false);
         self.playback.motion = Motion::Dragged(time);
-        self.cues.push(Cue::Dragged);
+        self.events.push(PlayerEvent::Dragged);
     }
 
     /// Goes where the timeline was dragged to, if a frame hasn't yet; true if it did. What the visitor does next happens there.

@@ -4,22 +4,22 @@ use experiment::Item;
 use raft::Time;
 use scenario::{Sentence, Statement, narrate_refusal};
 
-use super::motion::{Motion, Running, Whose};
+use super::motion::{Motion, Recipient, Running};
 use crate::changed::Changed;
-use crate::cue::{Cue, Dropped, StatementResult};
-use crate::run::MOST_EVENTS_PER_FRAME;
+use crate::event::{Dropped, PlayerEvent, StatementResult};
+use crate::run::MAX_EVENTS_PER_FRAME;
 use crate::{Player, text};
 
 /// The most sentences in a result. The list of events has the rest.
-const MOST_SENTENCES: usize = 4;
+const MAX_SENTENCES: usize = 4;
 
 impl Player {
-    /// Runs a statement that the visitor has typed. [`Cue::Concluded`] tells its result.
+    /// Runs a statement that the visitor has typed. [`PlayerEvent::Concluded`] tells its result.
     pub fn run_typed(&mut self, statement: Statement) {
-        self.set_out_on(statement, Whose::Console);
+        self.set_out_on(statement, Recipient::Console);
     }
 
-    pub(crate) fn set_out_on(&mut self, statement: Statement, whose: Whose) {
+    pub(crate) fn set_out_on(&mut self, statement: Statement, whose: Recipient) {
         let then = std::mem::take(&mut self.playback.motion);
         self.run_on(Box::new(Running {
             errand: self.run.errand(statement.clone()),
@@ -34,8 +34,8 @@ impl Player {
 
     /// Continues the running statement.
     pub(crate) fn run_on(&mut self, mut running: Box<Running>) {
-        let result = self.run.carry_out(&mut running.errand, MOST_EVENTS_PER_FRAME, |now, action| {
-            self.cues.extend(Dropped::by(action, now.world()).map(Cue::Dropped));
+        let result = self.run.carry_out(&mut running.errand, MAX_EVENTS_PER_FRAME, |now, action| {
+            self.events.extend(Dropped::by(action, now.world()).map(PlayerEvent::Dropped));
         });
         let outcome = match result {
             None => {
@@ -59,8 +59,8 @@ impl Player {
         outcome: StatementResult,
     ) {
         match whose {
-            Whose::Console => self.cues.push(Cue::Concluded(outcome)),
-            Whose::Order => self.orders.conclude(outcome),
+            Recipient::Console => self.events.push(PlayerEvent::Concluded(outcome)),
+            Recipient::HostRequest => self.host_requests.conclude(outcome),
         }
         if errand.has_acted() {
             self.undo.did(from);
@@ -101,8 +101,8 @@ impl Player {
             }
             Statement::Do(_) | Statement::Try(_) | Statement::ExpectRefused(_) => {
                 let mut told: Vec<_> = self.told_since(running.told, None).into_iter().map(whole).collect();
-                let more = told.len().saturating_sub(MOST_SENTENCES);
-                told.truncate(MOST_SENTENCES);
+                let more = told.len().saturating_sub(MAX_SENTENCES);
+                told.truncate(MAX_SENTENCES);
                 if 0 < more {
                     told.push(format!("{more} more events"));
                 }

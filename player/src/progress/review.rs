@@ -7,9 +7,9 @@ const START: &str = "review ";
 const OFF: &str = "review off";
 const PRACTICE: &str = "practice";
 /// More would be a chore.
-const MOST_AT_A_TIME: usize = 5;
+const MAX_AT_A_TIME: usize = 5;
 /// Ten years.
-const LONGEST_DAYS: u32 = 3_650;
+const MAX_DAYS: u32 = 3_650;
 
 /// A question that can come back.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -53,7 +53,7 @@ impl Card {
             _ if !is_right => 1,
             0 => 1,
             1 => 6,
-            _ => self.interval.saturating_mul(self.ease).div_ceil(100).min(LONGEST_DAYS),
+            _ => self.interval.saturating_mul(self.ease).div_ceil(100).min(MAX_DAYS),
         };
         self.repetitions = if is_right { self.repetitions.saturating_add(1) } else { 0 };
         self.ease =
@@ -69,7 +69,7 @@ impl Reviews {
         for card in self.cards.iter().filter(|card| !self.is_off && card.due() <= self.today) {
             due.insert(due.partition_point(|earlier| earlier.due() <= card.due()), card);
         }
-        due.into_iter().take(MOST_AT_A_TIME).map(|card| card.question).collect()
+        due.into_iter().take(MAX_AT_A_TIME).map(|card| card.question).collect()
     }
 
     pub(super) fn knows(&self, question: Reviewed) -> bool {

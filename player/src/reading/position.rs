@@ -15,7 +15,7 @@ const GLANCE_US: u64 = 700_000;
 
 /// What beginners read above the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Above {
+pub enum Prompt {
     /// The text of the step.
     Step,
     /// The text of the step before it, which is a question.
@@ -93,16 +93,16 @@ impl Player {
     }
 
     /// What beginners read above the cluster: the lesson, or what happens between its steps.
-    pub fn above(&self) -> Above {
+    pub fn above(&self) -> Prompt {
         let has_just_begun =
             self.is_playing() && self.playback.waited_us < GLANCE_US && !self.is_at_decision();
         match self.asked_here() {
-            _ if self.is_readers_turn() && self.has_reached_goals() => Above::Event,
+            _ if self.is_readers_turn() && self.has_reached_goals() => Prompt::Event,
             // The step has the rule that the reader has broken.
-            _ if self.is_readers_turn() && self.is_off_course() => Above::Step,
-            Some(asked) if asked == self.run.moment() || has_just_begun => Above::StepBefore,
-            None if self.is_at_sentence() || !self.has_next_sentence() || has_just_begun => Above::Step,
-            _ => Above::Event,
+            _ if self.is_readers_turn() && self.is_off_course() => Prompt::Step,
+            Some(asked) if asked == self.run.moment() || has_just_begun => Prompt::StepBefore,
+            None if self.is_at_sentence() || !self.has_next_sentence() || has_just_begun => Prompt::Step,
+            _ => Prompt::Event,
         }
     }
 

@@ -4,7 +4,7 @@ use check::{Property, Verdict};
 use experiment::{Evidence, Experiment, MarkKind};
 use sim::Moment;
 
-use super::lit::Lit;
+use super::highlight::Highlight;
 use crate::Player;
 
 /// The guarantees that are broken up to a moment, each with the index of its first violation and the number
@@ -52,13 +52,13 @@ impl Player {
 }
 
 /// The servers in the evidence, with their numbers.
-pub(super) fn lit(found: &Evidence) -> Lit {
-    let mut lit = Lit::default();
+pub(super) fn highlight(found: &Evidence) -> Highlight {
+    let mut highlight = Highlight::default();
     for (witness, number) in found.witnesses.iter().zip(1..) {
         if let Some(server) = witness.server {
-            lit.servers.insert(server);
-            lit.numbers.push((server, number));
+            highlight.servers.insert(server);
+            highlight.numbers.push((server, number));
         }
     }
-    lit
+    highlight
 }

@@ -4,7 +4,7 @@ use experiment::{Connection, Experiment};
 use scenario::Sentence;
 use sim::{BranchId, Endpoint, MessageId, Moment};
 
-use super::lit::Lit;
+use super::highlight::Highlight;
 use crate::caption::{arrived, sentence_at, words_at};
 use crate::text;
 
@@ -26,7 +26,7 @@ pub struct Story {
     /// Whether the cursor has been there since.
     visited: bool,
     /// The highlights on the stage, from then on.
-    pub(super) lit: Lit,
+    pub(super) highlight: Highlight,
 }
 
 /// A cause or an effect.
@@ -44,7 +44,7 @@ pub struct Cause {
 
 impl Story {
     /// The most effects that are shown. A leader's heartbeats go to up to eight servers.
-    const MOST: usize = 8;
+    const MAX_EFFECTS: usize = 8;
 
     /// The causes and effects that are known at the current moment.
     pub(crate) fn new(run: &Experiment, moment: Moment, number: Option<u64>) -> Story {
@@ -62,7 +62,7 @@ impl Story {
             causes: led_to(run, moment),
             consequences: followed(run, moment),
             visited: false,
-            lit: Lit::default(),
+            highlight: Highlight::default(),
         }
     }
 
@@ -74,7 +74,7 @@ impl Story {
         self.visited = true;
         self.causes = led_to(run, self.moment);
         self.told = self.told.take().or_else(|| sentence_at(run.feed(), self.moment, None));
-        self.lit = self.on_stage(run);
+        self.highlight = self.on_stage(run);
     }
 
     /// The effects that are known by now.
@@ -93,23 +93,23 @@ impl Story {
     }
 
     /// The highlights on the stage, numbered as in the list.
-    fn on_stage(&self, run: &Experiment) -> Lit {
-        let mut lit = Lit::default();
+    fn on_stage(&self, run: &Experiment) -> Highlight {
+        let mut highlight = Highlight::default();
         let here = self.causes.len();
         let numbered = self.causes.iter().zip(1..);
         let after = self.consequences(run);
         for (step, number) in numbered.chain(after.iter().zip(here as u32 + 2..)) {
             for end in step.ends {
                 if let Endpoint::Server(server) = end {
-                    lit.servers.insert(server);
+                    highlight.servers.insert(server);
                 }
             }
             match step.message.filter(|id| run.world().flight(*id).is_some()) {
-                Some(id) => lit.messages.push((id, number)),
-                None => lit.arrows.push((step.ends[0], step.ends[1], number)),
+                Some(id) => highlight.messages.push((id, number)),
+                None => highlight.arrows.push((step.ends[0], step.ends[1], number)),
             }
         }
-        lit
+        highlight
     }
 }
 
@@ -136,7 +136,7 @@ fn followed(run: &Experiment, moment: Moment) -> Vec<Cause> {
         };
         Cause { moment: link.moment, message: link.message, ends: [link.from, link.to], words }
     };
-    run.consequences(moment).into_iter().take(Story::MOST).map(step).collect()
+    run.consequences(moment).into_iter().take(Story::MAX_EFFECTS).map(step).collect()
 }
 
 /// A description of an event without a sentence, such as the end of a disk write that a message had to wait

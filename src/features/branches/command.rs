@@ -16,7 +16,7 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
+impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
             Command::GoTo(branch, time) => player.go_to_branch(branch, time),

@@ -1,6 +1,6 @@
 //! The whole cluster, its members and its timers.
 
-use player::Order;
+use player::HostRequest;
 use raft::{Change, ClientId};
 use sim::{ClusterAction, MessagePattern};
 
@@ -53,7 +53,7 @@ commands! {
         /// Start a run with this seed.
         Start(u64) = one_of(&["new-seed"]);
         /// Run statements from the host page. Each is checked on its own.
-        CarryOut(Order) = IDLE;
+        CarryOut(HostRequest) = IDLE;
     }
 }
 
@@ -83,15 +83,17 @@ impl Command {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self.deed() {
-            Some(_) if *self == Command::FollowRaft => Offer::present(room.world().is_replaying()),
-            Some(deed) => Offer::of(room.check(Ok(deed))),
-            None if matches!(self, Command::Resize(_)) => {
-                Offer::present(!room.has_scenario() && room.world().setup().trace.is_none())
+            Some(_) if *self == Command::FollowRaft => {
+                Availability::visible_if(cx.player.world().is_replaying())
             }
-            None => Offer::Yes,
+            Some(deed) => Availability::of(cx.player.check(Ok(deed))),
+            None if matches!(self, Command::Resize(_)) => Availability::visible_if(
+                !cx.player.has_scenario() && cx.player.world().setup().trace.is_none(),
+            ),
+            None => Availability::Enabled,
         }
     }
 
@@ -104,9 +106,9 @@ impl Does<State> for Command {
             Command::NewSeed => screen.effects.push(SideEffect::RollSeed),
             Command::Start(seed) => player.start(seed),
             Command::Resize(servers) => player.begin_with_servers(servers),
-            Command::CarryOut(mut order) => {
-                order.lock(|statement| screen.allowed.lock_of_statement(statement));
-                player.take_order(order);
+            Command::CarryOut(mut request) => {
+                request.lock(|statement| screen.allowed.lock_of_statement(statement));
+                player.enqueue_host_request(request);
             }
             _ => {}
         }

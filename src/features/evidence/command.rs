@@ -43,20 +43,22 @@ fn look_at(broken: Option<(Moment, Option<usize>)>, player: &mut Player, screen:
     screen.focus(Focus::Evidence);
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::LookInto => Offer::unless(room.broken_at(None).is_none(), NOTHING_BROKEN),
-            Command::Switch(flaw, is_on) => {
-                Offer::of(room.check(Ok(sim::Action::Set(Setting::Flaw(*flaw, *is_on)))))
+            Command::LookInto => {
+                Availability::disabled_if(cx.player.broken_at(None).is_none(), NOTHING_BROKEN)
             }
-            _ => Offer::Yes,
+            Command::Switch(flaw, is_on) => {
+                Availability::of(cx.player.check(Ok(sim::Action::Set(Setting::Flaw(*flaw, *is_on)))))
+            }
+            _ => Availability::Enabled,
         }
     }
 
-    fn needs(&self, room: &Room<State>) -> Vec<Need> {
+    fn needs(&self, cx: &FeatureContext<State>) -> Vec<Need> {
         match self {
-            Command::ShowFlaw(_) => room.screen.needs_for(Tab::World),
+            Command::ShowFlaw(_) => cx.screen.needs_for(Tab::World),
             Command::LookInto | Command::Broken(_) | Command::BrokenLater(_) => vec![Need::Part(Part::Cards)],
             _ => Vec::new(),
         }

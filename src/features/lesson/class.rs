@@ -59,20 +59,21 @@ fn waits_for_class(player: &Player) -> bool {
 }
 
 /// The answers to choose from, and the button that shows the right one; while presenting, with the votes of the class.
-pub(crate) fn answers(room: &Room<State>, question: &QuizQuestion, on: &Callback<Command>) -> Html {
-    if !room.presents {
-        return question::answers(room, question, &[], room.button(lesson::Command::ShowMe, on), on);
+pub(crate) fn answers(cx: &FeatureContext<State>, question: &QuizQuestion, on: &Callback<Command>) -> Html {
+    if !cx.player.presents {
+        return question::answers(cx.player, question, &[], cx.view.button(lesson::Command::ShowMe, on), on);
     }
-    let (typed, counted) = room.own.votes(room).map_or(("", &[][..]), |votes| (&votes.typed, &votes.counted));
+    let (typed, counted) =
+        cx.state.votes(cx.player).map_or(("", &[][..]), |votes| (&votes.typed, &votes.counted));
     let vote = on.reform(|votes| lesson::Command::Vote(votes).into());
     let field = field("Votes, such as 12 31", typed, None, lesson::Command::ShowMe, None, vote, on);
-    question::answers(room, question, counted, field, on)
+    question::answers(cx.player, question, counted, field, on)
 }
 
 /// The votes of the class, once the question is closed.
-pub(crate) fn votes(room: &Room<State>) -> Html {
-    let Some(Votes { typed, counted, .. }) = room.own.votes(room) else { return Html::default() };
-    let right = room.quiz().and_then(|quiz| question::right_answer(&quiz));
+pub(crate) fn votes(cx: &FeatureContext<State>) -> Html {
+    let Some(Votes { typed, counted, .. }) = cx.state.votes(cx.player) else { return Html::default() };
+    let right = cx.player.quiz().and_then(|quiz| question::right_answer(&quiz));
     let one = |(answer, votes): &(String, u32)| {
         let is_right = Some(answer) == right.as_ref();
         html! { <span class={is_right.then_some("safe")}>{ is_right.then_some("✓ ") }{ answer }{ " " }<b class="count">{ votes }</b></span> }

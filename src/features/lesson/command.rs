@@ -64,42 +64,52 @@ impl Command {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::Leave => Offer::present(room.has_scenario()),
-            Command::CopyCode => Offer::present(room.completion_code().is_some()),
-            Command::Next | Command::Back if !room.has_scenario() => Offer::Absent,
-            Command::Next if room.presents => Offer::Yes,
-            Command::OnItsOwn if !room.has_scenario() || room.reading.is_on_its_own() => Offer::Absent,
-            Command::Next | Command::OnItsOwn if room.waits_for_answer() => Offer::No(ANSWER_FIRST.into()),
-            Command::Next => Offer::unless(!room.has_next_sentence(), "This is the last step"),
-            Command::Back => Offer::unless(!room.has_previous_sentence(), "This is the beginning"),
-            Command::StepByStep => Offer::present(room.has_scenario() && room.reading.is_on_its_own()),
-            Command::Hint if room.hint().is_some() => {
-                Offer::unless(!room.has_hint_left(), "There are no more hints")
+            Command::Leave => Availability::visible_if(cx.player.has_scenario()),
+            Command::CopyCode => Availability::visible_if(cx.player.completion_code().is_some()),
+            Command::Next | Command::Back if !cx.player.has_scenario() => Availability::Hidden,
+            Command::Next if cx.player.presents => Availability::Enabled,
+            Command::OnItsOwn if !cx.player.has_scenario() || cx.player.reading.is_on_its_own() => {
+                Availability::Hidden
             }
-            Command::Hint => Offer::present(room.has_hint_left()),
-            Command::StartOver => Offer::present(room.is_at_task()),
-            Command::EnterAnswer => Offer::of(room.missing_in_answer().map_or(Ok(()), Err)),
-            _ => Offer::Yes,
+            Command::Next | Command::OnItsOwn if cx.player.waits_for_answer() => {
+                Availability::Disabled(ANSWER_FIRST.into())
+            }
+            Command::Next => {
+                Availability::disabled_if(!cx.player.has_next_sentence(), "This is the last step")
+            }
+            Command::Back => {
+                Availability::disabled_if(!cx.player.has_previous_sentence(), "This is the beginning")
+            }
+            Command::StepByStep => {
+                Availability::visible_if(cx.player.has_scenario() && cx.player.reading.is_on_its_own())
+            }
+            Command::Hint if cx.player.hint().is_some() => {
+                Availability::disabled_if(!cx.player.has_hint_left(), "There are no more hints")
+            }
+            Command::Hint => Availability::visible_if(cx.player.has_hint_left()),
+            Command::StartOver => Availability::visible_if(cx.player.is_at_task()),
+            Command::EnterAnswer => Availability::of(cx.player.missing_in_answer().map_or(Ok(()), Err)),
+            _ => Availability::Enabled,
         }
     }
 
-    fn missing(&self, room: &Room<State>) -> Option<&'static str> {
+    fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
         let Command::OpenText(text) = self else { return None };
-        room.screen.allowed.missing_for_text(text, room)
+        cx.screen.allowed.missing_for_text(text, cx.player)
     }
 
-    fn needs(&self, room: &Room<State>) -> Vec<Need> {
+    fn needs(&self, cx: &FeatureContext<State>) -> Vec<Need> {
         match self {
             Command::Open(name) => Vec::from_iter(Lesson::named(name).map(Need::Lesson)),
-            Command::OpenText(text) => room.screen.allowed.needs_for_text(text),
+            Command::OpenText(text) => cx.screen.allowed.needs_for_text(text),
             _ => Vec::new(),
         }
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         let (answered, is_trial) = (player.predicted().1, self == Command::TryIt);
         match self {
             Command::Leave => player.leave_scenario(),
@@ -109,7 +119,7 @@ impl Does<State> for Command {
             }
             Command::Open(name) => player.open_named(name),
             Command::OpenText(text) => player.open_text_of_page(&text),
-            Command::Next if player.presents => own.next_for_class(player, screen),
+            Command::Next if player.presents => state.next_for_class(player, screen),
             Command::Next => player.next_sentence(),
             Command::Back => player.previous_sentence(),
             Command::OnItsOwn => player.play_on_its_own(true),
@@ -118,7 +128,7 @@ impl Does<State> for Command {
             Command::ChooseAnswer(server) => player.choose_answer(server),
             Command::EnterAnswer => player.enter_answer(),
             Command::TypeAnswer(text) => player.type_answer(text),
-            Command::Vote(votes) => own.take_votes(votes, player),
+            Command::Vote(votes) => state.take_votes(votes, player),
             Command::ShowMe if player.is_readers_turn() || player.has_open_task() => player.solve(),
             Command::ShowMe => player.show_answer(None),
             Command::TryIt => player.try_question(),

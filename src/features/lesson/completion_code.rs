@@ -5,11 +5,11 @@ use homework::Task;
 use crate::features::lesson::Command::CopyCode;
 use crate::features::prelude::*;
 
-pub(crate) fn code(hall: &Hall, on: &Callback<Command>) -> Html {
-    let shown = if hall.completed_task() == Some(Task::Shown) { " (solution shown)" } else { "" };
+pub(crate) fn code(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let shown = if cx.player.completed_task() == Some(Task::Shown) { " (solution shown)" } else { "" };
     html! {
         // Without its button, the host page collects the codes.
-        if let Some((number, code)) = hall.completion_code().filter(|_| hall.offer(CopyCode) == Offer::Yes) {
+        if let Some((number, code)) = cx.player.completion_code().filter(|_| cx.availability(CopyCode) == Availability::Enabled) {
             <div class="completion">
                 <span>{ format!("Completion code for {number}{shown}") }</span>
                 <code>{ code }</code>

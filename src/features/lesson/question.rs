@@ -39,7 +39,7 @@ fn is_typed(question: &QuizQuestion, buttons: &[QuizAnswer]) -> bool {
 /// The values in all logs, if the question of a lesson is about one of them and there are few. Other questions have a field,
 /// because the run may bring a value that isn't there yet.
 fn values(player: &Player, question: &QuizQuestion) -> BTreeSet<i64> {
-    const MOST: usize = 5;
+    const MAX_VALUES: usize = 5;
     let is_value = matches!(question.decision.1, Decision::Number(Quantity::Value(..) | Quantity::Answer(_)));
     if !is_value || !player.current_lesson().is_some_and(Lesson::is_basic) {
         return BTreeSet::new();
@@ -51,7 +51,7 @@ fn values(player: &Player, question: &QuizQuestion) -> BTreeSet<i64> {
         Some(value)
     };
     let values: BTreeSet<i64> = entries.filter_map(value).collect();
-    if values.len() <= MOST { values } else { BTreeSet::new() }
+    if values.len() <= MAX_VALUES { values } else { BTreeSet::new() }
 }
 
 /// Whether the reader can choose that there is none. A number of entries is 0 then.
@@ -96,25 +96,25 @@ fn right(quiz: &Quiz) -> Option<QuizAnswer> {
 }
 
 /// The button that goes back to a question that the run has decided, unless it is locked.
-pub(crate) fn try_it(hall: &Hall, quiz: &Quiz, on: &Callback<Command>) -> Option<Html> {
-    right(quiz).map(|_| hall.button(lesson::Command::TryIt, on))
+pub(crate) fn try_it(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Option<Html> {
+    right(quiz).map(|_| cx.button(lesson::Command::TryIt, on))
 }
 
 /// What the reader has said, and what the run has decided. Until it has, the cluster shows what happens, or the reader is
 /// back at the question.
-pub(crate) fn answered(hall: &Hall, quiz: &Quiz, on: &Callback<Command>) -> Html {
+pub(crate) fn answered(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Html {
     html! {
         if let Some(right) = right(quiz) {
             <div class="answered">
                 <p><b>{ "The answer: " }{ words(&quiz.question, right) }</b></p>
                 { you_said(quiz) }
-                { hall.reason_of_answer().map(rule) }
-                { try_it(hall, quiz, on) }
+                { cx.player.reason_of_answer().map(rule) }
+                { try_it(cx, quiz, on) }
             </div>
         } else {
             <div class="answered">
                 { you_said(quiz) }
-                if !hall.is_moving() {
+                if !cx.player.is_moving() {
                     <p>{ CHANGE }</p>
                 }
             </div>

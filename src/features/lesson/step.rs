@@ -1,7 +1,7 @@
 //! The current step of the lesson, above the stage.
 
 use check::Verdict;
-use player::{QuizStage, Say, broken};
+use player::{QuizStage, Verbosity, broken};
 use scenario::{Statement, flaw_does};
 
 use super::{State, class, code, question, task};
@@ -26,54 +26,54 @@ pub(crate) fn has_words(player: &Player) -> bool {
 }
 
 /// The current step, with the buttons.
-pub(crate) fn lesson(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let quiz = room.quiz();
+pub(crate) fn lesson(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let quiz = cx.player.quiz();
     let is_open = quiz.as_ref().is_some_and(|quiz| quiz.stage == QuizStage::Open);
-    let is_over = room.offered(lesson::Command::Next).1.is_some() && !is_open;
-    let is_last = !room.has_next_sentence() || room.is_off_course();
-    let endings = if is_last { endings(room) } else { Vec::new() };
-    let here = room.sentence().map_or(0, |place| place + 1);
-    let practice = room.practice().filter(|_| is_last && room.is_over());
+    let is_over = cx.view.checked(lesson::Command::Next).1.is_some() && !is_open;
+    let is_last = !cx.player.has_next_sentence() || cx.player.is_off_course();
+    let endings = if is_last { endings(cx.player) } else { Vec::new() };
+    let here = cx.player.sentence().map_or(0, |place| place + 1);
+    let practice = cx.player.practice().filter(|_| is_last && cx.player.is_over());
     html! {
         <div class={classes!("lesson", (!is_over).then_some("going"))} role="group" aria-label="Lesson" tabindex="-1">
             <p class="lesson-top">
-                { dots(here, room.sentences().count(), |place| place < here) }
+                { dots(here, cx.player.sentences().count(), |place| place < here) }
             </p>
-            { steps(room, on) }
-            <div class="said" aria-live={live(room)}>
+            { steps(&cx.view, on) }
+            <div class="said" aria-live={live(cx.player)}>
                 { memo(sentence, StepText {
-                    text: said(room, 0),
-                    is_past: room.sentence().is_some() && !room.is_at_sentence() && !room.is_readers_turn(),
-                    is_told: is_told(room),
+                    text: said(cx.player, 0),
+                    is_past: cx.player.sentence().is_some() && !cx.player.is_at_sentence() && !cx.player.is_readers_turn(),
+                    is_told: is_told(cx.player),
                 }) }
-                { flaws(room) }
+                { flaws(&cx.view) }
                 if let Some(quiz) = quiz.as_ref().filter(|_| !is_open) {
-                    { question::answered(room, quiz, on) }
-                    { class::votes(room) }
+                    { question::answered(&cx.view, quiz, on) }
+                    { class::votes(cx) }
                 }
-                if room.is_off_course() {
+                if cx.player.is_off_course() {
                     <p>{ OFF_COURSE }</p>
                 }
                 for ending in &endings {
-                    { draw_ending(room, ending, on) }
+                    { draw_ending(&cx.view, ending, on) }
                 }
-                { task::hint(room) }
-                if is_last && room.has_open_task() {
-                    { task::help(room, on) }
+                { task::hint(cx.player) }
+                if is_last && cx.player.has_open_task() {
+                    { task::help(&cx.view, on) }
                     { worded(lesson::Command::ShowMe, "Show me how", on) }
                 }
-                if is_last && room.is_over() && room.reviews_left() != 0 {
-                    { room.button(practice::Command::Review, on) }
+                if is_last && cx.player.is_over() && cx.player.reviews_left() != 0 {
+                    { cx.view.button(practice::Command::Review, on) }
                 } else if let Some(practice) = practice {
                     { worded(practice::Command::Practice(practice), "Next question", on) }
                 }
             </div>
-            { code(room, on) }
+            { code(&cx.view, on) }
             if let Some(quiz) = quiz.as_ref().filter(|_| is_open) {
-                { class::answers(room, &quiz.question, on) }
+                { class::answers(cx, &quiz.question, on) }
             }
-            if endings.is_empty() && quiz.is_none() && !room.screen.lists_events(room) {
-                <p class="detail">{ room.headline().map_or_else(String::new, |told| told.headline.clone()) }</p>
+            if endings.is_empty() && quiz.is_none() && !cx.screen.lists_events(cx.player) {
+                <p class="detail">{ cx.player.headline().map_or_else(String::new, |told| told.headline.clone()) }</p>
             }
         </div>
     }
@@ -81,14 +81,14 @@ pub(crate) fn lesson(room: &Room<State>, on: &Callback<Command>) -> Html {
 
 /// Whether a screen reader reads what changes.
 pub(crate) fn live(player: &Player) -> &'static str {
-    if player.caption.say == Say::Nothing { "off" } else { "polite" }
+    if player.caption.say == Verbosity::Nothing { "off" } else { "polite" }
 }
 
 /// What is wrong in a lesson that breaks Raft on purpose, so that nobody takes it for Raft.
-pub(crate) fn flaws(hall: &Hall) -> Html {
-    let does: Vec<&str> = hall.world().setup().flaws().iter().map(flaw_does).collect();
+pub(crate) fn flaws(cx: &ViewContext) -> Html {
+    let does: Vec<&str> = cx.player.world().setup().flaws().iter().map(flaw_does).collect();
     html! {
-        if hall.has_scenario() && !does.is_empty() && !hall.screen.tools.keeps_secret {
+        if cx.player.has_scenario() && !does.is_empty() && !cx.screen.tools.keeps_secret {
             <p class="flawed">{ "In this lesson, Raft is wrong on purpose: " }{ does.join("; ") }{ "." }</p>
         }
     }
@@ -100,13 +100,13 @@ fn is_told(player: &Player) -> bool {
 }
 
 /// The buttons again, in reach of the thumb. The style sheet shows one of the two places.
-pub(crate) fn pager(hall: &Hall, on: &Callback<Command>) -> Html {
-    if hall.has_scenario() { steps(hall, on) } else { Html::default() }
+pub(crate) fn pager(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    if cx.player.has_scenario() { steps(cx, on) } else { Html::default() }
 }
 
 /// Whether these buttons take the place of the step buttons on narrow screens.
-pub(crate) fn has_pager(hall: &Hall) -> bool {
-    hall.has_scenario() && !hall.is_locked(lesson::Command::Next)
+pub(crate) fn has_pager(cx: &ViewContext) -> bool {
+    cx.player.has_scenario() && !cx.is_locked(lesson::Command::Next)
 }
 
 /// The text of the current step, or of an earlier one.
@@ -163,7 +163,7 @@ fn success(violations: &[Verdict]) -> String {
     let broken: Vec<&str> = broken(violations).into_iter().filter_map(name).collect();
     match &broken[..] {
         [] => "Everything went as predicted.".to_owned(),
-        broken => format!("As predicted, the run broke {}.", text::list(&broken.join(", "))),
+        broken => format!("As predicted, the run broke {}.", formats::list(&broken)),
     }
 }
 
@@ -186,7 +186,7 @@ pub(crate) fn sentence(StepText { text, is_past, is_told }: &StepText) -> Html {
 }
 
 /// With more steps than this, there are no dots.
-const MOST_DOTS: usize = 12;
+const MAX_DOTS: usize = 12;
 
 /// A dot for each of several places, which count from 1, and the same in words.
 pub(crate) fn dots(here: usize, places: usize, is_past: impl Fn(usize) -> bool) -> Html {
@@ -197,7 +197,7 @@ pub(crate) fn dots(here: usize, places: usize, is_past: impl Fn(usize) -> bool) 
     };
     html! {
         if places != 0 {
-            if places <= MOST_DOTS {
+            if places <= MAX_DOTS {
                 <span class="dots" aria-hidden="true">
                     for place in 1..=places {
                         <i class={class(place)} />
@@ -209,23 +209,23 @@ pub(crate) fn dots(here: usize, places: usize, is_past: impl Fn(usize) -> bool) 
     }
 }
 
-fn steps(hall: &Hall, on: &Callback<Command>) -> Html {
-    let is_on = hall.reading.is_on_its_own();
+fn steps(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let is_on = cx.player.reading.is_on_its_own();
     let own = if is_on { lesson::Command::StepByStep } else { lesson::Command::OnItsOwn };
     html! {
         <div class="lesson-steps" role="group" aria-label="Steps">
-            { hall.buttons([lesson::Command::Back, lesson::Command::Next], on) }
+            { cx.buttons([lesson::Command::Back, lesson::Command::Next], on) }
             { choice(own, is_on, on) }
         </div>
     }
 }
 
-fn draw_ending(hall: &Hall, (sign, words, line): &Conclusion, on: &Callback<Command>) -> Html {
+fn draw_ending(cx: &ViewContext, (sign, words, line): &Conclusion, on: &Callback<Command>) -> Html {
     let control = Command::Scenarios(scenarios::Command::ToLine(*line));
     html! {
         <p class={match sign { '✓' => "safe", '✕' => "broken", _ => "" }}>
             { sign }{ " " }{ words }
-            if *line != 0 && hall.screen.panels.shows(Panel::Tab(Tab::Scenario)) {
+            if *line != 0 && cx.screen.panels.shows(Panel::Tab(Tab::Scenario)) {
                 { " " }
                 <button type="button" class="small" data-control={control.id()}
                     title={control.control().name} onclick={click(control, on)}>
@@ -320,8 +320,8 @@ mod tests {
     #[test]
     fn free_play_has_no_steps() {
         let page = Page::new(&Options::default(), 1, Vec::new());
-        assert_eq!(page.offer(&Command::Lesson(lesson::Command::Next)), Offer::Absent);
-        assert_eq!(page.offer(&Command::Lesson(lesson::Command::Back)), Offer::Absent);
+        assert_eq!(page.availability(&Command::Lesson(lesson::Command::Next)), Availability::Hidden);
+        assert_eq!(page.availability(&Command::Lesson(lesson::Command::Back)), Availability::Hidden);
     }
 
     #[test]

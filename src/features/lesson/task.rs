@@ -17,19 +17,20 @@ pub(crate) fn hint(player: &Player) -> Html {
 }
 
 /// The buttons that help with an open task.
-pub(crate) fn help(hall: &Hall, on: &Callback<Command>) -> Html {
-    hall.present([lesson::Command::Hint, lesson::Command::StartOver], on)
+pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    cx.visible_buttons([lesson::Command::Hint, lesson::Command::StartOver], on)
 }
 
 /// Where the reader can go on with what a lesson has shown: a test for its bug, or the exercise for its rule.
-pub(crate) fn related(hall: &Hall, on: &Callback<Command>) -> Option<Html> {
-    let lesson = hall
+pub(crate) fn related(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
+    let lesson = cx
+        .player
         .current_lesson()
-        .filter(|_| hall.screen.has_address && hall.student().is_none() && !hall.presents)?;
+        .filter(|_| cx.screen.has_address && cx.player.student().is_none() && !cx.player.presents)?;
     if let Some(flaw) = lesson.flaw() {
         let catch = catch::Command::Open(flaw);
-        return (!hall.is_locked(catch.clone())).then(|| worded(catch, "Catch this bug with a test", on));
+        return (!cx.is_locked(catch.clone())).then(|| worded(catch, "Catch this bug with a test", on));
     }
-    let address = format!("{}?write={}", hall.screen.address, lesson.exercise()?);
+    let address = format!("{}?write={}", cx.screen.address, lesson.exercise()?);
     Some(html! { <a href={address}>{ "Write this rule yourself" }</a> })
 }

@@ -18,13 +18,13 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn run(self, own: &mut State, player: &mut Player, _: &mut Screen) {
+impl CommandHandler<State> for Command {
+    fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
-            Command::End => own.from = None,
+            Command::End => state.from = None,
             Command::CloseEntry => player.select_cell(None),
             Command::Choose(cell) => player.select_cell(Some(cell)),
-            Command::Scroll(view) => *own = view,
+            Command::Scroll(view) => *state = view,
         }
     }
 }

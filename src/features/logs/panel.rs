@@ -9,7 +9,7 @@ use super::table::{Cell, Columns, Row, Table};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
 use crate::features::{logs, look};
-use crate::ui::{keyed, style, use_kept, use_width};
+use crate::ui::{keyed, style, use_stored, use_width};
 use crate::words;
 
 /// The distance between two columns, in pixels, as in the style sheet.
@@ -36,8 +36,8 @@ pub(crate) struct LogsProps {
 pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
     let node = use_node_ref();
     // Where the end was when it was last scrolled into view.
-    let end = use_kept(|| 0);
-    let started = use_kept(|| table.columns.start);
+    let end = use_stored(|| 0);
+    let started = use_stored(|| table.columns.start);
     let width = use_width(&node, 0);
     let (scroller, seen, placed, look) = (node.clone(), Rc::clone(table), end.clone(), on.clone());
     let scrolled = Callback::from(move |()| tell_view(&scroller, &seen, placed.get(), &look));
@@ -119,7 +119,7 @@ fn grid(table: &Rc<Table>, scroller: NodeRef, scrolled: Callback<()>, on: &Callb
     let Columns { first, until, last, .. } = table.columns;
     let is_in_sight = |cell: LogCell| cell.index.is_none_or(|LogIndex(at)| first <= at && at <= until);
     let chosen = table.chosen.filter(|cell| is_in_sight(*cell)).map(|_| CHOSEN);
-    let columns = table.view.room + u64::from(1 < first);
+    let columns = table.view.capacity + u64::from(1 < first);
     // The style sheet leaves out what has no room.
     let crowding = [(4 < columns, "several"), (6 < columns, "many"), (5 < table.rows.len(), "tall")];
     let class = match table.is_whole {
@@ -283,9 +283,9 @@ fn tell_view(scroller: &NodeRef, table: &Table, end: i32, on: &Callback<Command>
 fn in_sight(left: i32, width: i32, is_at_end: bool, before: u64, start: u64) -> LogView {
     const STEP: u64 = 4;
     let pixels = |length: i32| u64::try_from(length).unwrap_or(0);
-    let room = (pixels(width).saturating_sub(EDGES) / PITCH).max(1);
+    let capacity = (pixels(width).saturating_sub(EDGES) / PITCH).max(1);
     let hidden = pixels(left).saturating_sub(before) / PITCH;
-    LogView { from: (!is_at_end).then_some(start + hidden / STEP * STEP), room }
+    LogView { from: (!is_at_end).then_some(start + hidden / STEP * STEP), capacity }
 }
 
 /// Scrolls a column into view.
@@ -304,13 +304,13 @@ mod tests {
     fn the_visible_part_follows_from_the_position_and_the_width() {
         let width = (EDGES + 7 * PITCH) as i32 + 5;
         let check = |left, is_at_end, before, start, from| {
-            assert_eq!(in_sight(left, width, is_at_end, before, start), LogView { from, room: 7 });
+            assert_eq!(in_sight(left, width, is_at_end, before, start), LogView { from, capacity: 7 });
         };
         check(0, true, 0, 1, None);
         check(0, false, 0, 1, Some(1));
         check(4 * PITCH as i32, false, 0, 1, Some(5));
         check(7 * PITCH as i32, false, 0, 1, Some(5));
         check((BASE_WIDTH + 8 * PITCH) as i32, false, BASE_WIDTH, 251, Some(259));
-        assert_eq!(in_sight(0, 10, false, 0, 1).room, 1, "there is always room for one");
+        assert_eq!(in_sight(0, 10, false, 0, 1).capacity, 1, "there is always room for one");
     }
 }

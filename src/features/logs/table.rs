@@ -89,42 +89,48 @@ pub(crate) struct Cell {
 const BESIDE: u64 = 6;
 
 /// The most columns that a phone can show together.
-const MOST_WHOLE: u64 = 14;
+const MAX_WHOLE: u64 = 14;
 
 impl Table {
     /// The current logs.
-    pub(crate) fn new(room: &Room<State>, extent: Extent) -> Table {
-        let (world, view) = (room.world(), *room.own);
+    pub(crate) fn new(capacity: &FeatureContext<State>, extent: Extent) -> Table {
+        let (world, view) = (capacity.player.world(), *capacity.state);
         let hosts = || world.hosts().iter().map(Host::log);
         let start = hosts().map(|log| log.base_index().0).min().unwrap_or(0) + 1;
         let end = hosts().map(|log| log.last_index().0).max().unwrap_or(0);
-        let is_whole = room.is_large() && end < start + MOST_WHOLE;
-        let view = if is_whole { LogView { from: None, room: end.max(start) + 1 - start } } else { view };
+        let is_whole = capacity.player.is_large() && end < start + MAX_WHOLE;
+        let view = if is_whole { LogView { from: None, capacity: end.max(start) + 1 - start } } else { view };
         // Among the panels, the table starts with empty columns, so that it does not grow from nothing.
-        let last = end.max(start + view.room - 1);
-        let from = view.from.unwrap_or(last + 1 - view.room).clamp(start, last);
+        let last = end.max(start + view.capacity - 1);
+        let from = view.from.unwrap_or(last + 1 - view.capacity).clamp(start, last);
         let beside = if extent == Extent::Whole { BESIDE } else { 0 };
         let first = from.saturating_sub(beside).max(start);
-        let until = (from + view.room + beside).min(last);
-        let hides_commits = room.hides_commits();
+        let until = (from + view.capacity + beside).min(last);
+        let hides_commits = capacity.player.hides_commits();
         let row = |host: &Host| Row {
             server: host.id(),
             status: host.status(),
             base: host.log().base_index().0,
             base_term: host.log().term_at(host.log().base_index()).map_or(0, |term| term.0),
-            cells: cells(room, host, first..=until),
+            cells: cells(capacity.player, host, first..=until),
             machine: host.server().filter(|_| !hides_commits).map(|_| text::machine(host)),
             progress: progress(world, host.id()),
-            is_selected: room.selected_server() == Some(host.id()),
-            chosen: room.cell.filter(|cell| cell.server == host.id()),
+            is_selected: capacity.player.selected_server() == Some(host.id()),
+            chosen: capacity.player.cell.filter(|cell| cell.server == host.id()),
         };
         let rows = world.hosts().iter().map(row).map(Rc::new).collect();
-        Table { columns: Columns { start, first, until, last }, view, is_whole, chosen: room.cell, rows }
+        Table {
+            columns: Columns { start, first, until, last },
+            view,
+            is_whole,
+            chosen: capacity.player.cell,
+            rows,
+        }
     }
 
     /// Whether there are more columns than fit.
     pub(crate) fn scrolls(&self) -> bool {
-        self.columns.start + self.view.room <= self.columns.last
+        self.columns.start + self.view.capacity <= self.columns.last
     }
 
     /// The cell that a key moves to, if any. The state machine is to the right of the last index.
@@ -146,8 +152,8 @@ impl Table {
             "ArrowRight" if last <= column => None,
             "ArrowRight" => index(column + 1),
             "ArrowLeft" => index(column.saturating_sub(1)),
-            "PageDown" => index(column + self.view.room),
-            "PageUp" => index(column.saturating_sub(self.view.room)),
+            "PageDown" => index(column + self.view.capacity),
+            "PageUp" => index(column.saturating_sub(self.view.capacity)),
             "Home" => index(0),
             "End" => index(u64::MAX),
             _ => return None,
@@ -165,13 +171,13 @@ impl Row {
 
 fn cells(player: &Player, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> Vec<Cell> {
     let (own, hides_commits) = (host.server().map(raft::Server::state), player.hides_commits());
-    let commits = Commits::of(&player.run);
+    let is_committed = Commits::of(&player.run).in_log_of(host);
     let on_disk = |entry: &Entry| own.is_none_or(|state| entry.index <= state.log().durable_index());
     let cell = |entry: &Entry| Cell {
         term: entry.term.0,
         sign: sign(&entry.command),
         command: text::assignment(&entry.command),
-        committed: (!hides_commits).then(|| commits.has(host, entry)),
+        committed: (!hides_commits).then(|| is_committed(entry)),
         on_disk: on_disk(entry),
         changed: player.changed.entry(host, entry.index),
     };
@@ -212,7 +218,7 @@ mod tests {
 
     fn look(page: &mut Page, action: impl Into<crate::features::Command>) -> Table {
         page.update(action, &mut Vec::new());
-        Table::new(&page.hall().enter(), Extent::Whole)
+        Table::new(&page.view_context().for_feature(), Extent::Whole)
     }
 
     fn row(table: &Table, server: ServerId) -> &Row {
@@ -221,10 +227,10 @@ mod tests {
 
     #[test]
     fn an_empty_table_has_space_for_new_entries() {
-        let table = Table::new(&page("servers=3", 0).hall().enter(), Extent::Whole);
+        let table = Table::new(&page("servers=3", 0).view_context().for_feature(), Extent::Whole);
         assert_eq!(
             (table.columns.start, table.columns.last, table.rows.len()),
-            (1, LogView::default().room, 3)
+            (1, LogView::default().capacity, 3)
         );
         assert!(table.rows.iter().all(|row| row.cells.is_empty() && row.progress.is_none()));
     }
@@ -232,7 +238,7 @@ mod tests {
     #[test]
     fn only_the_visible_part_of_a_long_log_is_rendered() {
         let mut page = page("servers=3&load=100&speed=1", 1_200);
-        let table = Table::new(&page.hall().enter(), Extent::Whole);
+        let table = Table::new(&page.view_context().for_feature(), Extent::Whole);
         assert!(120 < table.columns.last, "{} entries", table.columns.last);
         assert_eq!(
             (table.columns.until, table.columns.until - table.columns.first),
@@ -240,19 +246,19 @@ mod tests {
         );
         let cells = |table: &Table| table.rows.iter().map(|row| row.cells.len()).max();
         assert_eq!(cells(&table), Some(8 + BESIDE as usize), "the end is followed");
-        let cut = Table::new(&page.hall().enter(), Extent::InSight);
+        let cut = Table::new(&page.view_context().for_feature(), Extent::InSight);
         assert_eq!(
             (cut.columns.last, cut.columns.until - cut.columns.first),
             (table.columns.last, 7),
             "and that alone while the tape is dragged"
         );
-        let table = look(&mut page, logs::Command::Scroll(LogView { from: Some(60), room: 10 }));
+        let table = look(&mut page, logs::Command::Scroll(LogView { from: Some(60), capacity: 10 }));
         assert_eq!((table.columns.first, table.columns.until), (60 - BESIDE, 70 + BESIDE));
         assert_eq!(cells(&table), Some(11 + 2 * BESIDE as usize));
         let row = &table.rows[0];
         let entry = page.world().hosts()[0].log().entry(LogIndex(60)).unwrap();
         assert_eq!(row.cell(table.columns.first, 60).unwrap().command, text::assignment(&entry.command));
-        let table = look(&mut page, logs::Command::Scroll(LogView { from: Some(u64::MAX), room: 10 }));
+        let table = look(&mut page, logs::Command::Scroll(LogView { from: Some(u64::MAX), capacity: 10 }));
         assert_eq!(table.columns.until, table.columns.last, "past the end is the end");
     }
 
@@ -260,9 +266,9 @@ mod tests {
     fn entries_that_all_servers_have_compacted_have_no_columns() {
         let mut page = page("servers=3&load=100&speed=1", 600);
         let leader = page.world().leader().unwrap();
-        let before = Table::new(&page.hall().enter(), Extent::Whole);
+        let before = Table::new(&page.view_context().for_feature(), Extent::Whole);
         page.act(sim::Action::Server(leader, sim::ServerAction::Compact));
-        let table = Table::new(&page.hall().enter(), Extent::Whole);
+        let table = Table::new(&page.view_context().for_feature(), Extent::Whole);
         assert_eq!(
             (table.columns.start, table.columns.last),
             (before.columns.start, before.columns.last),
@@ -277,7 +283,7 @@ mod tests {
         }
         let least = page.world().hosts().iter().map(|host| host.log().base_index().0).min();
         assert_eq!(
-            Some(Table::new(&page.hall().enter(), Extent::Whole).columns.start),
+            Some(Table::new(&page.view_context().for_feature(), Extent::Whole).columns.start),
             least.map(|base| base + 1)
         );
     }
@@ -286,12 +292,12 @@ mod tests {
     fn the_progress_of_followers_and_committed_entries_of_crashed_servers_are_shown() {
         let mut page = page("servers=3&load=250&speed=1", 200);
         let leader = page.world().leader().unwrap();
-        let table = Table::new(&page.hall().enter(), Extent::Whole);
+        let table = Table::new(&page.view_context().for_feature(), Extent::Whole);
         for row in &table.rows {
             assert_eq!(row.progress.is_none(), row.server == leader);
         }
         page.act(sim::Action::Server(leader, sim::ServerAction::Crash));
-        let table = Table::new(&page.hall().enter(), Extent::Whole);
+        let table = Table::new(&page.view_context().for_feature(), Extent::Whole);
         let row = row(&table, leader);
         assert_eq!((row.status, &row.machine), (Status::Crashed, &None));
         assert!(row.cells.iter().any(|cell| cell.committed == Some(true)));
@@ -305,7 +311,7 @@ mod tests {
         let mut seen = (false, false);
         for _ in 0..400 {
             page.update(time::Command::NextEvent, &mut Vec::new());
-            let table = Table::new(&page.hall().enter(), Extent::Whole);
+            let table = Table::new(&page.view_context().for_feature(), Extent::Whole);
             for cell in table.rows.iter().flat_map(|row| &row.cells) {
                 seen = (seen.0 | cell.on_disk, seen.1 | !cell.on_disk);
             }
@@ -319,7 +325,7 @@ mod tests {
         let [s1, s2] = [1, 2].map(ServerId::new);
         let at = |server, index: u64| Some(LogCell { server, index: Some(LogIndex(index)) });
         let state = |server| Some(LogCell { server, index: None });
-        let last = Table::new(&page.hall().enter(), Extent::Whole).columns.last;
+        let last = Table::new(&page.view_context().for_feature(), Extent::Whole).columns.last;
         for (from, key, to) in [
             (at(s1, 1), "ArrowRight", at(s1, 2)),
             (at(s1, 2), "ArrowDown", at(s2, 2)),
@@ -352,8 +358,9 @@ mod tests {
             while !page.waits_for_answer() {
                 page.update(lesson::Command::Next, &mut Vec::new());
             }
-            let shown =
-                |page: &Page| Table::new(&page.hall().enter(), Extent::Whole).rows[0].cells[0].committed;
+            let shown = |page: &Page| {
+                Table::new(&page.view_context().for_feature(), Extent::Whole).rows[0].cells[0].committed
+            };
             let before = shown(&page);
             page.update(lesson::Command::ShowMe, &mut Vec::new());
             [before, shown(&page)]

@@ -1,13 +1,13 @@
 //! What the page shows.
 
-use player::{Audience, Spotlight, Touch};
+use player::{Audience, ClickAction, Spotlight};
 use sim::MessageId;
 
 use super::State;
 use crate::control::{Control, button};
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
-use crate::features::{lesson, loading, stage};
+use crate::features::{files, lesson, loading, stage};
 
 commands! {
     "look", "View" {
@@ -85,51 +85,52 @@ const SCENES: &[(Scene, Control)] = &[
     (Scene::Full, button("all-tools", "All tools", "Show all tools").always()),
 ];
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
-        Offer::present(match self {
-            Command::ChooseServer(server) => room.world().host(*server).is_some(),
-            Command::Close => has_something_to_close(room),
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        Availability::visible_if(match self {
+            Command::ChooseServer(server) => cx.player.world().host(*server).is_some(),
+            Command::Close => has_something_to_close(&cx.view),
 
-            Command::Present => !room.presents,
-            Command::EndPresenting => room.presents,
+            Command::Present => !cx.player.presents,
+            Command::EndPresenting => cx.player.presents,
             // Enter separates the selected servers, even while a card is open.
             Command::EnterCard => {
-                room.selection.is_some() && room.offer(stage::Command::Part) == Offer::Absent
+                cx.player.selection.is_some()
+                    && cx.view.availability(stage::Command::Part) == Availability::Hidden
             }
             _ => true,
         })
     }
 
-    fn needs(&self, room: &Room<State>) -> Vec<Need> {
+    fn needs(&self, cx: &FeatureContext<State>) -> Vec<Need> {
         match *self {
-            Command::Open(tab) | Command::OpenByKey(tab) => room.screen.needs_for(tab),
+            Command::Open(tab) | Command::OpenByKey(tab) => cx.screen.needs_for(tab),
             Command::Show(scene) => Vec::from_iter(LazyFeature::of_scene(scene).map(LazyFeature::need)),
-            Command::EnterCard => Vec::from_iter(LazyFeature::of_card(room).map(LazyFeature::need)),
+            Command::EnterCard => Vec::from_iter(LazyFeature::of_card(cx.player).map(LazyFeature::need)),
             _ => Vec::new(),
         }
     }
 
-    fn instead(&self, room: &Room<State>) -> Option<crate::features::Command> {
+    fn redirect(&self, cx: &FeatureContext<State>) -> Option<crate::features::Command> {
         let on_stage = match *self {
-            Command::Select(server) | Command::ChooseServer(server) if room.is_plain() => {
-                return match room.touch_on(server)? {
-                    Touch::Answer(answer) => Some(lesson::Command::Answer(answer).into()),
-                    Touch::Choose => Some(lesson::Command::ChooseAnswer(server).into()),
-                    Touch::Act(_) => None,
+            Command::Select(server) | Command::ChooseServer(server) if cx.player.is_plain() => {
+                return match cx.player.touch_on(server)? {
+                    ClickAction::Answer(answer) => Some(lesson::Command::Answer(answer).into()),
+                    ClickAction::Choose => Some(lesson::Command::ChooseAnswer(server).into()),
+                    ClickAction::Act(_) => None,
                 };
             }
             Command::Select(server) | Command::ChooseServer(server) => stage::Command::Pick(server),
-            Command::Close if room.offer(loading::Command::Cancel) == Offer::Yes => {
+            Command::Close if cx.view.availability(loading::Command::Cancel) == Availability::Enabled => {
                 return Some(loading::Command::Cancel.into());
             }
-            Command::Close if !is_covered(room) => stage::Command::Clear,
+            Command::Close if !is_covered(&cx.view) => stage::Command::Clear,
             _ => return None,
         };
-        (room.offer(on_stage.clone()) == Offer::Yes).then(|| on_stage.into())
+        (cx.view.availability(on_stage.clone()) == Availability::Enabled).then(|| on_stage.into())
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         let has_card = screen.visible(player).shows(Panel::Card);
         match self {
             Command::Select(server) | Command::ChooseServer(server) if player.is_plain() => {
@@ -171,7 +172,7 @@ impl Does<State> for Command {
                 player.show_scene(scene);
                 match scene {
                     Scene::For(_) | Scene::Incident | Scene::Plan => screen.focus(Focus::Turn),
-                    _ => (own.last_scene, screen.habits.has_changed) = (Some(scene), true),
+                    _ => (state.last_scene, screen.preferences.has_changed) = (Some(scene), true),
                 }
             }
             Command::Adapt(name, settings) => adapt(&name, *settings, player, screen),
@@ -209,22 +210,25 @@ fn neighbour(player: &Player, forward: bool) -> Option<MessageId> {
 }
 
 /// Whether something is in front of the stage, which closes first.
-fn is_covered(hall: &Hall) -> bool {
-    hall.screen.has_any_dialog() || hall.presents || hall.is_under_way() || hall.is_opening()
+fn is_covered(cx: &ViewContext) -> bool {
+    let ViewContext { player, screen, .. } = cx;
+    let is_loading = player.is_under_way() || player.is_opening() || screen.tools.percent_read.is_some();
+    screen.has_any_dialog() || player.presents || is_loading
 }
 
 fn is_explaining(player: &Player) -> bool {
     player.spotlight.story().is_some() || player.spotlight.evidence().is_some()
 }
 
-fn has_something_to_close(hall: &Hall) -> bool {
-    let on_stage = hall.selection.is_some() || hall.offer(stage::Command::Clear) == Offer::Yes;
-    is_covered(hall)
+fn has_something_to_close(cx: &ViewContext) -> bool {
+    let on_stage =
+        cx.player.selection.is_some() || cx.availability(stage::Command::Clear) == Availability::Enabled;
+    is_covered(cx)
         || on_stage
-        || hall.offer(loading::Command::Cancel) == Offer::Yes
-        || hall.cell.is_some()
-        || is_explaining(hall)
-        || !hall.notices.list().is_empty()
+        || cx.availability(loading::Command::Cancel) == Availability::Enabled
+        || cx.player.cell.is_some()
+        || is_explaining(cx.player)
+        || !cx.player.notices.list().is_empty()
 }
 
 /// Closes what is in front.
@@ -233,6 +237,10 @@ fn close(player: &mut Player, screen: &mut Screen) {
         () if screen.has_any_dialog() => screen.close_dialog(player),
         () if player.presents && player.notices.list().is_empty() => screen.then(Command::EndPresenting),
         () if player.presents => player.notices.clear(),
+        () if screen.tools.percent_read.is_some() => {
+            player.cancel_all();
+            screen.then(files::Command::StopReading);
+        }
         () if player.is_under_way() || player.is_opening() => player.cancel_all(),
         () if player.selection.is_some() => {
             player.deselect();

@@ -9,11 +9,11 @@ use crate::features::prelude::*;
 commands! {
     "message", "Selected message" {
         /// Do this to it.
-        Do(MessageAction) => DEEDS;
+        Do(MessageAction) => SERVER_ACTIONS;
     }
 }
 
-const DEEDS: &[(MessageAction, Control)] = &[
+const SERVER_ACTIONS: &[(MessageAction, Control)] = &[
     (MessageAction::Deliver, button("deliver", "Deliver", "Deliver now").help("Deliver it now").keys(&["i"])),
     (
         MessageAction::Hold,
@@ -51,9 +51,9 @@ impl Command {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
-        Offer::of(room.check(self.deed(room)))
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        Availability::of(cx.player.check(self.deed(cx.player)))
     }
 
     fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {

@@ -14,7 +14,7 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
+impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
             Command::Dismiss(id) => player.notices.dismiss(id),

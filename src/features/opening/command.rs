@@ -17,11 +17,11 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+impl CommandHandler<State> for Command {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::PickFile => screen.effects.push(SideEffect::PickFile),
-            Command::Drag(is_dragged) => own.is_dragged = is_dragged,
+            Command::Drag(is_dragged) => state.is_dragged = is_dragged,
             Command::OpenLink(source, fragment) => open_link(source, &fragment, player, screen),
         }
     }

@@ -5,25 +5,23 @@ use crate::features::look;
 use crate::features::prelude::*;
 
 /// Both, as long as there is a use for them.
-pub(crate) fn overlay(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let cluster = room.screen.tools.percent_read;
-    let what = if room.is_opening_log() || cluster.is_some() {
+pub(crate) fn overlay(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let cluster = cx.screen.tools.percent_read;
+    let what = if cx.player.is_opening_log() || cluster.is_some() {
         "Opening the log … "
     } else {
         "Replaying to this moment … "
     };
     html! {
         <>
-            if let Some(percent) = room.percent_opened().or_else(|| room.percent_sought()).or(cluster) {
+            if let Some(percent) = cx.player.percent_opened().or_else(|| cx.player.percent_sought()).or(cluster) {
                 <div class="opening" role="alert">
                     { what }
                     <progress max="100" value={percent.to_string()} aria-hidden="true" />
-                    if cluster.is_none() {
-                        { button(look::Command::Close, None, on) }
-                    }
+                    { button(look::Command::Close, None, on) }
                 </div>
             }
-            if room.own.is_dragged {
+            if cx.state.is_dragged {
                 <p class="drop">{ "Drop logs, a session or a scenario. They stay on this computer" }</p>
             }
         </>

@@ -98,9 +98,9 @@ impl Page {
             LazyFeature::ALL.iter().zip(&mut features.lazy).filter(|(_, slot)| slot.is_none())
         {
             if let Some(mut state) = feature.part().constructor().and_then(|create| create(*feature)) {
-                let mut habits = std::mem::take(&mut screen.habits.unclaimed);
-                habits.retain(|line| !state.resume(line, player, screen));
-                (screen.habits.unclaimed, *slot) = (habits, Some(state));
+                let mut preferences = std::mem::take(&mut screen.preferences.unclaimed);
+                preferences.retain(|line| !state.restore_preference(line, player, screen));
+                (screen.preferences.unclaimed, *slot) = (preferences, Some(state));
             }
         }
     }

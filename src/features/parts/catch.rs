@@ -40,16 +40,16 @@ enum Open {
 }
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        panel::catch(&hall.enter(), on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        panel::catch(&cx.for_feature(), on)
     }
 
-    fn follow(&mut self, player: &Player, screen: &mut Screen) {
+    fn sync(&mut self, player: &Player, screen: &mut Screen) {
         screen.tools.keeps_secret = self.keeps_secret(player);
         screen.tools.shows_both_runs = self.shows_both_runs(player, screen);
     }
 
-    fn pass(&mut self, _: u64, _: &mut Player, _: &mut Screen) {
+    fn tick(&mut self, _: u64, _: &mut Player, _: &mut Screen) {
         self.check_on();
     }
 

@@ -14,7 +14,7 @@ use trials::{Question, Survey};
 use crate::features::prelude::*;
 use crate::features::shared::part::entry;
 
-use decision::Hindsight;
+use decision::PastChances;
 use job::Explored;
 use task::{Limits, Origin, SearchState};
 
@@ -39,7 +39,7 @@ pub struct State {
     /// What is traced back: the place in `outcomes`.
     pub outcome: usize,
     /// When it was decided.
-    pub decision: Option<Hindsight>,
+    pub decision: Option<PastChances>,
     /// How many timeouts, requests and crashes there may be while everything is visited, if the visitor has chosen.
     limits: Option<Limits>,
     /// How far that got, and within which limits.

@@ -28,20 +28,20 @@ pub struct State {
 }
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        fields::fields(&hall.enter(), on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        fields::fields(&cx.for_feature(), on)
     }
 
-    fn follow(&mut self, _: &Player, screen: &mut Screen) {
+    fn sync(&mut self, _: &Player, screen: &mut Screen) {
         self.unknown.take_if(|_| !screen.has_dialog(DIALOG));
         screen.tools.percent_read = self.percent_of_cluster();
     }
 
-    fn habits(&self, _: &Player, _: &Screen, lines: &mut Vec<String>) {
+    fn preferences(&self, _: &Player, _: &Screen, lines: &mut Vec<String>) {
         lines.extend((!self.names.is_empty()).then(|| self.names.line()));
     }
 
-    fn resume(&mut self, line: &str, _: &mut Player, _: &mut Screen) -> bool {
+    fn restore_preference(&mut self, line: &str, _: &mut Player, _: &mut Screen) -> bool {
         let Some(Ok(names)) = line.starts_with('{').then(|| Names::parse(line)) else { return false };
         self.names = names;
         true

@@ -18,12 +18,12 @@ pub struct State {
 }
 
 impl Feature for State {
-    fn follow(&mut self, _: &Player, screen: &mut Screen) {
+    fn sync(&mut self, _: &Player, screen: &mut Screen) {
         screen.tools.has_incident = self.open.is_some();
     }
 
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        view::incident(&hall.enter(), on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        view::incident(&cx.for_feature(), on)
     }
 }
 

@@ -13,7 +13,7 @@ pub use command::Command;
 /// The events that are simulated in a frame: about 10 ms on a laptop.
 const EVENTS_PER_FRAME: u64 = 8_000;
 /// The line of the preferences that keeps the plan.
-const HABIT: &str = "plan ";
+const PREFERENCE_PREFIX: &str = "plan ";
 
 /// The visitor's plan.
 #[derive(Default)]
@@ -28,6 +28,10 @@ pub struct State {
     other: Option<(usize, String, Forecast)>,
     /// The latest report. It stays until a changed plan has one, so that the page doesn't jump.
     report: Option<Rc<planner::PlanReport>>,
+    /// The scenario of the crash with the median outage in that report.
+    typical_crash: Option<String>,
+    /// The alternatives to the form, with their names.
+    what_ifs: Vec<(String, PlanForm)>,
     is_shown: bool,
 }
 
@@ -39,7 +43,7 @@ impl State {
             Ok(blueprint) => (self.forecast, self.other) = (Some(Forecast::new(blueprint)), None),
             Err(error) => self.error = Some(error),
         }
-        self.form = form;
+        (self.what_ifs, self.form) = (form.what_ifs(), form);
     }
 
     fn forecasts(&self) -> impl Iterator<Item = &Forecast> {
@@ -48,11 +52,11 @@ impl State {
 }
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        view::plan(&hall.enter(), on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        view::plan(&cx.for_feature(), on)
     }
 
-    fn follow(&mut self, player: &Player, screen: &mut Screen) {
+    fn sync(&mut self, player: &Player, screen: &mut Screen) {
         screen.tools.plays_plan = self.report.is_some() && player.scenario_title() == Some(planner::TITLE);
         self.is_shown = player.scene == Scene::Plan;
         if self.is_shown && self.forecast.is_none() && self.error.is_none() {
@@ -60,7 +64,7 @@ impl Feature for State {
         }
     }
 
-    fn pass(&mut self, _: u64, _: &mut Player, _: &mut Screen) {
+    fn tick(&mut self, _: u64, _: &mut Player, _: &mut Screen) {
         let Some(own) = self.forecast.as_mut().filter(|_| self.is_shown) else { return };
         let (before, mut work) = (own.percent(), 0);
         while work < EVENTS_PER_FRAME {
@@ -72,7 +76,7 @@ impl Feature for State {
             }
         }
         if before < own.percent() {
-            self.report = own.report().map(Rc::new);
+            (self.report, self.typical_crash) = (own.report().map(Rc::new), own.typical_crash());
         }
     }
 
@@ -80,17 +84,21 @@ impl Feature for State {
         self.is_shown && self.forecasts().any(|forecast| forecast.percent() < 100)
     }
 
-    fn habits(&self, _: &Player, _: &Screen, lines: &mut Vec<String>) {
+    fn preferences(&self, _: &Player, _: &Screen, lines: &mut Vec<String>) {
         lines.extend(
-            Some(self.form.line()).filter(|line| !line.is_empty()).map(|line| format!("{HABIT}{line}")),
+            Some(self.form.line())
+                .filter(|line| !line.is_empty())
+                .map(|line| format!("{PREFERENCE_PREFIX}{line}")),
         );
     }
 
-    fn resume(&mut self, line: &str, _: &mut Player, _: &mut Screen) -> bool {
-        if let Some(Ok(form)) = line.strip_prefix(HABIT).filter(|_| !self.is_set).map(PlanForm::from_line) {
-            (self.form, self.forecast) = (form, None);
+    fn restore_preference(&mut self, line: &str, _: &mut Player, _: &mut Screen) -> bool {
+        if let Some(Ok(form)) =
+            line.strip_prefix(PREFERENCE_PREFIX).filter(|_| !self.is_set).map(PlanForm::from_line)
+        {
+            (self.form, self.forecast, self.error) = (form, None, None);
         }
-        line.starts_with(HABIT)
+        line.starts_with(PREFERENCE_PREFIX)
     }
 }
 

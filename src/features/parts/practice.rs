@@ -22,7 +22,7 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
+impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         let answered = player.predicted().1;
         match self {

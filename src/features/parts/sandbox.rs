@@ -2,7 +2,7 @@
 //! judges them. `www/write/server.js` has those servers, and `www/write/runner.js` decides what to run.
 
 use guests::{Attempt, Programs, Wrong};
-use raft::{Duration, ServerId, Time};
+use raft::{ServerId, Time};
 use scenario::{Instruction, Statement};
 use serde_json::json;
 use swarm::{Plan, TrialFailure};
@@ -69,10 +69,8 @@ impl Programs for Functions<'_> {
 }
 
 fn attempt(servers: &LearnersServers, seed: u32, faults: &str, seconds: u32) -> Box<dyn Judged> {
-    let named = guests::FAULTS.iter().filter(|(name, _)| faults.split(' ').any(|wanted| wanted == *name));
-    let kinds: Vec<_> = named.flat_map(|(_, kinds)| *kinds).copied().collect();
-    let length = Duration::from_millis(1_000 * u64::from(seconds));
-    let plan = Plan { length, ..Plan::for_guests(seed.into(), SERVERS, &kinds) };
+    let plan =
+        guests::plan(seed.into(), SERVERS, seconds.into(), |name| faults.split(' ').any(|one| one == name));
     Box::new(guests::attempt(&plan, &mut Functions(servers)))
 }
 

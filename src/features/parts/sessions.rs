@@ -18,12 +18,12 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn needs(&self, room: &Room<State>) -> Vec<Need> {
+impl CommandHandler<State> for Command {
+    fn needs(&self, cx: &FeatureContext<State>) -> Vec<Need> {
         let Command::OpenText(source, Ok(text)) = self else { return Vec::new() };
         let mut needs = match is_trusted(*source) {
             true => Vec::from_iter(Need::of_text(text)),
-            false => room.screen.allowed.needs_for_text(text),
+            false => cx.screen.allowed.needs_for_text(text),
         };
         needs.extend(Player::lesson_in_session(text).map(Need::Lesson));
         needs

@@ -10,8 +10,8 @@ use crate::features::shared::part::entry;
 pub struct State;
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        verdict::trace(hall, on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        verdict::trace(cx, on)
     }
 }
 
@@ -22,7 +22,7 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
+impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
         let Command::ShowRun(index) = self;
         player.choose_run(index);

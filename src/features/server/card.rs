@@ -7,23 +7,24 @@ use sim::ServerAction::{Crash, Pause, Restart, Resume, TimeOut};
 use sim::{ClockRate, ServerAction};
 use web_sys::Element;
 
-use super::command::DEEDS;
+use super::command::SERVER_ACTIONS;
 use super::{Own, State, followers};
 use crate::control::icon;
 use crate::features::prelude::*;
 use crate::features::shared::card::{card, section};
-use crate::features::shared::dial::Dial;
+use crate::features::shared::dial::WorldSetting;
 use crate::features::shared::draw::{field, icon};
 use crate::features::shared::request;
 use crate::features::{cluster, look, server};
 use crate::ui::CardFact;
 
 /// The card of a server.
-pub(crate) fn server_card(room: &Room<State>, host: &Host, on: &Callback<Command>) -> Html {
-    let (world, id) = (room.world(), host.id());
+pub(crate) fn server_card(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html {
+    let (world, id) = (cx.player.world(), host.id());
     // What the latest step has changed is highlighted.
     let marked = |title, facts: fn(&Host, &World) -> Vec<CardFact>| {
-        let (mut now, before) = (facts(host, world), room.changed.before(id).map(|then| facts(then, world)));
+        let (mut now, before) =
+            (facts(host, world), cx.player.changed.before(id).map(|then| facts(then, world)));
         for fact in &mut now {
             fact.changed = before.as_ref().is_some_and(|before| !before.contains(fact));
         }
@@ -31,14 +32,14 @@ pub(crate) fn server_card(room: &Room<State>, host: &Host, on: &Callback<Command
     };
     let details = match host.server() {
         // The log of a learner's server has nothing else.
-        Some(server) if room.has_guests() => section(
+        Some(server) if cx.player.has_guests() => section(
             "memory",
             &[
                 CardFact::new("votedFor", text::server(host.vote())),
-                CardFact::new("commitIndex", Commits::of(&room.run).known_to(server).to_string()),
+                CardFact::new("commitIndex", Commits::of(&cx.player.run).known_to(server).to_string()),
             ],
         ),
-        None if room.has_guests() => marked("memory", memory),
+        None if cx.player.has_guests() => marked("memory", memory),
         Some(server) => html! {
             <>
                 if let Role::Leader(leader) = server.role() {
@@ -60,12 +61,13 @@ pub(crate) fn server_card(room: &Room<State>, host: &Host, on: &Callback<Command
     ];
     let mut what = format!("{} · term {}", host.status().name(), host.term());
     what.extend(conditions.into_iter().filter_map(|(holds, words)| holds.then_some(words)));
-    card(&id.to_string(), &what, host.term(), acts(room, host, on), more(room, host, on), details, on)
+    let close = button(look::Command::Close, None, on);
+    card(&id.to_string(), &what, host.term(), acts(&cx.view, host, on), more(cx, host, on), details, close)
 }
 
 /// Of two opposite actions, only the available one is shown.
-fn either(hall: &Hall, one: Command, other: Command) -> Command {
-    let makes_sense = |command: &Command| hall.offered(command).1.is_none();
+fn either(cx: &ViewContext, one: Command, other: Command) -> Command {
+    let makes_sense = |command: &Command| cx.checked(command).1.is_none();
     if !makes_sense(&one) && makes_sense(&other) { other } else { one }
 }
 
@@ -73,13 +75,13 @@ fn either(hall: &Hall, one: Command, other: Command) -> Command {
 const COMMON: [ServerAction; 5] = [TimeOut, Crash, Restart, Pause, Resume];
 
 /// The common actions.
-fn acts(hall: &Hall, host: &Host, on: &Callback<Command>) -> Html {
+fn acts(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Html {
     let [time_out, crash, restart, pause, resume] = COMMON.map(|deed| server::Command::Do(deed).into());
-    let runs = if host.server().is_some() { either(hall, pause, resume) } else { restart };
+    let runs = if host.server().is_some() { either(cx, pause, resume) } else { restart };
     html! {
         <>
-            { hall.buttons([time_out, crash, runs], on) }
-            { request::form(hall, server::Command::Request, on) }
+            { cx.buttons([time_out, crash, runs], on) }
+            { request::form(cx, server::Command::Request, on.reform(|text| server::Command::TypeRequest(text).into()), on) }
         </>
     }
 }
@@ -99,17 +101,18 @@ fn is_of_use(deed: &ServerAction, host: &Host, world: &World) -> bool {
 }
 
 /// The other actions.
-fn more(room: &Room<State>, host: &Host, on: &Callback<Command>) -> Html {
+fn more(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html {
     use server::Command::{CutOff, Do, HandOver, Read, Reconnect, Set};
-    let first = [look::Command::Open(Tab::WhyNot).into(), either(room, CutOff.into(), Reconnect.into())];
-    let deeds = DEEDS.iter().map(|(deed, _)| deed.clone());
-    let rare = deeds.filter(|deed| !COMMON.contains(deed) && is_of_use(deed, host, room.world())).map(Do);
+    let first = [look::Command::Open(Tab::WhyNot).into(), either(&cx.view, CutOff.into(), Reconnect.into())];
+    let deeds = SERVER_ACTIONS.iter().map(|(deed, _)| deed.clone());
+    let rare =
+        deeds.filter(|deed| !COMMON.contains(deed) && is_of_use(deed, host, cx.player.world())).map(Do);
     let others = [Read, HandOver].into_iter().chain(rare);
     let mut all: Vec<Command> = first.into_iter().chain(others.map(Command::from)).collect();
     // A task has no panel for the members.
-    if room.is_readers_turn() {
+    if cx.player.is_readers_turn() {
         use cluster::Command::{AddLearner, AddVoter, Promote, Remove};
-        let (id, members) = (host.id(), membership_for(host, room.world()));
+        let (id, members) = (host.id(), membership_for(host, cx.player.world()));
         let changes = match members.is_voter(id) {
             true => vec![Remove(id)],
             false if members.learners.contains(id) => vec![Promote(id), Remove(id)],
@@ -118,27 +121,27 @@ fn more(room: &Room<State>, host: &Host, on: &Callback<Command>) -> Html {
         all.extend(changes.into_iter().map(Command::from));
     }
     let values = [Own::Clock, Own::Disk];
-    let mut locked = all.iter().cloned().chain(values.map(|own| Set(own).into()));
-    if locked.all(|command| room.is_locked(command)) {
+    let mut locked = all.iter().cloned().chain(values.map(|state| Set(state).into()));
+    if locked.all(|command| cx.view.is_locked(command)) {
         return Html::default();
     }
     html! {
         <More>
-            { room.buttons(all, on) }
-            for own in values {
-                { value(room, host.id(), own, on) }
+            { cx.view.buttons(all, on) }
+            for state in values {
+                { value(cx, host.id(), state, on) }
             }
         </More>
     }
 }
 
 /// A setting of this server, which *World* has for all of them.
-fn value(room: &Room<State>, server: ServerId, own: Own, on: &Callback<Command>) -> Html {
-    let dial = own.of(server);
-    let label = if own == Own::Clock { "Clock speed" } else { "Disk latency" };
-    let (set, refusal) = room.offered(server::Command::Set(own));
-    let typed = on.reform(move |text| server::Command::Type(own, text).into());
-    field(label, &room.own.0.value_of(dial, room), room.own.0.wrong(dial), set, refusal, typed, on)
+fn value(cx: &FeatureContext<State>, server: ServerId, state: Own, on: &Callback<Command>) -> Html {
+    let dial = state.of(server);
+    let label = if state == Own::Clock { "Clock speed" } else { "Disk latency" };
+    let (set, refusal) = cx.view.checked(server::Command::Set(state));
+    let typed = on.reform(move |text| server::Command::Type(state, text).into());
+    field(label, &cx.state.0.value_of(dial, cx.player), cx.state.0.wrong(dial), set, refusal, typed, on)
 }
 
 // ── State ──
@@ -257,7 +260,7 @@ fn timers(world: &World, host: &Host, server: &raft::Server) -> Vec<CardFact> {
         })),
     }
     if host.clock_rate() != ClockRate::TRUE {
-        let dial = Dial::Clock(host.id());
+        let dial = WorldSetting::Clock(host.id());
         facts.push(CardFact::new("clock", dial.write(dial.read(world).value)));
     }
     facts

@@ -5,7 +5,7 @@ use sim::{ClusterAction, LinkAction, Links, Operation, ServerAction};
 use super::{NO_SERVER, State};
 use crate::control::{Control, button, icon};
 use crate::features::prelude::*;
-use crate::features::shared::dial::Dial;
+use crate::features::shared::dial::WorldSetting;
 
 const NOT_TYPED: &str = "Type a value first";
 /// Longer than the usual election timeout.
@@ -14,7 +14,7 @@ const JUMP: Duration = Duration::from_millis(500);
 commands! {
     "server", "Selected server" {
         /// Do this to it.
-        Do(ServerAction) => DEEDS;
+        Do(ServerAction) => SERVER_ACTIONS;
         /// Cut all of its links.
         CutOff = button("cut-off", "Cut off", "Cut off")
             .help("Cut all links between it and the other servers").keys(&["x"]);
@@ -42,7 +42,7 @@ commands! {
 
 /// What can be done to a server itself. A row is all that a fault needs for its button, its key and its lock.
 #[rustfmt::skip]
-pub(super) const DEEDS: &[(ServerAction, Control)] = &[
+pub(super) const SERVER_ACTIONS: &[(ServerAction, Control)] = &[
     (ServerAction::TimeOut, button("time-out", "Time out", "Trigger an election timeout").icon(icon::TIMEOUT)
         .help("Make its election timer expire now").keys(&["t"])),
     (ServerAction::Crash, button("crash", "Crash", "Crash").icon(icon::CRASH)
@@ -104,10 +104,10 @@ pub enum Own {
 
 impl Own {
     /// The setting in *World*.
-    pub(super) fn of(self, server: ServerId) -> Dial {
+    pub(super) fn of(self, server: ServerId) -> WorldSetting {
         match self {
-            Own::Clock => Dial::Clock(server),
-            Own::Disk => Dial::Disk(Some(server)),
+            Own::Clock => WorldSetting::Clock(server),
+            Own::Disk => WorldSetting::Disk(Some(server)),
         }
     }
 }
@@ -125,7 +125,7 @@ impl Command {
     /// The button for such an action, whatever its value.
     pub(crate) fn like(action: &ServerAction) -> Option<Command> {
         let is_like = |deed: &&ServerAction| std::mem::discriminant(*deed) == std::mem::discriminant(action);
-        DEEDS.iter().map(|(deed, _)| deed).find(is_like).cloned().map(Command::Do)
+        SERVER_ACTIONS.iter().map(|(deed, _)| deed).find(is_like).cloned().map(Command::Do)
     }
 
     /// What it does to the world.
@@ -156,25 +156,25 @@ impl Command {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
-        let typed = |which: Own| room.selected_server().and_then(|id| room.own.0.typed(which.of(id)));
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        let typed = |which: Own| cx.player.selected_server().and_then(|id| cx.state.0.typed(which.of(id)));
         match self {
-            Command::Type(..) | Command::TypeRequest(_) => Offer::Yes,
-            Command::Set(which) if typed(*which).is_some() => Offer::Yes,
-            _ => Offer::of(room.check(self.deed(room))),
+            Command::Type(..) | Command::TypeRequest(_) => Availability::Enabled,
+            Command::Set(which) if typed(*which).is_some() => Availability::Enabled,
+            _ => Availability::of(cx.player.check(self.deed(cx.player))),
         }
     }
 
-    fn missing(&self, room: &Room<State>) -> Option<&'static str> {
-        (*self == Command::Request).then(|| room.screen.allowed.missing_for_request(room))?
+    fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
+        (*self == Command::Request).then(|| cx.screen.allowed.missing_for_request(cx.player))?
     }
 
-    fn run(self, own: &mut State, player: &mut Player, _: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
         match (self, player.selected_server()) {
             (Command::Request, server) => player.send(server),
-            (Command::Set(which), Some(server)) => own.0.enter(which.of(server), player),
-            (Command::Type(which, text), Some(server)) => own.0.type_in(which.of(server), text, player),
+            (Command::Set(which), Some(server)) => state.0.enter(which.of(server), player),
+            (Command::Type(which, text), Some(server)) => state.0.type_in(which.of(server), text, player),
             (Command::TypeRequest(request), _) => player.request.text = request,
             (command, _) => _ = player.act_if_possible(command.deed(player)),
         }

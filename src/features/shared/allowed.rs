@@ -1,6 +1,8 @@
 //! What the host page has locked.
 
 use super::lists;
+use player::LOCKED;
+
 use crate::control::Control;
 use crate::features::shared::controls::ids;
 
@@ -51,7 +53,7 @@ impl Allowed {
     /// The id that visitors would need for a control, if they may not use it.
     pub fn missing(&self, control: &Control) -> Option<&'static str> {
         let enough =
-            if control.instead.is_empty() { std::slice::from_ref(&control.id) } else { control.instead };
+            if control.redirect.is_empty() { std::slice::from_ref(&control.id) } else { control.redirect };
         let is_locked = !control.is_always && enough.iter().all(|id| !self.allows(id));
         enough.first().copied().filter(|_| is_locked)
     }
@@ -65,6 +67,16 @@ impl Allowed {
     pub fn is_all(&self) -> bool {
         self.locked.is_empty()
     }
+}
+
+/// Why a locked action does nothing, with the id of the missing right.
+pub(crate) fn locked(right: &'static str) -> String {
+    format!("{LOCKED}: “{right}” is locked")
+}
+
+/// Why something is not opened or run.
+pub(crate) fn locked_content(right: &'static str) -> String {
+    format!("it uses “{right}”, which this page has locked")
 }
 
 #[cfg(test)]

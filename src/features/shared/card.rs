@@ -3,7 +3,6 @@
 use raft::Term;
 
 use super::classes::term_class;
-use crate::features::look;
 use crate::features::prelude::*;
 use crate::ui::{CardFact, facts};
 
@@ -15,14 +14,14 @@ pub(crate) fn card(
     acts: Html,
     more: Html,
     details: Html,
-    on: &Callback<Command>,
+    close: Html,
 ) -> Html {
     html! {
         <div role="group" class={classes!("card", term_class(term))} aria-label={format!("{name}, {what}")}>
             <div class="card-top">
                 <h2>{ name }<span>{ what }</span></h2>
                 <div class="acts">{ acts }</div>
-                { button(look::Command::Close, None, on) }
+                { close }
             </div>
             { more }
             <div class="holds" tabindex="0" role="group" aria-label="Details">{ details }</div>

@@ -4,36 +4,36 @@ use player::Player;
 
 use crate::control::Control;
 use crate::features::Command;
+use crate::features::shared::availability::Availability;
+use crate::features::shared::context::FeatureContext;
 use crate::features::shared::need::Need;
-use crate::features::shared::offer::Offer;
-use crate::features::shared::room::Room;
 use crate::features::shared::screen::Screen;
 
 /// What the commands of a feature do. `S` is what it remembers.
 #[allow(unused_variables, reason = "most commands need none of this")]
-pub(crate) trait Does<S> {
+pub(crate) trait CommandHandler<S> {
     /// Whether it is available at the moment.
-    fn offer(&self, room: &Room<S>) -> Offer {
-        Offer::Yes
+    fn availability(&self, cx: &FeatureContext<S>) -> Availability {
+        Availability::Enabled
     }
 
     /// A locked control that it needs besides its own.
-    fn missing(&self, room: &Room<S>) -> Option<&'static str> {
+    fn missing(&self, cx: &FeatureContext<S>) -> Option<&'static str> {
         None
     }
 
     /// What must have arrived before it runs, besides its own part.
-    fn needs(&self, room: &Room<S>) -> Vec<Need> {
+    fn needs(&self, cx: &FeatureContext<S>) -> Vec<Need> {
         Vec::new()
     }
 
     /// The command that it stands for at the moment, if it is another feature's. Only the first file has such commands.
-    fn instead(&self, room: &Room<S>) -> Option<Command> {
+    fn redirect(&self, cx: &FeatureContext<S>) -> Option<Command> {
         None
     }
 
     /// Does it.
-    fn run(self, own: &mut S, player: &mut Player, screen: &mut Screen);
+    fn run(self, state: &mut S, player: &mut Player, screen: &mut Screen);
 }
 
 /// Declares the commands of a feature. The group has a name for host pages, and a title in the help.
@@ -56,7 +56,7 @@ macro_rules! commands {
             }
         }
 
-        impl $crate::features::shared::command::Does<State> for Command {
+        impl $crate::features::shared::command::CommandHandler<State> for Command {
             fn run(self, _: &mut State, _: &mut Player, _: &mut Screen) {}
         }
     };

@@ -11,7 +11,7 @@ use super::quantity::{Value, read, write};
 
 /// A setting of the World panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Dial {
+pub enum WorldSetting {
     /// The latency of messages.
     Latency(Ways),
     /// The share of lost messages.
@@ -44,7 +44,7 @@ pub enum Ways {
 
 /// The value that is shown of a setting.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub struct DialValue {
+pub struct SettingValue {
     /// The value; `None` if it is switched off. If servers or links differ, it spans all their values.
     pub value: Option<Value>,
     /// Whether servers or links differ.
@@ -55,20 +55,21 @@ const RATES: &[u64] =
     &[0, 1, 2, 5, 10, 20, 30, 50, 70, 100, 150, 200, 250, 300, 400, 500, 600, 700, 800, 900, 1_000];
 const CLOCK: &str = "enter a percentage from 10 to 1000 %, where 100 % is normal speed";
 
-impl Dial {
+impl WorldSetting {
     fn unit(self) -> SettingUnit {
         match self {
-            Dial::Latency(_) | Dial::Disk(_) => SettingUnit::Span,
-            Dial::Loss(_) | Dial::Duplication(_) | Dial::Reordering(_) | Dial::Clock(_) => {
-                SettingUnit::Percent
-            }
-            Dial::Of(kind) => kind.description().unit,
+            WorldSetting::Latency(_) | WorldSetting::Disk(_) => SettingUnit::Span,
+            WorldSetting::Loss(_)
+            | WorldSetting::Duplication(_)
+            | WorldSetting::Reordering(_)
+            | WorldSetting::Clock(_) => SettingUnit::Percent,
+            WorldSetting::Of(kind) => kind.description().unit,
         }
     }
 
     /// The word for no value, if that is possible.
     fn off(self) -> Option<&'static str> {
-        let can_be = matches!(self, Dial::Of(kind) if kind.description().can_be_off);
+        let can_be = matches!(self, WorldSetting::Of(kind) if kind.description().can_be_off);
         can_be.then_some(if self.unit() == SettingUnit::Count { "never" } else { "off" })
     }
 
@@ -78,7 +79,7 @@ impl Dial {
             (SettingUnit::Span, _) => "enter a duration or a range, such as 20 ms, 10–20 ms or 1.5 s",
             (SettingUnit::Duration, None) => "enter a duration, such as 50 ms or 1.5 s",
             (SettingUnit::Duration, _) => "enter the interval between two requests, such as 250 ms, or off",
-            _ if matches!(self, Dial::Clock(_)) => CLOCK,
+            _ if matches!(self, WorldSetting::Clock(_)) => CLOCK,
             (SettingUnit::Percent, _) => "enter a percentage from 0 to 100 %, such as 2.5 %",
             (_, None) => "enter a whole number, 1 or more",
             (_, Some(_)) => "enter a whole number, 1 or more, or never",
@@ -86,24 +87,25 @@ impl Dial {
     }
 
     /// Its value in a world.
-    pub fn read(self, world: &World) -> DialValue {
+    pub fn read(self, world: &World) -> SettingValue {
         let (setup, usual_disk) = (world.setup(), world.setup().disk_latency);
         match self {
-            Dial::Latency(ways) => ways.read(world, |link| latency(link, world).into()),
-            Dial::Loss(ways) => ways.read(world, |link| permille(link.loss)),
-            Dial::Duplication(ways) => ways.read(world, |link| permille(link.duplication)),
-            Dial::Reordering(ways) => ways.read(world, |link| permille(link.reordering)),
-            Dial::Disk(whose) => {
+            WorldSetting::Latency(ways) => ways.read(world, |link| latency(link, world).into()),
+            WorldSetting::Loss(ways) => ways.read(world, |link| permille(link.loss)),
+            WorldSetting::Duplication(ways) => ways.read(world, |link| permille(link.duplication)),
+            WorldSetting::Reordering(ways) => ways.read(world, |link| permille(link.reordering)),
+            WorldSetting::Disk(whose) => {
                 let hosts = whose.and_then(|id| world.host(id)).map_or(world.hosts(), std::slice::from_ref);
-                DialValue::of(hosts.iter().map(|host| host.disk_latency().unwrap_or(usual_disk).into()))
+                SettingValue::of(hosts.iter().map(|host| host.disk_latency().unwrap_or(usual_disk).into()))
             }
-            Dial::Clock(server) => {
+            WorldSetting::Clock(server) => {
                 let rate = world.host(server).map_or(ClockRate::TRUE, Host::clock_rate);
-                DialValue::of([Value::one(rate.get().into())])
+                SettingValue::of([Value::one(rate.get().into())])
             }
-            Dial::Of(kind) => {
+            WorldSetting::Of(kind) => {
                 let own = |host: &Host| setup.of(host.id()).value(kind);
-                let each = |usual| DialValue::of(world.hosts().iter().map(|host| own(host).unwrap_or(usual)));
+                let each =
+                    |usual| SettingValue::of(world.hosts().iter().map(|host| own(host).unwrap_or(usual)));
                 setup.value(kind).map(each).unwrap_or_default()
             }
         }
@@ -123,20 +125,20 @@ impl Dial {
         let rate = u16::try_from(max).ok().and_then(Permille::new).ok_or(expected);
         let link = |ways: Ways, action| Ok(vec![Action::Links(ways.links(), action)]);
         match self {
-            Dial::Latency(ways) => link(ways, LinkAction::SetLatency(span)),
-            Dial::Loss(ways) => link(ways, LinkAction::SetLoss(rate?)),
-            Dial::Duplication(ways) => link(ways, LinkAction::SetDuplication(rate?)),
-            Dial::Reordering(ways) => link(ways, LinkAction::SetReordering(rate?)),
-            Dial::Disk(whose) => {
+            WorldSetting::Latency(ways) => link(ways, LinkAction::SetLatency(span)),
+            WorldSetting::Loss(ways) => link(ways, LinkAction::SetLoss(rate?)),
+            WorldSetting::Duplication(ways) => link(ways, LinkAction::SetDuplication(rate?)),
+            WorldSetting::Reordering(ways) => link(ways, LinkAction::SetReordering(rate?)),
+            WorldSetting::Disk(whose) => {
                 let servers = whose.map_or_else(|| all_of(world), only);
                 let set = |server| Action::Server(server, ServerAction::SetDiskLatency(span));
                 Ok(servers.iter().map(set).collect())
             }
-            Dial::Clock(server) => {
+            WorldSetting::Clock(server) => {
                 let rate = u16::try_from(max).ok().and_then(ClockRate::new).ok_or(expected)?;
                 Ok(vec![Action::Server(server, ServerAction::SetClock(rate))])
             }
-            Dial::Of(kind) => Ok(vec![Action::Set(kind.with(value))]),
+            WorldSetting::Of(kind) => Ok(vec![Action::Set(kind.with(value))]),
         }
     }
 
@@ -160,11 +162,13 @@ impl Dial {
     /// The stops of its slider. *Off* comes first, and *never* comes last because it is the maximum.
     pub fn stops(self) -> Vec<Option<u64>> {
         let stops = match self {
-            Dial::Latency(_) => [vec![0], decades(1_000, 2_000_000)].concat(),
-            Dial::Disk(_) => [vec![0], decades(100, 1_000_000)].concat(),
-            Dial::Loss(_) | Dial::Duplication(_) | Dial::Reordering(_) => RATES.to_vec(),
-            Dial::Clock(_) => (900..=1_100).step_by(10).collect(),
-            Dial::Of(kind) => decades(kind.description().range.0, kind.description().range.1),
+            WorldSetting::Latency(_) => [vec![0], decades(1_000, 2_000_000)].concat(),
+            WorldSetting::Disk(_) => [vec![0], decades(100, 1_000_000)].concat(),
+            WorldSetting::Loss(_) | WorldSetting::Duplication(_) | WorldSetting::Reordering(_) => {
+                RATES.to_vec()
+            }
+            WorldSetting::Clock(_) => (900..=1_100).step_by(10).collect(),
+            WorldSetting::Of(kind) => decades(kind.description().range.0, kind.description().range.1),
         };
         let mut stops: Vec<Option<u64>> = stops.into_iter().map(Some).collect();
         if let Some(off) = self.off() {
@@ -174,7 +178,7 @@ impl Dial {
     }
 
     /// The stop closest to the current value.
-    pub fn stop(self, reading: DialValue) -> usize {
+    pub fn stop(self, reading: SettingValue) -> usize {
         let stops = self.stops();
         let far = |stop: &Option<u64>| match (*stop, reading.value) {
             (Some(stop), Some(value)) => stop.abs_diff(value.max),
@@ -185,7 +189,7 @@ impl Dial {
     }
 
     /// The value at a stop. The stop is the maximum of the range, and the minimum keeps its proportion.
-    pub fn at_stop(self, place: usize, reading: DialValue) -> Option<Value> {
+    pub fn at_stop(self, place: usize, reading: SettingValue) -> Option<Value> {
         let max = self.stops().get(place).copied().flatten()?;
         if self.unit() != SettingUnit::Span {
             return Some(Value::one(max));
@@ -212,13 +216,13 @@ pub fn faults(link: &Link, usual: Span) -> String {
     faults.into_iter().flatten().collect::<Vec<_>>().join(", ")
 }
 
-impl DialValue {
+impl SettingValue {
     /// The range of several values.
-    pub(crate) fn of(values: impl IntoIterator<Item = Value>) -> DialValue {
-        values.into_iter().fold(DialValue::default(), |all, next| {
+    pub(crate) fn of(values: impl IntoIterator<Item = Value>) -> SettingValue {
+        values.into_iter().fold(SettingValue::default(), |all, next| {
             let known = all.value.unwrap_or(next);
             let value = Value { min: known.min.min(next.min), max: known.max.max(next.max) };
-            DialValue { value: Some(value), differs: all.differs || known != next }
+            SettingValue { value: Some(value), differs: all.differs || known != next }
         })
     }
 }
@@ -251,13 +255,13 @@ impl Ways {
         }
     }
 
-    fn read(self, world: &World, read: impl Fn(&Link) -> Value) -> DialValue {
+    fn read(self, world: &World, read: impl Fn(&Link) -> Value) -> SettingValue {
         let all = all_of(world);
         let there = Links { from: all, to: all, both_ways: false };
         let mut meant = there.iter().filter(|&(from, to)| self.has(from, to));
         // A single server has no links yet.
         let first = meant.next().unwrap_or((ServerId::new(1), ServerId::new(2)));
-        DialValue::of([first].into_iter().chain(meant).map(|(from, to)| read(world.link(from, to))))
+        SettingValue::of([first].into_iter().chain(meant).map(|(from, to)| read(world.link(from, to))))
     }
 }
 

@@ -4,13 +4,13 @@ use player::Unavailable;
 use yew::prelude::*;
 
 use crate::features::Command;
-use crate::features::shared::room::Hall;
+use crate::features::shared::context::ViewContext;
 use crate::ui::{Select, typed_in};
 
-impl Hall<'_> {
+impl ViewContext<'_> {
     /// The button of a command, if it isn't locked.
     pub(crate) fn button(&self, command: impl Into<Command>, on: &Callback<Command>) -> Html {
-        let (command, refusal) = self.offered(command);
+        let (command, refusal) = self.checked(command);
         button(command, refusal, on)
     }
 
@@ -24,13 +24,13 @@ impl Hall<'_> {
     }
 
     /// The same for those that are on the page at the moment.
-    pub(crate) fn present<C: Into<Command>>(
+    pub(crate) fn visible_buttons<C: Into<Command>>(
         &self,
         commands: impl IntoIterator<Item = C>,
         on: &Callback<Command>,
     ) -> Html {
-        let offered = commands.into_iter().filter_map(|command| self.offered_if_present(command));
-        offered.map(|(command, refusal)| button(command, refusal, on)).collect()
+        let checked = commands.into_iter().filter_map(|command| self.checked_if_visible(command));
+        checked.map(|(command, refusal)| button(command, refusal, on)).collect()
     }
 }
 

@@ -4,7 +4,6 @@ use scenario::ScenarioError;
 use web_sys::HtmlTextAreaElement;
 
 use crate::features::prelude::*;
-use crate::features::{catch, scenarios};
 use crate::platform::focus;
 
 /// An error: its line, the column where it starts, from 1, and the message.
@@ -15,30 +14,21 @@ pub(crate) fn text_errors(errors: &[ScenarioError]) -> Vec<TextError> {
     errors.iter().map(|error| (error.line, error.column, error.message())).collect()
 }
 
-/// What the visitor writes.
-#[derive(Clone, Copy, PartialEq, Default)]
-pub(crate) enum Written {
-    #[default]
-    Scenario,
-    /// A test for broken servers.
-    Test,
-}
-
 #[derive(PartialEq, Properties)]
 pub(crate) struct EditorProps {
-    #[prop_or_default]
-    pub(crate) of: Written,
+    /// The accessible name.
+    pub(crate) label: &'static str,
     pub(crate) text: Rc<str>,
     /// The current line, if this is the text of the open scenario.
     #[prop_or_default]
     pub(crate) under_way: Option<u32>,
     pub(crate) errors: Vec<TextError>,
-    pub(crate) on: Callback<Command>,
+    pub(crate) on_input: Callback<String>,
 }
 
 /// A text area. Behind it the same text is drawn again, with highlights that a text area cannot have.
 #[component]
-pub(crate) fn Editor(EditorProps { of, text, under_way, errors, on }: &EditorProps) -> Html {
+pub(crate) fn Editor(EditorProps { label, text, under_way, errors, on_input }: &EditorProps) -> Html {
     let node = use_node_ref();
     use_effect_with(*under_way, {
         let node = node.clone();
@@ -50,14 +40,8 @@ pub(crate) fn Editor(EditorProps { of, text, under_way, errors, on }: &EditorPro
             }
         }
     });
-    let (label, typed): (_, fn(String) -> Command) = match of {
-        Written::Scenario => ("Scenario text", |text| scenarios::Command::Type(text).into()),
-        Written::Test => ("Your test", |text| catch::Command::Type(text).into()),
-    };
-    let oninput = on.reform(move |event: InputEvent| {
-        let text: HtmlTextAreaElement = event.target_unchecked_into();
-        typed(text.value())
-    });
+    let oninput =
+        on_input.reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value());
     let onscroll = |event: Event| {
         let text: HtmlTextAreaElement = event.target_unchecked_into();
         if let Some(drawn) = text.previous_element_sibling() {
@@ -72,7 +56,7 @@ pub(crate) fn Editor(EditorProps { of, text, under_way, errors, on }: &EditorPro
                     { draw(line, errors.iter().find(|(wrong, ..)| *wrong == number), *under_way == Some(number)) }
                 }
             </div>
-            <textarea ref={node} aria-label={label} spellcheck="false" autocomplete="off"
+            <textarea ref={node} aria-label={*label} spellcheck="false" autocomplete="off"
                 autocapitalize="off" value={text.to_string()} aria-invalid={is_wrong.to_string()}
                 aria-describedby={is_wrong.then_some("text-errors")} {oninput} {onscroll} />
         </div>

@@ -1,75 +1,29 @@
-//! Which key does what, and how the help lists them.
+//! Which keys are active, and how the help lists them.
 
 use crate::control::{Control, written};
+use crate::features::all;
 use crate::features::prelude::*;
 use crate::features::shared::allowed::Allowed;
-use crate::features::{Page, all, look};
-
-impl Page {
-    /// What a key does at the moment, if anything. If several commands share the key, it is the one that is available; if
-    /// none is, the visitor is told why. Capital letters count as small ones unless they have a meaning of their own.
-    pub fn key(&self, key: &str) -> Option<Command> {
-        if !Heard::of(self).admits(key) {
-            return None;
-        }
-        let key = match key {
-            // Some presentation remotes press these.
-            "ArrowRight" | "ArrowDown" if self.presents && self.has_scenario() => "PageDown",
-            "ArrowLeft" | "ArrowUp" if self.presents && self.has_scenario() => "PageUp",
-            key => key,
-        };
-        let commands = with_keys();
-        let has_meaning = commands.iter().any(|(_, control)| control.keys.contains(&key));
-        let is_key = |known: &&str| if has_meaning { *known == key } else { known.eq_ignore_ascii_case(key) };
-        let (mut refused, mut is_locked) = (None, false);
-        for (command, control) in commands.into_iter().filter(|(_, control)| control.keys.iter().any(&is_key))
-        {
-            is_locked |= self.screen.allowed.missing(control).is_some();
-            match self.offer(&command) {
-                Offer::Yes => {
-                    return Some(match command {
-                        // Clicking a tab leaves the focus on the tab.
-                        Command::Look(look::Command::Open(tab)) => look::Command::OpenByKey(tab).into(),
-                        command => command,
-                    });
-                }
-                Offer::No(_) => refused = refused.or(Some(command)),
-                Offer::Absent => {}
-            }
-        }
-        // “Crash it first” doesn't help if the same key crashes the server, and is locked.
-        refused.filter(|_| !is_locked)
-    }
-}
 
 /// Which keys are active at the moment.
 #[derive(Clone, Copy, Debug)]
-pub struct Heard {
+pub struct ActiveKeys {
     /// While a dialog is open, only the keys that close it are active.
-    behind_dialog: bool,
+    pub(in crate::features) behind_dialog: bool,
     /// Single characters, which a visitor can switch off because they collide with screen readers and speech input.
-    characters: bool,
+    pub(in crate::features) characters: bool,
     /// Page Up and Page Down, which scroll the page when no lesson is open.
-    pages: bool,
+    pub(in crate::features) pages: bool,
 }
 
-impl Heard {
-    /// The keys that are active in this state.
-    pub fn of(page: &Page) -> Heard {
-        Heard {
-            behind_dialog: page.screen.has_any_dialog(),
-            characters: !page.screen.habits.ignores_characters && !page.features.loading.awaits_typing(),
-            pages: page.has_scenario(),
-        }
-    }
-
+impl ActiveKeys {
     /// Whether an active key belongs to a command, available or not.
     pub fn knows(self, key: &str) -> bool {
         let is_key = |control: &Control| control.keys.iter().any(|known| known.eq_ignore_ascii_case(key));
         self.admits(key) && with_keys().iter().any(|(_, control)| is_key(control))
     }
 
-    fn admits(self, key: &str) -> bool {
+    pub(in crate::features) fn admits(self, key: &str) -> bool {
         let is_character = key.chars().nth(1).is_none();
         (!self.behind_dialog || ["Escape", "?"].contains(&key))
             && (self.characters || !is_character)

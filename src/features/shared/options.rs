@@ -4,7 +4,7 @@
 
 use homework::Number;
 use lessons::Lesson;
-use player::{Outset, Pin, Place, Player, Speed};
+use player::{Pin, Place, Player, Speed, StartPosition};
 use raft::Duration;
 use sim::Setup;
 
@@ -102,7 +102,7 @@ pub struct Attribute {
     pub allowed: &'static str,
     /// A description of one line.
     pub help: &'static str,
-    set: fn(&mut Options, &str) -> Result<(), Complaint>,
+    set: fn(&mut Options, &str) -> Result<(), ValueError>,
 }
 
 /// A setting with its name, its type and its default.
@@ -119,13 +119,13 @@ impl Attribute {
         Attribute { help: only_in_docs(help), ..self }
     }
 
-    const fn read(self, set: fn(&mut Options, &str) -> Result<(), Complaint>) -> Attribute {
+    const fn read(self, set: fn(&mut Options, &str) -> Result<(), ValueError>) -> Attribute {
         Attribute { set, ..self }
     }
 }
 
 /// Why a value is invalid; `None` for the general message, which lists the valid values.
-type Complaint = Option<String>;
+type ValueError = Option<String>;
 
 /// All settings, in the order of the reference.
 pub const ATTRIBUTES: [Attribute; 19] = [
@@ -225,10 +225,10 @@ pub const ATTRIBUTES: [Attribute; 19] = [
 
 const SWITCH: &str = "true or false";
 /// An address can be long, but the list of its errors should not be.
-const MOST_NOTICES: usize = 5;
+const MAX_NOTICES: usize = 5;
 /// With a shorter interval a client could not keep up, because it waits for each answer.
-const SHORTEST_LOAD_MS: u64 = 100;
-const LONGEST_LOAD_MS: u64 = 60_000;
+const MIN_LOAD_MS: u64 = 100;
+const MAX_LOAD_MS: u64 = 60_000;
 
 /// A page that stays open overnight must not grow, so logs and checks are compacted.
 const COMPACT_AFTER: Option<u32> = Some(250);
@@ -269,7 +269,7 @@ impl Options {
             player.start(seed);
         }
         wrong.into_iter().for_each(|notice| player.warn(notice));
-        let start = Outset { place: self.start, pin: self.pin, plays: self.autoplay == Some(true) };
+        let start = StartPosition { place: self.start, pin: self.pin, plays: self.autoplay == Some(true) };
         // A link still has to be unpacked.
         if self.link.is_some() {
             player.start_session_at(start)
@@ -292,9 +292,9 @@ impl Options {
                 notices.push(notice);
             }
         }
-        if MOST_NOTICES < notices.len() {
-            let more = notices.len() - MOST_NOTICES;
-            notices.truncate(MOST_NOTICES);
+        if MAX_NOTICES < notices.len() {
+            let more = notices.len() - MAX_NOTICES;
+            notices.truncate(MAX_NOTICES);
             notices.push(format!("{more} more settings are invalid"));
         }
         (options, notices)
@@ -331,24 +331,24 @@ impl Theme {
     }
 }
 
-fn set<T>(place: &mut T, value: Result<T, Complaint>) -> Result<(), Complaint> {
+fn set<T>(place: &mut T, value: Result<T, ValueError>) -> Result<(), ValueError> {
     *place = value?;
     Ok(())
 }
 
 /// Uses the valid part of a list, whatever else is in it.
-fn keep<T>(place: &mut T, (list, result): (T, Result<(), Complaint>)) -> Result<(), Complaint> {
+fn keep<T>(place: &mut T, (list, result): (T, Result<(), ValueError>)) -> Result<(), ValueError> {
     *place = list;
     result
 }
 
-fn read_scenario(value: &str) -> Result<&'static Lesson, Complaint> {
+fn read_scenario(value: &str) -> Result<&'static Lesson, ValueError> {
     Lesson::named(value)
         .or_else(|| Lesson::cut_short(value))
         .ok_or_else(|| Some(lessons::no_such(&short(value))))
 }
 
-fn read_link(value: &str) -> Result<String, Complaint> {
+fn read_link(value: &str) -> Result<String, ValueError> {
     let fragment = value.rsplit('#').next().unwrap_or_default();
     match SessionLink::read(fragment) {
         Some(Ok(_)) => Ok(fragment.to_owned()),
@@ -358,7 +358,7 @@ fn read_link(value: &str) -> Result<String, Complaint> {
 }
 
 /// In HTML, the name of an attribute alone, or repeated as its value, means true.
-fn read_switch(value: &str, name: &str) -> Result<bool, Complaint> {
+fn read_switch(value: &str, name: &str) -> Result<bool, ValueError> {
     match value {
         "" | "1" | "true" | "yes" => Ok(true),
         "0" | "false" | "no" => Ok(false),
@@ -377,7 +377,7 @@ fn read_load(value: &str) -> Option<Option<Duration>> {
         (None, None) => (value, 1),
     };
     let millis = number.parse::<u64>().ok()?.checked_mul(unit_ms)?;
-    (SHORTEST_LOAD_MS..=LONGEST_LOAD_MS).contains(&millis).then(|| Some(Duration::from_millis(millis)))
+    (MIN_LOAD_MS..=MAX_LOAD_MS).contains(&millis).then(|| Some(Duration::from_millis(millis)))
 }
 
 /// Decodes percent-encoding. Invalid sequences stay as they are.
@@ -554,7 +554,7 @@ mod tests {
         check("%ff%fe=%c3", 1);
         check("seed=%", 1);
         check("=&==&=1", 3);
-        check(&"x&".repeat(100_000), MOST_NOTICES + 1);
+        check(&"x&".repeat(100_000), MAX_NOTICES + 1);
         let (_, notices) = Options::parse(&"ü".repeat(100_000));
         assert!(notices[0].len() < 300, "a long name is quoted in part");
     }

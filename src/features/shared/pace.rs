@@ -3,9 +3,9 @@
 use player::{Player, Speed};
 
 /// The clock and the timeline go on at least so often.
-const LONGEST_REST_US: u64 = 125_000;
+const MAX_REST_US: u64 = 125_000;
 /// Events that are closer together share a frame, because the gap is too short to see.
-const SHORTEST_REST_US: u64 = 25_000;
+const MIN_REST_US: u64 = 25_000;
 
 /// Steady playback: each virtual time belongs to a moment of the page's timeline.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -41,6 +41,6 @@ impl SteadyPace {
         let passes = player.time_passes().filter(is_known).filter(|_| player.is_steady())?;
         let next = player.run.next_at().filter(|_| passes);
         let until_next = next.map(|at| player.speed().wall_us(at.since(player.world().now()).as_micros()));
-        Some(until_next.map_or(LONGEST_REST_US, |until| until.clamp(SHORTEST_REST_US, LONGEST_REST_US)))
+        Some(until_next.map_or(MAX_REST_US, |until| until.clamp(MIN_REST_US, MAX_REST_US)))
     }
 }

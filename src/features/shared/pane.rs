@@ -3,8 +3,8 @@
 use player::{ANSWER_FIRST, Player};
 use yew::{Callback, Html, html};
 
+use super::context::{Slot, ViewContext};
 use super::need::Need;
-use super::room::{Hall, Inset};
 use crate::control::Control;
 use crate::features::{Command, LazyFeature};
 use crate::ui::Drawn;
@@ -22,7 +22,7 @@ pub(crate) struct Pane {
 /// What draws a pane.
 #[derive(Clone, Copy)]
 enum PaneSource {
-    Function(fn(&Hall, &Callback<Command>) -> Drawing),
+    Function(fn(&ViewContext, &Callback<Command>) -> Drawing),
     Lazy(LazyFeature),
 }
 
@@ -46,14 +46,14 @@ pub(crate) enum Drawing {
 /// The expensive part of a drawing on which something moves in every frame.
 pub(crate) trait Backdrop {
     /// Whether the current moment can be shown on it. Otherwise it is drawn again at once.
-    fn fits(&self, hall: &Hall) -> bool;
+    fn fits(&self, cx: &ViewContext) -> bool;
 
-    fn show(&self, hall: &Hall, on: &Callback<Command>) -> Html;
+    fn show(&self, cx: &ViewContext, on: &Callback<Command>) -> Html;
 }
 
 impl Pane {
     /// A pane that gives nothing away.
-    pub(crate) const fn new(follows: Follows, draw: fn(&Hall, &Callback<Command>) -> Drawing) -> Pane {
+    pub(crate) const fn new(follows: Follows, draw: fn(&ViewContext, &Callback<Command>) -> Drawing) -> Pane {
         Pane { follows, gives_away: |_| false, source: PaneSource::Function(draw) }
     }
 
@@ -62,13 +62,13 @@ impl Pane {
         Pane { follows, gives_away: |_| false, source: PaneSource::Lazy(feature) }
     }
 
-    pub(crate) fn draw(self, hall: &Hall, on: &Callback<Command>) -> Drawing {
+    pub(crate) fn draw(self, cx: &ViewContext, on: &Callback<Command>) -> Drawing {
         match self.source {
-            _ if (self.gives_away)(hall) => answer_first().into(),
-            PaneSource::Function(draw) => draw(hall, on),
-            PaneSource::Lazy(feature) => match hall.page.features.loaded(feature) {
-                Some(state) => state.drawing(hall, on),
-                None => hall.inset(Inset::Loading, on).into(),
+            _ if (self.gives_away)(cx.player) => answer_first().into(),
+            PaneSource::Function(draw) => draw(cx, on),
+            PaneSource::Lazy(feature) => match cx.page.features.loaded(feature) {
+                Some(state) => state.drawing(cx, on),
+                None => cx.slot(Slot::Loading, on).into(),
             },
         }
     }

@@ -20,7 +20,7 @@ pub enum Panel {
     /// Play, pause, steps and speed.
     Transport,
     /// The timeline.
-    Tape,
+    Timeline,
 }
 
 /// The tabs of the Scenario panel.
@@ -68,7 +68,7 @@ impl Default for Panels {
 impl Panels {
     /// All panels with their names and what they show, in the order of the page.
     pub const ALL: [(&str, Panel, &str); Tab::ALL.len() + 5] = {
-        let mut all = [("tape", Panel::Tape, "timeline and branches"); Tab::ALL.len() + 5];
+        let mut all = [("tape", Panel::Timeline, "timeline and branches"); Tab::ALL.len() + 5];
         all[0] = ("header", Panel::Header, "title of the run, guarantees, sharing and help");
         all[1] = ("caption", Panel::Caption, "latest event, or the current step of a lesson");
         all[2] = ("card", Panel::Card, "selected server or message, with its actions");

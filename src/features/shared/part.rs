@@ -5,31 +5,31 @@ use std::rc::Rc;
 
 use player::Player;
 
+use super::availability::Availability;
+use super::context::ViewContext;
 use super::feature::Feature;
 use super::need::Need;
-use super::offer::Offer;
-use super::room::Hall;
 use super::screen::Screen;
 use crate::features::{Command, LazyFeature};
 
 /// A large value in a command. The first file copies and compares commands, and with this it needs no code of the value's part.
 #[derive(Debug)]
-pub struct Parcel<T>(pub Rc<T>);
+pub struct SharedValue<T>(pub Rc<T>);
 
-impl<T: Clone> Parcel<T> {
+impl<T: Clone> SharedValue<T> {
     pub(crate) fn unpack(self) -> T {
         Rc::unwrap_or_clone(self.0)
     }
 }
 
-impl<T> Clone for Parcel<T> {
-    fn clone(&self) -> Parcel<T> {
-        Parcel(Rc::clone(&self.0))
+impl<T> Clone for SharedValue<T> {
+    fn clone(&self) -> SharedValue<T> {
+        SharedValue(Rc::clone(&self.0))
     }
 }
 
-impl<T> PartialEq for Parcel<T> {
-    fn eq(&self, other: &Parcel<T>) -> bool {
+impl<T> PartialEq for SharedValue<T> {
+    fn eq(&self, other: &SharedValue<T>) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
@@ -50,9 +50,9 @@ pub(crate) type Constructor = fn(LazyFeature) -> Option<Box<dyn Loaded>>;
 
 /// The state of a feature whose part has arrived. Other features' commands are ignored.
 pub(crate) trait Loaded: Feature + Any {
-    fn offer(&self, command: &Command, hall: &Hall) -> Offer;
-    fn missing(&self, command: &Command, hall: &Hall) -> Option<&'static str>;
-    fn needs(&self, command: &Command, hall: &Hall) -> Vec<Need>;
+    fn availability(&self, command: &Command, cx: &ViewContext) -> Availability;
+    fn missing(&self, command: &Command, cx: &ViewContext) -> Option<&'static str>;
+    fn needs(&self, command: &Command, cx: &ViewContext) -> Vec<Need>;
     fn run(&mut self, command: Command, player: &mut Player, screen: &mut Screen);
 }
 

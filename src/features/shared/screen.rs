@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use experiment::SessionError;
-use player::{Cue, Notice, Player, Scene};
+use player::{Notice, Player, PlayerEvent, Scene};
 use raft::Time;
 use trials::Chance;
 
@@ -48,7 +48,7 @@ pub struct Screen {
     /// What the latest command may have changed.
     pub(crate) redraw: Redraw,
     /// The preferences that belong to no feature.
-    pub(crate) habits: Habits,
+    pub(crate) preferences: Preferences,
     /// The commands that follow this one.
     pub(in crate::features) next: VecDeque<Command>,
 }
@@ -76,7 +76,7 @@ pub(crate) struct ToolFacts {
 
 /// The visitor's preferences, apart from those that a feature keeps.
 #[derive(Default)]
-pub(crate) struct Habits {
+pub(crate) struct Preferences {
     /// Whether the visitor has switched single-character shortcuts off.
     pub(crate) ignores_characters: bool,
     /// The stored lines that no feature has read yet.
@@ -110,14 +110,18 @@ impl Screen {
         self.effects.push(SideEffect::Focus(focus));
     }
 
-    pub(in crate::features) fn hear(&mut self, cue: &Cue, player: &Player) {
-        match cue {
-            Cue::RunBegan => (self.filter.rule, self.dialog, self.is_unpacking) = (None, None, false),
-            Cue::Chose if self.tab == Tab::Scenario => self.tab = self.panels.first_tab(),
-            Cue::Reopened(source, view) => self.view_as(view, source.is_again()),
-            Cue::Answered(order, answer) => self.effects.push(SideEffect::Answer(*order, answer.clone())),
-            Cue::AskedOfGuests(statements) => self.effects.push(SideEffect::AskOfGuests(statements.clone())),
-            Cue::Learned => self.remember_progress(player),
+    pub(in crate::features) fn on_event(&mut self, event: &PlayerEvent, player: &Player) {
+        match event {
+            PlayerEvent::RunBegan => (self.filter.rule, self.dialog, self.is_unpacking) = (None, None, false),
+            PlayerEvent::Chose if self.tab == Tab::Scenario => self.tab = self.panels.first_tab(),
+            PlayerEvent::Reopened(source, view) => self.view_as(view, source.is_again()),
+            PlayerEvent::Answered(request, answer) => {
+                self.effects.push(SideEffect::Answer(*request, answer.clone()))
+            }
+            PlayerEvent::AskedOfGuests(statements) => {
+                self.effects.push(SideEffect::AskOfGuests(statements.clone()))
+            }
+            PlayerEvent::Learned => self.remember_progress(player),
             _ => {}
         }
     }

@@ -3,7 +3,7 @@
 use experiment::Session;
 use player::{Player, SessionSource};
 
-use super::locks::locked_content;
+use super::allowed::locked_content;
 use super::screen::Screen;
 
 /// The host page's own sessions may use locked controls.

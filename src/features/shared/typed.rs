@@ -4,32 +4,32 @@ use sim::{Action, Refused};
 
 use super::quantity::Value;
 use crate::features::prelude::*;
-use crate::features::shared::dial::Dial;
+use crate::features::shared::dial::WorldSetting;
 
 /// What is being typed for a dial, and what is wrong with the latest value.
 #[derive(Default)]
 pub(crate) struct Typed {
-    typed: Option<(Dial, String)>,
-    wrong: Option<(Dial, String)>,
+    typed: Option<(WorldSetting, String)>,
+    wrong: Option<(WorldSetting, String)>,
 }
 
 impl Typed {
     /// The value that is being typed for this setting.
-    pub(crate) fn typed(&self, dial: Dial) -> Option<&str> {
+    pub(crate) fn typed(&self, dial: WorldSetting) -> Option<&str> {
         self.typed.as_ref().filter(|(known, _)| *known == dial).map(|(_, text)| &**text)
     }
 
     /// What is wrong with the latest value of this setting, and what to do.
-    pub(crate) fn wrong(&self, dial: Dial) -> Option<&str> {
+    pub(crate) fn wrong(&self, dial: WorldSetting) -> Option<&str> {
         self.wrong.as_ref().filter(|(known, _)| *known == dial).map(|(_, why)| &**why)
     }
 
     /// The value of a setting, as it is or as it was typed.
-    pub(crate) fn value_of(&self, dial: Dial, player: &Player) -> String {
+    pub(crate) fn value_of(&self, dial: WorldSetting, player: &Player) -> String {
         self.typed(dial).map_or_else(|| dial.write(dial.read(player.world()).value), str::to_owned)
     }
 
-    pub(crate) fn type_in(&mut self, dial: Dial, text: String, player: &Player) {
+    pub(crate) fn type_in(&mut self, dial: WorldSetting, text: String, player: &Player) {
         // An error stays until it is corrected.
         let check = |deed: &Action| player.world().check(deed).map_err(refusal);
         let checked = || deeds(dial, dial.parse(&text), &text, player)?.iter().try_for_each(check);
@@ -38,12 +38,12 @@ impl Typed {
     }
 
     /// A slider or a handle was released here.
-    pub(crate) fn release(&mut self, dial: Dial, value: Option<Value>, player: &mut Player) {
+    pub(crate) fn release(&mut self, dial: WorldSetting, value: Option<Value>, player: &mut Player) {
         self.typed = None;
         self.set(dial, Ok(value), &dial.write(value), player);
     }
 
-    pub(crate) fn enter(&mut self, dial: Dial, player: &mut Player) {
+    pub(crate) fn enter(&mut self, dial: WorldSetting, player: &mut Player) {
         let Some(text) = self.typed(dial).map(str::to_owned) else {
             return;
         };
@@ -54,7 +54,7 @@ impl Typed {
         }
     }
 
-    fn set(&mut self, dial: Dial, value: TypedValue, text: &str, player: &mut Player) {
+    fn set(&mut self, dial: WorldSetting, value: TypedValue, text: &str, player: &mut Player) {
         let shown = dial.read(player.world());
         let is_so = !shown.differs && value == Ok(shown.value);
         let done = match deeds(dial, value, text, player) {
@@ -69,7 +69,7 @@ impl Typed {
 type TypedValue = Result<Option<Value>, &'static str>;
 
 /// The actions that set a value, or what is wrong with it and what to do.
-fn deeds(dial: Dial, value: TypedValue, text: &str, player: &Player) -> Result<Vec<Action>, String> {
+fn deeds(dial: WorldSetting, value: TypedValue, text: &str, player: &Player) -> Result<Vec<Action>, String> {
     value.and_then(|value| dial.deeds(value, player.world())).map_err(|expected| match text.trim() {
         "" => text::capital(expected),
         text => format!("“{text}” is not valid: {expected}"),

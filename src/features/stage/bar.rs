@@ -2,14 +2,14 @@
 
 use super::{State, Tool};
 use crate::features::prelude::*;
-use crate::features::shared::offer::Offered;
+use crate::features::shared::availability::CheckedCommand;
 use crate::features::{look, stage};
 
 /// The toolbar.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Bar {
     /// The buttons, with the reason if one is not available.
-    buttons: Vec<Offered>,
+    buttons: Vec<CheckedCommand>,
     /// How to use the selected tool.
     hint: Option<String>,
     /// The ways of the chosen link, from the lower number to the higher one and back, and whether each is cut.
@@ -21,17 +21,17 @@ pub(crate) struct Bar {
 }
 
 /// The current toolbar.
-pub(crate) fn bar(room: &Room<State>) -> Bar {
+pub(crate) fn bar(cx: &FeatureContext<State>) -> Bar {
     use stage::Command::{Choose, Cut, HealAll, Part, PutAway, Send};
     let all = [Send, Cut, Choose, Part, PutAway, HealAll];
-    let world = room.world();
-    let client = world.clients().iter().find(|client| client.id() == room.request.client);
-    let link = room.own.link.filter(|(_, high)| world.host(*high).is_some());
+    let world = cx.player.world();
+    let client = world.clients().iter().find(|client| client.id() == cx.player.request.client);
+    let link = cx.state.link.filter(|(_, high)| world.host(*high).is_some());
     Bar {
-        buttons: all.into_iter().filter_map(|command| room.offered_if_present(command)).collect(),
-        hint: room.own.tool.map(hint),
+        buttons: all.into_iter().filter_map(|command| cx.view.checked_if_visible(command)).collect(),
+        hint: cx.state.tool.map(hint),
         waiting: client.map_or(0, sim::Client::waiting),
-        is_with_task: room.is_readers_turn(),
+        is_with_task: cx.player.is_readers_turn(),
         link: link.map(|(low, high)| {
             [(low, high), (high, low)].map(|(from, to)| (from, to, world.link(from, to).cut))
         }),
@@ -39,8 +39,8 @@ pub(crate) fn bar(room: &Room<State>) -> Bar {
 }
 
 /// The toolbar beside the task of a lesson.
-pub(crate) fn task_tools(room: &Room<State>, on: &Callback<Command>) -> Html {
-    tools(&(bar(room), on.clone()))
+pub(crate) fn task_tools(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    tools(&(bar(cx), on.clone()))
 }
 
 fn hint(tool: Tool) -> String {

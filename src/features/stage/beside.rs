@@ -1,9 +1,9 @@
 //! The cluster on another branch, beside the current one.
 
-use player::Lit;
+use player::Highlight;
 use sim::BranchId;
 
-use super::gaze::Gaze;
+use super::inputs::StageInputs;
 use super::picture::{PictureView, ground, picture, view};
 use crate::features::look;
 use crate::features::prelude::*;
@@ -14,23 +14,23 @@ fn name(player: &Player, branch: BranchId) -> String {
 }
 
 /// The cluster on the other branch at the same time, during a comparison.
-pub(crate) fn beside(hall: &Hall, on: &Callback<Command>) -> Html {
-    let Some(compare) = hall.comparison() else {
+pub(crate) fn beside(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let Some(compare) = cx.player.comparison() else {
         return Html::default();
     };
-    let (lit, now) = (Lit::NOTHING, compare.second.world().now());
-    let gaze = Gaze {
+    let (highlight, now) = (Highlight::NOTHING, compare.second.world().now());
+    let inputs = StageInputs {
         run: &compare.second,
-        selection: hall.selected_server().map(Selected::Server),
-        lit: &lit,
+        selection: cx.player.selected_server().map(Selected::Server),
+        highlight: &highlight,
         // The other branch may have ended earlier.
-        pace: hall.screen.pace.filter(|_| now == hall.world().now()),
-        reduced_motion: hall.screen.reduced_motion,
-        ..Gaze::at(hall)
+        pace: cx.screen.pace.filter(|_| now == cx.player.world().now()),
+        reduced_motion: cx.screen.reduced_motion,
+        ..StageInputs::at(cx.player)
     };
-    let end = (now < hall.world().now()).then(|| format!(" at its end ({} s)", text::seconds(now)));
-    let name = name(hall, compare.branches[1]) + &end.unwrap_or_default();
-    html! { <Beside view={view(ground(gaze), gaze)} {name} {on} /> }
+    let end = (now < cx.player.world().now()).then(|| format!(" at its end ({} s)", text::seconds(now)));
+    let name = name(cx.player, compare.branches[1]) + &end.unwrap_or_default();
+    html! { <Beside view={view(ground(inputs), inputs)} {name} {on} /> }
 }
 
 /// The name of the current branch, during a comparison.

@@ -43,48 +43,53 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
-        let alone = || Offer::unless(room.world().hosts().len() < 2, "There is only one server");
-        match (self, room.own.tool) {
-            (Command::Choose, Some(Tool::Part(_))) | (Command::Cut, Some(Tool::Cut(_))) => Offer::Absent,
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        let alone =
+            || Availability::disabled_if(cx.player.world().hosts().len() < 2, "There is only one server");
+        match (self, cx.state.tool) {
+            (Command::Choose, Some(Tool::Part(_))) | (Command::Cut, Some(Tool::Cut(_))) => {
+                Availability::Hidden
+            }
             (Command::Choose | Command::Cut, _) => alone(),
             (Command::Part, Some(Tool::Part(chosen))) => {
-                let is_some = !chosen.is_empty() && chosen != all_of(room.world());
+                let is_some = !chosen.is_empty() && chosen != all_of(cx.player.world());
                 let how = "Select one or more servers, but not all. Click them or press their numbers";
-                Offer::unless(!is_some, how)
+                Availability::disabled_if(!is_some, how)
             }
-            (Command::Part, _) => Offer::Absent,
-            (Command::Clear, tool) => Offer::present(tool.is_some() || room.own.link.is_some()),
-            (Command::PutAway | Command::Pick(_), tool) => Offer::present(tool.is_some()),
-            (Command::HealAll, _) => Offer::unless(!is_any_cut(room.world()), "No link is cut"),
-            (Command::TurnForth | Command::TurnBack, _) => Offer::present(room.own.link.is_some()),
-            _ => Offer::Yes,
+            (Command::Part, _) => Availability::Hidden,
+            (Command::Clear, tool) => Availability::visible_if(tool.is_some() || cx.state.link.is_some()),
+            (Command::PutAway | Command::Pick(_), tool) => Availability::visible_if(tool.is_some()),
+            (Command::HealAll, _) => {
+                Availability::disabled_if(!is_any_cut(cx.player.world()), "No link is cut")
+            }
+            (Command::TurnForth | Command::TurnBack, _) => Availability::visible_if(cx.state.link.is_some()),
+            _ => Availability::Enabled,
         }
     }
 
-    fn missing(&self, room: &Room<State>) -> Option<&'static str> {
-        (*self == Command::Send).then(|| room.screen.allowed.missing_for_request(room))?
+    fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
+        (*self == Command::Send).then(|| cx.screen.allowed.missing_for_request(cx.player))?
     }
 
-    fn run(self, own: &mut State, player: &mut Player, _: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
             Command::Send => player.send(player.selected_server()),
-            Command::Choose => own.tool = Some(Tool::Part(ServerSet::EMPTY)),
-            Command::Cut => own.tool = Some(Tool::Cut(None)),
-            Command::PutAway => own.tool = None,
-            Command::Clear => (own.tool, own.link) = (None, None),
-            Command::Pick(server) => own.use_tool(server, player),
+            Command::Choose => state.tool = Some(Tool::Part(ServerSet::EMPTY)),
+            Command::Cut => state.tool = Some(Tool::Cut(None)),
+            Command::PutAway => state.tool = None,
+            Command::Clear => (state.tool, state.link) = (None, None),
+            Command::Pick(server) => state.use_tool(server, player),
             Command::Part => {
-                if let Some(Tool::Part(chosen)) = own.tool.take() {
+                if let Some(Tool::Part(chosen)) = state.tool.take() {
                     part(chosen, player);
                 }
             }
             Command::Split(group) => part(group, player),
             Command::Stroke(crossed) => cut_across(&crossed, player),
-            Command::TurnLink(one, other) => own.turn_link(one, other, player),
+            Command::TurnLink(one, other) => state.turn_link(one, other, player),
             Command::TurnForth | Command::TurnBack => {
-                if let Some((low, high)) = own.link {
+                if let Some((low, high)) = state.link {
                     let (from, to) = if self == Command::TurnForth { (low, high) } else { (high, low) };
                     turn_between(from, to, false, player);
                 }

@@ -5,7 +5,7 @@ use player::servers::{able, decides, sides};
 use raft::Flaw;
 use sim::Status;
 
-use super::gaze::pressed;
+use super::inputs::pressed;
 use super::ring::{Ring, Trajectory, translate};
 use crate::features::prelude::*;
 use crate::features::stage;
@@ -144,9 +144,9 @@ pub(super) fn island(ring: Ring, group: ServerSet, groups: &[NetworkSide]) -> Is
 /// The largest width of a band that does not touch other servers.
 fn half_width(ring: Ring, from: Vector, to: Vector, group: ServerSet) -> f64 {
     let others = ring.servers.difference(group);
-    let room =
+    let space =
         others.iter().map(|other| ring.place(other).distance_to_line(from, to) - ring.body - SHORE - 4.0);
-    room.fold(ring.body + SHORE, f64::min).max(5.0)
+    space.fold(ring.body + SHORE, f64::min).max(5.0)
 }
 
 /// Whether the islands of two groups would cross.
@@ -186,7 +186,7 @@ pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
             |at| is_outside(ring, groups, at, half) && is_beside(at, 12.0) && leaves_clients(ring, at, half);
         let is_good = |at| is_outside(ring, &[], at, half) && is_beside(at, -12.0);
         let wishes: [&dyn Fn(Vector) -> bool; 3] = [&is_best, &is_good, &is_free];
-        let found = wishes.into_iter().find_map(|wish| nearest(ring, middle, half, wish));
+        let found = wishes.into_iter().find_map(|settings| nearest(ring, middle, half, settings));
         names.push(found.unwrap_or(middle));
     }
     names
@@ -197,19 +197,19 @@ fn is_outside(ring: Ring, groups: &[NetworkSide], at: Vector, half: Vector) -> b
     let edges = || ring.servers.iter().zip(ring.servers.iter().skip(1).chain(ring.servers.iter().take(1)));
     let points =
         [-1.0, 0.0, 1.0].map(|x| [-1.0, 1.0].map(|y| Vector { x: at.x + x * half.x, y: at.y + y * half.y }));
-    let keeps = |one, other, room| {
+    let keeps = |one, other, space| {
         points
             .as_flattened()
             .iter()
-            .all(|point| room < point.distance_to_line(ring.place(one), ring.place(other)))
+            .all(|point| space < point.distance_to_line(ring.place(one), ring.place(other)))
     };
     let is_land =
         |one, other| groups.iter().any(|group| group.servers.contains(one) && group.servers.contains(other));
-    let room = |one, other| if is_land(one, other) { ring.body + SHORE + 3.0 } else { LANE };
+    let space = |one, other| if is_land(one, other) { ring.body + SHORE + 3.0 } else { LANE };
 
     edges().any(|(one, other)| {
         at.minus(ring.place(one)).dot(ring.place(other).minus(ring.place(one)).turned()) < 0.0
-    }) && edges().all(|(one, other)| keeps(one, other, room(one, other)) && keeps(one, one, room(one, one)))
+    }) && edges().all(|(one, other)| keeps(one, other, space(one, other)) && keeps(one, one, space(one, one)))
 }
 
 /// Whether a rectangle of this size leaves room beside each server for a client and its messages.

@@ -6,7 +6,7 @@ use raft::Role;
 use sim::{ServerAction, Setup, Status};
 
 use super::arc::{Left, arc, timeout};
-use super::gaze::Gaze;
+use super::inputs::StageInputs;
 use super::message::draw_message;
 use super::ring::Ring;
 use super::server::draw_server;
@@ -43,11 +43,11 @@ pub(crate) fn symbols() -> Html {
 
 fn drawn() -> Vec<(Html, &'static str)> {
     /// More events than it takes until all symbols have appeared.
-    const MOST_EVENTS: usize = 400;
+    const MAX_EVENTS: usize = 400;
     let mut player =
         Player::new(Setup { seed: 1, load_interval: Some(Duration::from_millis(50)), ..Setup::default() });
     let mut found = SYMBOLS.map(|_| None);
-    for _ in 0..MOST_EVENTS {
+    for _ in 0..MAX_EVENTS {
         for (drawing, (_, draw)) in found.iter_mut().zip(&SYMBOLS) {
             *drawing = drawing.take().or_else(|| draw(&player));
         }
@@ -78,7 +78,7 @@ fn draw_host(player: &Player, status: Status) -> Option<Html> {
     let world = player.world();
     let host = world.hosts().iter().find(|host| host.status() == status && has_votes(host))?;
     let ring = Ring::new([host.id()].into_iter().collect());
-    let view = server::view(host, ring, Gaze::at(player));
+    let view = server::view(host, ring, StageInputs::at(player));
     let part = timeout(world, host).map(|left| Left::Part(left.part()));
     let timer = part.map(|left| arc("deadline", ORIGIN, ring.body + 7.0, left, 0));
     Some(drawing(ring.body + 10.0, html! { <>{ draw_server(&(view, Callback::noop())) }{ timer }</> }))
@@ -89,7 +89,7 @@ fn draw_flight(player: &Player, class: &str) -> Option<Html> {
     let world = player.world();
     let (id, flight) = world.flights().find(|(_, flight)| shape::of(&flight.packet).class == class)?;
     let way = shape::way(&flight.packet, Ring::new(all_of(world)));
-    let view = message::view(id, flight, way.heading, Gaze::at(player));
+    let view = message::view(id, flight, way.heading, StageInputs::at(player));
     Some(drawing(30.0, draw_message(&(view, Callback::noop()))))
 }
 

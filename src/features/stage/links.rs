@@ -3,7 +3,7 @@
 use raft::Pace;
 use sim::{Endpoint, Status};
 
-use super::gaze::{Gaze, pressed};
+use super::inputs::{StageInputs, pressed};
 use super::islands::NetworkSide;
 use super::ring::{Ring, translate, turn};
 use super::shape;
@@ -49,14 +49,14 @@ struct WayView {
 }
 
 /// The links of a world.
-pub(super) fn view(groups: &[NetworkSide], gaze: Gaze<'_>) -> LinksView {
-    let world = gaze.run.world();
+pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView {
+    let world = inputs.run.world();
     let side = |host: &Host| groups.iter().position(|group| group.servers.contains(host.id()));
     let link = |(a, b): (&Host, &Host)| LinkView {
         ways: [way(world, a, b), way(world, b, a)],
         parts: side(a) != side(b),
         runs: a.status() != Status::Crashed && b.status() != Status::Crashed,
-        chosen: gaze.link == Some((a.id(), b.id())),
+        chosen: inputs.link == Some((a.id(), b.id())),
     };
     let hosts = world.hosts();
     let pairs = hosts.iter().enumerate().flat_map(|(i, a)| hosts[i + 1..].iter().map(move |b| (a, b)));
@@ -70,7 +70,7 @@ pub(super) fn view(groups: &[NetworkSide], gaze: Gaze<'_>) -> LinksView {
         everywhere.clone_from(&first.faults);
         links.iter_mut().flat_map(|link| &mut link.ways).for_each(|way| way.faults.clear());
     }
-    LinksView { links, everywhere, reachable: gaze.cuts(), is_plain: gaze.is_plain }
+    LinksView { links, everywhere, reachable: inputs.cuts(), is_plain: inputs.is_plain }
 }
 
 fn way(world: &World, from: &Host, to: &Host) -> WayView {

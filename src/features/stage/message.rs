@@ -2,7 +2,7 @@
 
 use sim::{Flight, MessageId};
 
-use super::gaze::{Gaze, pressed};
+use super::inputs::{StageInputs, pressed};
 use super::ring::{translate, turn};
 use super::shape;
 use crate::features::look;
@@ -25,15 +25,19 @@ pub(super) struct MessageView {
 }
 
 /// A message as the visitor sees it, flying in this direction.
-pub(super) fn view(id: MessageId, flight: &Flight, heading: Vector, gaze: Gaze<'_>) -> MessageView {
+pub(super) fn view(id: MessageId, flight: &Flight, heading: Vector, inputs: StageInputs<'_>) -> MessageView {
     MessageView {
         id,
         flight: flight.clone(),
         heading,
-        is_selected: gaze.selection == Some(Selected::Message(id)),
-        is_twice: gaze.run.world().flights().any(|(other, copy)| other != id && copy.packet == flight.packet),
-        number: gaze.lit.number(id),
-        is_plain: gaze.is_plain,
+        is_selected: inputs.selection == Some(Selected::Message(id)),
+        is_twice: inputs
+            .run
+            .world()
+            .flights()
+            .any(|(other, copy)| other != id && copy.packet == flight.packet),
+        number: inputs.highlight.number(id),
+        is_plain: inputs.is_plain,
     }
 }
 

@@ -47,11 +47,11 @@ pub(super) fn Pad(PadProps { ring, on }: &PadProps) -> Html {
 /// The distance between two points of a line.
 const STEP: f64 = 5.0;
 /// The most points of a line.
-const LONGEST: usize = 1_000;
+const MAX_POINTS: usize = 1_000;
 
 /// Whether a point is the next one of a line.
 fn goes_on(stroke: &[Vector], at: Vector) -> bool {
-    stroke.last().is_some_and(|last| STEP <= last.distance(at)) && stroke.len() < LONGEST
+    stroke.last().is_some_and(|last| STEP <= last.distance(at)) && stroke.len() < MAX_POINTS
 }
 
 /// The area, and the position of an event.

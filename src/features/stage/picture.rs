@@ -6,7 +6,7 @@ use sim::{Flight, MessageId};
 use super::arc::{Left, Remaining, arc, timeout};
 use super::bar::{Bar, bar, tools};
 use super::clients::draw_clients;
-use super::gaze::{Gaze, LOST_AFTER, progress};
+use super::inputs::{LOST_AFTER, StageInputs, progress};
 use super::islands::{Labels, NetworkSide};
 use super::links::LinksView;
 use super::message::{MessageView, draw_message};
@@ -57,11 +57,11 @@ pub(crate) struct PictureView {
 }
 
 /// The layout for what else is on the page.
-fn ring(gaze: Gaze<'_>) -> Ring {
-    let world = gaze.run.world();
+fn ring(inputs: StageInputs<'_>) -> Ring {
+    let world = inputs.run.world();
     let ring = Ring::new(all_of(world));
-    match gaze.player.is_large() {
-        true if gaze.is_plain => ring.large(),
+    match inputs.player.is_large() {
+        true if inputs.is_plain => ring.large(),
         true => ring.flat(),
         false if world.hosts().iter().any(|host| !server::notes(host, world).is_empty()) => ring.with_notes(),
         false => ring,
@@ -69,46 +69,50 @@ fn ring(gaze: Gaze<'_>) -> Ring {
 }
 
 /// The current background.
-pub(super) fn ground(gaze: Gaze<'_>) -> Rc<Ground> {
-    let world = gaze.run.world();
-    let (ring, groups) = (ring(gaze), islands::groups(world));
+pub(super) fn ground(inputs: StageInputs<'_>) -> Rc<Ground> {
+    let world = inputs.run.world();
+    let (ring, groups) = (ring(inputs), islands::groups(world));
     Rc::new(Ground {
         ring,
-        links: links::view(&groups, gaze),
-        servers: world.hosts().iter().map(|host| server::view(host, ring, gaze)).collect(),
-        seen: match gaze.is_plain {
-            _ if gaze.player.waits_for_answer() => Labels::Servers,
+        links: links::view(&groups, inputs),
+        servers: world.hosts().iter().map(|host| server::view(host, ring, inputs)).collect(),
+        seen: match inputs.is_plain {
+            _ if inputs.player.waits_for_answer() => Labels::Servers,
             true => Labels::Share,
             false => Labels::Everything,
         },
-        cuts: gaze.cuts(),
-        is_plain: gaze.is_plain,
+        cuts: inputs.cuts(),
+        is_plain: inputs.is_plain,
         groups,
     })
 }
 
 /// The moving parts, on a known background.
-pub(super) fn view(ground: Rc<Ground>, gaze: Gaze<'_>) -> PictureView {
-    let (world, ring, player) = (gaze.run.world(), ground.ring, gaze.player);
-    let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), gaze.pace));
+pub(super) fn view(ground: Rc<Ground>, inputs: StageInputs<'_>) -> PictureView {
+    let (world, ring, player) = (inputs.run.world(), ground.ring, inputs.player);
+    let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), inputs.pace));
     let each = |of: fn(&World, &Host) -> Option<Remaining>| {
         world.hosts().iter().filter_map(|host| Some(left((host, of(world, host)?)))).collect()
     };
     PictureView {
-        timers: match gaze.is_plain {
+        timers: match inputs.is_plain {
             true if player.world().leader().is_some() && !player.reading.explains_timers() => Vec::new(),
             true => plain::timers(world).map(left).collect(),
             false => each(timeout),
         },
         leases: each(server::lease),
-        messages: messages(ring, gaze),
-        losses: if gaze.traffic.is_none() { traces::losses(gaze, ring, &ground.groups) } else { Vec::new() },
-        flows: match gaze.traffic {
-            Some(traffic) if !gaze.is_plain => traces::flows(traffic, ring),
+        messages: messages(ring, inputs),
+        losses: if inputs.traffic.is_none() {
+            traces::losses(inputs, ring, &ground.groups)
+        } else {
+            Vec::new()
+        },
+        flows: match inputs.traffic {
+            Some(traffic) if !inputs.is_plain => traces::flows(traffic, ring),
             _ => String::new(),
         },
-        chain: traces::draw_chain(&gaze.lit.arrows, ring),
-        clients: match gaze.is_plain && player.scene != Scene::Welcome {
+        chain: traces::draw_chain(&inputs.highlight.arrows, ring),
+        clients: match inputs.is_plain && player.scene != Scene::Welcome {
             true => draw_clients(player.run.operations(), ring),
             false => Html::default(),
         },
@@ -123,10 +127,13 @@ pub(super) struct Course {
     movement: Option<Movement>,
 }
 
-fn course(way: Trajectory, id: MessageId, flight: &Flight, gaze: Gaze<'_>) -> Course {
-    let stands = flight.waits || flight.held.is_some() || gaze.reduced_motion;
-    let Some(pace) = gaze.pace.filter(|_| !stands) else {
-        return Course { place: way.at(progress(gaze.run.world().now(), gaze, id, flight)), movement: None };
+fn course(way: Trajectory, id: MessageId, flight: &Flight, inputs: StageInputs<'_>) -> Course {
+    let stands = flight.waits || flight.held.is_some() || inputs.reduced_motion;
+    let Some(pace) = inputs.pace.filter(|_| !stands) else {
+        return Course {
+            place: way.at(progress(inputs.run.world().now(), inputs, id, flight)),
+            movement: None,
+        };
     };
     let end = way.at(if flight.doomed { LOST_AFTER } else { 1_000 });
     let [sent, arrives] = [flight.sent, flight.arrives].map(|at| pace.moment_ms(at.as_micros()));
@@ -139,26 +146,26 @@ fn course(way: Trajectory, id: MessageId, flight: &Flight, gaze: Gaze<'_>) -> Co
 
 /// Messages that wait at a paused server form a row of this length. More of them would only be on top of the last one,
 /// and thousands come while the page stays open.
-const LONGEST_ROW: usize = 4;
+const MAX_ROW_LENGTH: usize = 4;
 
 /// The visible messages: all of them, or at high speeds only those that do not move.
-fn messages(ring: Ring, gaze: Gaze<'_>) -> Vec<(MessageView, Course)> {
-    let is_selected = |id| gaze.selection == Some(Selected::Message(id));
+fn messages(ring: Ring, inputs: StageInputs<'_>) -> Vec<(MessageView, Course)> {
+    let is_selected = |id| inputs.selection == Some(Selected::Message(id));
     let stands = |id, flight: &Flight| flight.held.is_some() || flight.waits || is_selected(id);
-    let is_shown = |(id, flight): &(MessageId, &Flight)| gaze.traffic.is_none() || stands(*id, flight);
+    let is_shown = |(id, flight): &(MessageId, &Flight)| inputs.traffic.is_none() || stands(*id, flight);
     let row = |flight: &Flight| (flight.waits, flight.packet.from(), flight.packet.to());
     let mut views: Vec<(MessageView, Course)> = Vec::new();
-    for (id, flight) in gaze.run.world().flights().filter(is_shown) {
+    for (id, flight) in inputs.run.world().flights().filter(is_shown) {
         let way = shape::way(&flight.packet, ring);
-        let mut course = course(way, id, flight, gaze);
+        let mut course = course(way, id, flight, inputs);
         if flight.waits {
             let before = views.iter().filter(|(other, _)| row(&other.flight) == row(flight)).count();
-            if LONGEST_ROW <= before && !is_selected(id) && gaze.lit.number(id).is_none() {
+            if MAX_ROW_LENGTH <= before && !is_selected(id) && inputs.highlight.number(id).is_none() {
                 continue;
             }
-            course.place = course.place.plus(way.heading, -24.0 * before.min(LONGEST_ROW - 1) as f64);
+            course.place = course.place.plus(way.heading, -24.0 * before.min(MAX_ROW_LENGTH - 1) as f64);
         }
-        views.push((message::view(id, flight, way.heading, gaze), course));
+        views.push((message::view(id, flight, way.heading, inputs), course));
     }
     views
 }
@@ -247,9 +254,9 @@ fn above((ground, on): &(Rc<Ground>, Callback<Command>)) -> Html {
 }
 
 /// The picture of the cluster, on a background that only changes with an event or a lease.
-pub(crate) const PANE: Pane = Pane::new(Follows::Events, |hall, _| {
-    let ground = ground(Gaze::of(&hall.enter()));
-    Drawing::Moving(Box::new(Scenery { ground, of: depends_on(hall.world()) }))
+pub(crate) const PANE: Pane = Pane::new(Follows::Events, |cx, _| {
+    let ground = ground(StageInputs::of(&cx.for_feature()));
+    Drawing::Moving(Box::new(Scenery { ground, of: depends_on(cx.player.world()) }))
 });
 
 struct Scenery {
@@ -264,15 +271,15 @@ fn depends_on(world: &World) -> (u64, ServerSet) {
 }
 
 impl Backdrop for Scenery {
-    fn fits(&self, hall: &Hall) -> bool {
-        self.of == depends_on(hall.world())
+    fn fits(&self, cx: &ViewContext) -> bool {
+        self.of == depends_on(cx.player.world())
     }
 
-    fn show(&self, hall: &Hall, on: &Callback<Command>) -> Html {
-        let room = hall.enter();
-        let has_task = room.is_readers_turn() && !room.is_plain();
-        let bar = ((room.scene == Scene::Full || has_task) && !room.presents).then(|| bar(&room));
-        memo(picture, (view(self.ground.clone(), Gaze::of(&room)), bar, on.clone()))
+    fn show(&self, cx: &ViewContext, on: &Callback<Command>) -> Html {
+        let cx = cx.for_feature();
+        let has_task = cx.player.is_readers_turn() && !cx.player.is_plain();
+        let bar = ((cx.player.scene == Scene::Full || has_task) && !cx.player.presents).then(|| bar(&cx));
+        memo(picture, (view(self.ground.clone(), StageInputs::of(&cx)), bar, on.clone()))
     }
 }
 

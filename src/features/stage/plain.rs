@@ -1,7 +1,7 @@
 //! A server as beginners see it: who leads, and which values it has stored. Terms, votes and roles appear in the lessons
 //! that explain them.
 
-use player::Touch;
+use player::ClickAction;
 use raft::{Command, Entry, Term};
 use sim::{Key, Operation, ServerAction, Status};
 
@@ -66,7 +66,7 @@ pub(super) fn timers(world: &World) -> impl Iterator<Item = (&Host, Remaining)> 
 }
 
 /// A description of the server for screen readers.
-pub(super) fn label(host: &Host, values: &[StoredValue], touch: Option<&Touch>) -> String {
+pub(super) fn label(host: &Host, values: &[StoredValue], touch: Option<&ClickAction>) -> String {
     let role = match host.status() {
         Status::Leader => ", leader",
         Status::Candidate => ", asks for votes",
@@ -81,9 +81,9 @@ pub(super) fn label(host: &Host, values: &[StoredValue], touch: Option<&Touch>) 
     let stored = if stored.is_empty() { "nothing stored".to_owned() } else { stored.join(", ") };
     let act = match touch {
         None => "",
-        Some(Touch::Answer(_) | Touch::Choose) => ". Press to choose it",
-        Some(Touch::Act(ServerAction::Restart)) => ". Press to restart it",
-        Some(Touch::Act(_)) => ". Press to crash it",
+        Some(ClickAction::Answer(_) | ClickAction::Choose) => ". Press to choose it",
+        Some(ClickAction::Act(ServerAction::Restart)) => ". Press to restart it",
+        Some(ClickAction::Act(_)) => ". Press to crash it",
     };
     format!("{}{role}, {stored}{act}", host.id())
 }

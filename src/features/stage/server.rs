@@ -7,7 +7,7 @@ use raft::{Entry, Membership, Progress, Role, Term};
 use sim::{ClockRate, Status};
 
 use super::arc::Remaining;
-use super::gaze::{Gaze, pressed};
+use super::inputs::{StageInputs, pressed};
 use super::plain;
 use super::ring::{Ring, translate};
 use crate::features::look;
@@ -35,25 +35,26 @@ pub(super) struct ServerView {
 const SHOWN: usize = 6;
 
 /// Draws a server.
-pub(super) fn view(host: &Host, ring: Ring, gaze: Gaze<'_>) -> ServerView {
-    let world = gaze.run.world();
+pub(super) fn view(host: &Host, ring: Ring, inputs: StageInputs<'_>) -> ServerView {
+    let world = inputs.run.world();
     let (id, status, term, place) = (host.id(), host.status(), host.term(), ring.place(host.id()));
     let membership = membership_for(host, world);
-    let is_selected = gaze.selection == Some(Selected::Server(id));
+    let is_selected = inputs.selection == Some(Selected::Server(id));
     let is_outside = !membership.all().contains(id);
     let class = classes!(
         "server",
         status.name(),
         term_class(term),
         is_selected.then_some("selected"),
-        gaze.has_chosen(id).then_some("chosen"),
-        gaze.lit.servers.contains(id).then_some("lit"),
-        gaze.changed.is_some_and(|changed| changed.server(host)).then_some("changed"),
+        inputs.has_chosen(id).then_some("chosen"),
+        inputs.highlight.servers.contains(id).then_some("lit"),
+        inputs.changed.is_some_and(|changed| changed.server(host)).then_some("changed"),
         host.is_paused().then_some("paused"),
         is_pre_candidate(host).then_some("pre"),
         is_outside.then_some("outside"),
     );
-    let (what, notes, numbers) = (what(host, membership), notes(host, world), gaze.lit.numbers_of(id));
+    let (what, notes, numbers) =
+        (what(host, membership), notes(host, world), inputs.highlight.numbers_of(id));
     // Two large labels that long would run into each other, and the sign says that it has crashed.
     let short = if ring.is_large { what.trim_start_matches("crashed, ") } else { what };
     let sign = sign(host);
@@ -68,13 +69,13 @@ pub(super) fn view(host: &Host, ring: Ring, gaze: Gaze<'_>) -> ServerView {
         (true, false) => (-ring.body - 35.0, -ring.body - 53.0),
         (false, false) => (ring.body + 33.0, ring.body + 64.0),
     };
-    let values = gaze.is_plain.then(|| plain::values(world, host, gaze.player.hides_commits()));
-    let votes = if gaze.is_plain { Vec::new() } else { votes(host) };
+    let values = inputs.is_plain.then(|| plain::values(world, host, inputs.player.hides_commits()));
+    let votes = if inputs.is_plain { Vec::new() } else { votes(host) };
     let drawing = html! {
         <>
             <circle class="halo" r={px(ring.body + 14.0)} />
             { body(host, !is_outside && !membership.is_voter(id), ring) }
-            if gaze.is_plain {
+            if inputs.is_plain {
                 <text class="big role" y="3">{ sign }</text>
             } else {
                 <text class="term" y="9">{ term.0 }</text>
@@ -95,7 +96,7 @@ pub(super) fn view(host: &Host, ring: Ring, gaze: Gaze<'_>) -> ServerView {
             } else {
                 <text class="name" x={px(ring.shift_of(id, short.len() + 3))} y={px(name_at)}>{ id }<tspan class="what">{ " " }{ short }</tspan></text>
                 if !ring.is_large {
-                    { log_end(host, gaze, Vector { x: ring.shift(id), y: name_at + 7.0 }) }
+                    { log_end(host, inputs, Vector { x: ring.shift(id), y: name_at + 7.0 }) }
                 }
                 if !shown.is_empty() {
                     <text class="notes" x={px(ring.shift_of(id, shown.len()))} y={px(notes_at)}>{ &shown }</text>
@@ -106,12 +107,12 @@ pub(super) fn view(host: &Host, ring: Ring, gaze: Gaze<'_>) -> ServerView {
             }
         </>
     };
-    let touch = if gaze.is_plain { gaze.player.touch_on(id) } else { None };
+    let touch = if inputs.is_plain { inputs.player.touch_on(id) } else { None };
     let label = match values {
         Some(values) => plain::label(host, &values, touch.as_ref()),
-        None => label(world, host, gaze, what, notes),
+        None => label(world, host, inputs, what, notes),
     };
-    let is_button = !gaze.is_plain || touch.is_some();
+    let is_button = !inputs.is_plain || touch.is_some();
     ServerView { id, status, term, is_selected, is_button, label: label.into(), class, place, drawing }
 }
 
@@ -176,8 +177,8 @@ fn end(host: &Host) -> Vec<(&Entry, bool)> {
 }
 
 /// A description of the server for screen readers.
-fn label(world: &World, host: &Host, gaze: Gaze<'_>, what: &str, notes: String) -> String {
-    let (id, numbers) = (host.id(), gaze.lit.numbers_of(host.id()));
+fn label(world: &World, host: &Host, inputs: StageInputs<'_>, what: &str, notes: String) -> String {
+    let (id, numbers) = (host.id(), inputs.highlight.numbers_of(host.id()));
     let mut parts = vec![format!("{id}, {what}")];
     parts.extend(host.is_paused().then(|| host.status().name().to_owned()));
     parts.push(format!("term {}", host.term()));
@@ -192,7 +193,7 @@ fn label(world: &World, host: &Host, gaze: Gaze<'_>, what: &str, notes: String) 
     parts.push(format!("log {}", text::count(host.log().last_index().0, "entry", "entries")));
     let unsynced = end(host).iter().filter(|(_, is_durable)| !is_durable).count();
     parts.extend((unsynced != 0).then(|| format!("{unsynced} not on disk yet")));
-    let server = host.server().filter(|_| !gaze.player.hides_commits());
+    let server = host.server().filter(|_| !inputs.player.hides_commits());
     parts.extend(server.map(|server| format!("committed {}", server.state().commit_index())));
     parts.join(", ")
 }
@@ -292,12 +293,12 @@ fn pip(class: &'static str, pre_vote: bool, (place, all): (usize, usize), row: u
 }
 
 /// The last entries of the server's log, below its name. Entries that are not on disk yet are half as high.
-fn log_end(host: &Host, gaze: Gaze<'_>, Vector { x, y }: Vector) -> Html {
+fn log_end(host: &Host, inputs: StageInputs<'_>, Vector { x, y }: Vector) -> Html {
     const STEP: f64 = 15.0;
-    let (end, hides_commits) = (end(host), gaze.player.hides_commits());
+    let (end, hides_commits) = (end(host), inputs.player.hides_commits());
     let left = x - end.len() as f64 * STEP / 2.0 + 1.0;
-    // As far as the server knows.
-    let committed = |entry| committed_class((!hides_commits).then(|| Commits::of(gaze.run).has(host, entry)));
+    let is_committed = Commits::of(inputs.run).in_log_of(host);
+    let committed = |entry| committed_class((!hides_commits).then(|| is_committed(entry)));
     html! {
         <g>
             if SHOWN < host.log().len() {

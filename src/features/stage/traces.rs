@@ -7,7 +7,7 @@ use experiment::News;
 use player::Dropped;
 use sim::{Endpoint, EventKind, LossCause, MessageId};
 
-use super::gaze::{Gaze, LOST_AFTER, progress};
+use super::inputs::{LOST_AFTER, StageInputs, progress};
 use super::islands::NetworkSide;
 use super::links::CROSS;
 use super::message::badge;
@@ -30,22 +30,22 @@ pub(super) struct LossView {
 const FADE_US: u64 = 20_000;
 
 /// The messages that were lost recently, or by the latest step.
-pub(super) fn losses(gaze: Gaze<'_>, ring: Ring, groups: &[NetworkSide]) -> Vec<LossView> {
-    let world = gaze.run.world();
+pub(super) fn losses(inputs: StageInputs<'_>, ring: Ring, groups: &[NetworkSide]) -> Vec<LossView> {
+    let world = inputs.run.world();
     let buttons = LazyCell::new(|| islands::buttons(ring, groups));
     // In tenths of the time that it is visible.
     let age = |at: Time| world.now().since(at).as_micros() * 10 / FADE_US;
     let is_fresh = |moment: Moment| age(moment.at) < 10 || moment.events == world.events();
-    let fresh = gaze.run.feed().latest(true).take_while(|item| is_fresh(item.moment()));
+    let fresh = inputs.run.feed().latest(true).take_while(|item| is_fresh(item.moment()));
     let lost = fresh.filter_map(|item| {
         let News::Happened(event) = &item.news else { return None };
         let EventKind::Lost { id, packet, cause } = &event.kind else { return None };
         let at = islands::clear_of(&buttons, shape::way(packet, ring), where_lost(*cause));
         Some(LossView { id: *id, at, age: age(event.at).min(9) })
     });
-    let dropped = gaze.dropped.filter(|dropped| age(dropped.at) < 10).map(|Dropped { id, flight, at }| {
+    let dropped = inputs.dropped.filter(|dropped| age(dropped.at) < 10).map(|Dropped { id, flight, at }| {
         let way = shape::way(&flight.packet, ring);
-        LossView { id: *id, at: way.at(progress(*at, gaze, *id, flight)), age: age(*at) }
+        LossView { id: *id, at: way.at(progress(*at, inputs, *id, flight)), age: age(*at) }
     });
     lost.chain(dropped).collect()
 }

@@ -1,12 +1,12 @@
 //! Locked controls cannot be used in any way.
 
-use player::{FilePart, LOCKED, Order, SessionSource, Speed, StatementResult};
+use player::{FilePart, HostRequest, LOCKED, SessionSource, Speed, StatementResult};
 use raft::{ClientId, Flaw, ServerId, Time};
 use sim::{BranchId, MessagePattern, Moment, Setting, SettingKind};
 
 use super::*;
 use crate::features::shared::controls::groups;
-use crate::features::shared::dial::{Dial, Ways};
+use crate::features::shared::dial::{Ways, WorldSetting};
 use crate::features::shared::keys::shortcuts;
 use crate::features::shared::options::Options;
 use crate::features::*;
@@ -124,7 +124,9 @@ fn locked(ids: &[&str]) -> Page {
 fn carry_out(page: &mut Page, statement: &str, is_author: bool) -> Result<Vec<String>, String> {
     let mut out = Vec::new();
     page.update(
-        Command::Cluster(cluster::Command::CarryOut(Order::read(statement, is_author).expect(statement))),
+        Command::Cluster(cluster::Command::CarryOut(
+            HostRequest::read(statement, is_author).expect(statement),
+        )),
         &mut out,
     );
     frames(page, &mut out);
@@ -269,7 +271,7 @@ fn one_of_each() -> Vec<(&'static str, Command)> {
         world::Command::ChooseLinks(Ways::All).into(),
         world::Command::Switch(option).into(),
         world::Command::StartWith(option).into(),
-        world::Command::Set(Dial::Of(SettingKind::HeartbeatInterval), None).into(),
+        world::Command::Set(WorldSetting::Of(SettingKind::HeartbeatInterval), None).into(),
         evidence::Command::Broken(0).into(),
         evidence::Command::Witness(moment).into(),
         evidence::Command::GoToBreak(moment).into(),
@@ -297,7 +299,7 @@ fn a_locked_control_has_no_button_no_key_and_no_effect() {
     for (id, command) in one_of_each() {
         let twins = TWINS.iter().find(|twins| twins.contains(&id));
         let mut page = locked(twins.map_or(&[id][..], |twins| twins));
-        assert_eq!(page.offer(&command), Offer::Absent, "{id}");
+        assert_eq!(page.availability(&command), Availability::Hidden, "{id}");
         for key in command.control().keys {
             assert_ne!(page.key(key), Some(command.clone()), "{id}: {key}");
         }
@@ -319,7 +321,7 @@ fn with_everything_locked_the_visitor_can_still_look_and_close() {
         Command::Time(time::Command::SetSpeed(speed)),
         Command::Time(time::Command::GoTo(page.run.moment())),
         Command::Time(time::Command::Seek(player::Place::End)),
-        Command::World(world::Command::Set(Dial::Of(SettingKind::HeartbeatInterval), None)),
+        Command::World(world::Command::Set(WorldSetting::Of(SettingKind::HeartbeatInterval), None)),
         Command::Cluster(cluster::Command::Start(7)),
         Command::Files(files::Command::OpenFile(Ok("servers 3\n".to_owned()))),
     ] {

@@ -484,9 +484,9 @@ fn answer_through(page: &mut Page, which: usize) {
     for _ in 0..200 {
         if page.waits_for_answer() {
             let question = page.quiz().expect("it waits").question;
-            let offered: Vec<_> =
+            let checked: Vec<_> =
                 question.answer.into_iter().chain(question.replies.iter().map(|reply| reply.1)).collect();
-            let answer = offered.get(which % offered.len().max(1)).copied();
+            let answer = checked.get(which % checked.len().max(1)).copied();
             act(page, answer.map_or(lesson::Command::ShowMe, lesson::Command::Answer));
         } else if page.has_next_sentence() && !page.is_readers_turn() {
             act(page, lesson::Command::Next);

@@ -5,7 +5,7 @@ use sim::ServerAction;
 
 use super::*;
 use crate::features::files::kinds::OPENABLE;
-use crate::features::share::LONGEST_LINK;
+use crate::features::share::MAX_LINK_LENGTH;
 use crate::features::tests::{page, update};
 use crate::features::{lesson, logs, look, opening, server, share, time, why_not};
 use crate::link::{Packing, SessionLink};
@@ -273,7 +273,7 @@ fn playback_pauses_while_the_dialog_is_open() {
     update(&mut page, FRAME);
     assert_eq!(page.session(), Ok(text.clone()));
     assert_eq!(update(&mut page, Command::Share(share::Command::CopyLink)), [], "it is not made yet");
-    let long = "x".repeat(LONGEST_LINK + 1);
+    let long = "x".repeat(MAX_LINK_LENGTH + 1);
     update(&mut page, Command::Share(share::Command::Packed(long)));
     assert_eq!(update(&mut page, Command::Share(share::Command::CopyLink)), [], "it is too long");
     update(&mut page, Command::Share(share::Command::Packed("#r1z.A".to_owned())));

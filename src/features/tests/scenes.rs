@@ -52,9 +52,9 @@ fn the_next_visit_begins_where_the_last_one_ended() {
     let mut first = first_visit();
     for (scene, moves) in [(Scene::Simple, true), (Scene::Lessons, false), (Scene::Full, true)] {
         let out = show(&mut first, scene);
-        let Some(SideEffect::Remember(habits)) = out.first() else { panic!("{out:?}") };
+        let Some(SideEffect::Remember(preferences)) = out.first() else { panic!("{out:?}") };
         let mut next = page("");
-        next.resume(habits);
+        next.restore_preferences(preferences);
         next.welcome();
         assert_eq!((next.scene, next.is_moving()), (scene, moves));
     }
@@ -92,10 +92,10 @@ fn beginners_open_panels_only_with_all_tools() {
     let world = Command::Look(look::Command::Open(Tab::World));
     for scene in [Scene::Welcome, Scene::Lessons, Scene::Simple] {
         show(&mut page, scene);
-        assert_eq!((page.offer(&world), page.key("W")), (Offer::Absent, None), "{scene:?}");
+        assert_eq!((page.availability(&world), page.key("W")), (Availability::Hidden, None), "{scene:?}");
     }
     show(&mut page, Scene::Full);
-    assert_eq!(page.offer(&world), Offer::Yes);
+    assert_eq!(page.availability(&world), Availability::Enabled);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 use check::Property;
 use experiment::Landmark;
-use player::{Lit, NO_FLAW, broken, broken_later, moment_of};
+use player::{Highlight, NO_FLAW, broken, broken_later, moment_of};
 use scenario::Scenario;
 
 use super::*;
@@ -40,12 +40,12 @@ fn the_latest_violation_is_explained_with_numbers_on_the_stage() {
     let found = page.spotlight.evidence().expect("it is shown");
     assert_eq!(found.verdict.property, Property::ElectionSafety);
     assert_eq!(page.run.moment(), moment_of(&found.verdict));
-    assert_eq!(page.spotlight.lit().numbers_of(raft::ServerId::new(3)), "1 3 4");
+    assert_eq!(page.spotlight.highlight().numbers_of(raft::ServerId::new(3)), "1 3 4");
     let first = found.witnesses[0].moment;
     page.update(Command::Time(time::Command::GoTo(first)), &mut Vec::new());
     assert!(page.run.moment() == first && page.spotlight.evidence().is_some(), "it stays");
     press(&mut page, "Escape");
-    assert!(page.spotlight.evidence().is_none() && *page.spotlight.lit() == Lit::default());
+    assert!(page.spotlight.evidence().is_none() && *page.spotlight.highlight() == Highlight::default());
 }
 
 #[test]

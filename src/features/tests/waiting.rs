@@ -95,7 +95,10 @@ fn after_a_failure_nothing_is_downloaded_until_the_visitor_tries_again() {
     let mut page = first_file("");
     update(&mut page, look::Command::Open(Tab::World));
     assert_eq!(download(&mut page, Err(DownloadFailure::Network)), [Part::Panels]);
-    assert!(page.has_failed_to_load() && page.offer(&loading::Command::Reload.into()) == Offer::Absent);
+    assert!(
+        page.has_failed_to_load()
+            && page.availability(&loading::Command::Reload.into()) == Availability::Hidden
+    );
     update(&mut page, loading::Command::Retry);
     download(&mut page, Ok(()));
     assert!(!page.has_failed_to_load() && page.screen.tab == Tab::World);
@@ -160,7 +163,7 @@ fn the_preferences_of_a_part_survive_a_visit_without_it() {
     let plan = remembered(update(&mut page, change)).expect("a plan is kept");
 
     let mut page = first_file("");
-    page.resume(&plan);
+    page.restore_preferences(&plan);
     let expected = Some(format!("scene simple\n{plan}"));
     assert_eq!(remembered(update(&mut page, look::Command::Show(Scene::Simple))), expected);
     end(&mut page, Part::Plan, Ok(()));

@@ -66,7 +66,7 @@ impl Situation {
     }
 
     fn why_not(&self, command: impl Into<Command>) -> Option<String> {
-        self.0.hall().offered(command).1.map(Unavailable::sentence)
+        self.0.view_context().checked(command).1.map(Unavailable::sentence)
     }
 
     fn world(&self) -> &World {

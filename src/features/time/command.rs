@@ -131,29 +131,36 @@ impl Command {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::Play if room.is_moving() => Offer::Absent,
-            Command::Pause => Offer::present(room.is_moving()),
+            Command::Play if cx.player.is_moving() => Availability::Hidden,
+            Command::Pause => Availability::visible_if(cx.player.is_moving()),
             Command::To(Step::Next(Landmark::Line) | Step::Previous(Landmark::Line))
             | Command::StepBy(Some(Landmark::Line))
-                if !room.has_scenario() =>
+                if !cx.player.has_scenario() =>
             {
-                Offer::Absent
+                Availability::Hidden
             }
             Command::PreviousEvent | Command::To(Step::Previous(_)) | Command::Beginning => {
-                Offer::unless(!room.has_past(), "This is the beginning")
+                Availability::disabled_if(!cx.player.has_past(), "This is the beginning")
             }
-            Command::Undo => Offer::unless(!room.can_undo(), "There is nothing to undo"),
-            Command::Redo => Offer::unless(!room.can_redo(), "There is nothing to redo"),
-            Command::Faster => Offer::unless(room.speed().faster().is_none(), "This is the highest speed"),
-            Command::Slower => Offer::unless(room.speed().slower().is_none(), "This is the lowest speed"),
-            _ => Offer::unless(self.goes_on(room) && room.waits_for_answer(), ANSWER_FIRST),
+            Command::Undo => Availability::disabled_if(!cx.player.can_undo(), "There is nothing to undo"),
+            Command::Redo => Availability::disabled_if(!cx.player.can_redo(), "There is nothing to redo"),
+            Command::Faster => {
+                Availability::disabled_if(cx.player.speed().faster().is_none(), "This is the highest speed")
+            }
+            Command::Slower => {
+                Availability::disabled_if(cx.player.speed().slower().is_none(), "This is the lowest speed")
+            }
+            _ => Availability::disabled_if(
+                self.goes_on(cx.player) && cx.player.waits_for_answer(),
+                ANSWER_FIRST,
+            ),
         }
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             // The page lets it pass for all features.
             Command::Pass(_) => {}
@@ -163,7 +170,7 @@ impl Does<State> for Command {
             Command::PreviousEvent => player.previous_event(),
             Command::To(Step::Next(landmark)) => player.go_to_next(landmark),
             Command::To(Step::Previous(landmark)) => player.go_to_previous(landmark),
-            Command::StepBy(measure) => own.step_by = measure,
+            Command::StepBy(measure) => state.step_by = measure,
             Command::Seek(place) => player.seek(place),
             Command::Beginning => player.go(Destination::Beginning),
             Command::GoTo(moment) => player.go_to_moment(moment),

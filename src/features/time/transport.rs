@@ -10,31 +10,31 @@ use crate::features::time;
 use crate::ui::Select;
 
 /// What the controls depend on, except the time.
-pub(crate) fn state(room: &Room<State>) -> impl PartialEq + use<> {
+pub(crate) fn state(cx: &FeatureContext<State>) -> impl PartialEq + use<> {
     use time::Command::{Beginning, Redo, Undo};
-    let refusals = [Beginning, time::Command::back(room.own.step_by), Undo, Redo];
-    let refusals = refusals.map(|command| room.offered(command).1);
-    (room.is_moving(), room.speed(), room.own.step_by, room.has_scenario(), refusals)
+    let refusals = [Beginning, time::Command::back(cx.state.step_by), Undo, Redo];
+    let refusals = refusals.map(|command| cx.view.checked(command).1);
+    (cx.player.is_moving(), cx.player.speed(), cx.state.step_by, cx.player.has_scenario(), refusals)
 }
 
 /// The controls.
-pub(crate) fn transport(room: &Room<State>, on: &Callback<Command>) -> Html {
+pub(crate) fn transport(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use time::Command::{Beginning, End, Pause, Play, Redo, Undo};
-    let step_by = room.own.step_by;
+    let step_by = cx.state.step_by;
     html! {
         <>
             <div class="transport playback" role="group" aria-label="Playback">
-                { room.buttons([Beginning, time::Command::back(step_by)], on) }
-                { button(if room.is_moving() { Pause } else { Play }, None, on) }
+                { cx.view.buttons([Beginning, time::Command::back(step_by)], on) }
+                { button(if cx.player.is_moving() { Pause } else { Play }, None, on) }
                 { button(time::Command::forward(step_by), None, on) }
                 { button(End, None, on) }
             </div>
-            { steps(room, on) }
+            { steps(cx, on) }
             <div class="transport undo" role="group" aria-label="Undo and redo">
-                { room.buttons([Undo, Redo], on) }
+                { cx.view.buttons([Undo, Redo], on) }
             </div>
-            if room.screen.allowed.allows("speed") {
-                <div class="transport speed">{ speeds(room.speed(), on) }</div>
+            if cx.screen.allowed.allows("speed") {
+                <div class="transport speed">{ speeds(cx.player.speed(), on) }</div>
             }
         </>
     }
@@ -53,10 +53,10 @@ pub(crate) fn now(player: &Player) -> Html {
 }
 
 /// The step size.
-fn steps(room: &Room<State>, on: &Callback<Command>) -> Html {
+fn steps(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let step_by = |measure| Command::Time(time::Command::StepBy(measure));
     let mut measures = MEASURES.to_vec();
-    measures.retain(|(measure, _)| room.offer(step_by(*measure)) == Offer::Yes);
+    measures.retain(|(measure, _)| cx.view.availability(step_by(*measure)) == Availability::Enabled);
     if measures.is_empty() {
         return Html::default();
     }
@@ -64,7 +64,7 @@ fn steps(room: &Room<State>, on: &Callback<Command>) -> Html {
     html! {
         <div class="steps" role="group" aria-label="Step size">
             <span>{ "step by" }</span>
-            { menu("step-by", "Step size", items.collect(), step_by(room.own.step_by), on) }
+            { menu("step-by", "Step size", items.collect(), step_by(cx.state.step_by), on) }
         </div>
     }
 }

@@ -19,7 +19,7 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
+impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Routine => screen.filter.routine = !screen.filter.routine,

@@ -7,15 +7,15 @@ use sim::BranchId;
 use web_sys::{Element, HtmlElement};
 
 use super::State;
+use super::causes::causes;
 use crate::features::prelude::*;
-use crate::features::shared::causes::causes;
 use crate::features::shared::classes::{Extent, term_class};
 use crate::features::shared::draw::menu;
 use crate::features::shared::filter::Filter;
 use crate::features::why;
 use crate::platform::find;
 use crate::platform::listener::Listener;
-use crate::ui::{self, keyed, use_kept};
+use crate::ui::{self, keyed, use_stored};
 use crate::words::{Explained, marked};
 
 /// The content of the list.
@@ -46,25 +46,25 @@ impl PartialEq for EventRow {
 }
 
 /// The most events in the list.
-const MOST: usize = 60;
+const MAX_EVENTS: usize = 60;
 /// The most events that fit on the screen.
 const IN_SIGHT: usize = 12;
 
 /// The current content of the list.
-fn view(room: &Room<State>, extent: Extent) -> Rc<Listed> {
-    let (run, filter) = ((room.runs, room.run.branch().id()), room.screen.filter);
+fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<Listed> {
+    let (run, filter) = ((cx.player.runs, cx.player.run.branch().id()), cx.screen.filter);
     let told = |item: &Item| EventRow { run, item: item.clone() };
-    let items = room.run.feed().latest(filter.has_routine());
+    let items = cx.player.run.feed().latest(filter.has_routine());
     // The current step stands above the cluster.
-    let is_told = |item: &Item| has_words(item) && !room.is_current_or_unread(item);
+    let is_told = |item: &Item| has_words(item) && !cx.player.is_current_or_unread(item);
     let items = items.filter(|item| filter.admits(item) && is_told(item));
-    let most = if extent == Extent::Whole { MOST } else { IN_SIGHT };
+    let most = if extent == Extent::Whole { MAX_EVENTS } else { IN_SIGHT };
     let items: Vec<EventRow> = items.take(most).map(told).collect();
-    let is_headline = |line: &&EventRow| text::sentence(&line.item).as_ref() == room.headline();
+    let is_headline = |line: &&EventRow| text::sentence(&line.item).as_ref() == cx.player.headline();
     Rc::new(Listed {
         filter,
-        drags: room.own.drags,
-        told: room.spotlight.story().and_then(|story| story.number),
+        drags: cx.state.drags,
+        told: cx.player.spotlight.story().and_then(|story| story.number),
         headline: items.iter().take(IN_SIGHT).find(is_headline).map(|line| line.item.number),
         items,
     })
@@ -97,25 +97,25 @@ impl Listed {
 }
 
 /// The panel.
-pub(super) fn why(room: &Room<State>, on: &Callback<Command>) -> Html {
+pub(super) fn why(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <div role="group" class="why" aria-label="What happened, and why">
-            { filters(room, on) }
-            { causes(room, on) }
-            <Sentences listed={view(room, room.extent)} {on} />
+            { filters(&cx.view, on) }
+            { causes(cx.player, on) }
+            <Sentences listed={view(cx, cx.view.extent)} {on} />
         </div>
     }
 }
 
 /// The filters.
-fn filters(hall: &Hall, on: &Callback<Command>) -> Html {
-    let (filter, description) = (hall.screen.filter, why::Command::Routine.control());
+fn filters(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let (filter, description) = (cx.screen.filter, why::Command::Routine.control());
     let onchange = on.reform(|_| why::Command::Routine.into());
     let about = |topic| why::Command::Filter(Filter { topic, ..filter });
     let topics = [None].into_iter().chain(Topic::ALL.map(Some));
     let topics =
         topics.map(|topic| (topic.map_or("everything", Topic::name).to_owned(), about(topic).into()));
-    let servers = [None].into_iter().chain(all_of(hall.world()).iter().map(Some));
+    let servers = [None].into_iter().chain(all_of(cx.player.world()).iter().map(Some));
     html! {
         <div class="heading filters" role="group" aria-label="Filters">
             { menu("topic", "Topic", topics.collect(), about(filter.topic), on) }
@@ -158,13 +158,13 @@ struct SentencesProps {
 #[component]
 fn Sentences(SentencesProps { listed, on }: &SentencesProps) -> Html {
     let node = use_node_ref();
-    let kept = use_kept(|| Rc::clone(listed));
+    let kept = use_stored(|| Rc::clone(listed));
     let redraw = use_force_update();
     // The event with the focus.
     let walked = use_state(|| 0);
-    let dragged = use_kept(|| listed.drags);
+    let dragged = use_stored(|| listed.drags);
     // Recorded when it is scrolled, because measuring during rendering would be slow.
-    let is_down = use_kept(|| false);
+    let is_down = use_stored(|| false);
     let (scrolled, noted) = (node.clone(), is_down.clone());
     let note_place = move || noted.set(is_scrolled_down(&scrolled));
     let note = note_place.clone();
@@ -205,7 +205,7 @@ fn Sentences(SentencesProps { listed, on }: &SentencesProps) -> Html {
         <div class="feed">
             if 0 < new {
                 <button type="button" class="new" data-do="show-new" onclick={show_new}>
-                    { "↑ " }{ new }{ if new == MOST { "+ new" } else { " new" } }
+                    { "↑ " }{ new }{ if new == MAX_EVENTS { "+ new" } else { " new" } }
                 </button>
             }
             <ol class="sentences" ref={node} aria-label="Events, newest first"
@@ -353,7 +353,7 @@ mod tests {
 
     fn look(page: &mut Page, filter: Filter) -> Rc<Listed> {
         page.update(Command::Why(why::Command::Filter(filter)), &mut Vec::new());
-        view(&page.hall().enter(), Extent::Whole)
+        view(&page.view_context().for_feature(), Extent::Whole)
     }
 
     #[test]
@@ -385,8 +385,10 @@ mod tests {
     #[test]
     fn a_short_list_has_the_newest_events() {
         let page = page(300);
-        let (cut, whole) =
-            (view(&page.hall().enter(), Extent::InSight), view(&page.hall().enter(), Extent::Whole));
+        let (cut, whole) = (
+            view(&page.view_context().for_feature(), Extent::InSight),
+            view(&page.view_context().for_feature(), Extent::Whole),
+        );
         assert_eq!(cut.items.len(), IN_SIGHT);
         assert!(whole.items.starts_with(&cut.items) && cut.items.len() < whole.items.len());
     }
@@ -394,9 +396,9 @@ mod tests {
     #[test]
     fn the_list_does_not_move_while_it_is_being_read() {
         let mut page = page(200);
-        let before = view(&page.hall().enter(), Extent::Whole);
+        let before = view(&page.view_context().for_feature(), Extent::Whole);
         step(&mut page, 60);
-        let after = view(&page.hall().enter(), Extent::Whole);
+        let after = view(&page.view_context().for_feature(), Extent::Whole);
         let kept = after.kept(&before).expect("it is of the same run");
         assert!(Rc::ptr_eq(&kept, &before));
         let new = after.newer_than(kept.newest());
@@ -406,13 +408,13 @@ mod tests {
             Command::Time(time::Command::GoTo(kept.items.last().unwrap().item.moment())),
             &mut Vec::new(),
         );
-        let back = view(&page.hall().enter(), Extent::Whole);
+        let back = view(&page.view_context().for_feature(), Extent::Whole);
         assert!(back.kept(&after).is_some_and(|kept| Rc::ptr_eq(&kept, &after)), "what is later stays");
         assert_eq!(back.newer_than(after.newest()), 0);
         assert!(page.run.moment() < first);
         page.update(Command::Time(time::Command::Beginning), &mut Vec::new());
         assert!(
-            view(&page.hall().enter(), Extent::Whole).kept(&after).is_some(),
+            view(&page.view_context().for_feature(), Extent::Whole).kept(&after).is_some(),
             "also at the beginning, where nothing is told yet"
         );
     }
@@ -420,15 +422,18 @@ mod tests {
     #[test]
     fn a_click_on_the_timeline_shows_the_events_there_even_while_the_list_is_read() {
         let mut page = page(200);
-        let before = view(&page.hall().enter(), Extent::Whole);
+        let before = view(&page.view_context().for_feature(), Extent::Whole);
         let there = before.items[20].item.moment().at;
         page.update(Command::Time(time::Command::Scrub(there)), &mut Vec::new());
         page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
-        let after = view(&page.hall().enter(), Extent::Whole);
+        let after = view(&page.view_context().for_feature(), Extent::Whole);
         assert!(after.kept(&before).is_none());
         assert_eq!(after.items[0].item.moment().at, there);
         step(&mut page, 60);
-        assert!(view(&page.hall().enter(), Extent::Whole).kept(&after).is_some(), "then it rests again");
+        assert!(
+            view(&page.view_context().for_feature(), Extent::Whole).kept(&after).is_some(),
+            "then it rests again"
+        );
     }
 
     #[test]
@@ -438,10 +443,10 @@ mod tests {
         let mut page = page(0);
         page.change(|player| player.begin_text(log)).expect("it is valid");
         step(&mut page, 5);
-        let before = view(&page.hall().enter(), Extent::Whole);
+        let before = view(&page.view_context().for_feature(), Extent::Whole);
         page.change(|player| player.begin_text(log)).expect("it is valid");
         step(&mut page, 5);
-        let after = view(&page.hall().enter(), Extent::Whole);
+        let after = view(&page.view_context().for_feature(), Extent::Whole);
         assert!(
             !before.items.is_empty() && after.kept(&before).is_none() && after.items[0] != before.items[0]
         );
@@ -451,7 +456,7 @@ mod tests {
     fn the_highlighted_event_is_the_one_in_the_caption() {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
         let highlighted = |page: &Page| {
-            let listed = view(&page.hall().enter(), Extent::Whole);
+            let listed = view(&page.view_context().for_feature(), Extent::Whole);
             let line = listed.items.iter().find(|line| Some(line.item.number) == listed.headline)?;
             text::sentence(&line.item)
         };
@@ -459,12 +464,12 @@ mod tests {
         for _ in 0..600 {
             page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
             assert_eq!(highlighted(&page).as_ref(), page.headline());
-            let listed = view(&page.hall().enter(), Extent::Whole);
+            let listed = view(&page.view_context().for_feature(), Extent::Whole);
             older += u32::from(listed.headline.is_some_and(|number| number < listed.newest()));
         }
         assert!(0 < older, "an important event stays in the caption for a while");
         // Two events of the same moment.
-        let items = view(&page.hall().enter(), Extent::Whole).items.clone();
+        let items = view(&page.view_context().for_feature(), Extent::Whole).items.clone();
         let pair = items.windows(2).find(|pair| pair[0].item.moment() == pair[1].item.moment());
         for line in pair.expect("a vote and its term") {
             let tell = why::Command::Tell(line.item.moment(), Some(line.item.number));
@@ -477,7 +482,7 @@ mod tests {
     #[test]
     fn outdated_and_filtered_events_disappear_at_once() {
         let mut page = page(300);
-        let before = view(&page.hall().enter(), Extent::Whole);
+        let before = view(&page.view_context().for_feature(), Extent::Whole);
         let filtered = look(&mut page, Filter { topic: Some(Topic::Elections), ..Filter::default() });
         assert!(filtered.kept(&before).is_none());
         let before = look(&mut page, Filter::default());
@@ -485,11 +490,14 @@ mod tests {
         page.update(Command::Look(look::Command::Select(S1)), &mut Vec::new());
         page.update(Command::Server(server::Command::Do(ServerAction::Crash)), &mut Vec::new());
         assert!(
-            view(&page.hall().enter(), Extent::Whole).kept(&before).is_none(),
+            view(&page.view_context().for_feature(), Extent::Whole).kept(&before).is_none(),
             "another branch has another story"
         );
         page.update(Command::Cluster(cluster::Command::Start(2)), &mut Vec::new());
         step(&mut page, 100);
-        assert!(view(&page.hall().enter(), Extent::Whole).kept(&before).is_none(), "so has another seed");
+        assert!(
+            view(&page.view_context().for_feature(), Extent::Whole).kept(&before).is_none(),
+            "so has another seed"
+        );
     }
 }

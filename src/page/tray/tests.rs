@@ -17,7 +17,7 @@ fn led() -> Page {
 
 /// The texts of the card, and how it is called.
 fn card(page: &Page) -> (String, Vec<String>) {
-    let texts = texts(tray(&page.hall(), &Callback::noop()));
+    let texts = texts(tray(&page.view_context(), &Callback::noop()));
     (texts[0].clone(), texts)
 }
 
@@ -42,7 +42,7 @@ fn a_crashed_server_shows_its_disk_and_can_only_be_restarted() {
         server::Command::Do(ServerAction::Crash),
         server::Command::Do(ServerAction::Restart),
     ]
-    .map(|command| page.hall().offered(command).1.is_none());
+    .map(|command| page.view_context().checked(command).1.is_none());
     assert_eq!(makes_sense, [false, false, true]);
 }
 

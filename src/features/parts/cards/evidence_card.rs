@@ -13,8 +13,8 @@ use crate::features::{Command as AnyCommand, evidence, look};
 pub struct State;
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<AnyCommand>) -> Html {
-        card(hall, on).unwrap_or_default()
+    fn view(&self, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
+        card(cx, on).unwrap_or_default()
     }
 }
 
@@ -26,9 +26,9 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
-        Offer::unless(!room.run.has_flaws() && !room.run.has_surroundings(), NO_FLAW)
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        Availability::disabled_if(!cx.player.run.has_flaws() && !cx.player.run.has_surroundings(), NO_FLAW)
     }
 
     fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
@@ -59,9 +59,9 @@ fn deciding(found: &Evidence) -> evidence::Command {
 }
 
 /// The card, if it is open.
-fn card(hall: &Hall, on: &Callback<AnyCommand>) -> Option<Html> {
-    let found = hall.spotlight.evidence()?;
-    let now = hall.run.moment();
+fn card(cx: &ViewContext, on: &Callback<AnyCommand>) -> Option<Html> {
+    let found = cx.player.spotlight.evidence()?;
+    let now = cx.player.run.moment();
     let clients =
         (found.verdict.property == Property::Linearizability).then_some(look::Command::Open(Tab::Clients));
     Some(html! {
@@ -80,9 +80,9 @@ fn card(hall: &Hall, on: &Callback<AnyCommand>) -> Option<Html> {
             }
             { majorities(found) }
             <div class="acts">
-                { hall.button(deciding(found), on) }
-                { hall.button(Command::WithoutFlaws, on) }
-                { hall.buttons(clients, on) }
+                { cx.button(deciding(found), on) }
+                { cx.button(Command::WithoutFlaws, on) }
+                { cx.buttons(clients, on) }
             </div>
         </div>
     })

@@ -4,6 +4,7 @@ use raft::{AppendEntries, AppendOutcome, Body, InstallOutcome, Term, VotePurpose
 use scenario::Sentence;
 use sim::{Answer, Ask, Flight, MessageId, Packet};
 
+use crate::features::look;
 use crate::features::prelude::*;
 use crate::features::shared::card::{card, section};
 use crate::features::{Command as AnyCommand, message};
@@ -16,12 +17,14 @@ pub struct State;
 commands! {}
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<AnyCommand>) -> Html {
-        hall.selected_flight().map_or_else(Html::default, |(id, flight)| message_card(hall, id, flight, on))
+    fn view(&self, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
+        cx.player
+            .selected_flight()
+            .map_or_else(Html::default, |(id, flight)| message_card(cx, id, flight, on))
     }
 }
 
-fn message_card(hall: &Hall, id: MessageId, flight: &Flight, on: &Callback<AnyCommand>) -> Html {
+fn message_card(cx: &ViewContext, id: MessageId, flight: &Flight, on: &Callback<AnyCommand>) -> Html {
     use sim::MessageAction::{Deliver, Drop, Duplicate, Hold, Release};
     let packet = &flight.packet;
     let (from, to) = (text::endpoint(packet.from()), text::endpoint(packet.to()));
@@ -31,18 +34,26 @@ fn message_card(hall: &Hall, id: MessageId, flight: &Flight, on: &Callback<AnyCo
     };
     let mut facts = fields(packet);
     facts.push(CardFact::new("sent", format!("{} s", text::seconds(flight.sent))));
-    facts.push(arrival(hall, flight, &to));
+    facts.push(arrival(cx.player, flight, &to));
     let hold = if flight.held.is_some() { Release } else { Hold };
-    let acts = hall.buttons(
+    let acts = cx.buttons(
         [Deliver, hold, Drop, Duplicate]
             .map(message::Command::Do)
             .into_iter()
             .chain([message::Command::DELAY]),
         on,
     );
-    let foreseen = scenario::foresee(hall.world(), id).filter(|_| !hall.waits_for_answer());
+    let foreseen = scenario::foresee(cx.player.world(), id).filter(|_| !cx.player.waits_for_answer());
     let details = html! { <>{ foreseen.as_ref().map(draw_foreseen) }{ section("", &facts) }</> };
-    card(text::kind(packet), &format!("{from} → {to}"), term, acts, Html::default(), details, on)
+    card(
+        text::kind(packet),
+        &format!("{from} → {to}"),
+        term,
+        acts,
+        Html::default(),
+        details,
+        button(look::Command::Close, None, on),
+    )
 }
 
 fn arrival(player: &Player, flight: &Flight, to: &str) -> CardFact {

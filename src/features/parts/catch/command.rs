@@ -33,35 +33,35 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::Hint => {
-                Offer::present(room.own.level().is_some_and(|level| room.own.hints < level.hints.len()))
-            }
-            Command::CopyCode => Offer::present(room.own.code_of_tests(room).is_some()),
-            _ => Offer::Yes,
+            Command::Hint => Availability::visible_if(
+                cx.state.level().is_some_and(|level| cx.state.hints < level.hints.len()),
+            ),
+            Command::CopyCode => Availability::visible_if(cx.state.code_of_tests(cx.player).is_some()),
+            _ => Availability::Enabled,
         }
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Open(flaw) => {
-                own.open_level(flaw, player, screen);
+                state.open_level(flaw, player, screen);
                 if player.scene != Scene::Full {
                     screen.then(scenarios::Command::Show(ScenarioTab::Catch));
                 }
             }
-            Command::Leave => own.show(Open::Levels, player, screen),
-            Command::OpenAll => own.show(Open::All, player, screen),
-            Command::Play => own.play_on_both(player, screen),
-            Command::Check => own.check_tests(player, screen),
-            Command::TakeActions => own.take_actions(player),
-            Command::Hint => own.hints += 1,
-            Command::KeepSecret(is_secret) => own.is_secret = is_secret,
-            Command::CopyCode => screen.effects.extend(own.code_of_tests(player).map(SideEffect::Copy)),
-            Command::Type(text) => own.type_test(&text, player),
-            Command::TypeNumber(number) => own.number = number,
+            Command::Leave => state.show(Open::Levels, player, screen),
+            Command::OpenAll => state.show(Open::All, player, screen),
+            Command::Play => state.play_on_both(player, screen),
+            Command::Check => state.check_tests(player, screen),
+            Command::TakeActions => state.take_actions(player),
+            Command::Hint => state.hints += 1,
+            Command::KeepSecret(is_secret) => state.is_secret = is_secret,
+            Command::CopyCode => screen.effects.extend(state.code_of_tests(player).map(SideEffect::Copy)),
+            Command::Type(text) => state.type_test(&text, player),
+            Command::TypeNumber(number) => state.number = number,
         }
     }
 }

@@ -7,27 +7,27 @@ use super::{Command as Own, Open, State};
 use crate::features::branches;
 use crate::features::prelude::*;
 use crate::features::shared::draw::{switch, worded};
-use crate::features::shared::editor::{Editor, Written, text_errors};
+use crate::features::shared::editor::{Editor, text_errors};
 use crate::ui::typed_in;
 
 /// The panel.
-pub(crate) fn catch(room: &Room<State>, on: &Callback<Command>) -> Html {
-    match room.own.open {
-        Open::Levels => levels(room, on),
-        Open::Level(flaw) => level(room, Level::of(flaw), on),
-        Open::All => all(room, on),
+pub(crate) fn catch(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    match cx.state.open {
+        Open::Levels => levels(cx, on),
+        Open::Level(flaw) => level(cx, Level::of(flaw), on),
+        Open::All => all(cx, on),
     }
 }
 
-fn levels(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let stars = |level: &Level| room.progress.tests.stars(level.flaw.name());
+fn levels(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let stars = |level: &Level| cx.player.progress.tests.stars(level.flaw.name());
     let solved = Level::all().filter(|level| 0 < stars(level)).count();
     html! {
         <div class="library catch">
             <p>
                 { "Each of these clusters has one bug. Write a test that correct Raft passes and the broken one fails." }
             </p>
-            { switch(Own::KeepSecret(!room.own.is_secret), room.own.is_secret, None,
+            { switch(Own::KeepSecret(!cx.state.is_secret), cx.state.is_secret, None,
                 html! { "For experts: don’t tell me the bug" }, on) }
             <p role="status">{ format!("{solved} of {} caught", Level::all().count()) }</p>
             <ol class="lessons">
@@ -36,14 +36,14 @@ fn levels(room: &Room<State>, on: &Callback<Command>) -> Html {
                         <button type="button" data-control="catch-level" data-lesson={level.flaw.name()}
                             onclick={click(Own::Open(level.flaw), on)}>{ level.title }</button>
                         { shown(stars(&level)) }
-                        if !room.own.is_secret {
+                        if !cx.state.is_secret {
                             <p>{ level.task() }</p>
                         }
                     </li>
                 }
             </ol>
             <p>{ "How many can you catch with one text? You can also hand it in as homework." }</p>
-            { room.button(Own::OpenAll, on) }
+            { cx.view.button(Own::OpenAll, on) }
         </div>
     }
 }
@@ -70,17 +70,17 @@ fn shown(stars: u8) -> Html {
     }
 }
 
-fn level(room: &Room<State>, level: Level, on: &Callback<Command>) -> Html {
-    let tried = room.own.tried.as_ref();
+fn level(cx: &FeatureContext<State>, level: Level, on: &Callback<Command>) -> Html {
+    let tried = cx.state.tried.as_ref();
     let errors = match tried.map(|tried| &tried.verdict) {
         Some(Verdict::Invalid(errors)) => text_errors(&errors.0),
         _ => Vec::new(),
     };
     html! {
         <div class="text catch">
-            <div class="text-acts">{ room.button(Own::Leave, on) }<h3>{ level.title }</h3></div>
+            <div class="text-acts">{ cx.view.button(Own::Leave, on) }<h3>{ level.title }</h3></div>
             <p>
-                if room.own.keeps_secret(room) {
+                if cx.state.keeps_secret(cx.player) {
                     { "These servers have a bug. " }
                     { worded(Own::KeepSecret(false), "What is it?", on) }
                 } else {
@@ -91,19 +91,20 @@ fn level(room: &Room<State>, level: Level, on: &Callback<Command>) -> Html {
                 { "Write what happens, and end with what you expect. Correct Raft must pass, and the broken servers must fail. " }
                 { "New leaders add an empty entry (§8) only if your test needs it." }
             </p>
-            <Editor of={Written::Test} text={room.own.test_text(room)} {errors} {on} />
+            <Editor label="Your test" text={cx.state.test_text(cx.player)} {errors}
+                on_input={on.reform(|text| Own::Type(text).into())} />
             <div class="text-acts" role="group" aria-label="Test">
-                { room.buttons([Own::Play, Own::TakeActions], on) }
-                { room.present([Own::Hint], on) }
+                { cx.view.buttons([Own::Play, Own::TakeActions], on) }
+                { cx.view.visible_buttons([Own::Hint], on) }
             </div>
             <div role="status">
                 if let Some(tried) = tried {
-                    { verdict(room, &tried.verdict, level, on) }
+                    { verdict(cx.player, &tried.verdict, level, on) }
                 }
             </div>
-            if 0 < room.own.hints {
+            if 0 < cx.state.hints {
                 <ol class="hints" aria-label="Hints" aria-live="polite">
-                    for hint in level.hints.iter().take(room.own.hints) {
+                    for hint in level.hints.iter().take(cx.state.hints) {
                         <li>{ coded(hint) }</li>
                     }
                 </ol>
@@ -155,8 +156,8 @@ fn verdict(player: &Player, verdict: &Verdict, level: Level, on: &Callback<Comma
     }
 }
 
-fn all(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let checked = room.own.checked.as_ref();
+fn all(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let checked = cx.state.checked.as_ref();
     let errors =
         checked.iter().flat_map(|checked| &checked.suite.tests).filter_map(|test| match &test.scenario {
             Err(Fault::Invalid(errors)) => Some(text_errors(&errors.0)),
@@ -164,18 +165,23 @@ fn all(room: &Room<State>, on: &Callback<Command>) -> Html {
         });
     html! {
         <div class="text catch">
-            <div class="text-acts">{ room.button(Own::Leave, on) }<h3>{ "One text for all" }</h3></div>
+            <div class="text-acts">{ cx.view.button(Own::Leave, on) }<h3>{ "One text for all" }</h3></div>
             <p>{ "Write several tests, each with a title. How many bugs do they catch?" }</p>
-            <Editor of={Written::Test} text={room.own.test_text(room)} errors={errors.flatten().collect::<Vec<_>>()} {on} />
-            <div class="text-acts">{ room.button(Own::Check, on) }</div>
+            <Editor label="Your test" text={cx.state.test_text(cx.player)} errors={errors.flatten().collect::<Vec<_>>()}
+                on_input={on.reform(|text| Own::Type(text).into())} />
+            <div class="text-acts">{ cx.view.button(Own::Check, on) }</div>
             if let Some(checked) = checked {
-                { found(room, checked, on) }
+                { found(cx, checked, on) }
             }
         </div>
     }
 }
 
-fn found(room: &Room<State>, SuiteCheck { suite, found }: &SuiteCheck, on: &Callback<Command>) -> Html {
+fn found(
+    cx: &FeatureContext<State>,
+    SuiteCheck { suite, found }: &SuiteCheck,
+    on: &Callback<Command>,
+) -> Html {
     let caught = found.iter().filter(|(_, by)| by.is_some()).count();
     let typed = on.reform(|event: InputEvent| Command::Catch(Own::TypeNumber(typed_in(event))));
     html! {
@@ -186,7 +192,7 @@ fn found(room: &Room<State>, SuiteCheck { suite, found }: &SuiteCheck, on: &Call
                 }
             }
             <p role="status">
-                if room.own.is_checking() {
+                if cx.state.is_checking() {
                     { "Checking …" }
                 } else {
                     <b>{ format!("{caught} of {} caught", found.len()) }</b>
@@ -195,21 +201,21 @@ fn found(room: &Room<State>, SuiteCheck { suite, found }: &SuiteCheck, on: &Call
             <table>
                 for (level, by) in found {
                     <tr>
-                        <th scope="row">{ if room.own.is_secret { level.title.to_owned() } else { level.task() } }</th>
+                        <th scope="row">{ if cx.state.is_secret { level.title.to_owned() } else { level.task() } }</th>
                         <td>{ by.map_or("–".to_owned(), |place| name(&suite.tests[place].title, suite.tests[place].line)) }</td>
                     </tr>
                 }
             </table>
-            if 0 < caught && !room.own.is_checking() {
+            if 0 < caught && !cx.state.is_checking() {
                 <p>{ "Is this your homework? The completion code contains your tests." }</p>
-                if room.student().is_none() {
+                if cx.player.student().is_none() {
                     <label class="field">
                         <span>{ "Your student number" }</span>
-                        <input value={room.own.number.clone()} maxlength="40" autocomplete="off" oninput={typed} />
+                        <input value={cx.state.number.clone()} maxlength="40" autocomplete="off" oninput={typed} />
                     </label>
                 }
-                if let Some(code) = room.own.code_of_tests(room) {
-                    <div class="completion"><code>{ code }</code>{ room.button(Own::CopyCode, on) }</div>
+                if let Some(code) = cx.state.code_of_tests(cx.player) {
+                    <div class="completion"><code>{ code }</code>{ cx.view.button(Own::CopyCode, on) }</div>
                 }
             }
         </>

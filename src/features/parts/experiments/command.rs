@@ -62,10 +62,10 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
-        let (task, survey) = (room.own.task, &room.own.survey);
-        Offer::present(match self {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        let (task, survey) = (cx.state.task, &cx.state.survey);
+        Availability::visible_if(match self {
             Command::Measure => task != Some(Job::Measure),
             Command::StopMeasuring => task == Some(Job::Measure),
             Command::SaveCurves | Command::SaveValues => {
@@ -73,51 +73,51 @@ impl Does<State> for Command {
             }
             Command::Search => task != Some(Job::Search),
             Command::StopSearch => task == Some(Job::Search),
-            Command::Trouble => room.own.trouble.is_none(),
-            Command::EndTrouble => room.own.trouble.is_some(),
+            Command::Trouble => cx.state.trouble.is_none(),
+            Command::EndTrouble => cx.state.trouble.is_some(),
             Command::Explore => task != Some(Job::Explore),
             Command::StopExploring => task == Some(Job::Explore),
             Command::Decide => task != Some(Job::Decide),
             Command::StopDeciding => task == Some(Job::Decide),
-            Command::ToDecision => room.own.deciding(room).is_some(),
-            Command::WatchFound => room.own.search.found.is_some(),
+            Command::ToDecision => cx.state.deciding(cx.player).is_some(),
+            Command::WatchFound => cx.state.search.found.is_some(),
             _ => true,
         })
     }
 
-    fn missing(&self, room: &Room<State>) -> Option<&'static str> {
+    fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
         matches!(self, Command::OpenTrial(..) | Command::WatchFound)
-            .then(|| room.screen.allowed.missing_for_any_text())?
+            .then(|| cx.screen.allowed.missing_for_any_text())?
     }
 
-    fn needs(&self, _: &Room<State>) -> Vec<Need> {
+    fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
         // It moves the focus into the evidence.
         Vec::from_iter((*self == Command::WatchFound).then_some(Need::Part(Part::Cards)))
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::Measure => own.measure(player, screen),
-            Command::Search => own.search(screen),
-            Command::Explore => own.explore(player, screen),
-            Command::Decide => own.decide(player, screen),
+            Command::Measure => state.measure(player, screen),
+            Command::Search => state.search(screen),
+            Command::Explore => state.explore(player, screen),
+            Command::Decide => state.decide(player, screen),
             Command::StopMeasuring | Command::StopSearch | Command::StopExploring | Command::StopDeciding => {
-                own.stop_task(screen)
+                state.stop_task(screen)
             }
-            Command::SaveCurves => own.save_curves(screen),
-            Command::SaveValues => own.save_values(screen),
-            Command::WatchFound => own.watch_found(player, screen),
-            Command::Trouble => own.begin_trouble(player),
-            Command::EndTrouble => own.trouble = None,
-            Command::ToDecision => own.go_to_decision(player, screen),
+            Command::SaveCurves => state.save_curves(screen),
+            Command::SaveValues => state.save_values(screen),
+            Command::WatchFound => state.watch_found(player, screen),
+            Command::Trouble => state.begin_trouble(player),
+            Command::EndTrouble => state.trouble = None,
+            Command::ToDecision => state.go_to_decision(player, screen),
             Command::OpenTrial(curve, point, seed) => {
-                open_trial(own.trial(curve, point, seed), player, screen)
+                open_trial(state.trial(curve, point, seed), player, screen)
             }
-            Command::Ask(question) => own.choose_question(question, screen),
-            Command::Suspect(flaw) => own.suspect(flaw, screen),
-            Command::Bound(limit, most) => own.bound(limit, most, screen),
-            Command::Expect(outcome) => own.outcome = outcome,
-            Command::Answered(request, answer, ms) => own.hear_helper(request, &answer, ms, screen),
+            Command::Ask(question) => state.choose_question(question, screen),
+            Command::Suspect(flaw) => state.suspect(flaw, screen),
+            Command::Bound(limit, most) => state.bound(limit, most, screen),
+            Command::Expect(outcome) => state.outcome = outcome,
+            Command::Answered(request, answer, ms) => state.on_worker_message(request, &answer, ms, screen),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use trials::{Chance, Point, Survey, Unit};
 
-use super::decision::Hindsight;
+use super::decision::PastChances;
 use crate::features::prelude::*;
 use crate::features::{experiments, time};
 use crate::ui::use_width;
@@ -50,7 +50,7 @@ impl Diagram {
     }
 
     /// How likely an outcome was at earlier moments.
-    pub(super) fn of_chances(decision: &Hindsight) -> Diagram {
+    pub(super) fn of_chances(decision: &PastChances) -> Diagram {
         let known = decision.chances.known();
         let at = |chance: &Chance| chance.moment.at.as_micros();
         let [from, until] = [known.first(), known.last()].map(|chance| chance.map_or(0, at));

@@ -8,7 +8,7 @@ use super::{Job, State};
 use crate::features::prelude::*;
 
 /// How likely an outcome was at earlier moments.
-pub struct Hindsight {
+pub struct PastChances {
     /// The outcome in words.
     pub outcome: String,
     /// The chances.
@@ -48,7 +48,7 @@ impl State {
         };
         let mut all = outcomes(player);
         let (outcome, condition) = all.swap_remove(self.outcome.min(all.len() - 1));
-        self.decision = Some(Hindsight {
+        self.decision = Some(PastChances {
             outcome,
             chances: Chances::new(player.run.moment().events),
             condition,
@@ -59,7 +59,7 @@ impl State {
     }
 
     /// What was traced back, if it was on this branch.
-    pub(super) fn decision_here(&self, player: &Player) -> Option<&Hindsight> {
+    pub(super) fn decision_here(&self, player: &Player) -> Option<&PastChances> {
         let here = (player.runs, player.run.branch().id());
         self.decision.as_ref().filter(|decision| decision.of == here)
     }

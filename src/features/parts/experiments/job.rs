@@ -59,7 +59,7 @@ thread_local! {
 }
 
 /// A search ends here, so that it fits into the memory of a browser.
-const MOST_STATES: usize = 1_000_000;
+const MAX_STATES: usize = 1_000_000;
 
 /// Continues a search, or begins it: *more 120000 17 2 3* with the numbers of the servers that can be elected, *whole* or
 /// *large* with the same, *broken 812 9 1* with the way in the following lines, or *not* with the reason.
@@ -71,7 +71,7 @@ fn explored(request: &str, scenario: &str, limits: [u8; 3], is_late: impl Fn() -
     };
     loop {
         search.run(500);
-        if search.is_over() || is_late() || MOST_STATES <= search.states() {
+        if search.is_over() || is_late() || MAX_STATES <= search.states() {
             break;
         }
     }
@@ -80,7 +80,7 @@ fn explored(request: &str, scenario: &str, limits: [u8; 3], is_late: impl Fn() -
     match search.broken() {
         Some(broken) => format!("broken {found}\n{}\n{}", broken.law, broken.story.join("\n")),
         None if search.is_over() => format!("whole {found}"),
-        None if MOST_STATES <= search.states() => format!("large {found}"),
+        None if MAX_STATES <= search.states() => format!("large {found}"),
         None => {
             UNDER_WAY.set(Some((request.to_owned(), search)));
             format!("more {found}")
@@ -145,7 +145,7 @@ impl Explored {
 }
 
 /// The number of events for shortening a run: one or two seconds.
-const MOST_REPLAYED: u64 = 1_000_000;
+const MAX_REPLAYED: u64 = 1_000_000;
 
 /// *nothing 20 9000* with the number of runs and events, or *found 3 14* with the number of runs, the number of actions
 /// in the last one, and in the following lines a scenario with those that are needed.
@@ -156,7 +156,7 @@ fn search(flaw: Option<Flaw>, from: u64, is_late: impl Fn() -> bool) -> String {
         let outcome = plan.run();
         events += outcome.events;
         if let Some(failure) = &outcome.failure {
-            let replays = MOST_REPLAYED / outcome.events.max(1);
+            let replays = MAX_REPLAYED / outcome.events.max(1);
             let shrunk = outcome.shrink_within(u32::try_from(replays).unwrap_or(u32::MAX).max(50));
             let scenario =
                 shrunk.scenario(&failure.told()).map_or(String::new(), |scenario| scenario.to_string());

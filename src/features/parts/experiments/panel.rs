@@ -15,12 +15,12 @@ use crate::features::shared::draw::menu;
 use crate::ui::aloud;
 
 /// The panel.
-pub(super) fn experiments(room: &Room<State>, on: &Callback<Command>) -> Html {
+pub(super) fn experiments(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::*;
-    let state = room.own;
+    let state = cx.state;
     let questions = Question::ALL.map(|question| (question.title().to_owned(), Ask(question).into()));
     let survey = state.survey.as_ref().filter(|survey| 0 < survey.done());
-    let (words, due) = spoken(room);
+    let (words, due) = spoken(cx);
     html! {
         <div role="group" class="experiments" aria-label="Experiments" tabindex="0">
             <div class="unseen" role="status">{ aloud(words, due) }</div>
@@ -30,16 +30,16 @@ pub(super) fn experiments(room: &Room<State>, on: &Callback<Command>) -> Html {
                 <Curves diagram={Rc::new(Diagram::new(survey))} {on} />
             }
             <div class="acts">
-                { room.present([Measure, StopMeasuring, SaveCurves, SaveValues], on) }
+                { cx.view.visible_buttons([Measure, StopMeasuring, SaveCurves, SaveValues], on) }
                 if let Some(survey) = state.survey.as_ref().filter(|_| state.task == Some(Job::Measure)) {
                     <progress value={survey.done().to_string()} max={survey.count().to_string()} aria-label="Runs" />
                     <span>{ progress(state) }</span>
                 }
             </div>
             { table(&survey.map_or(Vec::new(), Survey::table)) }
-            { trace_back(room, on) }
-            { search(room, on) }
-            { explore(room, on) }
+            { trace_back(cx, on) }
+            { search(cx, on) }
+            { explore(cx, on) }
         </div>
     }
 }
@@ -49,14 +49,14 @@ const QUIET_MS: u64 = 15_000;
 
 /// What a screen reader reads: the start of a task, its progress now and then, and its end. The visible numbers change
 /// several times a second. It is due again when the second part differs.
-fn spoken(room: &Room<State>) -> (String, (Option<Job>, u64)) {
-    let state = room.own;
+fn spoken(cx: &FeatureContext<State>) -> (String, (Option<Job>, u64)) {
+    let state = cx.state;
     let (begun, result) = match state.latest {
         None => ("", String::new()),
         Some(Job::Measure) => ("Measuring. ", progress(state)),
-        Some(Job::Search) => ("Searching. ", searched(room)),
-        Some(Job::Decide) => ("Going back. ", decided(room)),
-        Some(Job::Explore) => ("Trying every order. ", explored(room)),
+        Some(Job::Search) => ("Searching. ", searched(cx)),
+        Some(Job::Decide) => ("Going back. ", decided(cx)),
+        Some(Job::Explore) => ("Trying every order. ", explored(cx)),
     };
     let begun = if state.task.is_some() { begun } else { "" };
     (format!("{begun}{result}"), (state.task, state.spent_ms / QUIET_MS))
@@ -75,11 +75,11 @@ fn progress(state: &State) -> String {
 }
 
 /// How many states there are, and what came of it.
-fn explored(room: &Room<State>) -> String {
-    let Some((Explored { states, depth, elected, end }, from)) = room.own.explored(room) else {
+fn explored(cx: &FeatureContext<State>) -> String {
+    let Some((Explored { states, depth, elected, end }, from)) = cx.state.explored(cx.player) else {
         return String::new();
     };
-    let now = room.run.moment();
+    let now = cx.player.run.moment();
     let here = if from == now { String::new() } else { format!("From {} s on: ", text::seconds(from.at)) };
     let states = text::count(*states, "state", "states");
     let leaders = match elected.len() {
@@ -105,8 +105,8 @@ fn explored(room: &Room<State>) -> String {
 }
 
 /// The moment that made the difference.
-fn decided(room: &Room<State>) -> String {
-    let Some(decision) = room.own.decision_here(room) else {
+fn decided(cx: &FeatureContext<State>) -> String {
+    let Some(decision) = cx.state.decision_here(cx.player) else {
         return String::new();
     };
     let percent = |chance: Chance| chance.permille / 10;
@@ -129,8 +129,8 @@ fn decided(room: &Room<State>) -> String {
 }
 
 /// How far the search got.
-fn searched(room: &Room<State>) -> String {
-    let search = &room.own.search;
+fn searched(cx: &FeatureContext<State>) -> String {
+    let search = &cx.state.search;
     let runs = text::count(search.runs, "run", "runs");
     match &search.found {
         Some(found) => {
@@ -146,12 +146,12 @@ fn searched(room: &Room<State>) -> String {
 }
 
 /// The most actions that are listed. Few runs need more.
-const MOST_TOLD: usize = 12;
+const MAX_TOLD: usize = 12;
 
 /// The actions in the run that was found.
 fn told(found: &FoundRun) -> Vec<String> {
     let line = |statement: &Statement| statement.to_string().split_whitespace().collect::<Vec<_>>().join(" ");
-    let mut told: Vec<String> = found.actions().take(MOST_TOLD).map(line).collect();
+    let mut told: Vec<String> = found.actions().take(MAX_TOLD).map(line).collect();
     let more = found.actions().count() - told.len();
     told.extend((0 < more).then(|| format!("… and {more} more")));
     told
@@ -180,23 +180,23 @@ fn table(rows: &[Vec<String>]) -> Html {
     }
 }
 
-fn trace_back(room: &Room<State>, on: &Callback<Command>) -> Html {
+fn trace_back(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::{Decide, Expect, StopDeciding, ToDecision};
-    let outcomes = outcomes(room).into_iter().enumerate();
+    let outcomes = outcomes(cx.player).into_iter().enumerate();
     let outcomes: Vec<_> = outcomes.map(|(place, (words, _))| (words, Expect(place).into())).collect();
-    let chosen = Expect(room.own.outcome.min(outcomes.len() - 1));
+    let chosen = Expect(cx.state.outcome.min(outcomes.len() - 1));
     html! {
         <section>
             <h2>{ "When was it decided?" }</h2>
             <p>{ "Goes back to earlier moments, and replays from each one two hundred times, with new random timeouts and delays." }</p>
             <div class="acts">
                 { menu("outcome", "Outcome", outcomes, chosen, on) }
-                { room.present([Decide, StopDeciding, ToDecision], on) }
+                { cx.view.visible_buttons([Decide, StopDeciding, ToDecision], on) }
             </div>
-            if let Some(decision) = room.own.decision_here(room) {
+            if let Some(decision) = cx.state.decision_here(cx.player) {
                 <Curves diagram={Rc::new(Diagram::of_chances(decision))} {on} />
             }
-            <p>{ decided(room) }</p>
+            <p>{ decided(cx) }</p>
         </section>
     }
 }
@@ -204,11 +204,11 @@ fn trace_back(room: &Room<State>, on: &Callback<Command>) -> Html {
 /// The names of the limits, and the largest numbers.
 const LIMITS: [(&str, u8); 3] = [("timeouts", 4), ("requests", 3), ("crashes", 3)];
 
-fn explore(room: &Room<State>, on: &Callback<Command>) -> Html {
+fn explore(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::{Bound, Explore, StopExploring};
     let limit = |(place, (name, most)): (usize, (&'static str, u8))| {
         let items = (0..=most).map(|count| (count.to_string(), Bound(place, count).into()));
-        let chosen = Bound(place, room.own.limits()[place]);
+        let chosen = Bound(place, cx.state.limits()[place]);
         html! { <>{ menu(name, name, items.collect(), chosen, on) }<span>{ name }</span></> }
     };
     html! {
@@ -217,17 +217,17 @@ fn explore(room: &Room<State>, on: &Callback<Command>) -> Html {
             <p>{ "Tries every order of events from this moment on, with messages lost, late or doubled. More servers and larger numbers take much longer." }</p>
             <div class="acts">
                 { for LIMITS.into_iter().enumerate().map(limit) }
-                { room.present([Explore, StopExploring], on) }
+                { cx.view.visible_buttons([Explore, StopExploring], on) }
             </div>
-            <p>{ explored(room) }</p>
-            if let Some((Explored { end: Some(ExploreEnd::Broken(_, story)), .. }, _)) = room.own.explored(room) {
+            <p>{ explored(cx) }</p>
+            if let Some((Explored { end: Some(ExploreEnd::Broken(_, story)), .. }, _)) = cx.state.explored(cx.player) {
                 <ol>for line in story { <li>{ line }</li> }</ol>
             }
         </section>
     }
 }
 
-fn search(room: &Room<State>, on: &Callback<Command>) -> Html {
+fn search(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::{EndTrouble, Search, StopSearch, Suspect, Trouble, WatchFound};
     let name = |flaw: Option<Flaw>| flaw.map_or("none", Flaw::name).replace('-', " ");
     let flaws = [None].into_iter().chain(Flaw::ALL.map(Some));
@@ -238,14 +238,14 @@ fn search(room: &Room<State>, on: &Callback<Command>) -> Html {
             <p>{ "Tests other clusters, with random faults, until a guarantee breaks. Choose a flaw to add a bug. Without one, nothing should ever break." }</p>
             <div class="acts">
                 <span>{ "Flaw" }</span>
-                { menu("suspect", "Flaw", flaws.collect(), Suspect(room.own.flaw), on) }
-                { room.present([Search, StopSearch, WatchFound, Trouble, EndTrouble], on) }
+                { menu("suspect", "Flaw", flaws.collect(), Suspect(cx.state.flaw), on) }
+                { cx.view.visible_buttons([Search, StopSearch, WatchFound, Trouble, EndTrouble], on) }
             </div>
-            if let Some(flaw) = room.own.flaw {
+            if let Some(flaw) = cx.state.flaw {
                 <p>{ text::capital(flaw_does(flaw)) }{ "." }</p>
             }
-            <p>{ searched(room) }</p>
-            if let Some(found) = &room.own.search.found {
+            <p>{ searched(cx) }</p>
+            if let Some(found) = &cx.state.search.found {
                 <ol>for line in told(found) { <li><code>{ line }</code></li> }</ol>
             }
         </section>

@@ -7,7 +7,7 @@ use sim::BranchId;
 use swarm::Trouble;
 use trials::{Chance, Question, Survey, cluster_of};
 
-use super::decision::{Hindsight, run_up_to_here};
+use super::decision::{PastChances, run_up_to_here};
 use super::job::{ExploreEnd, Explored};
 use super::{Job, State, job};
 use crate::effect::{Download, Picture, PictureForm};
@@ -15,11 +15,11 @@ use crate::features::prelude::*;
 use crate::features::shared::screen::Redraw;
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        super::panel::experiments(&hall.enter(), on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        super::panel::experiments(&cx.for_feature(), on)
     }
 
-    fn follow(&mut self, player: &Player, screen: &mut Screen) {
+    fn sync(&mut self, player: &Player, screen: &mut Screen) {
         self.chances(player).clone_into(&mut screen.tools.chances);
     }
 
@@ -28,7 +28,7 @@ impl Feature for State {
     }
 
     /// Does the next random fault when its time has come. In the past, it waits.
-    fn pass(&mut self, _: u64, player: &mut Player, _: &mut Screen) {
+    fn tick(&mut self, _: u64, player: &mut Player, _: &mut Screen) {
         if let Some(trouble) =
             self.trouble.as_mut().filter(|_| player.time_passes().is_some() && player.run.is_at_end())
             && let Some(action) = trouble.next(player.world())
@@ -57,7 +57,7 @@ pub(super) type Limits = [u8; 3];
 const GROWING: [Limits; 4] = [[1, 0, 0], [1, 1, 0], [1, 1, 1], [2, 1, 1]];
 
 /// A visit to everything ends after this time, even if there is more.
-const MOST_MS: u64 = 8_000;
+const MAX_MS: u64 = 8_000;
 
 /// The search for a violation.
 #[derive(Default)]
@@ -141,7 +141,7 @@ impl State {
     }
 
     /// The helper has done some of the work.
-    pub(super) fn hear_helper(&mut self, request: u64, answer: &str, ms: u64, screen: &mut Screen) {
+    pub(super) fn on_worker_message(&mut self, request: u64, answer: &str, ms: u64, screen: &mut Screen) {
         if request == self.requests && self.task.is_some() {
             self.spent_ms += ms;
             self.task = self.note_answer(answer);
@@ -263,7 +263,7 @@ impl State {
         let Some(origin) = &mut self.origin else { return false };
         let limits = origin.limits;
         let larger = GROWING.iter().skip_while(|known| **known != limits).nth(1);
-        let is_late = MOST_MS <= self.spent_ms;
+        let is_late = MAX_MS <= self.spent_ms;
         let goes_on = match (&explored.end, larger) {
             (None, _) => !is_late,
             (Some(ExploreEnd::Safe), Some(larger)) if self.limits.is_none() && !is_late => {
@@ -291,7 +291,7 @@ impl State {
                 format!("measure {} {} {}\n{cluster}", self.question.name(), Survey::TRIALS, survey.done())
             }
             Job::Decide => {
-                let Hindsight { condition, scenario, chances, .. } = self.decision.as_ref()?;
+                let PastChances { condition, scenario, chances, .. } = self.decision.as_ref()?;
                 format!("decide {}\n{condition}\n{scenario}", chances.next_events()?)
             }
             Job::Explore => {

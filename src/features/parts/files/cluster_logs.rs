@@ -6,7 +6,7 @@ use player::FilePart;
 use super::State;
 use crate::features::incidents;
 use crate::features::prelude::*;
-use crate::features::shared::part::Parcel;
+use crate::features::shared::part::SharedValue;
 
 /// A file that comes in parts, and may be the log of a cluster.
 pub(super) struct PartlyRead {
@@ -14,12 +14,6 @@ pub(super) struct PartlyRead {
     name: String,
     read: u64,
     size: u64,
-}
-
-/// The log of an own Raft has decisions from the beginning, whatever else it has. Other JSON may have a field `server`, too.
-fn is_own(file: &FilePart) -> bool {
-    let head = trace::read(&file.bytes[..file.bytes.len().min(1_000_000)]);
-    head.is_ok_and(|head| head.runs.iter().any(|run| run.trace.has_decisions()))
 }
 
 /// Shows these logs, or says what they lack. False if they aren't those of a cluster.
@@ -30,7 +24,7 @@ fn show(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Screen)
         player.cancel_all();
     }
     match advice {
-        _ if has_raft => screen.then(incidents::Command::Take(Parcel(Rc::new(logs)))),
+        _ if has_raft => screen.then(incidents::Command::Take(SharedValue(Rc::new(logs)))),
         Some(advice) => player.notify(format!("Can't show an incident in {name}: {advice}")),
         None => return false,
     }
@@ -46,15 +40,11 @@ impl State {
         player: &mut Player,
         screen: &mut Screen,
     ) -> bool {
-        self.cluster = None;
         if let Some((file, why)) =
             files.iter().find_map(|file| Some((file, incident::other_packing(&file.name, &file.bytes)?)))
         {
             player.notify(format!("Can't open {}: {why}", text::short(&file.name)));
             return true;
-        }
-        if files.iter().any(is_own) {
-            return false;
         }
         let mut logs = ClusterLogs::default();
         if let [first] = files

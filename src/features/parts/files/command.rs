@@ -3,7 +3,7 @@
 use player::FilePart;
 
 use super::State;
-use super::kinds::open_file;
+use super::kinds::{has_decisions, open_file, read_head};
 use crate::features::prelude::*;
 
 commands! {
@@ -14,6 +14,8 @@ commands! {
         OpenFile(Result<String, String>) = one_of(FILES);
         /// Open files that were dropped together.
         OpenFiles(Vec<FilePart>) = one_of(FILES);
+        /// Stop reading the large log of a cluster.
+        StopReading;
         /// Say what a field of a log means.
         SayField(usize, Option<&'static str>) = one_of(FILES);
         /// Open the log with these names.
@@ -25,24 +27,30 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn needs(&self, _: &Room<State>) -> Vec<Need> {
+impl CommandHandler<State> for Command {
+    fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
         // Any file may be a session, with a log or a lesson in it.
         vec![Need::Part(Part::Traces), Need::Part(Part::Texts)]
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::OpenPart(part) => own.open_part(&part, player, screen),
-            Command::OpenFile(text) => open_file("this file", text, player, screen),
+            Command::OpenPart(part) => state.open_part(&part, player, screen),
+            Command::OpenFile(text) => {
+                state.cluster = None;
+                open_file("this file", text, player, screen);
+            }
+            Command::StopReading => state.cluster = None,
             Command::OpenFiles(files) => {
-                if !own.open_cluster(&files, "these files", player, screen) {
-                    own.open_files(files, player, screen);
+                state.cluster = None;
+                let has_trace = files.iter().any(|file| has_decisions(&read_head(file)));
+                if has_trace || !state.open_cluster(&files, "these files", player, screen) {
+                    state.open_files(files, player, screen);
                 }
             }
-            Command::SayField(place, known) => own.say_field(place, known),
-            Command::OpenWithNames => own.open_with_names(player, screen),
-            Command::CopyNames => screen.effects.extend(own.names_line().map(SideEffect::Copy)),
+            Command::SayField(place, known) => state.say_field(place, known),
+            Command::OpenWithNames => state.open_with_names(player, screen),
+            Command::CopyNames => screen.effects.extend(state.names_line().map(SideEffect::Copy)),
             Command::CloseFields => screen.close_dialog(player),
         }
     }

@@ -1,6 +1,6 @@
 //! Logs whose fields have other names, and several files of one run.
 
-use player::{Arriving, FilePart};
+use player::{FilePart, IncomingLog};
 use trace::{FoundField, Names, Opened, Problem};
 
 use super::{DIALOG, State};
@@ -69,7 +69,7 @@ impl State {
             Ok(read) => {
                 screen.close_dialog(player);
                 self.names = names;
-                screen.habits.has_changed = true;
+                screen.preferences.has_changed = true;
                 open_read(read, player);
             }
             Err(problem) => unknown.problem = problem.to_string(),
@@ -83,20 +83,20 @@ impl State {
 }
 
 fn open_read((opened, problems): Contents, player: &mut Player) {
-    player.open_log(Arriving::read(opened));
+    player.open_log(IncomingLog::read(opened));
     problems.into_iter().for_each(|problem| player.notify(problem));
 }
 
 /// The fields, each with what it probably means. The visitor checks that.
 fn with_meanings(fields: Vec<FoundField>) -> Vec<(FoundField, Option<&'static str>)> {
-    let own = |field: &FoundField| known().find(|known| *known == field.name);
-    let mut taken: Vec<&str> = fields.iter().filter_map(own).collect();
+    let state = |field: &FoundField| known().find(|known| *known == field.name);
+    let mut taken: Vec<&str> = fields.iter().filter_map(state).collect();
     let means = |field: FoundField| {
         // Inside `args` and `reply`, the same words mean something else.
         let is_inner = field.name.starts_with("args.") || field.name.starts_with("reply.");
         let likely = field.likely.filter(|likely| !is_inner && !taken.contains(likely));
         taken.extend(likely);
-        let means = own(&field).or(likely);
+        let means = state(&field).or(likely);
         (field, means)
     };
     fields.into_iter().map(means).collect()
@@ -127,8 +127,8 @@ fn named(files: &[FilePart]) -> String {
 }
 
 /// The dialog in which the visitor says what the fields mean.
-pub(crate) fn fields(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let Some(unknown) = &room.own.unknown else { return Html::default() };
+pub(crate) fn fields(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let Some(unknown) = &cx.state.unknown else { return Html::default() };
     let onclose = on.reform(|_: Event| Command::from(files::Command::CloseFields));
     let meanings = || [None].into_iter().chain(known().map(Some));
     let row = |(place, (field, means)): (usize, &(FoundField, Option<&'static str>))| {
@@ -158,9 +158,9 @@ pub(crate) fn fields(room: &Room<State>, on: &Callback<Command>) -> Html {
                 </table>
             </div>
             <p class="error" role="alert">{ &unknown.problem }</p>
-            <p class="row">{ room.button(files::Command::OpenWithNames, on) }</p>
+            <p class="row">{ cx.view.button(files::Command::OpenWithNames, on) }</p>
             <p>{ "The playground remembers this. For others, put this line at the top of the log:" }</p>
-            <p class="row"><code>{ room.own.names_line() }</code>{ room.button(files::Command::CopyNames, on) }</p>
+            <p class="row"><code>{ cx.state.names_line() }</code>{ cx.view.button(files::Command::CopyNames, on) }</p>
         </dialog>
     }
 }
@@ -230,14 +230,14 @@ mod tests {
             Some(r#"{"fields":{"server":"who","currentTerm":"epoch"}}"#)
         );
         let out = update(&mut page, files::Command::OpenWithNames);
-        let habits = out.iter().find_map(|effect| {
+        let preferences = out.iter().find_map(|effect| {
             if let SideEffect::Remember(text) = effect { Some(text.clone()) } else { None }
         });
         arrive(&mut page);
         assert!(page.world().is_replaying() && !page.screen.has_any_dialog());
 
         let mut next = crate::features::tests::page("seed=1");
-        next.resume(&habits.expect("the names are remembered"));
+        next.restore_preferences(&preferences.expect("the names are remembered"));
         open(&mut next, vec![file("b.log", log)]);
         assert!(next.world().is_replaying() && !next.screen.has_any_dialog());
     }

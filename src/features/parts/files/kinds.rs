@@ -1,13 +1,14 @@
 //! Tells what kind of file the visitor has brought, and opens it.
 
 use experiment::Session;
-use player::{Arriving, FilePart, LearningProgress, SessionSource};
+use player::{FilePart, IncomingLog, LearningProgress, SessionSource};
 use scenario::Scenario;
+use trace::Problem;
 
 use super::State;
 use crate::features::prelude::*;
 use crate::features::scenarios;
-use crate::features::shared::locks::locked_content;
+use crate::features::shared::allowed::locked_content;
 use crate::features::shared::session::open_text;
 use crate::text::short;
 
@@ -17,36 +18,49 @@ impl State {
             player.read_on(part);
             return self.read_cluster(part, player, screen);
         }
-        let (arriving, name) = (Arriving::new(part), short(&part.name));
+        self.cluster = None;
+        let name = short(&part.name);
         let is_short = part.size <= 2 * Session::MAX_BYTES as u64;
         let text = || scenario::text_of(&part.bytes);
-        let is_known = |text: String| Session::is_meant(&text) || Scenario::parse(&text).is_ok();
-        let is_ours = is_short && text().is_ok_and(is_known);
-        if !is_ours && self.open_cluster(std::slice::from_ref(part), &name, player, screen) {
-            return;
-        }
-        // The last line may have no end, and a scenario can contain a log.
-        let read = is_short.then(|| trace::read(&part.bytes));
-        let is_log = arriving.has_events() || matches!(read, Some(Ok(_)));
-        if let Some(Err(trace::Problem::NoEvents { fields, .. })) = &read
-            && !fields.is_empty()
-            && part.bytes.len() as u64 == part.size
-            && !is_ours
-        {
-            return self.open_files(vec![part.clone()], player, screen);
-        }
-        if is_ours || is_short && !is_log || !is_log && !scenario::is_text(&part.bytes) {
+        // This comes first, because a scenario can contain a log.
+        if is_short && text().is_ok_and(|text| Session::is_meant(&text) || Scenario::parse(&text).is_ok()) {
             return open_file(&name, text(), player, screen);
         }
+        let head = read_head(part);
+        if !has_decisions(&head) && self.open_cluster(std::slice::from_ref(part), &name, player, screen) {
+            return;
+        }
+        let incoming = match head {
+            Ok(file) if is_short => IncomingLog::read(vec![(part.name.clone(), file)]),
+            Err(Problem::NoEvents { fields, .. }) if is_short && !fields.is_empty() => {
+                return self.open_files(vec![part.clone()], player, screen);
+            }
+            Err(Problem::Empty | Problem::NoEvents { .. } | Problem::Damaged(_))
+                if is_short || !scenario::is_text(&part.bytes) =>
+            {
+                return open_file(&name, text(), player, screen);
+            }
+            _ => IncomingLog::new(part),
+        };
         screen.close_dialog(player);
-        if Arriving::MAX_BYTES < part.size {
-            let most = Arriving::MAX_BYTES / 1_000_000;
+        if IncomingLog::MAX_BYTES < part.size {
+            let most = IncomingLog::MAX_BYTES / 1_000_000;
             return player.notify(format!(
                 "Can't open {name}: it is larger than {most} MB. Keep the part around the failure"
             ));
         }
-        player.open_log(arriving);
+        player.open_log(incoming);
     }
+}
+
+/// Reads a file as a trace, to tell what it is: a short one completely, and of a long one only the beginning.
+pub(super) fn read_head(file: &FilePart) -> Result<trace::File, Problem> {
+    trace::read(&file.bytes[..file.bytes.len().min(2 * Session::MAX_BYTES)])
+}
+
+/// The trace of an own Raft has decisions from the beginning. Other JSON may have a field `server`, too.
+pub(super) fn has_decisions(head: &Result<trace::File, Problem>) -> bool {
+    head.as_ref().is_ok_and(|head| head.runs.iter().any(|run| run.trace.has_decisions()))
 }
 
 /// Opens a file or a pasted text, whatever it is.

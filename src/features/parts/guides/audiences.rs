@@ -13,17 +13,17 @@ pub struct State;
 commands! {}
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<AnyCommand>) -> Html {
-        if let Scene::For(audience) = hall.scene { page(audience, hall, on) } else { Html::default() }
+    fn view(&self, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
+        if let Scene::For(audience) = cx.player.scene { page(audience, cx, on) } else { Html::default() }
     }
 }
 
 /// Something that the playground has for an audience: its name, what it does, and how to get there.
-type Offering = (&'static str, &'static str, Reach);
+type AudienceEntry = (&'static str, &'static str, Reach);
 
 /// Where an entry leads.
 enum Reach {
-    Does(AnyCommand),
+    CommandHandler(AnyCommand),
     /// To another page of the same site.
     Opens(&'static str),
     /// To *Write Raft*.
@@ -32,7 +32,7 @@ enum Reach {
     Types(&'static str),
 }
 
-use Reach::{Does, Opens, Types, Writes};
+use Reach::{CommandHandler, Opens, Types, Writes};
 
 /// `docs/teaching.md` has the minutes for each part.
 const LECTURE: &str = "homework.html#present=1&do=basics-1-crash&do=basics-2-majority&do=election-first&do=election-one-vote\
@@ -42,27 +42,27 @@ const SHORT_LECTURE: &str = "homework.html#present=1&do=basics-1-crash&do=basics
     &do=basics-5-unsaved&do=basics-6-split";
 
 fn lesson(name: &'static str) -> Reach {
-    Does(lesson::Command::Open(name).into())
+    CommandHandler(lesson::Command::Open(name).into())
 }
 
 fn panel(tab: Tab) -> Reach {
-    Does(look::Command::Open(tab).into())
+    CommandHandler(look::Command::Open(tab).into())
 }
 
 /// The headline of a page, and its sections.
 #[rustfmt::skip]
-fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<Offering>); 2]) {
+fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<AudienceEntry>); 2]) {
     match audience {
         Audience::Implementers => ("Find out whether your Raft is right.", [
             ("Test your code", vec![
                 ("Open logs", "See the first decision that Raft doesn't allow, and the rule that it breaks. The file never leaves this computer.",
-                    Does(opening::Command::PickFile.into())),
+                    CommandHandler(opening::Command::PickFile.into())),
                 ("Run it under faults", "In a terminal, raft-lab runs your program with crashes, partitions and slow disks, and shortens the run that fails. It has adapters for Go, Python, JavaScript, Java and Rust.",
                     Types("raft-lab try --help")),
             ]),
             ("Test yourself", vec![
                 ("Write Raft", "Write Figure 2 here, beside your own five servers, and see their first wrong decision at once.", Writes),
-                ("Catch the bug", "Write a test that correct Raft passes, and a broken one fails.", Does(scenarios::Command::Show(ScenarioTab::Catch).into())),
+                ("Catch the bug", "Write a test that correct Raft passes, and a broken one fails.", CommandHandler(scenarios::Command::Show(ScenarioTab::Catch).into())),
                 ("What goes wrong", "Lessons that each break one rule. Start by making two leaders in one term.", lesson("bug-your-turn")),
                 ("Watch Figure 2", "Each rule of the paper lights up when a server follows it.", panel(Tab::FigureTwo)),
             ]),
@@ -70,10 +70,10 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<Offering>);
         Audience::Operators => ("See what has happened to your cluster, and what can.", [
             ("With your own cluster", vec![
                 ("Open logs", "Why did it lose its leader? See it in the ordinary logs of etcd, Consul, Nomad, Vault or TiKV. They never leave this computer.",
-                    Does(look::Command::Show(Scene::Incident).into())),
-                ("See an incident", "An example from a real etcd cluster: 13.6 s without a leader.", Does(incidents::Command::Example.into())),
+                    CommandHandler(look::Command::Show(Scene::Incident).into())),
+                ("See an incident", "An example from a real etcd cluster: 13.6 s without a leader.", CommandHandler(incidents::Command::Example.into())),
                 ("Plan a cluster", "Choose regions and a disk. See how slow a write is, how long a crashed leader is missing, and which settings fit.",
-                    Does(look::Command::Show(Scene::Plan).into())),
+                    CommandHandler(look::Command::Show(Scene::Plan).into())),
                 ("Set up a cluster", "Enter your latencies and timeouts, switch on pre-vote, and then break something.", panel(Tab::World)),
                 ("Measure it", "Find out in many runs how long a crashed leader is missing.", panel(Tab::Experiments)),
             ]),
@@ -91,7 +91,7 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<Offering>);
             ("In a lecture", vec![
                 ("A plan for 90 minutes", "Twelve questions, from majorities to Figure 8. A presentation remote is all you need.", Opens(LECTURE)),
                 ("A plan for 30 minutes", "Five questions for a class that has never heard of consensus.", Opens(SHORT_LECTURE)),
-                ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", Does(look::Command::Show(Scene::Lessons).into())),
+                ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", CommandHandler(look::Command::Show(Scene::Lessons).into())),
             ]),
             ("In a course", vec![
                 ("Write Raft", "Twelve exercises in the page, with nothing to install. You can set them as homework.", Writes),
@@ -106,7 +106,7 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<Offering>);
 }
 
 /// The page.
-fn page(audience: Audience, hall: &Hall, on: &Callback<AnyCommand>) -> Html {
+fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
     let (headline, sections) = content(audience);
     html! {
         <div key={Scene::For(audience).name()} class="audience" role="group" aria-labelledby="audience" tabindex="-1">
@@ -115,7 +115,7 @@ fn page(audience: Audience, hall: &Hall, on: &Callback<AnyCommand>) -> Html {
                 for (title, entries) in sections {
                     <section>
                         <h3>{ title }</h3>
-                        <ul>{ for entries.into_iter().map(|one| entry(one, &hall.screen.address, on)) }</ul>
+                        <ul>{ for entries.into_iter().map(|one| entry(one, &cx.screen.address, on)) }</ul>
                     </section>
                 }
             </div>
@@ -123,10 +123,10 @@ fn page(audience: Audience, hall: &Hall, on: &Callback<AnyCommand>) -> Html {
     }
 }
 
-fn entry((name, about, route): Offering, address: &str, on: &Callback<AnyCommand>) -> Html {
+fn entry((name, about, route): AudienceEntry, address: &str, on: &Callback<AnyCommand>) -> Html {
     let folder = &address[..address.rfind('/').map_or(0, |last| last + 1)];
     let (name, more) = match route {
-        Does(command) => (worded(command, name, on), None),
+        CommandHandler(command) => (worded(command, name, on), None),
         // The playground in a single file has no other pages.
         Opens(_) if folder.starts_with("file:") => (
             html! { <b>{ name }</b> },
@@ -148,7 +148,7 @@ mod tests {
         let sections = Audience::ALL.into_iter().flat_map(|audience| content(audience).1);
         for (name, _, route) in sections.flat_map(|(_, entries)| entries) {
             let lessons = match route {
-                Does(AnyCommand::Lesson(lesson::Command::Open(lesson))) => vec![lesson],
+                CommandHandler(AnyCommand::Lesson(lesson::Command::Open(lesson))) => vec![lesson],
                 Opens(page) => {
                     let file = format!("www/{}", page.split('#').next().unwrap_or_default());
                     assert!(std::path::Path::new(&file).exists(), "{name}");

@@ -14,7 +14,7 @@ pub(in crate::features) const DIALOG: &str = "help";
 pub struct State;
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        if hall.screen.has_dialog(DIALOG) { dialog::help(hall, on) } else { Html::default() }
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        if cx.screen.has_dialog(DIALOG) { dialog::help(cx, on) } else { Html::default() }
     }
 }

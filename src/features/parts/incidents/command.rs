@@ -6,12 +6,12 @@ use super::{OpenIncident, State};
 use crate::effect::Download;
 use crate::features::look;
 use crate::features::prelude::*;
-use crate::features::shared::part::Parcel;
+use crate::features::shared::part::SharedValue;
 
 commands! {
     "incident", "Logs of a cluster" {
         /// Show logs that were read. They are added to the open ones if they are of the same cluster.
-        Take(Parcel<ClusterLogs>);
+        Take(SharedValue<ClusterLogs>);
         /// Show the logs of an example.
         Example = button("incident-example", "See an example", "See an incident in the logs of a real etcd cluster").always();
         /// Show another region.
@@ -39,31 +39,35 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
-        let Some(open) = &room.own.open else {
-            return Offer::present(matches!(self, Command::Take(_) | Command::Example));
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        let Some(open) = &cx.state.open else {
+            return Availability::visible_if(matches!(self, Command::Take(_) | Command::Example));
         };
         match self {
-            Command::Previous => {
-                Offer::unless(open.neighbor(false).is_none(), "This is the first event in the picture")
+            Command::Previous => Availability::disabled_if(
+                open.neighbor(false).is_none(),
+                "This is the first event in the picture",
+            ),
+            Command::Next => Availability::disabled_if(
+                open.neighbor(true).is_none(),
+                "This is the last event in the picture",
+            ),
+            Command::Prevent => {
+                Availability::visible_if(open.incident.insights[open.insight].can_be_played())
             }
-            Command::Next => {
-                Offer::unless(open.neighbor(true).is_none(), "This is the last event in the picture")
-            }
-            Command::Prevent => Offer::present(open.incident.insights[open.insight].can_be_played()),
-            _ => Offer::Yes,
+            _ => Availability::Enabled,
         }
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
-        let naming = own.naming();
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
+        let naming = state.naming();
         let mut show = |logs| {
             player.notices.drop_since(0);
             screen.then(look::Command::Show(Scene::Incident));
             OpenIncident::new(logs, None, naming)
         };
-        own.open = match (self, own.open.take()) {
+        state.open = match (self, state.open.take()) {
             (Command::Take(logs), Some(mut open)) if open.logs.is_of_same_cluster(&logs.0) => {
                 open.logs.join(logs.unpack());
                 show(open.logs)
@@ -76,8 +80,8 @@ impl Does<State> for Command {
             }
             (Command::Group(group), Some(open)) => OpenIncident::new(open.logs, Some(group), naming),
             (Command::InventNames, Some(mut open)) => {
-                own.invents_names = !own.invents_names;
-                open.incident = Rc::new(open.logs.incident(open.group, own.naming()));
+                state.invents_names = !state.invents_names;
+                open.incident = Rc::new(open.logs.incident(open.group, state.naming()));
                 open.remedies.clear();
                 Some(open)
             }

@@ -2,7 +2,7 @@ use player::FilePart;
 
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
-use crate::features::{Page, files, incidents};
+use crate::features::{Page, files, incidents, look};
 
 fn file(folder: &str, name: &str) -> FilePart {
     let bytes = std::fs::read(format!("crates/incident/tests/logs/{folder}/{name}.log")).unwrap();
@@ -72,6 +72,18 @@ fn a_large_log_is_recognized_although_its_first_part_has_no_line_of_raft() {
 }
 
 #[test]
+fn the_progress_of_a_large_log_ends_when_it_is_canceled_or_a_later_part_is_unreadable() {
+    let failure = files::Command::OpenFile(Err("it is gone".to_owned()));
+    for end in [Command::from(look::Command::Close), failure.into()] {
+        let (mut page, log) = (page(), file("etcd-json-quorum-lost", "node-2"));
+        run(&mut page, files::Command::OpenPart(FilePart { size: 2 * log.size, ..log }));
+        assert_eq!(page.screen.tools.percent_read, Some(50));
+        run(&mut page, end);
+        assert_eq!(page.screen.tools.percent_read, None);
+    }
+}
+
+#[test]
 fn the_log_of_an_own_raft_stays_one_although_it_has_lines_of_etcd() {
     let (mut page, mut log) = (page(), file("etcd-text-killed", "node-3"));
     log.bytes.extend(b"{\"server\":1,\"state\":\"candidate\",\"currentTerm\":1,\"votedFor\":1}\n");
@@ -92,7 +104,7 @@ fn next_leads_through_every_event_in_the_picture() {
     let mut page = page();
     run(&mut page, incidents::Command::Example);
     let mut seen = 0;
-    while page.hall().offer(incidents::Command::Next) == Offer::Yes {
+    while page.view_context().availability(incidents::Command::Next) == Availability::Enabled {
         run(&mut page, incidents::Command::Next);
         seen += 1;
     }

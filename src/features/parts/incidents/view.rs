@@ -19,15 +19,15 @@ const GROUPS: usize = 500;
 const STOPS: i64 = 500;
 
 /// The whole view.
-pub(crate) fn incident(room: &Room<State>, on: &Callback<Command>) -> Html {
+pub(crate) fn incident(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <div class="incident">
-            { room.own.open.as_ref().map_or_else(|| invitation(room, on), |open| opened(room, open, on)) }
+            { cx.state.open.as_ref().map_or_else(|| invitation(&cx.view, on), |open| opened(cx, open, on)) }
         </div>
     }
 }
 
-fn invitation(hall: &Hall, on: &Callback<Command>) -> Html {
+fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let open = on.clone();
     let pasted = move |event: InputEvent| {
         let bytes = typed_in(event).into_bytes();
@@ -42,7 +42,7 @@ fn invitation(hall: &Hall, on: &Callback<Command>) -> Html {
             <h2 id="headline">{ "Why did your cluster lose its leader?" }</h2>
             <p>{ "Drop the logs of all servers, or of one, as they are: etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV. " }<b>{ PRIVATE }</b></p>
             <div class="incident-acts">
-                if !hall.is_locked(opening::Command::PickFile) {
+                if !cx.is_locked(opening::Command::PickFile) {
                     <span class="first">{ worded(opening::Command::PickFile, "Open logs", on) }</span>
                 }
                 { button(incidents::Command::Example, None, on) }
@@ -52,7 +52,7 @@ fn invitation(hall: &Hall, on: &Callback<Command>) -> Html {
     }
 }
 
-fn opened(room: &Room<State>, open: &OpenIncident, on: &Callback<Command>) -> Html {
+fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command>) -> Html {
     let (incident, insight) = (&open.incident, &open.incident.insights[open.insight]);
     let (files, lines, useful) = open.logs.size();
     let read = format!(
@@ -78,21 +78,21 @@ fn opened(room: &Room<State>, open: &OpenIncident, on: &Callback<Command>) -> Ht
                     if insight.can_be_played() {
                         <span class="first">{ choice(incidents::Command::Prevent, !open.remedies.is_empty(), on) }</span>
                     }
-                    if !room.is_locked(opening::Command::PickFile) {
+                    if !cx.view.is_locked(opening::Command::PickFile) {
                         { worded(opening::Command::PickFile, "Add logs", on) }
                     }
                     { button(incidents::Command::Save, None, on) }
-                    { choice(incidents::Command::InventNames, room.own.invents_names, on) }
+                    { choice(incidents::Command::InventNames, cx.state.invents_names, on) }
                     { button(incidents::Command::Close, None, on) }
                     <small>{ PRIVATE }</small>
                 </div>
-                <div aria-live="polite">{ remedies(room, insight, &open.remedies, on) }</div>
+                <div aria-live="polite">{ remedies(&cx.view, insight, &open.remedies, on) }</div>
             </div>
             <div key="time" class="incident-time">
                 <Lanes incident={incident.clone()} window={open.window()} moment={open.moment} chosen={open.episode} on={on.clone()} />
                 { slider(open, on) }
                 <div class="incident-acts">
-                    { room.buttons([incidents::Command::Previous, incidents::Command::Next], on) }
+                    { cx.view.buttons([incidents::Command::Previous, incidents::Command::Next], on) }
                     { choice(incidents::Command::Whole, open.is_whole, on) }
                     <small>{ "★ leader · ✕ failed election · ○ asked for votes · ▶ started · pale: presumably, but no line confirms it" }</small>
                 </div>
@@ -176,7 +176,7 @@ fn insights(open: &OpenIncident, on: &Callback<Command>) -> Html {
 }
 
 /// Each row opens its run.
-fn remedies(hall: &Hall, insight: &Insight, results: &[RemedyResult], on: &Callback<Command>) -> Html {
+fn remedies(cx: &ViewContext, insight: &Insight, results: &[RemedyResult], on: &Callback<Command>) -> Html {
     let Some(first) = results.first() else { return Html::default() };
     let row = |RemedyResult { name, result, scenario, without_leader, .. }: &RemedyResult| {
         let play = lesson::Command::OpenText(scenario.clone());
@@ -184,7 +184,7 @@ fn remedies(hall: &Hall, insight: &Insight, results: &[RemedyResult], on: &Callb
         html! {
             <li {class}>
                 <span>{ name }</span><b>{ result }</b>
-                if !hall.is_locked(play.clone()) {
+                if !cx.is_locked(play.clone()) {
                     <button type="button" aria-label={format!("Watch: {name}")} onclick={click(play, on)}>{ "Watch" }</button>
                 }
             </li>

@@ -18,12 +18,12 @@ pub struct State {
 }
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        panel::console(&hall.enter(), on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        panel::console(&cx.for_feature(), on)
     }
 
-    fn hear(&mut self, cue: &Cue, _: &mut Player, _: &mut Screen) {
-        if let Cue::Concluded(outcome) = cue {
+    fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
+        if let PlayerEvent::Concluded(outcome) = event {
             self.line.amend(outcome.clone());
         }
     }

@@ -30,20 +30,20 @@ pub struct State {
 }
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        match hall.scene {
-            Scene::Lessons => library::library(&hall.enter(), on),
-            _ => panel::scenario(&hall.enter(), on),
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        match cx.player.scene {
+            Scene::Lessons => library::library(&cx.for_feature(), on),
+            _ => panel::scenario(&cx.for_feature(), on),
         }
     }
 
-    fn hear(&mut self, cue: &Cue, player: &mut Player, _: &mut Screen) {
-        if let Cue::Opened(before) = cue {
+    fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, _: &mut Screen) {
+        if let PlayerEvent::Opened(before) = event {
             self.keep_draft(before.as_deref(), player);
         }
     }
 
-    fn pass(&mut self, elapsed_us: u64, _: &mut Player, _: &mut Screen) {
+    fn tick(&mut self, elapsed_us: u64, _: &mut Player, _: &mut Screen) {
         self.tell_errors(elapsed_us);
     }
 

@@ -28,8 +28,8 @@ pub struct State {
 }
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        panel::clients(&hall.enter(), on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        panel::clients(&cx.for_feature(), on)
     }
 
     fn begin_run(&mut self) {

@@ -25,13 +25,13 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
 pub struct State;
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        compared(hall, on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        compared(cx, on)
     }
 }
 
 /// The most events to compare.
-const MOST_LINES: usize = 24;
+const MAX_LINES: usize = 24;
 
 /// The comparison, with the names of the current branch and the other one.
 fn open(player: &Player) -> Option<(&SideBySide, [String; 2])> {
@@ -67,13 +67,13 @@ fn state(host: Option<&Host>) -> String {
 }
 
 /// The comparison: first the current branch, then the other one.
-fn compared(hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-    let player = hall.player;
+fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+    let player = cx.player;
     let Some((compare, names)) = open(player) else {
         return html! {
             <div class="uncompared">
                 <p>{ "If you go back in time and change something, the run splits into two branches. Here you can see where they differ." }</p>
-                { hall.button(Command::CompareLast, on) }
+                { cx.button(Command::CompareLast, on) }
             </div>
         };
     };
@@ -130,7 +130,7 @@ fn told<'a>(name: &str, items: impl Iterator<Item = &'a Item>, parted: Time) -> 
     // The reader may not have come to a step of the lesson yet.
     let events = items.filter(|item| !matches!(item.news, News::Line(..)));
     let told = events.filter_map(|item| Some((item, text::sentence(item)?.headline)));
-    let told: Vec<_> = told.take(MOST_LINES).collect();
+    let told: Vec<_> = told.take(MAX_LINES).collect();
     html! {
         <section aria-label={format!("On {name}")}>
             <h3>{ name }</h3>
@@ -172,7 +172,7 @@ mod tests {
         act(crate::features::branches::Command::GoTo(first, None).into());
         act(time::Command::End.into());
         act(Command::CompareLast.into());
-        let said = texts(compared(&page.hall(), &Callback::noop()));
+        let said = texts(compared(&page.view_context(), &Callback::noop()));
         let (_, [_, other]) = open(&page).expect("two are compared");
         assert!(said.iter().any(|text| text.starts_with(&format!("{other} ends at "))), "{said:?}");
         assert!(said.iter().any(|text| text == "now"), "they differ where the first one has come to");
@@ -190,7 +190,7 @@ mod tests {
         }
         act(Deed::World(sim::Action::Server(ServerId::new(1), ServerAction::Crash)));
         act(Command::CompareLast.into());
-        let said = texts(compared(&page.hall(), &Callback::noop()));
+        let said = texts(compared(&page.view_context(), &Callback::noop()));
         assert!(said.iter().any(|text| text.contains("crashed")));
         let only = " s. Only the actions differ up to that time.";
         assert!(said.iter().any(|text| text.ends_with(only)), "{said:?}");

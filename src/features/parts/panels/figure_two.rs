@@ -33,8 +33,8 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
 pub struct State;
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        figure_two(hall, on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        figure_two(cx, on)
     }
 }
 
@@ -70,12 +70,12 @@ impl Fired {
 }
 
 /// The panel. Unless time passes, the lines that have just fired are visible.
-fn figure_two(hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-    let look = Look::new(hall);
-    let step = (!hall.is_playing()).then(|| hall.world().events());
+fn figure_two(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+    let look = Look::new(cx);
+    let step = (!cx.player.is_playing()).then(|| cx.player.world().events());
     let parts = |parts: &'static [FigureBox]| parts.iter().map(|part| look.part(part, on)).collect::<Html>();
     html! {
-        <Figure {step} server={look.server} rule={hall.screen.filter.rule}>
+        <Figure {step} server={look.server} rule={cx.screen.filter.rule}>
             <div>{ look.state(on) }{ parts(lines::LEFT) }</div>
             <div>{ parts(lines::RIGHT) }</div>
             <div>{ parts(lines::MORE) }</div>
@@ -109,16 +109,16 @@ fn Figure(FigureProps { step, server, rule, children }: &FigureProps) -> Html {
 }
 
 /// The selected server, or the one of the chosen line, or the leader, or S1.
-fn server(hall: &Hall) -> ServerId {
-    let world = hall.world();
-    let of_line = hall.screen.filter.server.filter(|_| hall.screen.filter.rule.is_some());
-    let chosen = hall.selected_server().or(of_line).filter(|server| world.host(*server).is_some());
+fn server(cx: &ViewContext) -> ServerId {
+    let world = cx.player.world();
+    let of_line = cx.screen.filter.server.filter(|_| cx.screen.filter.rule.is_some());
+    let chosen = cx.player.selected_server().or(of_line).filter(|server| world.host(*server).is_some());
     chosen.or(world.leader()).unwrap_or(ServerId::new(1))
 }
 
 /// What the lines depend on.
 struct Look<'a> {
-    hall: &'a Hall<'a>,
+    cx: &'a ViewContext<'a>,
     /// The server whose values are shown. None while a question waits for its answer, which the run must not give away.
     server: Option<ServerId>,
     /// The rules that the server followed in the latest step, in order, with the numbers that it compared.
@@ -134,26 +134,26 @@ struct Look<'a> {
 const GLOW_US: u64 = 600_000;
 
 impl<'a> Look<'a> {
-    fn new(hall: &'a Hall) -> Look<'a> {
-        let (world, server) = (hall.world(), Some(server(hall)).filter(|_| !hall.waits_for_answer()));
-        let stepped = server.filter(|_| !hall.is_playing());
-        let glow = Duration::from_micros(hall.speed().virtual_us(GLOW_US, 0).0);
+    fn new(cx: &'a ViewContext) -> Look<'a> {
+        let (world, server) = (cx.player.world(), Some(server(cx)).filter(|_| !cx.player.waits_for_answer()));
+        let stepped = server.filter(|_| !cx.player.is_playing());
+        let glow = Duration::from_micros(cx.player.speed().virtual_us(GLOW_US, 0).0);
         let choose = Command::ChooseRule(ServerId::new(1), Rule::AllServers1);
         Look {
-            hall,
+            cx,
             server,
-            now: stepped.map_or_else(Vec::new, |server| latest_step(hall, server)),
-            since: hall.is_playing().then(|| world.now() - glow),
-            is_open: !hall.is_locked(choose),
-            has_why: hall.offer(look::Command::Open(Tab::Why)) == Offer::Yes,
+            now: stepped.map_or_else(Vec::new, |server| latest_step(cx.player, server)),
+            since: cx.player.is_playing().then(|| world.now() - glow),
+            is_open: !cx.is_locked(choose),
+            has_why: cx.availability(look::Command::Open(Tab::Why)) == Availability::Enabled,
         }
     }
 
     /// The state of the server; only its names while a question waits.
     fn values(&self) -> state::Groups {
-        let id = server(self.hall);
-        self.hall.world().host(id).map_or_else(Default::default, |host| match self.server {
-            Some(_) => state::groups(host, self.hall.changed.before(id)),
+        let id = server(self.cx);
+        self.cx.player.world().host(id).map_or_else(Default::default, |host| match self.server {
+            Some(_) => state::groups(host, self.cx.player.changed.before(id)),
             None => state::without_values(host),
         })
     }
@@ -215,19 +215,19 @@ impl<'a> Look<'a> {
 
     /// Whether a rule that is not in Figure 2 has an effect in this run.
     fn matters(&self, rule: Rule) -> bool {
-        lines::is_on(rule, &self.hall.world().setup().config)
-            || self.hall.run.firings().has(rule)
+        lines::is_on(rule, &self.cx.player.world().setup().config)
+            || self.cx.player.run.firings().has(rule)
             || self.flaws(Some(rule)).next().is_some()
     }
 
     fn flaws(&self, rule: Option<Rule>) -> impl Iterator<Item = Flaw> {
-        let config = &self.hall.world().setup().config;
+        let config = &self.cx.player.world().setup().config;
         config.flaws.iter().filter(move |flaw| Some(flaw.rule()) == rule && flaw.matters(config))
     }
 
     fn line(&self, line: &'static RuleLine, label: String) -> LineView {
         let place = self.now.iter().position(|(known, _)| Some(*known) == line.rule);
-        let (rule, filter) = (line.rule, self.hall.screen.filter);
+        let (rule, filter) = (line.rule, self.cx.screen.filter);
         let chosen = filter.server.zip(filter.rule);
         LineView {
             line,
@@ -240,7 +240,7 @@ impl<'a> Look<'a> {
     }
 
     fn fired(&self, rule: Rule) -> Option<Fired> {
-        let at = self.hall.run.firings().last(self.server?, rule)?.moment.at;
+        let at = self.cx.player.run.firings().last(self.server?, rule)?.moment.at;
         Some(if self.since.is_some_and(|since| since <= at) { Fired::Lately } else { Fired::Before(at) })
     }
 

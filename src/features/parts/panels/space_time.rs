@@ -24,6 +24,6 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::lazy(Follows::Time, LazyFeature::SpaceTime).unless(Player::waits_for_answer),
 };
 
-fn draw_panel(hall: &Hall, on: &Callback<crate::features::Command>) -> Drawing {
-    Drawing::Moving(Box::new(panel::view(&hall.enter(), on)))
+fn draw_panel(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Drawing {
+    Drawing::Moving(Box::new(panel::view(&cx.for_feature(), on)))
 }

@@ -13,8 +13,8 @@ pub use command::Command;
 pub struct State;
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        panel::why_not(&hall.enter(), on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        panel::why_not(&cx.for_feature(), on)
     }
 }
 

@@ -27,16 +27,16 @@ pub struct State {
 }
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        panel(&hall.enter(), on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        panel(&cx.for_feature(), on)
     }
 
     fn begin_run(&mut self) {
         *self = State::default();
     }
 
-    fn hear(&mut self, cue: &Cue, _: &mut Player, _: &mut Screen) {
-        if let Cue::Selected = cue {
+    fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
+        if let PlayerEvent::Selected = event {
             self.typed = Typed::default();
         }
     }
@@ -54,20 +54,20 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
 };
 
 /// The panel, with two columns on wide screens. The most useful sections come first.
-fn panel(room: &Room<State>, on: &Callback<crate::features::Command>) -> Html {
+fn panel(cx: &FeatureContext<State>, on: &Callback<crate::features::Command>) -> Html {
     html! {
         <div role="group" class="world" aria-label="World" tabindex="0">
             <h2 class="unseen">{ "World" }</h2>
-            { preset::presets(room, on) }
-            { axis::timing(room, on) }
+            { preset::presets(cx.player, on) }
+            { axis::timing(cx, on) }
             <div class="world-columns">
                 <div class="world-left">
-                    { network::network(room, on) }
-                    { machines::machines(room, on) }
+                    { network::network(cx, on) }
+                    { machines::machines(cx, on) }
                 </div>
                 <div class="world-right">
-                    { options::options(room, on) }
-                    { flaws::flaws(room, on) }
+                    { options::options(&cx.view, on) }
+                    { flaws::flaws(&cx.view, on) }
                 </div>
             </div>
         </div>

@@ -27,29 +27,31 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
-        let own = room.own;
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        let state = cx.state;
         match self {
-            Command::Adopt => Offer::present(own.other.is_some()),
-            Command::CopyLink if room.screen.address.is_empty() => Offer::Absent,
-            Command::CopyLink | Command::Save => {
-                Offer::unless(own.error.is_some() || own.report.is_none(), "Correct the plan first")
-            }
-            _ => Offer::Yes,
+            Command::Adopt => Availability::visible_if(state.other.is_some()),
+            Command::CopyLink if cx.screen.address.is_empty() => Availability::Hidden,
+            Command::CopyLink | Command::Save => Availability::disabled_if(
+                state.error.is_some() || state.report.is_none(),
+                "Correct the plan first",
+            ),
+            _ => Availability::Enabled,
         }
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
-        let what_if = |own: &State, place| own.form.what_ifs().into_iter().nth(place);
-        let mut change = |own: &mut State, form| {
-            own.set(form);
-            (own.is_set, screen.habits.has_changed) = (true, true);
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
+        let what_if = |state: &State, place: usize| state.what_ifs.get(place).cloned();
+        let mut change = |state: &mut State, form| {
+            state.set(form);
+            (state.is_set, screen.preferences.has_changed) = (true, true);
         };
         match self {
             Command::Open(line) => match PlanForm::from_line(&line) {
                 Ok(form) => {
-                    (own.form, own.is_set) = (form, true);
+                    state.set(form);
+                    state.is_set = true;
                     screen.then(look::Command::Show(Scene::Plan));
                 }
                 Err(why) => player.warn(format!("plan={}: {why}", text::short(&line))),
@@ -57,27 +59,28 @@ impl Does<State> for Command {
             Command::Enter(field, text) => {
                 // The settings of one product mean nothing to another.
                 let form = if field == FormField::Product {
-                    own.form.clone().with(FormField::Flags, "")
+                    state.form.clone().with(FormField::Flags, "")
                 } else {
-                    own.form.clone()
+                    state.form.clone()
                 };
-                change(own, form.with(field, text));
+                change(state, form.with(field, text));
             }
             Command::WhatIf(place) => {
-                let chosen = what_if(own, place)
-                    .filter(|_| own.other.as_ref().is_none_or(|(shown, ..)| *shown != place));
-                own.other =
+                let chosen = what_if(state, place)
+                    .filter(|_| state.other.as_ref().is_none_or(|(shown, ..)| *shown != place));
+                state.other =
                     chosen.and_then(|(name, form)| Some((place, name, Forecast::alone(form.read().ok()?))));
             }
             Command::Adopt => {
-                if let Some((_, form)) = own.other.as_ref().and_then(|(place, ..)| what_if(own, *place)) {
-                    change(own, form);
+                if let Some((_, form)) = state.other.as_ref().and_then(|(place, ..)| what_if(state, *place)) {
+                    change(state, form);
                     screen.focus(Focus::Turn);
                 }
             }
             Command::CopySettings(place) => {
                 screen.effects.extend(
-                    own.report
+                    state
+                        .report
                         .as_ref()
                         .and_then(|report| report.settings.get(place))
                         .cloned()
@@ -85,7 +88,8 @@ impl Does<State> for Command {
                 );
             }
             Command::CopyLink => {
-                let link = format!("{}?{}", screen.address, query([("plan", &*own.form.line())].into_iter()));
+                let link =
+                    format!("{}?{}", screen.address, query([("plan", &*state.form.line())].into_iter()));
                 screen.effects.push(SideEffect::Copy(link));
             }
             Command::Save => {
@@ -96,7 +100,7 @@ impl Does<State> for Command {
                         text,
                     })
                 };
-                screen.effects.extend(own.report.as_ref().map(|report| file(report.svg())));
+                screen.effects.extend(state.report.as_ref().map(|report| file(report.svg())));
             }
         }
     }

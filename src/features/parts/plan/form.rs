@@ -8,8 +8,8 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::menu;
 use crate::ui::typed_in;
 
-pub(super) fn form(own: &State, on: &Callback<Command>) -> Html {
-    let form = &own.form;
+pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
+    let form = &state.form;
     let enter = |field, text: &str| Command::from(plan::Command::Enter(field, text.to_owned()));
     let product = Product::ALL
         .into_iter()
@@ -28,32 +28,32 @@ pub(super) fn form(own: &State, on: &Callback<Command>) -> Html {
         <div class="plan-form" role="group" aria-label="Your cluster">
             <h3>{ "What you run" }</h3>
             { menu("product", "Product", Product::ALL.map(item).into(), enter(FormField::Product, product.name()), on) }
-            { error(own, FormField::Product) }
-            { field(own, FormField::Flags, "Your flags, if any", &product.write(product.defaults()), on) }
+            { error(state, FormField::Product) }
+            { field(state, FormField::Flags, "Your flags, if any", &product.write(product.defaults()), on) }
             <h3>{ "Members" }</h3>
-            { places(own, FormField::Members, has_ping, on) }
-            { field(own, FormField::Ping, "Or paste what ping printed: 1–2, 1–3, 2–3", "rtt min/avg/max/mdev = …", on) }
+            { places(state, FormField::Members, has_ping, on) }
+            { field(state, FormField::Ping, "Or paste what ping printed: 1–2, 1–3, 2–3", "rtt min/avg/max/mdev = …", on) }
             if !has_ping {
                 <h3>{ "Clients" }</h3>
-                { places(own, FormField::Clients, false, on) }
+                { places(state, FormField::Clients, false, on) }
             }
             <h3>{ "A write to disk" }</h3>
             <div class="pair">
-                { field(own, FormField::Disk, "Usually", FormField::Disk.example(), on) }
-                { field(own, FormField::DiskTail, "Worst in 100", FormField::DiskTail.example(), on) }
+                { field(state, FormField::Disk, "Usually", FormField::Disk.example(), on) }
+                { field(state, FormField::DiskTail, "Worst in 100", FormField::DiskTail.example(), on) }
             </div>
         </div>
     }
 }
 
 /// A menu for each member or client. With round trips from ping, only their number counts.
-fn places(own: &State, field: FormField, is_count: bool, on: &Callback<Command>) -> Html {
+fn places(state: &State, field: FormField, is_count: bool, on: &Callback<Command>) -> Html {
     let (one, most) = if field == FormField::Members {
         ("member", PlanForm::MOST_MEMBERS)
     } else {
         ("region", PlanForm::MOST_CLIENTS)
     };
-    let list = own.form.list(field);
+    let list = state.form.list(field);
     let with = |change: &dyn Fn(&mut Vec<&str>)| {
         let mut changed = list.clone();
         change(&mut changed);
@@ -85,15 +85,21 @@ fn places(own: &State, field: FormField, is_count: bool, on: &Callback<Command>)
                 { count(format!("Add a {one}"), list.len() < most, with(&|list| list.push(list.first().copied().unwrap_or("East US")))) }
                 { count(format!("Remove a {one}"), 1 < list.len(), with(&|list| _ = list.pop())) }
             </div>
-            { error(own, field) }
+            { error(state, field) }
         </>
     }
 }
 
-fn field(own: &State, field: FormField, label: &'static str, example: &str, on: &Callback<Command>) -> Html {
+fn field(
+    state: &State,
+    field: FormField,
+    label: &'static str,
+    example: &str,
+    on: &Callback<Command>,
+) -> Html {
     let oninput = on.reform(move |event| plan::Command::Enter(field, typed_in(event)).into());
-    let (value, placeholder) = (own.form.entered(field).to_owned(), example.to_owned());
-    let is_wrong = own.error.as_ref().is_some_and(|(wrong, _)| *wrong == field).to_string();
+    let (value, placeholder) = (state.form.entered(field).to_owned(), example.to_owned());
+    let is_wrong = state.error.as_ref().is_some_and(|(wrong, _)| *wrong == field).to_string();
     html! {
         <div>
             <label>
@@ -104,14 +110,14 @@ fn field(own: &State, field: FormField, label: &'static str, example: &str, on: 
                     <input {value} {placeholder} autocomplete="off" spellcheck="false" aria-invalid={is_wrong} {oninput} />
                 }
             </label>
-            { error(own, field) }
+            { error(state, field) }
         </div>
     }
 }
 
-fn error(own: &State, field: FormField) -> Html {
+fn error(state: &State, field: FormField) -> Html {
     html! {
-        if let Some((_, why)) = own.error.as_ref().filter(|(wrong, _)| *wrong == field) {
+        if let Some((_, why)) = state.error.as_ref().filter(|(wrong, _)| *wrong == field) {
             <p class="error" role="alert">{ why }</p>
         }
     }

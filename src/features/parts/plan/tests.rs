@@ -33,7 +33,7 @@ fn a_link_opens_the_same_plan_whatever_the_visitor_has_planned_before() {
         panic!("it is copied")
     };
     let mut second = page(link.split_once('?').unwrap().1);
-    second.resume("plan product:k3s");
+    second.restore_preferences("plan product:k3s");
     assert_eq!(headline(&mut second), said);
 }
 
@@ -43,7 +43,7 @@ fn a_wrong_field_keeps_the_last_figures_and_offers_no_link() {
     let said = headline(&mut page);
     run(&mut page, plan::Command::Enter(FormField::Disk, "slow".to_owned()));
     assert_eq!(headline(&mut page)[..20], said[..20]);
-    assert_ne!(page.hall().offer(plan::Command::CopyLink), Offer::Yes);
+    assert_ne!(page.view_context().availability(plan::Command::CopyLink), Availability::Enabled);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The form, and beside it the answer.
 
-use planner::{Forecast, PlanReport, ReportSection};
+use planner::{Forecast, PlanReport, ReportSection, ReportTopic};
 
 use super::State;
 use super::form::form;
@@ -10,66 +10,68 @@ use crate::features::{lesson, plan};
 use crate::ui::drawn;
 
 /// The whole view.
-pub(crate) fn plan(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let own = room.own;
-    let percent = own.forecasts().map(Forecast::percent).min().unwrap_or(100);
+pub(crate) fn plan(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let state = cx.state;
+    let percent = state.forecasts().map(Forecast::percent).min().unwrap_or(100);
     let is_stale =
-        own.error.is_some() || own.forecast.as_ref().is_some_and(|forecast| forecast.percent() == 0);
-    let headline = own.report.as_ref().map_or("Plan a cluster", |report| &report.headline);
+        state.error.is_some() || state.forecast.as_ref().is_some_and(|forecast| forecast.percent() == 0);
+    let headline = state.report.as_ref().map_or("Plan a cluster", |report| &report.headline);
     html! {
         <div class={classes!("plan", is_stale.then_some("stale"))}>
             <div class="plan-head" role="group" aria-labelledby="headline" tabindex="-1">
                 <h2 id="headline">{ unbroken(headline) }</h2>
-                <p>{ own.report.as_ref().map(|report| unbroken(&report.cluster)) }</p>
+                <p>{ state.report.as_ref().map(|report| unbroken(&report.cluster)) }</p>
                 <progress max="100" value={percent.to_string()} aria-label="The figures are getting sharper" />
                 <p class="unseen" role="status">{ (percent == 100 && !is_stale).then_some(headline) }</p>
             </div>
-            { drawn("plan-form", (own.form.clone(), own.error.is_some()), form(own, on)) }
+            { drawn("plan-form", (state.form.clone(), state.error.is_some()), form(state, on)) }
             <div class="plan-answer">
-                { own.report.as_ref().map(|report| answer(room, report, on)) }
+                { state.report.as_ref().map(|report| answer(cx, report, on)) }
             </div>
         </div>
     }
 }
 
-fn answer(room: &Room<State>, report: &PlanReport, on: &Callback<Command>) -> Html {
-    let own = room.own;
-    let what_if = |(place, (name, _)): (usize, (String, _))| {
-        let is_chosen = own.other.as_ref().is_some_and(|(shown, ..)| *shown == place);
+fn answer(cx: &FeatureContext<State>, report: &PlanReport, on: &Callback<Command>) -> Html {
+    let state = cx.state;
+    let what_if = |(place, (name, _)): (usize, &(String, _))| {
+        let is_chosen = state.other.as_ref().is_some_and(|(shown, ..)| *shown == place);
         html! { <button type="button" aria-pressed={is_chosen.to_string()} onclick={click(plan::Command::WhatIf(place), on)}>{ name }</button> }
     };
-    let compared = own
+    let compared = state
         .forecast
         .as_ref()
-        .zip(own.other.as_ref())
+        .zip(state.other.as_ref())
         .and_then(|(own, (_, name, other))| own.compared(name, other));
-    let settings =
-        report.sections.last().map_or(&[][..], |section| &section.rows[1..]).iter().zip(&report.settings);
-    let copy = |(place, (row, flags)): (usize, (&Vec<String>, &String))| {
+    let copy = |(place, (name, flags)): (usize, (&str, &str))| {
         html! {
             <li>
-                <span>{ &row[0] }</span><code>{ flags }</code>
-                <button type="button" aria-label={format!("Copy: {}", row[0])} onclick={click(plan::Command::CopySettings(place), on)}>{ "Copy" }</button>
+                <span>{ name }</span><code>{ flags }</code>
+                <button type="button" aria-label={format!("Copy: {name}")} onclick={click(plan::Command::CopySettings(place), on)}>{ "Copy" }</button>
             </li>
         }
     };
-    let watch = own.forecast.as_ref().and_then(Forecast::typical_crash).map(lesson::Command::OpenText);
-    let watch = watch.filter(|watch| !room.is_locked(watch.clone()));
-    let more = |place: usize| match place {
-        1 => watch.clone().map(|watch| worded(watch, "Watch the crash", on)).unwrap_or_default(),
-        3 => html! { <ul class="flags">{ for settings.clone().enumerate().map(copy) }</ul> },
+    let watch = state.typical_crash.clone().map(lesson::Command::OpenText);
+    let watch = watch.filter(|watch| !cx.view.is_locked(watch.clone()));
+    let more = |topic| match topic {
+        ReportTopic::Crashes => {
+            watch.clone().map(|watch| worded(watch, "Watch the crash", on)).unwrap_or_default()
+        }
+        ReportTopic::Settings => {
+            html! { <ul class="flags">{ for report.named_settings().enumerate().map(copy) }</ul> }
+        }
         _ => Html::default(),
     };
     html! {
         <>
             <div class="incident-acts">
                 <b>{ "What if?" }</b>
-                { for own.form.what_ifs().into_iter().enumerate().map(what_if) }
+                { for state.what_ifs.iter().enumerate().map(what_if) }
                 <span class="grow" />
-                { room.present([plan::Command::CopyLink, plan::Command::Save], on) }
+                { cx.view.visible_buttons([plan::Command::CopyLink, plan::Command::Save], on) }
             </div>
-            <div class="compared">{ compared.map(|compared| section(&compared, room.present([plan::Command::Adopt], on))) }</div>
-            { for report.sections.iter().enumerate().map(|(place, one)| section(one, more(place))) }
+            <div class="compared">{ compared.map(|compared| section(&compared, cx.view.visible_buttons([plan::Command::Adopt], on))) }</div>
+            { for report.sections.iter().map(|one| section(one, more(one.topic))) }
             <small>{ &report.method }{ " Round trips between regions: Microsoft Azure, CC BY 4.0." }</small>
         </>
     }

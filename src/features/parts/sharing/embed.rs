@@ -2,14 +2,14 @@
 
 mod command;
 pub(crate) mod dialog;
+pub mod settings;
 pub mod snippet;
 mod start;
-pub mod wish;
 
 use crate::features::prelude::*;
 
+use settings::EmbedSettings;
 use start::Finding;
-use wish::EmbedWish;
 
 pub use command::Command;
 
@@ -19,21 +19,21 @@ const DIALOG: &str = "embed";
 #[derive(Default)]
 pub struct State {
     /// The settings.
-    wish: EmbedWish,
+    settings: EmbedSettings,
     /// What is known about the starting moment, while the dialog is open.
     found: Option<Finding>,
 }
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        dialog::embed(&hall.enter(), on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        dialog::embed(&cx.for_feature(), on)
     }
 
-    fn follow(&mut self, _: &Player, screen: &mut Screen) {
+    fn sync(&mut self, _: &Player, screen: &mut Screen) {
         self.found.take_if(|_| !screen.has_dialog(DIALOG));
     }
 
-    fn pass(&mut self, _: u64, _: &mut Player, screen: &mut Screen) {
+    fn tick(&mut self, _: u64, _: &mut Player, screen: &mut Screen) {
         self.go_on_to_start(screen);
     }
 

@@ -10,7 +10,7 @@ use crate::features::prelude::*;
 pub use command::Command;
 
 /// Many programs cut longer addresses.
-pub const LONGEST_LINK: usize = 8_000;
+pub const MAX_LINK_LENGTH: usize = 8_000;
 
 const DIALOG: &str = "share";
 
@@ -28,11 +28,11 @@ pub struct State {
 }
 
 impl Feature for State {
-    fn view(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Html {
-        dialog::share(&hall.enter(), on)
+    fn view(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
+        dialog::share(&cx.for_feature(), on)
     }
 
-    fn follow(&mut self, _: &Player, screen: &mut Screen) {
+    fn sync(&mut self, _: &Player, screen: &mut Screen) {
         if !screen.has_dialog(DIALOG) {
             *self = State::default();
         }
@@ -53,6 +53,6 @@ impl State {
 
     /// The link, if it is short enough to be sent.
     fn short_link(&self) -> Option<&str> {
-        self.link.as_deref().filter(|link| link.len() <= LONGEST_LINK)
+        self.link.as_deref().filter(|link| link.len() <= MAX_LINK_LENGTH)
     }
 }

@@ -10,22 +10,22 @@ use crate::features::{cluster, evidence, evidence_card, lesson, traces};
 use crate::ui::memo;
 
 /// The strip above the cluster, for a run that comes from a log.
-pub(crate) fn trace(hall: &Hall, on: &Callback<Command>) -> Html {
-    let verdict = wrong(hall, on).or_else(|| harmless(hall)).ok_or_else(|| until(hall));
+pub(crate) fn trace(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let verdict = wrong(cx.player, on).or_else(|| harmless(cx.player)).ok_or_else(|| until(cx.player));
     html! {
         <section class="trace" aria-label="Log of your Raft">
-            if let Some((log, shown)) = hall.log() {
+            if let Some((log, shown)) = cx.player.log() {
                 { file(log, shown, on) }
                 { taken(log, shown) }
-                { remarks(log.runs.get(shown).map(|(run, _)| run), |line| line_of(hall, line), verdict.as_ref().err().map(|until| &**until)) }
-            } else if let Some(trace) = &hall.world().setup().trace {
+                { remarks(log.runs.get(shown).map(|(run, _)| run), |line| line_of(cx.player, line), verdict.as_ref().err().map(|until| &**until)) }
+            } else if let Some(trace) = &cx.player.world().setup().trace {
                 { memo(reopened, Reopened { trace: trace.clone(), until: verdict.as_ref().err().cloned() }) }
             }
             { verdict.ok() }
-            if hall.world().is_replaying() && hall.run.has_surroundings() {
+            if cx.player.world().is_replaying() && cx.player.run.has_surroundings() {
                 { worded(evidence_card::Command::WithoutFlaws, "Try it on correct Raft", on) }
             }
-            { hall.present([cluster::Command::FollowRaft], on) }
+            { cx.visible_buttons([cluster::Command::FollowRaft], on) }
         </section>
     }
 }

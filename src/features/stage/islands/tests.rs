@@ -1,6 +1,6 @@
 use super::*;
 
-const MOST: u8 = 9;
+const MAX_SERVERS: u8 = 9;
 
 /// The maximum number of groups. Partitions into three would take a minute for more servers.
 const fn groups_of(servers: u8) -> usize {
@@ -48,7 +48,7 @@ fn is_inside(corners: &[Vector], at: Vector) -> bool {
 
 #[test]
 fn an_island_contains_its_servers_and_touches_no_other() {
-    for servers in 2..=MOST {
+    for servers in 2..=MAX_SERVERS {
         let ring = ring(servers);
         for groups in partitions(servers, groups_of(servers)) {
             for own in &groups {
@@ -77,7 +77,7 @@ fn an_island_contains_its_servers_and_touches_no_other() {
 #[test]
 #[ignore = "slow"]
 fn every_island_has_a_label_that_covers_nothing() {
-    for servers in 2..=MOST {
+    for servers in 2..=MAX_SERVERS {
         let ring = ring(servers);
         for groups in partitions(servers, groups_of(servers)) {
             let (names, half) = (names(ring, &groups), name_size(ring));
@@ -108,7 +108,7 @@ fn with_up_to_seven_servers_no_message_passes_the_label_of_a_side() {
 
 #[test]
 fn a_partition_can_be_healed_at_its_gap_unless_the_islands_cross() {
-    for servers in 2..=MOST {
+    for servers in 2..=MAX_SERVERS {
         let ring = ring(servers);
         for groups in partitions(servers, 2) {
             let tears = tears(ring, &groups);

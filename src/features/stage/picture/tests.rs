@@ -7,8 +7,8 @@ use crate::features::stage::server::votes;
 use crate::features::{Command, Page, lesson, look, server, stage, time};
 
 fn view(page: &Page) -> PictureView {
-    let gaze = Gaze::of(&page.hall().enter());
-    super::view(ground(gaze), gaze)
+    let inputs = StageInputs::of(&page.view_context().for_feature());
+    super::view(ground(inputs), inputs)
 }
 
 fn page(query: &str) -> Page {
@@ -171,11 +171,11 @@ fn a_link_shows_its_cuts_and_faults() {
 #[test]
 fn queued_requests_are_counted_next_to_the_button() {
     let mut page = page("paused");
-    assert!(bar(&page.hall().enter()).waiting == 0);
+    assert!(bar(&page.view_context().for_feature()).waiting == 0);
     for _ in 0..15 {
         update(&mut page, Command::Stage(stage::Command::Send));
     }
-    assert_eq!(bar(&page.hall().enter()).waiting, 14);
+    assert_eq!(bar(&page.view_context().for_feature()).waiting, 14);
 }
 
 /// The servers that react to a click.

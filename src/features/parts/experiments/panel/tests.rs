@@ -56,7 +56,11 @@ fn a_search_finds_a_violation_and_opens_its_evidence() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     act(&mut page, experiments::Command::Suspect(Some(Flaw::VoteTwice)));
     act(&mut page, experiments::Command::Search);
-    assert!(searched(&page.hall().enter()).contains("Found after"), "{}", searched(&page.hall().enter()));
+    assert!(
+        searched(&page.view_context().for_feature()).contains("Found after"),
+        "{}",
+        searched(&page.view_context().for_feature())
+    );
     let told = told(page.state::<experiments::State>().search.found.as_ref().expect("it was found"));
     assert!((1..10).contains(&told.len()), "{told:?}");
     act(&mut page, experiments::Command::WatchFound);
@@ -74,7 +78,7 @@ fn the_chance_that_the_leader_leads_rises_at_one_event() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     act(&mut page, experiments::Command::Decide);
-    let words = decided(&page.hall().enter());
+    let words = decided(&page.view_context().for_feature());
     assert!(words.starts_with("It was decided at the beginning"), "{words}");
     let leader = page.world().leader().unwrap();
     page.act(sim::Action::Server(leader, sim::ServerAction::Crash));
@@ -82,7 +86,7 @@ fn the_chance_that_the_leader_leads_rises_at_one_event() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     act(&mut page, experiments::Command::Decide);
-    let words = decided(&page.hall().enter());
+    let words = decided(&page.view_context().for_feature());
     assert!(words.starts_with("At 0.") && words.contains(" leads from "), "{words}");
     assert!(20 < page.state::<experiments::State>().chances(&page).len());
     act(&mut page, experiments::Command::ToDecision);
@@ -119,12 +123,12 @@ fn everything_that_can_happen_from_here_is_visited() {
         act(&mut page, experiments::Command::Bound(limit, most));
     }
     act(&mut page, experiments::Command::Explore);
-    let safe = explored(&page.hall().enter());
+    let safe = explored(&page.view_context().for_feature());
     let found = "Within these limits, no property can be broken. S2 and S3 can be elected.";
     assert!(safe.ends_with(found), "{safe}");
     act(&mut page, experiments::Command::Bound(2, 1));
     act(&mut page, experiments::Command::Explore);
-    let broken = explored(&page.hall().enter());
+    let broken = explored(&page.view_context().for_feature());
     assert!(broken.starts_with("Election Safety can be broken in "), "{broken}");
     let Some((Explored { end: Some(ExploreEnd::Broken(_, story)), .. }, _)) =
         page.state::<experiments::State>().explored(&page)
@@ -151,7 +155,8 @@ fn the_first_click_finds_out_who_can_be_elected_from_here() {
         let mut page = after(servers, events);
         act_within(&mut page, experiments::Command::Explore, 50);
         let found = format!("Within these limits, no property can be broken. {who} can be elected.");
-        let (words, limits) = (explored(&page.hall().enter()), page.state::<experiments::State>().limits());
+        let (words, limits) =
+            (explored(&page.view_context().for_feature()), page.state::<experiments::State>().limits());
         assert!(words.ends_with(&found), "{servers} servers after {events} events: {words}");
         assert!([1, 1, 0] <= limits, "more than one timeout was tried: {limits:?}");
     }
@@ -163,7 +168,7 @@ fn the_first_click_breaks_a_property_if_a_flaw_is_on() {
     let flaw = sim::Setting::Flaw(Flaw::VoteTwice, true);
     page.act(sim::Action::Set(flaw));
     act(&mut page, experiments::Command::Explore);
-    let words = explored(&page.hall().enter());
+    let words = explored(&page.view_context().for_feature());
     assert!(words.starts_with("Election Safety can be broken in "), "{words}");
 }
 
@@ -171,7 +176,7 @@ fn the_first_click_breaks_a_property_if_a_flaw_is_on() {
 fn a_search_of_a_large_cluster_ends_with_what_is_certain() {
     let mut page = after(9, 300);
     act_within(&mut page, experiments::Command::Explore, 1_000);
-    let words = explored(&page.hall().enter());
+    let words = explored(&page.view_context().for_feature());
     assert!(words.contains(" steps away. None of them breaks a property."), "{words}");
     assert_eq!(page.state::<experiments::State>().task, None);
 }
@@ -180,21 +185,21 @@ fn a_search_of_a_large_cluster_ends_with_what_is_certain() {
 fn a_result_says_from_when_on_it_holds_and_disappears_when_the_servers_change() {
     let mut page = after(3, 200);
     act_within(&mut page, experiments::Command::Explore, 1_000);
-    let words = explored(&page.hall().enter());
+    let words = explored(&page.view_context().for_feature());
     let at = text::seconds(page.world().now());
     page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
-    assert_eq!(explored(&page.hall().enter()), format!("From {at} s on: {words}"));
+    assert_eq!(explored(&page.view_context().for_feature()), format!("From {at} s on: {words}"));
     let flaw = sim::Setting::Flaw(Flaw::VoteTwice, true);
     page.act(sim::Action::Set(flaw));
-    assert_eq!(explored(&page.hall().enter()), "");
+    assert_eq!(explored(&page.view_context().for_feature()), "");
 }
 
 #[test]
 fn a_screen_reader_hears_the_start_the_end_and_little_in_between() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
-    let mut heard = vec![spoken(&page.hall().enter())];
+    let mut heard = vec![spoken(&page.view_context().for_feature())];
     let mut hear = |page: &Page| {
-        let spoken = spoken(&page.hall().enter());
+        let spoken = spoken(&page.view_context().for_feature());
         if heard.last().is_some_and(|last| last.1 != spoken.1) {
             heard.push(spoken);
         }

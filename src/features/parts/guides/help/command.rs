@@ -1,6 +1,6 @@
 //! The help and the shortcuts.
 
-use player::Say;
+use player::Verbosity;
 
 use super::{DIALOG, State};
 use crate::features::prelude::*;
@@ -12,18 +12,18 @@ commands! {
         /// Switch single-character shortcuts on or off.
         Shortcuts = button("shortcuts", "", "Single-key shortcuts").always();
         /// Choose how much a screen reader announces.
-        Say(Say);
+        SetVerbosity(Verbosity);
     }
 }
 
-impl Does<State> for Command {
+impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Toggle if screen.has_dialog(DIALOG) => return screen.close_dialog(player),
             Command::Toggle => return screen.open_dialog(DIALOG, player),
-            Command::Say(say) => player.caption.choose(say),
-            Command::Shortcuts => screen.habits.ignores_characters ^= true,
+            Command::SetVerbosity(say) => player.caption.choose(say),
+            Command::Shortcuts => screen.preferences.ignores_characters ^= true,
         }
-        screen.habits.has_changed = true;
+        screen.preferences.has_changed = true;
     }
 }

@@ -1,13 +1,13 @@
 //! The help dialog.
 
 use lessons::Lesson;
-use player::Say;
+use player::Verbosity;
 
 use crate::features::prelude::*;
 use crate::features::shared::allowed::Allowed;
+use crate::features::shared::context::Slot;
 use crate::features::shared::draw::{menu, switch};
 use crate::features::shared::keys::{HelpLine, shortcuts};
-use crate::features::shared::room::Inset;
 use crate::features::{help, lesson, look};
 use crate::words::glossary::{GlossaryWord, WORDS};
 
@@ -22,9 +22,9 @@ const GESTURES: [(&str, &str); 5] = [
 
 /// The symbols and words, and then the keys or gestures. The browser keeps the focus in the dialog while it is
 /// open.
-pub(crate) fn help(hall: &Hall, on: &Callback<Command>) -> Html {
-    let allowed = &hall.screen.allowed;
-    let says = Say::ALL.map(|say| (say.name().to_owned(), help::Command::Say(say).into()));
+pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let allowed = &cx.screen.allowed;
+    let says = Verbosity::ALL.map(|say| (say.name().to_owned(), help::Command::SetVerbosity(say).into()));
     // The browser has other ways to close the dialog, so the model is told.
     let onclose = on.reform(|_: Event| Command::Help(help::Command::Toggle));
     let about = html! {
@@ -39,7 +39,7 @@ pub(crate) fn help(hall: &Hall, on: &Callback<Command>) -> Html {
             <div class="card-top"><h2 id="help-title">{ "Help" }</h2>{ button(look::Command::Close, None, on) }</div>
             <h3>{ "Symbols" }</h3>
             <ul class="symbols">
-                { hall.inset(Inset::Symbols, on) }
+                { cx.slot(Slot::Symbols, on) }
                 <li><i class="swatch done" /><span>{ "Committed entry in a log. The colour is its term." }</span></li>
                 <li><i class="swatch open" /><span>{ "Entry that is not committed yet." }</span></li>
             </ul>
@@ -59,11 +59,11 @@ pub(crate) fn help(hall: &Hall, on: &Callback<Command>) -> Html {
             </div>
             <div class="keys">
                 <h3>{ "Keyboard shortcuts" }</h3>
-                { switch(help::Command::Shortcuts, !hall.screen.habits.ignores_characters, None, about, on) }
+                { switch(help::Command::Shortcuts, !cx.screen.preferences.ignores_characters, None, about, on) }
                 { shortcut_groups(allowed) }
             </div>
             <label class="say">{ "Screen reader announces " }
-                { menu("say", "What a screen reader announces", says.into(), help::Command::Say(hall.caption.say), on) }
+                { menu("say", "What a screen reader announces", says.into(), help::Command::SetVerbosity(cx.player.caption.say), on) }
             </label>
         </dialog>
     }

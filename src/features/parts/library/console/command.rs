@@ -39,14 +39,14 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
             Command::Enter => {
-                let is_empty = room.own.line.text().trim().is_empty();
-                Offer::unless(is_empty, "Type a statement first, such as crash S1")
+                let is_empty = cx.state.line.text().trim().is_empty();
+                Availability::disabled_if(is_empty, "Type a statement first, such as crash S1")
             }
-            _ => Offer::Yes,
+            _ => Availability::Enabled,
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use player::{NoStatement, StatementResult, read_statement};
+use player::{StatementError, StatementResult, read_statement};
 use scenario::{Completion, ScenarioError, complete};
 
 use crate::features::prelude::*;
@@ -37,9 +37,9 @@ pub(crate) struct LineResult {
 }
 
 /// The length of the history.
-const MOST_LINES: usize = 100;
+const MAX_LINES: usize = 100;
 /// The most results that are shown.
-const MOST_ANSWERS: usize = 20;
+const MAX_ANSWERS: usize = 20;
 const A_COMMENT: &str = "This is a comment, so nothing was run";
 
 impl Prompt {
@@ -84,7 +84,7 @@ impl Prompt {
         if self.history.last().is_none_or(|last| last != line) {
             self.history.push(line.to_owned());
         }
-        if MOST_LINES < self.history.len() {
+        if MAX_LINES < self.history.len() {
             self.history.remove(0);
         }
     }
@@ -114,7 +114,7 @@ impl Prompt {
     }
 
     fn answer(&mut self, line: &str, outcome: StatementResult) {
-        if self.answers.len() == MOST_ANSWERS {
+        if self.answers.len() == MAX_ANSWERS {
             self.answers.pop_front();
         }
         self.answered += 1;
@@ -197,8 +197,8 @@ impl Prompt {
                 }
             },
             Ok(None) => StatementResult::Done(vec![A_COMMENT.to_owned()]),
-            Err(NoStatement::Elsewhere(why)) => StatementResult::Refused(why.to_owned()),
-            Err(NoStatement::Wrong(error)) => wrong(&line, &error),
+            Err(StatementError::Elsewhere(why)) => StatementResult::Refused(why.to_owned()),
+            Err(StatementError::Wrong(error)) => wrong(&line, &error),
         };
         // A line with an error stays, so that it can be corrected.
         let stays = if matches!(outcome, StatementResult::Wrong(..)) { line.clone() } else { String::new() };

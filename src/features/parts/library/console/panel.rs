@@ -14,8 +14,8 @@ const WORDS: &str = "statement-words";
 const HINT: &str = "statement-hint";
 
 /// The console.
-pub(crate) fn console(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let line = &room.own.line;
+pub(crate) fn console(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let line = &cx.state.line;
     let submit = on.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
@@ -28,7 +28,7 @@ pub(crate) fn console(room: &Room<State>, on: &Callback<Command>) -> Html {
                     <span>{ "Statement" }</span>
                     { field(line, on) }
                 </label>
-                { room.button(console::Command::Enter, on) }
+                { cx.view.button(console::Command::Enter, on) }
                 { button(console::Command::WhatIDid, None, on) }
                 { button(console::Command::SaveWhatIDid, None, on) }
             </form>

@@ -47,25 +47,27 @@ const PARTS: &[(ScenarioTab, Control)] = &[
     ),
 ];
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::Revert => Offer::unless(room.own.edited.is_none(), "You have not changed the text"),
-            Command::BringBack => Offer::present(room.own.kept.is_some()),
-            _ => Offer::Yes,
+            Command::Revert => {
+                Availability::disabled_if(cx.state.edited.is_none(), "You have not changed the text")
+            }
+            Command::BringBack => Availability::visible_if(cx.state.kept.is_some()),
+            _ => Availability::Enabled,
         }
     }
 
-    fn needs(&self, room: &Room<State>) -> Vec<Need> {
+    fn needs(&self, cx: &FeatureContext<State>) -> Vec<Need> {
         match self {
             Command::Show(ScenarioTab::Catch) => vec![Need::Part(Part::Catch)],
-            Command::Run => room.screen.allowed.needs_for_text(&room.own.text(room)),
+            Command::Run => cx.screen.allowed.needs_for_text(&cx.state.text(cx.player)),
             Command::Write(text) | Command::Correct(text) => Vec::from_iter(Need::of_text(text)),
             _ => Vec::new(),
         }
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Show(part) => {
                 if player.scene != Scene::Full {
@@ -74,18 +76,18 @@ impl Does<State> for Command {
                 screen.tools.scenario_tab = part;
                 screen.enter_tab(Tab::Scenario);
             }
-            Command::Run => own.run_text(player, screen),
-            Command::Copy => screen.effects.push(SideEffect::Copy(own.text(player).to_string())),
-            Command::Revert => own.revert_text(player),
-            Command::BringBack => own.bring_back_text(player, screen),
-            Command::ToLine(line) => own.go_to_line(line, player, screen),
-            Command::ToError(place) => own.go_to_error(place, player, screen),
-            Command::Search(words) => own.search = words,
-            Command::Type(text) => own.type_text(text, player),
-            Command::Write(text) => own.write(text, player, screen),
+            Command::Run => state.run_text(player, screen),
+            Command::Copy => screen.effects.push(SideEffect::Copy(state.text(player).to_string())),
+            Command::Revert => state.revert_text(player),
+            Command::BringBack => state.bring_back_text(player, screen),
+            Command::ToLine(line) => state.go_to_line(line, player, screen),
+            Command::ToError(place) => state.go_to_error(place, player, screen),
+            Command::Search(words) => state.search = words,
+            Command::Type(text) => state.type_text(text, player),
+            Command::Write(text) => state.write(text, player, screen),
             Command::Correct(text) => {
                 (player.scene, player.presents) = (Scene::Full, false);
-                own.write(text, player, screen);
+                state.write(text, player, screen);
             }
             Command::SaveProgress => {
                 let (name, text) = ("raft-progress.txt".to_owned(), player.progress.text());

@@ -4,7 +4,7 @@ use scenario::{Scenario, ScenarioError};
 
 use super::State;
 use crate::features::prelude::*;
-use crate::features::shared::locks::locked_content;
+use crate::features::shared::allowed::locked_content;
 
 /// The text to start with when no scenario is open.
 const FIRST_TEXT: &str = "\

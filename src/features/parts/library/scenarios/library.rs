@@ -4,15 +4,15 @@ use lessons::{ASKED, Lesson, Practice, study};
 
 use super::State;
 use crate::features::prelude::*;
+use crate::features::shared::context::Slot;
 use crate::features::shared::draw::worded;
-use crate::features::shared::review::due;
 use crate::features::{lesson, opening, practice, scenarios};
 use crate::ui::typed_in;
 
 /// The list.
-pub(crate) fn library(room: &Room<State>, on: &Callback<Command>) -> Html {
+pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let oninput = on.reform(|event: InputEvent| scenarios::Command::Search(typed_in(event)).into());
-    let (words, progress) = (&room.own.search, &room.progress);
+    let (words, progress) = (&cx.state.search, &cx.player.progress);
     let found = lessons::search(words);
     let count = text::count(found.len() as u64, "scenario", "scenarios");
     html! {
@@ -23,18 +23,18 @@ pub(crate) fn library(room: &Room<State>, on: &Callback<Command>) -> Html {
                     placeholder="Search, or ask a question" {oninput} />
             </label>
             <p class="unseen" role="status">{ if words.is_empty() { String::new() } else { count } }</p>
-            { due(room, on) }
+            { cx.view.slot(Slot::DueReviews, on) }
             <div class="lessons">
                 for group in found.chunk_by(|one, other| one.topic == other.topic) {
-                    { topic(group, room, on) }
+                    { topic(group, cx, on) }
                 }
                 if words.is_empty() {
                     { practice(on) }
                     { asked(on) }
-                    { user_study(room, on) }
+                    { user_study(&cx.view, on) }
                 }
                 if (progress.has_any() || progress.reviews.is_off) && words.is_empty() {
-                    { keeping(room, on) }
+                    { keeping(cx.player, on) }
                 }
                 if found.is_empty() {
                     <p class="nothing">{ "No lesson has these words. Try other words, or fewer." }</p>
@@ -88,9 +88,9 @@ fn asked(on: &Callback<Command>) -> Html {
 }
 
 /// The questions of the Raft user study, and how the reader did.
-fn user_study(hall: &Hall, on: &Callback<Command>) -> Html {
+fn user_study(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let all = study::lessons().count();
-    let progress = &hall.progress;
+    let progress = &cx.player.progress;
     let is_done = study::lessons().all(|lesson| progress.has_done(lesson));
     let right = study::lessons().filter(|lesson| progress.was_right(lesson)).count();
     html! {
@@ -102,7 +102,7 @@ fn user_study(hall: &Hall, on: &Callback<Command>) -> Html {
             </p>
             <ul>
                 for lesson in study::lessons() {
-                    { entry(lesson, hall, on) }
+                    { entry(lesson, cx.player, on) }
                 }
             </ul>
             if is_done {
@@ -131,18 +131,18 @@ fn keeping(player: &Player, on: &Callback<Command>) -> Html {
     }
 }
 
-fn topic(group: &[&'static Lesson], room: &Room<State>, on: &Callback<Command>) -> Html {
+fn topic(group: &[&'static Lesson], cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let name = group.first().map_or("", |lesson| lesson.topic);
     html! {
         <section key={name} aria-label={name}>
             <h3>{ name }</h3>
             <ul>
                 for lesson in group.iter() {
-                    { entry(lesson, room, on) }
+                    { entry(lesson, cx.player, on) }
                 }
             </ul>
-            if room.own.search.is_empty() && group.iter().any(|lesson| lesson.is_basic()) {
-                { also(&room.screen.address, on) }
+            if cx.state.search.is_empty() && group.iter().any(|lesson| lesson.is_basic()) {
+                { also(&cx.screen.address, on) }
             }
         </section>
     }

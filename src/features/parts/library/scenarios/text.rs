@@ -6,20 +6,20 @@ use crate::features::scenarios;
 use crate::features::shared::editor::{Editor, TextError, text_errors};
 
 /// The errors in the text, or the failures of the scenario that runs.
-fn errors(room: &Room<State>) -> Vec<TextError> {
-    if room.own.edited.is_some() {
-        return text_errors(&room.own.errors);
+fn errors(cx: &FeatureContext<State>) -> Vec<TextError> {
+    if cx.state.edited.is_some() {
+        return text_errors(&cx.state.errors);
     }
-    let director = room.run.director();
+    let director = cx.player.run.director();
     let failures = director.failure().into_iter().chain(director.warnings());
-    failures.map(|failure| (room.line_in_text(failure.line), 1, failure.message.clone())).collect()
+    failures.map(|failure| (cx.player.line_in_text(failure.line), 1, failure.message.clone())).collect()
 }
 
 /// The editor.
-pub(super) fn text(room: &Room<State>, on: &Callback<Command>) -> Html {
+pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use scenarios::Command::{Copy, Revert, Run, ToError, ToLine};
-    let (is_edited, errors) = (room.own.edited.is_some(), errors(room));
-    let under_way = room.line_under_way().filter(|_| !is_edited);
+    let (is_edited, errors) = (cx.state.edited.is_some(), errors(cx));
+    let under_way = cx.player.line_under_way().filter(|_| !is_edited);
     let state = match under_way {
         _ if is_edited && errors.is_empty() => "Changed. Run it to see the result",
         _ if is_edited => "Changed, with errors",
@@ -29,12 +29,13 @@ pub(super) fn text(room: &Room<State>, on: &Callback<Command>) -> Html {
     html! {
         <div class="text">
             <div class="text-acts" role="group" aria-label="Text">
-                { room.buttons([Run, Copy, Revert], on) }
+                { cx.view.buttons([Run, Copy, Revert], on) }
                 <span>{ state }</span>
             </div>
-            <Editor text={room.own.text(room)} {under_way} errors={errors.clone()} {on} />
+            <Editor label="Scenario text" text={cx.state.text(cx.player)} {under_way} errors={errors.clone()}
+                on_input={on.reform(|text| super::Command::Type(text).into())} />
             // They are not updated with every key.
-            <p class="unseen" role="status">{ &room.own.told }</p>
+            <p class="unseen" role="status">{ &cx.state.told }</p>
             if !errors.is_empty() {
                 // The text of the open scenario is valid, so an error there comes from running it.
                 <ul class="errors" id="text-errors" aria-label="Errors">

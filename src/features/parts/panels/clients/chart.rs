@@ -29,8 +29,8 @@ pub(super) struct Chart<'a> {
 const APART: usize = 5;
 
 /// The current chart.
-pub(super) fn view<'a>(room: &'a Room<State>) -> Chart<'a> {
-    let mut shown = room.own.shown_operations(room);
+pub(super) fn view<'a>(cx: &'a FeatureContext<State>) -> Chart<'a> {
+    let mut shown = cx.state.shown_operations(cx.player);
     shown.reverse();
     // Sorted by insertion, because a tree or a sort would make the download larger.
     let mut moments = Vec::new();
@@ -48,7 +48,7 @@ pub(super) fn view<'a>(room: &'a Room<State>) -> Chart<'a> {
         let (_, lane) = &mut lanes[place];
         lane.insert(lane.partition_point(|other| other.number < asked.number), asked);
     }
-    Chart { moments, lanes, contradictions: room.own.contradictions(room) }
+    Chart { moments, lanes, contradictions: cx.state.contradictions(cx.player) }
 }
 
 impl<'a> Chart<'a> {
@@ -120,8 +120,8 @@ fn words(asked: &Asked, witness: Option<usize>) -> String {
 }
 
 /// The chart.
-pub(super) fn chart(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let chart = view(room);
+pub(super) fn chart(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let chart = view(cx);
     let columns = chart.moments.len();
     html! {
         <>
@@ -142,7 +142,7 @@ pub(super) fn chart(room: &Room<State>, on: &Callback<Command>) -> Html {
                         for (column, moment) in chart.moments.iter().enumerate().step_by(APART) {
                             <i ~style={style(format!("grid-column: {}", column + 2))}>{ text::seconds(moment.at) }</i>
                         }
-                        if room.own.until.is_none() {
+                        if cx.state.until.is_none() {
                             <b ~style={style(format!("grid-column: {}", columns + 2))}>{ "now" }</b>
                         }
                     </li>

@@ -25,32 +25,32 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::Ask => Offer::of(room.check(room.request.ask(room.own.via))),
+            Command::Ask => Availability::of(cx.player.check(cx.player.request.ask(cx.state.via))),
             Command::Earlier => {
-                let none = room.own.earlier_operation(room).is_none();
-                Offer::unless(none, "There are no older operations in memory")
+                let none = cx.state.earlier_operation(cx.player).is_none();
+                Availability::disabled_if(none, "There are no older operations in memory")
             }
-            Command::Newest => Offer::present(room.own.until.is_some()),
-            _ => Offer::Yes,
+            Command::Newest => Availability::visible_if(cx.state.until.is_some()),
+            _ => Availability::Enabled,
         }
     }
 
-    fn missing(&self, room: &Room<State>) -> Option<&'static str> {
-        (*self == Command::Ask).then(|| room.screen.allowed.missing_for_request(room))?
+    fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
+        (*self == Command::Ask).then(|| cx.screen.allowed.missing_for_request(cx.player))?
     }
 
-    fn run(self, own: &mut State, player: &mut Player, _: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
-            Command::Ask => player.send(own.via),
-            Command::Earlier => own.until = own.earlier_operation(player),
-            Command::Newest => own.until = None,
-            Command::Via(server) => own.via = server,
+            Command::Ask => player.send(state.via),
+            Command::Earlier => state.until = state.earlier_operation(player),
+            Command::Newest => state.until = None,
+            Command::Via(server) => state.via = server,
             Command::As(client) => player.request.client = client,
             Command::Follow(contradiction, moment) => {
-                (own.until, own.followed) = (None, Some((player.run.branch().id(), contradiction)));
+                (state.until, state.followed) = (None, Some((player.run.branch().id(), contradiction)));
                 player.go_to_moment(moment);
             }
         }

@@ -8,14 +8,14 @@ use super::State;
 use crate::features::prelude::*;
 
 /// The most operations in the chart.
-pub(crate) const MOST_SHOWN: usize = 36;
+pub(crate) const MAX_SHOWN: usize = 36;
 
 impl State {
     /// The operations in the chart.
     pub(super) fn shown_operations<'a>(&'a self, player: &'a Player) -> Vec<&'a Arc<Asked>> {
         let until = self.until.unwrap_or(u64::MAX);
         let all = player.run.operations().iter().rev();
-        all.filter(|asked| asked.number <= until).take(MOST_SHOWN).collect()
+        all.filter(|asked| asked.number <= until).take(MAX_SHOWN).collect()
     }
 
     /// The last operation before the ones in the chart.

@@ -12,32 +12,32 @@ use crate::features::shared::request;
 use crate::features::{clients, cluster, server};
 
 /// The panel.
-pub(super) fn clients(room: &Room<State>, on: &Callback<Command>) -> Html {
+pub(super) fn clients(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <div role="group" class="clients" aria-label="Clients" tabindex="0">
-            { verdict::verdict(room, on) }
-            { ask(room, on) }
-            { table(room.world().clients(), on) }
-            if !room.own.shown_operations(room).is_empty() {
+            { verdict::verdict(cx, on) }
+            { ask(cx, on) }
+            { table(cx.player.world().clients(), on) }
+            if !cx.state.shown_operations(cx.player).is_empty() {
                 <div class="acts">
                     <h2>{ "Requests over time" }</h2>
-                    { room.button(clients::Command::Earlier, on) }
-                    { room.present([clients::Command::Newest], on) }
+                    { cx.view.button(clients::Command::Earlier, on) }
+                    { cx.view.visible_buttons([clients::Command::Newest], on) }
                 </div>
-                { chart::chart(room, on) }
+                { chart::chart(cx, on) }
             }
         </div>
     }
 }
 
 /// The client, the receiver and the operation of the next request.
-fn ask(room: &Room<State>, on: &Callback<Command>) -> Html {
+fn ask(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use clients::Command::{As, Ask, Via};
     use server::Command::TypeRequest;
-    let (NextRequest { text: request, client }, via) = (&room.request, &room.own.via);
+    let (NextRequest { text: request, client }, via) = (&cx.player.request, &cx.state.via);
     let clients = (1..=World::MAX_CLIENTS).map(|id| (format!("C{id}"), As(ClientId(id)).into()));
     let servers =
-        room.world().hosts().iter().map(|host| (host.id().to_string(), Via(Some(host.id())).into()));
+        cx.player.world().hosts().iter().map(|host| (host.id().to_string(), Via(Some(host.id())).into()));
     let receivers = [("the leader".to_owned(), Via(None).into())].into_iter().chain(servers);
     let words: Vec<&str> = request.split_whitespace().collect();
     let (key, value) = (words.get(1).unwrap_or(&"x"), words.get(2).unwrap_or(&"1"));
@@ -59,7 +59,7 @@ fn ask(room: &Room<State>, on: &Callback<Command>) -> Html {
             { menu("via", "Send to", receivers.collect(), Via(*via), on) }
             <span>{ "to" }</span>
             { menu("verb", "Operation", verbs.into(), verb, on) }
-            { request::form(room, Ask, on) }
+            { request::form(&cx.view, Ask, on.reform(|text| server::Command::TypeRequest(text).into()), on) }
         </div>
     }
 }

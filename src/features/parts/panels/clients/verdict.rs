@@ -10,15 +10,15 @@ use crate::features::clients;
 use crate::features::prelude::*;
 
 /// The verdict.
-pub(super) fn verdict(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let (judges, found) = (room.run.judges(), room.own.contradictions(room));
-    let is_ahead = |contradiction: &Contradiction| room.run.moment() < contradiction.moment;
+pub(super) fn verdict(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let (judges, found) = (cx.player.run.judges(), cx.state.contradictions(cx.player));
+    let is_ahead = |contradiction: &Contradiction| cx.player.run.moment() < contradiction.moment;
     let judged = judges.keys().filter(|(_, why)| why.is_none()).count();
     let unjudged = judges.keys().filter_map(|(key, why)| Some((key, why?)));
     html! {
         <div class="linearizable">
             if found.iter().all(|contradiction| is_ahead(contradiction)) {
-                <p>{ so_far(room.run.operations().count(), judged) }</p>
+                <p>{ so_far(cx.player.run.operations().count(), judged) }</p>
             }
             for contradiction in found {
                 { broken(contradiction, is_ahead(contradiction), on) }

@@ -17,14 +17,14 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::CompareLast => Offer::unless(
-                room.run.history().branches().len() < 2,
+            Command::CompareLast => Availability::disabled_if(
+                cx.player.run.history().branches().len() < 2,
                 "There is only one branch. Go back in time and change something to create another",
             ),
-            _ => Offer::Yes,
+            _ => Availability::Enabled,
         }
     }
 

@@ -14,7 +14,7 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
+impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         let Command::ChooseRule(server, rule) = self;
         if let Some(&Firing { moment, number, .. }) = player.run.firings().last(server, rule) {

@@ -57,13 +57,14 @@ fn state(host: &Host) -> Groups {
 /// The terms of the last entries: *1 1 2 3 3*. If there are more entries, also their number: *… 3 3 3 (24)*.
 fn log(host: &Host) -> String {
     /// The most terms that fit.
-    const MOST: usize = 6;
+    const MAX_TERMS: usize = 6;
     let log = host.log();
     if log.last_index() == LogIndex::ZERO {
         return "empty".to_owned();
     }
-    let mut terms: Vec<String> = log.iter().rev().take(MOST).map(|entry| entry.term.to_string()).collect();
+    let mut terms: Vec<String> =
+        log.iter().rev().take(MAX_TERMS).map(|entry| entry.term.to_string()).collect();
     terms.reverse();
     let (all, terms) = (log.last_index().0, terms.join(" "));
-    if all <= MOST as u64 && !terms.is_empty() { terms } else { format!("… {terms} ({all})") }
+    if all <= MAX_TERMS as u64 && !terms.is_empty() { terms } else { format!("… {terms} ({all})") }
 }

@@ -15,8 +15,8 @@ fn page() -> Page {
 }
 
 fn lines(page: &Page) -> Vec<LineView> {
-    let hall = page.hall();
-    let look = Look::new(&hall);
+    let cx = page.view_context();
+    let look = Look::new(&cx);
     let parts = [lines::LEFT, lines::RIGHT, lines::MORE].into_iter().flatten();
     let groups = parts.flat_map(|part| part.groups().map(|(_, lines)| (part.shown, lines)));
     let lines = groups.flat_map(|(shown, lines)| look.group(shown, lines));
@@ -28,7 +28,7 @@ fn line(page: &Page, rule: Rule) -> Option<LineView> {
 }
 
 fn value(page: &Page, name: &str) -> (String, bool) {
-    let mut facts = Look::new(&page.hall()).values().into_iter().flat_map(|(_, facts)| facts);
+    let mut facts = Look::new(&page.view_context()).values().into_iter().flat_map(|(_, facts)| facts);
     facts.find(|fact| fact.name == name).map(|fact| (fact.value, fact.changed)).unwrap()
 }
 
@@ -49,21 +49,24 @@ fn vote(page: &mut Page) -> (ServerId, ServerId) {
     }
 }
 
-fn lit(page: &Page) -> Vec<(Rule, Fired)> {
-    let lit = lines(page).into_iter().filter(|line| line.fired.is_some_and(Fired::is_now));
-    let mut lit: Vec<_> = lit.filter_map(|line| line.line.rule.zip(line.fired)).collect();
-    lit.sort_by_key(|(_, fired)| match fired {
+fn highlight(page: &Page) -> Vec<(Rule, Fired)> {
+    let highlight = lines(page).into_iter().filter(|line| line.fired.is_some_and(Fired::is_now));
+    let mut highlight: Vec<_> = highlight.filter_map(|line| line.line.rule.zip(line.fired)).collect();
+    highlight.sort_by_key(|(_, fired)| match fired {
         Fired::InStep(number) => *number,
         Fired::Lately | Fired::Before(_) => 0,
     });
-    lit
+    highlight
 }
 
 #[test]
 fn lines_light_up_in_order_and_show_the_numbers_that_were_compared() {
     let mut page = page();
     let (voter, candidate) = vote(&mut page);
-    assert_eq!(lit(&page), [(Rule::AllServers2, Fired::InStep(1)), (Rule::RequestVote2, Fired::InStep(2))]);
+    assert_eq!(
+        highlight(&page),
+        [(Rule::AllServers2, Fired::InStep(1)), (Rule::RequestVote2, Fired::InStep(2))]
+    );
     let numbers = |rule| line(&page, rule).unwrap().numbers;
     assert_eq!(numbers(Rule::AllServers2), [format!("{candidate}’s term: 1"), format!("{voter}’s term: 0")]);
     assert_eq!(
@@ -82,7 +85,10 @@ fn an_election_follows_two_rules() {
     let candidate =
         page.world().hosts().iter().find(|host| host.status() == sim::Status::Candidate).unwrap().id();
     update(&mut page, Command::Look(look::Command::Select(candidate)));
-    assert_eq!(lit(&page), [(Rule::Followers2, Fired::InStep(1)), (Rule::Candidates1, Fired::InStep(2))]);
+    assert_eq!(
+        highlight(&page),
+        [(Rule::Followers2, Fired::InStep(1)), (Rule::Candidates1, Fired::InStep(2))]
+    );
     assert_eq!(line(&page, Rule::Candidates1).unwrap().numbers, ["term 1"]);
 }
 
@@ -116,10 +122,10 @@ fn the_panel_stays_at_the_server_of_the_chosen_line() {
         update(&mut page, Command::Time(time::Command::NextEvent));
     }
     let leader = page.world().leader();
-    assert_eq!(Look::new(&page.hall()).server, leader);
+    assert_eq!(Look::new(&page.view_context()).server, leader);
     // At that moment there was no leader.
     update(&mut page, super::Command::ChooseRule(leader.unwrap(), Rule::Followers2).into());
-    assert_eq!((page.world().leader(), Look::new(&page.hall()).server), (None, leader));
+    assert_eq!((page.world().leader(), Look::new(&page.view_context()).server), (None, leader));
 }
 
 #[test]
@@ -129,7 +135,7 @@ fn during_playback_lines_stay_lit_for_a_moment_and_nothing_moves() {
     while page.world().leader().is_none() {
         update(&mut page, Command::Time(time::Command::Pass(16_667)));
     }
-    assert!(lit(&page).contains(&(Rule::Candidates2, Fired::Lately)));
+    assert!(highlight(&page).contains(&(Rule::Candidates2, Fired::Lately)));
     assert!(lines(&page).iter().all(|line| line.numbers.is_empty()));
 }
 
@@ -175,7 +181,7 @@ fn nothing_is_given_away_while_a_question_waits() {
     while !page.waits_for_answer() {
         update(&mut page, Command::Lesson(lesson::Command::Next));
     }
-    assert_eq!(Look::new(&page.hall()).server, None);
+    assert_eq!(Look::new(&page.view_context()).server, None);
     assert!(lines(&page).iter().all(|line| line.fired.is_none() && line.numbers.is_empty()));
     assert_eq!(value(&page, "commitIndex"), (String::new(), false));
     update(&mut page, Command::Lesson(lesson::Command::ShowMe));

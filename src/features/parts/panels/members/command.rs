@@ -25,21 +25,21 @@ impl State {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::ReplaceVoters => Offer::of(room.check(Ok(room.own.replacement(room)))),
-            Command::ChooseVoter(_) => Offer::Yes,
+            Command::ReplaceVoters => Availability::of(cx.player.check(Ok(cx.state.replacement(cx.player)))),
+            Command::ChooseVoter(_) => Availability::Enabled,
         }
     }
 
-    fn run(self, own: &mut State, player: &mut Player, _: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
             Command::ReplaceVoters => {
-                player.act(own.replacement(player));
-                own.voters = None;
+                player.act(state.replacement(player));
+                state.voters = None;
             }
-            Command::ChooseVoter(server) => own.choose_voter(server, player),
+            Command::ChooseVoter(server) => state.choose_voter(server, player),
         }
     }
 }

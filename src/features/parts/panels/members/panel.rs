@@ -9,31 +9,31 @@ use crate::features::prelude::*;
 use crate::features::{cluster, members};
 
 /// The panel.
-pub(super) fn cluster(room: &Room<State>, on: &Callback<Command>) -> Html {
+pub(super) fn cluster(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use cluster::Command::{LineUpTimers, SpreadTimers};
-    let world = room.world();
+    let world = cx.player.world();
     let (leader, members) = (text::server(world.leader()), text::configuration(membership(world)));
-    let chosen = text::configuration(Membership::of(room.own.chosen_voters(room)));
+    let chosen = text::configuration(Membership::of(cx.state.chosen_voters(cx.player)));
     html! {
         <div role="group" class="cluster" aria-label="Members and timers" tabindex="0">
             <h2>{ format!("Leader: {leader}. Members: {members}") }</h2>
             <ul class="members">
-                for server in world.hosts().iter().map(Host::id).chain(newcomers(room)) {
-                    { member(room, server, on) }
+                for server in world.hosts().iter().map(Host::id).chain(newcomers(cx)) {
+                    { member(cx, server, on) }
                 }
             </ul>
             <div class="acts">
-                { room.button(members::Command::ReplaceVoters, on) }
+                { cx.view.button(members::Command::ReplaceVoters, on) }
                 <span>{ "with " }{ chosen }{ ", through a joint configuration" }</span>
             </div>
             <h3>{ "Election timers" }</h3>
-            <div class="acts">{ room.buttons([SpreadTimers, LineUpTimers], on) }</div>
+            <div class="acts">{ cx.view.buttons([SpreadTimers, LineUpTimers], on) }</div>
             if !world.rules().is_empty() {
                 <h3>{ "Rules for messages" }</h3>
                 <ul class="waiting">
                     for (pattern, how) in world.rules() {
                         <li>
-                            <span>{ rule(room, *pattern, *how) }</span>
+                            <span>{ rule(cx.player, *pattern, *how) }</span>
                             { button(cluster::Command::EndRule(*pattern), None, on) }
                         </li>
                     }
@@ -51,16 +51,16 @@ fn rule(player: &Player, pattern: MessagePattern, how: sim::Interception) -> Opt
 }
 
 /// The servers that can be added: the next one, and if that or later ones are chosen, one more.
-fn newcomers(room: &Room<State>) -> impl Iterator<Item = ServerId> {
-    let there = room.world().hosts().len() as u8;
-    let chosen = room.own.chosen_voters(room).iter().last().map_or(0, ServerId::number);
+fn newcomers(cx: &FeatureContext<State>) -> impl Iterator<Item = ServerId> {
+    let there = cx.player.world().hosts().len() as u8;
+    let chosen = cx.state.chosen_voters(cx.player).iter().last().map_or(0, ServerId::number);
     (there + 1..=there.max(chosen) + 1).filter(|number| *number <= Setup::MAX_SERVERS).map(ServerId::new)
 }
 
 /// A server with its role in the current configuration, or the next one that can be added.
-fn member(room: &Room<State>, server: ServerId, on: &Callback<Command>) -> Html {
+fn member(cx: &FeatureContext<State>, server: ServerId, on: &Callback<Command>) -> Html {
     use cluster::Command::*;
-    let (membership, host) = (membership(room.world()), room.world().host(server));
+    let (membership, host) = (membership(cx.player.world()), cx.player.world().host(server));
     let learns = membership.learners.contains(server);
     let role = match (membership.voters.contains(server), membership.outgoing.contains(server)) {
         (true, true) => "voter, old and new",
@@ -83,12 +83,12 @@ fn member(room: &Room<State>, server: ServerId, on: &Callback<Command>) -> Html 
     let onchange = on.reform(move |_| choose.clone().into());
     html! {
         <li data-member={server.number().to_string()} key={server.number()}>
-            <input type="checkbox" data-control={id} checked={room.own.chosen_voters(room).contains(server)}
+            <input type="checkbox" data-control={id} checked={cx.state.chosen_voters(cx.player).contains(server)}
                 aria-label={format!("{server} is a new voter")} {onchange} />
             <b>{ server.to_string() }</b>
             <span>{ role }</span>
             <span class="uses">{ host.map(uses) }</span>
-            <div class="acts">{ room.buttons(controls, on) }</div>
+            <div class="acts">{ cx.view.buttons(controls, on) }</div>
         </li>
     }
 }

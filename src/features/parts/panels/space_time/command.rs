@@ -42,21 +42,21 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
-        let (less, more) = room.own.can_zoom();
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        let (less, more) = cx.state.can_zoom();
         match self {
-            Command::Measure(..) => Offer::Yes,
-            _ if !room.screen.is_open(Tab::SpaceTime) => Offer::Absent,
-            Command::ZoomIn => Offer::unless(!less, "This is the highest zoom"),
-            Command::ZoomOut => Offer::unless(!more, "The diagram shows 30 s at most"),
-            Command::ToCursor => Offer::present(room.own.is_pinned),
-            _ => Offer::Yes,
+            Command::Measure(..) => Availability::Enabled,
+            _ if !cx.screen.is_open(Tab::SpaceTime) => Availability::Hidden,
+            Command::ZoomIn => Availability::disabled_if(!less, "This is the highest zoom"),
+            Command::ZoomOut => Availability::disabled_if(!more, "The diagram shows 30 s at most"),
+            Command::ToCursor => Availability::visible_if(cx.state.is_pinned),
+            _ => Availability::Enabled,
         }
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
-        let (from, quarter) = (own.from, own.part(4));
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
+        let (from, quarter) = (state.from, state.part(4));
         screen.redraw = match self {
             Command::Press(_) | Command::Tell => Redraw::All,
             // Until the visitor stops, only the drawing follows.
@@ -64,24 +64,24 @@ impl Does<State> for Command {
             _ => Redraw::Panel,
         };
         match self {
-            Command::Earlier => own.pan_to(from - quarter, player),
-            Command::Later => own.pan_to(from + quarter, player),
-            Command::ZoomOut => own.zoom(1, player),
-            Command::ZoomIn => own.zoom(-1, player),
-            Command::ToCursor => own.is_pinned = false,
-            Command::Heartbeats => own.hides_routine = !own.hides_routine,
+            Command::Earlier => state.pan_to(from - quarter, player),
+            Command::Later => state.pan_to(from + quarter, player),
+            Command::ZoomOut => state.zoom(1, player),
+            Command::ZoomIn => state.zoom(-1, player),
+            Command::ToCursor => state.is_pinned = false,
+            Command::Heartbeats => state.hides_routine = !state.hides_routine,
             Command::Save => {
                 let (selector, name, form) = (".drawing", "raft-space-time".to_owned(), PictureForm::Svg);
                 screen.effects.push(SideEffect::SavePicture(Picture { selector, name, form }));
             }
-            Command::Measure(width, height) => own.size = (width.max(1), height),
-            Command::BeginAt(time) => own.pan_to(time, player),
+            Command::Measure(width, height) => state.size = (width.max(1), height),
+            Command::BeginAt(time) => state.pan_to(time, player),
             Command::Rest => {}
-            Command::Hover(spot) => own.pointed = spot.and_then(|spot| own.message_at(spot, player)),
-            Command::Press(spot) => own.press(spot, player, screen),
-            Command::Walk(forward) => own.point_at(own.next_sent(forward).cloned(), player),
-            Command::WalkLanes(down) => own.point_at(own.next_lane(down, player).cloned(), player),
-            Command::Tell => own.tell(own.pointed, player, screen),
+            Command::Hover(spot) => state.pointed = spot.and_then(|spot| state.message_at(spot, player)),
+            Command::Press(spot) => state.press(spot, player, screen),
+            Command::Walk(forward) => state.point_at(state.next_sent(forward).cloned(), player),
+            Command::WalkLanes(down) => state.point_at(state.next_lane(down, player).cloned(), player),
+            Command::Tell => state.tell(state.pointed, player, screen),
         }
     }
 }

@@ -9,7 +9,7 @@ use super::state::{Pixel, Sheet};
 use crate::features::prelude::*;
 use crate::features::space_time;
 use crate::text::{thousandths, thousandths as px};
-use crate::ui::{style, use_kept, use_size};
+use crate::ui::{style, use_size, use_stored};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct DiagramProps {
@@ -40,7 +40,7 @@ const STILL: i32 = 4;
 pub(super) fn Diagram(DiagramProps { drawing, from, sheet, words, overlay, on }: &DiagramProps) -> Html {
     use space_time::Command::{BeginAt, Hover, Measure, Rest};
     let node = use_node_ref();
-    let press = use_kept(|| None::<Press>);
+    let press = use_stored(|| None::<Press>);
     let tell = on.reform(|command: space_time::Command| command.into());
     let measured = tell.clone();
     use_size(&node, move |width, height| measured.emit(Measure(width, height)));
@@ -105,24 +105,24 @@ fn moved(x: f64) -> JsValue {
 }
 
 /// What lies ahead of the cursor and of the end, the cursor, messages in flight, and the selected message.
-pub(super) fn overlay(room: &Room<State>) -> Html {
-    let (state, now) = (&room.own, room.world().now());
-    let sheet = state.sheet(room.world());
-    let [x, end] = [now, room.run.end().at.max(now)].map(|at| sheet.x(at, state.from));
+pub(super) fn overlay(cx: &FeatureContext<State>) -> Html {
+    let (state, now) = (&cx.state, cx.player.world().now());
+    let sheet = state.sheet(cx.player.world());
+    let [x, end] = [now, cx.player.run.end().at.max(now)].map(|at| sheet.x(at, state.from));
     let (width, height) = (f64::from(sheet.width), px(sheet.height()));
     // The time stays visible at the edges. Without `clamp`, whose panic message would need all code for
     // printing floats.
     let label = x.min(width - 30.0).max(30.0);
     let half_lane = sheet.pitch() / 2.0 - 1.0;
-    let [come, to_go] = flying(room);
+    let [come, to_go] = flying(cx);
     let alone = |id| Some(arrow(sheet.arrow(state.message(id)?, state.from, state.diagram()?)));
-    let selected = if let Some(Selected::Message(id)) = room.selection { Some(id) } else { None };
+    let selected = if let Some(Selected::Message(id)) = cx.player.selection { Some(id) } else { None };
     html! {
         <>
             <i class="ahead" ~style={moved(x.max(0.0))} />
             <i class="blank" ~style={moved(end.max(0.0))} />
             <svg class="over" aria-hidden="true" width={sheet.width.to_string()} height={height.clone()}>
-                if let Some(server) = room.selected_server() {
+                if let Some(server) = cx.player.selected_server() {
                     <rect class="chosen-lane" x="0" width={sheet.width.to_string()} height={px(2.0 * half_lane)}
                         y={px(sheet.y(usize::from(server.number()) - 1) - half_lane)} />
                 }

@@ -72,9 +72,9 @@ const UNDER_WAY: usize = 6;
 const SIGNS: [&str; 4] = ["commit", "election", "leads", "status"];
 
 /// More arrows than this cannot be told apart.
-const MOST_ARROWS: usize = 1_200;
+const MAX_ARROWS: usize = 1_200;
 /// With more arrows than this, they have no heads.
-const MOST_HEADS: usize = 600;
+const MAX_HEADS: usize = 600;
 /// The length of a head, and half its width.
 const HEAD: Option<(f64, f64)> = Some((7.0, 3.2));
 /// Symbols that are closer than this would overlap.
@@ -83,17 +83,17 @@ const SIGN_WIDTH: f64 = 25.0;
 const WORDS_WIDTH: f64 = 96.0;
 
 /// The current drawing.
-pub(super) fn drawing(room: &Room<State>, diagram: &SpaceTime) -> Plot {
-    let (from, until) = room.own.drawing();
-    let sheet = room.own.sheet(room.world());
+pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
+    let (from, until) = cx.state.drawing();
+    let sheet = cx.state.sheet(cx.player.world());
     let (width, height) = (px(sheet.x(until, from)), px(sheet.height()));
     let times = times(sheet, from, until);
     let grid: String = times.iter().map(|(x, _)| format!("M{} 22V{height}", px(*x))).collect();
-    let arrows = arrows(room, diagram);
+    let arrows = arrows(cx, diagram);
     let bars = bars(sheet, diagram, from, until);
     let (deeds, signs) = marks(sheet, diagram, &bars, from, until);
     // On the page, names and cursor are separate elements. A saved picture includes them here.
-    let cursor = (!room.is_playing()).then(|| px(sheet.x(room.world().now(), from)));
+    let cursor = (!cx.player.is_playing()).then(|| px(sheet.x(cx.player.world().now(), from)));
     let picture = html! {
         <svg class="drawing" aria-hidden="true" width={width.clone()} height={height.clone()}>
             <defs>
@@ -119,7 +119,7 @@ pub(super) fn drawing(room: &Room<State>, diagram: &SpaceTime) -> Plot {
                 </g>
             }
             { for signs.iter().map(|sign| draw_sign(sheet, sign)) }
-            { chain(room, sheet, diagram, from) }
+            { chain(cx.player, sheet, diagram, from) }
             if let Some(x) = cursor {
                 <path class="cursor-line" d={format!("M{x} 16V{height}")} />
             }
@@ -134,17 +134,17 @@ pub(super) fn drawing(room: &Room<State>, diagram: &SpaceTime) -> Plot {
     Plot { from, until, sheet, version: diagram.version(), note, picture: Drawn::new(picture) }
 }
 
-fn arrows(room: &Room<State>, diagram: &SpaceTime) -> Arrows {
-    let (from, until) = room.own.drawing();
-    let sheet = room.own.sheet(room.world());
-    let messages: Vec<&Passage> = room.own.messages_between(from, until).collect();
+fn arrows(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Arrows {
+    let (from, until) = cx.state.drawing();
+    let sheet = cx.state.sheet(cx.player.world());
+    let messages: Vec<&Passage> = cx.state.messages_between(from, until).collect();
     let (mut drawn, mut gap) = (messages.clone(), 0.0);
-    while MOST_ARROWS < drawn.len() && gap < 1_000.0 {
+    while MAX_ARROWS < drawn.len() && gap < 1_000.0 {
         gap = f64::max(2.0 * gap, 1.0);
         drawn = thinned(&messages, sheet, from, gap);
     }
     let counts = [messages.len(), drawn.len()];
-    let head = HEAD.filter(|_| drawn.len() <= MOST_HEADS);
+    let head = HEAD.filter(|_| drawn.len() <= MAX_HEADS);
     let mut paths: [String; CLASSES.len()] = Default::default();
     for message in drawn {
         let line = sheet.arrow(message, from, diagram);
@@ -187,13 +187,13 @@ fn marks(
 
 /// Adds a line for an action. Its label is left out if it would overlap another one; the list has it.
 fn place_deed(deeds: &mut Vec<LaneMark>, x: f64, words: &str, class: &'static str) {
-    const LONGEST: usize = 22;
+    const MAX_LABEL_CHARS: usize = 22;
     let last = deeds.iter().rfind(|deed| !deed.words.is_empty());
     let has_room = last.is_none_or(|last| WORDS_WIDTH <= x - last.x);
     let words = match words.chars().count() {
         _ if !has_room => String::new(),
-        ..=LONGEST => words.to_owned(),
-        _ => words.chars().take(LONGEST - 1).chain(['…']).collect(),
+        ..=MAX_LABEL_CHARS => words.to_owned(),
+        _ => words.chars().take(MAX_LABEL_CHARS - 1).chain(['…']).collect(),
     };
     deeds.push(LaneMark { x, words, class });
 }
@@ -344,11 +344,11 @@ pub(super) fn arrow(line: [Vector; 2]) -> String {
 }
 
 /// Messages in flight at the cursor: the part of the way behind them, and the part ahead.
-pub(super) fn flying(room: &Room<State>) -> [String; 2] {
+pub(super) fn flying(cx: &FeatureContext<State>) -> [String; 2] {
     let (mut come, mut to_go) = (String::new(), String::new());
-    let (sheet, from, now) = (room.own.sheet(room.world()), room.own.from, room.world().now());
-    let is_hidden = |id| room.own.message(Some(id)).is_some_and(|known| !room.own.shows(known));
-    for (id, flight) in room.world().flights() {
+    let (sheet, from, now) = (cx.state.sheet(cx.player.world()), cx.state.from, cx.player.world().now());
+    let is_hidden = |id| cx.state.message(Some(id)).is_some_and(|known| !cx.state.shows(known));
+    for (id, flight) in cx.player.world().flights() {
         let x = |at| sheet.x(at, from);
         let (x0, x1, x_now) = (x(flight.sent), x(flight.arrives), x(now));
         if is_hidden(id) || x1.max(x_now) < 0.0 || f64::from(sheet.width) < x0 {
@@ -416,7 +416,7 @@ mod tests {
         update(&mut page, Command::Time(time::Command::Pause));
         known(&mut page);
         let diagram = page.state::<State>().diagram().expect("it is open");
-        let arrows = arrows(&page.hall().enter(), diagram);
+        let arrows = arrows(&page.view_context().for_feature(), diagram);
         assert_eq!(arrows.counts[0], arrows.counts[1]);
         let lines = |path: &str| path.matches('M').count();
         assert_eq!(lines(&arrows.paths[LOST]) % 3, 0, "a line and a cross each");
@@ -439,12 +439,12 @@ mod tests {
         }
         known(&mut page);
         let diagram = page.state::<State>().diagram().expect("it is open");
-        let arrows = arrows(&page.hall().enter(), diagram);
+        let arrows = arrows(&page.view_context().for_feature(), diagram);
         let [all, drawn] = arrows.counts;
-        assert!(MOST_ARROWS < all && drawn <= MOST_ARROWS && 100 < drawn, "{all} {drawn}");
-        let note = drawing(&page.hall().enter(), diagram).note;
+        assert!(MAX_ARROWS < all && drawn <= MAX_ARROWS && 100 < drawn, "{all} {drawn}");
+        let note = drawing(&page.view_context().for_feature(), diagram).note;
         assert!(note.contains("messages shown as") && note.contains("arrows."), "{note}");
         let length: usize = arrows.paths.iter().map(String::len).sum();
-        assert!(length < 60 * MOST_ARROWS, "{length}");
+        assert!(length < 60 * MAX_ARROWS, "{length}");
     }
 }

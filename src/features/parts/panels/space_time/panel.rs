@@ -4,8 +4,8 @@ use super::diagram::{Diagram, overlay};
 use super::drawing::{Plot, drawing};
 use super::{State, words};
 use crate::features::prelude::*;
-use crate::features::shared::causes::causes;
 use crate::features::shared::classes::term_class;
+use crate::features::shared::context::Slot;
 use crate::features::shared::pane::Backdrop;
 use crate::features::{look, space_time};
 use crate::ui::{Drawn, style};
@@ -19,16 +19,16 @@ pub(crate) struct SpaceTimeView {
 }
 
 /// The current drawing.
-pub(crate) fn view(room: &Room<State>, on: &Callback<Command>) -> SpaceTimeView {
+pub(crate) fn view(cx: &FeatureContext<State>, on: &Callback<Command>) -> SpaceTimeView {
     SpaceTimeView {
-        drawing: room.own.diagram().map(|diagram| Rc::new(drawing(room, diagram))),
-        heading: Drawn::new(heading(room, on)),
-        names: Drawn::new(names(room, on)),
-        beneath: Drawn::new(beneath(room, on)),
+        drawing: cx.state.diagram().map(|diagram| Rc::new(drawing(cx, diagram))),
+        heading: Drawn::new(heading(cx, on)),
+        names: Drawn::new(names(cx, on)),
+        beneath: Drawn::new(beneath(cx, on)),
     }
 }
 
-fn heading(room: &Room<State>, on: &Callback<Command>) -> Html {
+fn heading(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use space_time::Command::{Earlier, Heartbeats, Later, ToCursor, ZoomIn, ZoomOut};
     let description = Heartbeats.control();
     let onchange = on.reform(|_: Event| Heartbeats.into());
@@ -36,29 +36,29 @@ fn heading(room: &Room<State>, on: &Callback<Command>) -> Html {
         <div class="heading filters">
             <label>
                 <input type="checkbox" data-control={description.id} title={description.help}
-                    checked={!room.own.hides_routine} {onchange} />
+                    checked={!cx.state.hides_routine} {onchange} />
                 { description.label }
             </label>
             <div class="strip-acts">
-                { room.present([ToCursor, Earlier, Later, ZoomOut], on) }
-                <b>{ text::millis(room.own.span()) }</b>
-                { room.present([ZoomIn], on) }
+                { cx.view.visible_buttons([ToCursor, Earlier, Later, ZoomOut], on) }
+                <b>{ text::millis(cx.state.span()) }</b>
+                { cx.view.visible_buttons([ZoomIn], on) }
             </div>
         </div>
     }
 }
 
 /// The names of the lanes, which are buttons that select the servers.
-fn names(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let sheet = room.own.sheet(room.world());
+fn names(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let sheet = cx.state.sheet(cx.player.world());
     let at = |lane: usize| style(format!("top:{}px", (sheet.y(lane) - 14.0).round() as i64));
     let state_of = |host: &Host| if host.is_paused() { "paused" } else { host.status().name() };
-    let hosts = room.world().hosts();
+    let hosts = cx.player.world().hosts();
     html! {
         <div class="lane-names">
             for (place, host) in hosts.iter().enumerate() {
                 <button type="button" class={classes!("plain", term_class(host.term()))} ~style={at(place)}
-                    aria-pressed={(room.selected_server() == Some(host.id())).to_string()}
+                    aria-pressed={(cx.player.selected_server() == Some(host.id())).to_string()}
                     aria-label={format!("Select {}, {}, term {}", host.id(), state_of(host), host.term())}
                     onclick={click(look::Command::Select(host.id()), on)}>
                     { host.id().to_string() }<i>{ if host.is_paused() { "‖" } else { text::sign(host.status()) } }</i>
@@ -70,11 +70,11 @@ fn names(room: &Room<State>, on: &Callback<Command>) -> Html {
 }
 
 /// The causes and effects, and a description of the visible part for screen readers.
-fn beneath(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let list = if room.is_playing() { Vec::new() } else { words::list(room) };
+fn beneath(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let list = if cx.player.is_playing() { Vec::new() } else { words::list(cx) };
     html! {
         <>
-            { causes(room, on) }
+            { cx.view.slot(Slot::Causes, on) }
             <ol class="unseen" aria-label="Events in the visible part" data-show="strip-list">
                 for line in &list {
                     <li>{ line }</li>
@@ -88,27 +88,27 @@ fn beneath(room: &Room<State>, on: &Callback<Command>) -> Html {
 }
 
 impl Backdrop for SpaceTimeView {
-    fn fits(&self, hall: &Hall) -> bool {
-        let state = hall.enter::<State>().own;
+    fn fits(&self, cx: &ViewContext) -> bool {
+        let state = cx.for_feature::<State>().state;
         self.drawing.as_ref().is_some_and(|drawing| {
-            let is_known = hall.is_playing()
+            let is_known = cx.player.is_playing()
                 || state.diagram().is_some_and(|diagram| diagram.version() == drawing.version);
             let covers = drawing.from <= state.from && state.until() <= drawing.until;
-            is_known && covers && drawing.sheet == state.sheet(hall.world())
+            is_known && covers && drawing.sheet == state.sheet(cx.player.world())
         })
     }
 
-    fn show(&self, hall: &Hall, on: &Callback<Command>) -> Html {
-        let room = hall.enter::<State>();
-        let (from, sheet) = (room.own.from, room.own.sheet(room.world()));
-        let words = AttrValue::from(words::pointed(&room));
+    fn show(&self, cx: &ViewContext, on: &Callback<Command>) -> Html {
+        let cx = cx.for_feature::<State>();
+        let (from, sheet) = (cx.state.from, cx.state.sheet(cx.player.world()));
+        let words = AttrValue::from(words::pointed(&cx));
         let note = self.drawing.as_ref().map_or("", |drawing| &drawing.note);
         html! {
             <div key="space-time" role="group" class="space-time" aria-label="Space–time diagram">
                 { self.heading.show("heading") }
                 <div class="strip" ~style={style(format!("min-height:{}px", sheet.lowest() as i64))}>
                     { self.names.show("names") }
-                    <Diagram drawing={self.drawing.clone()} {from} {sheet} words={&words} overlay={overlay(&room)} {on} />
+                    <Diagram drawing={self.drawing.clone()} {from} {sheet} words={&words} overlay={overlay(&cx)} {on} />
                 </div>
                 <div class="strip-foot">
                     <p class="strip-words" aria-hidden="true">

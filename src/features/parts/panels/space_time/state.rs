@@ -34,7 +34,7 @@ const SPANS_MS: [u64; 11] = [10, 20, 50, 120, 250, 500, 1_000, 2_500, 5_000, 10_
 /// The first zoom level, at which a round trip takes a tenth of the width.
 const FIRST_ZOOM: usize = 3;
 /// The most events to replay per frame. Missing ones follow with the next frames.
-const MOST_STEPS: u64 = 600;
+const MAX_STEPS: u64 = 600;
 /// How close the pointer must be to an arrow, in pixels.
 const NEAR: f64 = 8.0;
 
@@ -63,39 +63,39 @@ impl Default for State {
 }
 
 impl Feature for State {
-    fn drawing(&self, hall: &Hall, on: &Callback<crate::features::Command>) -> Drawing {
-        super::draw_panel(hall, on)
+    fn drawing(&self, cx: &ViewContext, on: &Callback<crate::features::Command>) -> Drawing {
+        super::draw_panel(cx, on)
     }
 
     fn begin_run(&mut self) {
         *self = State { size: self.size, ..State::default() };
     }
 
-    fn hear(&mut self, cue: &Cue, _: &mut Player, _: &mut Screen) {
-        self.is_pinned &= !matches!(cue, Cue::Arrived);
+    fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
+        self.is_pinned &= !matches!(event, PlayerEvent::Arrived);
     }
 
-    fn see(&mut self, run: &Experiment) {
+    fn on_step(&mut self, run: &Experiment) {
         if let Some(diagram) = &mut self.diagram {
             diagram.note(run);
         }
     }
 
     /// Follows the cursor, and collects the events of the visible part.
-    fn follow(&mut self, player: &Player, screen: &mut Screen) {
+    fn sync(&mut self, player: &Player, screen: &mut Screen) {
         if !screen.is_open(Tab::SpaceTime) {
             (self.diagram, self.is_behind, screen.tools.window) = (None, false, None);
             return;
         }
         let run = &player.run;
-        self.see(run);
+        self.on_step(run);
         if !self.is_pinned {
             self.keep_in_sight(run.world().now());
         }
         screen.tools.window = Some([self.from, self.until()]);
         let (from, until) = self.drawing();
         let diagram = self.diagram.get_or_insert_with(|| Box::new(SpaceTime::new(run, from, until)));
-        self.is_behind = !diagram.cover(run, from, until, MOST_STEPS);
+        self.is_behind = !diagram.cover(run, from, until, MAX_STEPS);
     }
 
     fn is_busy(&self) -> bool {

@@ -8,11 +8,11 @@ use super::state::Sheet;
 use crate::features::prelude::*;
 
 /// The most lines in the description.
-const MOST_LINES: usize = 60;
+const MAX_LINES: usize = 60;
 
 /// The message under the pointer.
-pub(super) fn pointed(room: &Room<State>) -> String {
-    room.own.message(room.own.pointed).map_or_else(String::new, tell)
+pub(super) fn pointed(cx: &FeatureContext<State>) -> String {
+    cx.state.message(cx.state.pointed).map_or_else(String::new, tell)
 }
 
 /// What the diagram leaves out, given the number of messages and of arrows, and the distance between these in pixels.
@@ -32,26 +32,26 @@ pub(super) fn note(diagram: &SpaceTime, sheet: Sheet, [all, drawn]: [usize; 2], 
 
 /// The events in the visible part, in the order of time. Marks take precedence over messages if there is
 /// not enough room.
-pub(super) fn list(room: &Room<State>) -> Vec<String> {
-    let Some(diagram) = room.own.diagram() else {
+pub(super) fn list(cx: &FeatureContext<State>) -> Vec<String> {
+    let Some(diagram) = cx.state.diagram() else {
         return Vec::new();
     };
-    let (from, until) = (room.own.from, room.own.until());
+    let (from, until) = (cx.state.from, cx.state.until());
     let is_in = |at: Time| from <= at && at <= until;
     let marks = diagram.marks().filter(|mark| is_in(mark.moment.at));
     let stops = stops(diagram).filter(|(at, _)| is_in(*at));
     let lines = marks.map(|mark| (mark.moment.at, mark_told(mark))).chain(stops);
-    let mut lines: Vec<(Time, String)> = lines.take(MOST_LINES).collect();
+    let mut lines: Vec<(Time, String)> = lines.take(MAX_LINES).collect();
     let tells = |message: &&Passage| {
         is_in(message.sent) && !message.is_routine
             || message.end.is_some_and(|end| end.lost.is_some() && is_in(end.moment.at))
     };
     let mut messages = diagram.messages().filter(tells);
-    let free = MOST_LINES - lines.len();
+    let free = MAX_LINES - lines.len();
     lines.extend(messages.by_ref().take(free).map(|message| (message.sent, tell(message))));
     let left = messages.count();
     let order = sorted_places(lines.iter().map(|(at, _)| at.as_micros()));
-    let now = room.world().now();
+    let now = cx.player.world().now();
     let line = |place: usize| {
         let (at, words) = &lines[place];
         let ahead = if now < *at { ", after the cursor" } else { "" };

@@ -10,18 +10,19 @@ use crate::features::why_not;
 use crate::ui;
 
 /// The answer to the question.
-fn answer(room: &Room<State>) -> Vec<Sentence> {
-    scenario::why_not_after(room.world(), room.run.judges(), question(room))
+fn answer(cx: &FeatureContext<State>) -> Vec<Sentence> {
+    scenario::why_not_after(cx.player.world(), cx.player.run.judges(), question(cx.player))
 }
 
 /// The panel.
-pub(super) fn why_not(room: &Room<State>, on: &Callback<Command>) -> Html {
+pub(super) fn why_not(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use why_not::Command::{Ask, AskOfChoice};
-    let (question, is_asked) = (question(room), room.asked.is_some());
-    let subjects = subjects(room.world());
+    let (question, is_asked) = (question(cx.player), cx.player.asked.is_some());
+    let subjects = subjects(cx.player.world());
     let chosen = subjects.iter().copied().find(|known| subject(*known) == subject(question));
     let who = subjects.into_iter().map(|known| (text::endpoint(subject(known)), Ask(known).into()));
-    let what = alike(room.world(), question).into_iter().map(|known| (predicate(known), Ask(known).into()));
+    let what =
+        alike(cx.player.world(), question).into_iter().map(|known| (predicate(known), Ask(known).into()));
     html! {
         <div role="group" class="why-not" aria-label={question.to_string()}>
             <div class="heading filters">
@@ -34,7 +35,7 @@ pub(super) fn why_not(room: &Room<State>, on: &Callback<Command>) -> Html {
                 }
             </div>
             <ol class="answer">
-                for sentence in answer(room) {
+                for sentence in answer(cx) {
                     <li>
                         <strong>{ &sentence.headline }{ "." }</strong>
                         if !sentence.detail.is_empty() {
@@ -74,17 +75,21 @@ mod tests {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
         let s1 = ServerId::new(1);
         page.update(Command::WhyNot(why_not::Command::Ask(Question::Leads(s1))), &mut Vec::new());
-        let first = answer(&page.hall().enter());
+        let first = answer(&page.view_context().for_feature());
         assert!(!first.is_empty());
         let crash = sim::Action::Server(s1, sim::ServerAction::Crash);
         page.act(crash);
         assert!(
-            answer(&page.hall().enter())[0].headline.contains("crashed"),
+            answer(&page.view_context().for_feature())[0].headline.contains("crashed"),
             "{:?}",
-            answer(&page.hall().enter())
+            answer(&page.view_context().for_feature())
         );
         page.update(Command::Time(time::Command::PreviousEvent), &mut Vec::new());
-        assert_eq!(answer(&page.hall().enter()), first, "back at the same moment the answer is the same");
+        assert_eq!(
+            answer(&page.view_context().for_feature()),
+            first,
+            "back at the same moment the answer is the same"
+        );
     }
 
     #[test]
@@ -95,14 +100,14 @@ mod tests {
         page.update(Command::WhyNot(why_not::Command::Ask(Question::Commits(s1, index))), &mut Vec::new());
         for server in raft::ServerSet::first(5).iter() {
             assert!(
-                answer(&page.hall().enter())[0].headline.starts_with("Entry 1 is committed, "),
+                answer(&page.view_context().for_feature())[0].headline.starts_with("Entry 1 is committed, "),
                 "{:?}",
-                answer(&page.hall().enter())
+                answer(&page.view_context().for_feature())
             );
             let crash = sim::Action::Server(server, sim::ServerAction::Crash);
             page.act(crash);
         }
-        let answer = answer(&page.hall().enter());
+        let answer = answer(&page.view_context().for_feature());
         assert_eq!(answer.len(), 1);
         assert_eq!(answer[0].headline, "Entry 1 is committed, but every server that knew it has crashed");
     }

@@ -31,7 +31,7 @@ pub(crate) fn subjects(world: &World) -> Vec<Question> {
 /// All questions about the same server or client, including this one.
 pub(crate) fn alike(world: &World, question: Question) -> Vec<Question> {
     /// The most entries to choose from.
-    const MOST: u64 = 4;
+    const MAX_ENTRIES: u64 = 4;
     let Endpoint::Server(server) = subject(question) else {
         return vec![question];
     };
@@ -39,7 +39,7 @@ pub(crate) fn alike(world: &World, question: Question) -> Vec<Question> {
     if let Some(host) = world.host(server) {
         let last = host.log().last_index().0;
         let committed = host.server().map_or(0, |server| server.state().commit_index().0);
-        let first = (committed + 1).max((last + 1).saturating_sub(MOST)).max(1);
+        let first = (committed + 1).max((last + 1).saturating_sub(MAX_ENTRIES)).max(1);
         questions.extend((first..=last).map(|index| Question::Commits(server, LogIndex(index))));
     }
     if !questions.contains(&question) {

@@ -8,22 +8,22 @@ use super::State;
 use super::slider::field;
 use super::timing::{Handle, Timing, TimingVerdict};
 use crate::features::prelude::*;
-use crate::features::shared::dial::{Dial, Ways, decades};
+use crate::features::shared::dial::{Ways, WorldSetting, decades};
 use crate::features::shared::quantity::{Value, write};
 use crate::features::world;
 use crate::text::thousandths;
 
 /// The Timing section: durations on one axis with the verdict of §5.6, and an input for each value.
-pub(super) fn timing(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let timing = Timing::of(room.world());
+pub(super) fn timing(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let timing = Timing::of(cx.player.world());
     let moved = on.reform(move |(handle, to)| set(timing.moved(handle, to), handle));
     html! {
         <section class="timing">
             <Axis {timing} on={moved} />
             <div class="exactly">
-                { field(room, Dial::Latency(Ways::All), ["each-way", "message latency", "all links"], on) }
-                { field(room, Dial::Of(HeartbeatInterval), ["heartbeat", "heartbeat", ""], on) }
-                { field(room, Dial::Of(ElectionTimeout), ["election-timeout", "election timeout", ""], on) }
+                { field(cx, WorldSetting::Latency(Ways::All), ["each-way", "message latency", "all links"], on) }
+                { field(cx, WorldSetting::Of(HeartbeatInterval), ["heartbeat", "heartbeat", ""], on) }
+                { field(cx, WorldSetting::Of(ElectionTimeout), ["election-timeout", "election timeout", ""], on) }
             </div>
         </section>
     }
@@ -32,9 +32,9 @@ pub(super) fn timing(room: &Room<State>, on: &Callback<Command>) -> Html {
 /// The command of a handle when it is released.
 fn set(timing: Timing, handle: Handle) -> Command {
     let (dial, value) = match handle {
-        Handle::BroadcastMin | Handle::BroadcastMax => (Dial::Latency(Ways::All), timing.latency),
-        Handle::Heartbeat => (Dial::Of(HeartbeatInterval), Value::one(timing.heartbeat)),
-        Handle::TimeoutMin | Handle::TimeoutMax => (Dial::Of(ElectionTimeout), timing.timeout),
+        Handle::BroadcastMin | Handle::BroadcastMax => (WorldSetting::Latency(Ways::All), timing.latency),
+        Handle::Heartbeat => (WorldSetting::Of(HeartbeatInterval), Value::one(timing.heartbeat)),
+        Handle::TimeoutMin | Handle::TimeoutMax => (WorldSetting::Of(ElectionTimeout), timing.timeout),
     };
     Command::World(world::Command::Set(dial, Some(value)))
 }

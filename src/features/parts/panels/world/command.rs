@@ -9,7 +9,7 @@ use super::State;
 use super::preset::Preset;
 use crate::control::{Control, button};
 use crate::features::prelude::*;
-use crate::features::shared::dial::{Dial, Ways};
+use crate::features::shared::dial::{Ways, WorldSetting};
 use crate::features::shared::quantity::Value;
 use crate::features::shared::typed::Typed;
 
@@ -38,11 +38,11 @@ commands! {
         /// Use the options and the timeouts of etcd.
         LikeEtcd = button("like-etcd", "Like etcd", "Use the options and the timeouts of etcd");
         /// Set a value. A slider or a handle was released here.
-        Set(Dial, Option<Value>) = button("dial", "", "Change a setting of the network, the disks, the clocks or the load");
+        Set(WorldSetting, Option<Value>) = button("dial", "", "Change a setting of the network, the disks, the clocks or the load");
         /// Apply the typed value.
-        Enter(Dial) = one_of(&["dial"]);
+        Enter(WorldSetting) = one_of(&["dial"]);
         /// Type a value.
-        Type(Dial, String);
+        Type(WorldSetting, String);
         /// Discard the typed value.
         Forget;
         /// Choose the disk that the setting applies to; `None` for all disks.
@@ -78,10 +78,10 @@ const USUAL_LOAD: Duration = Duration::from_millis(250);
 
 impl Command {
     /// What it does to the world, if that is a single action.
-    fn deed(&self, own: &State) -> Option<Action> {
+    fn deed(&self, state: &State) -> Option<Action> {
         match *self {
-            Command::Cut => Some(Action::Links(own.ways.links(), LinkAction::Cut)),
-            Command::Heal => Some(Action::Links(own.ways.links(), LinkAction::Heal)),
+            Command::Cut => Some(Action::Links(state.ways.links(), LinkAction::Cut)),
+            Command::Heal => Some(Action::Links(state.ways.links(), LinkAction::Heal)),
             Command::LoadOn => Some(Action::Set(Setting::LoadInterval(Some(USUAL_LOAD)))),
             Command::LoadOff => Some(Action::Set(Setting::LoadInterval(None))),
             Command::Switch(setting) => Some(Action::Set(setting)),
@@ -90,39 +90,40 @@ impl Command {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         if *self == Command::Complete {
-            let are_all_on = missing_options(room).next().is_none();
-            return Offer::unless(are_all_on, "All production options are on already");
+            let are_all_on = missing_options(cx.player).next().is_none();
+            return Availability::disabled_if(are_all_on, "All production options are on already");
         }
         if *self == Command::LikeEtcd {
-            return Offer::unless(unlike_etcd(room.world()).is_empty(), "The cluster is like etcd already");
+            return Availability::disabled_if(
+                unlike_etcd(cx.player.world()).is_empty(),
+                "The cluster is like etcd already",
+            );
         }
         // Applying a preset twice is harmless.
-        self.deed(room.own).map_or(Offer::Yes, |deed| Offer::of(room.check(Ok(deed))))
+        self.deed(cx.state).map_or(Availability::Enabled, |deed| Availability::of(cx.player.check(Ok(deed))))
     }
 
-    fn missing(&self, room: &Room<State>) -> Option<&'static str> {
+    fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
         // Host pages that lock these are older than this button.
-        ["option", "dial"]
-            .into_iter()
-            .find(|id| *self == Command::LikeEtcd && !room.screen.allowed.allows(id))
+        ["option", "dial"].into_iter().find(|id| *self == Command::LikeEtcd && !cx.screen.allowed.allows(id))
     }
 
-    fn run(self, own: &mut State, player: &mut Player, _: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
             Command::Apply(preset) => player.do_all(preset.deeds(player.world())),
-            Command::ChooseLinks(ways) => own.ways = ways,
+            Command::ChooseLinks(ways) => state.ways = ways,
             Command::StartWith(setting) => start_with(setting, player),
             Command::Complete => player.do_all(missing_options(player).collect()),
             Command::LikeEtcd => player.do_all(unlike_etcd(player.world())),
-            Command::Set(dial, value) => own.typed.release(dial, value, player),
-            Command::Enter(dial) => own.typed.enter(dial, player),
-            Command::Type(dial, text) => own.typed.type_in(dial, text, player),
-            Command::Forget => own.typed = Typed::default(),
-            Command::ChooseDisk(whose) => own.disk = whose,
-            command => command.deed(own).into_iter().for_each(|deed| player.act(deed)),
+            Command::Set(dial, value) => state.typed.release(dial, value, player),
+            Command::Enter(dial) => state.typed.enter(dial, player),
+            Command::Type(dial, text) => state.typed.type_in(dial, text, player),
+            Command::Forget => state.typed = Typed::default(),
+            Command::ChooseDisk(whose) => state.disk = whose,
+            command => command.deed(state).into_iter().for_each(|deed| player.act(deed)),
         }
     }
 }

@@ -47,9 +47,9 @@ const GROUPS: [(&str, &[Flaw]); 5] = [
 ];
 
 /// The section.
-pub(super) fn flaws(hall: &Hall, on: &Callback<Command>) -> Html {
+pub(super) fn flaws(cx: &ViewContext, on: &Callback<Command>) -> Html {
     // Either all of them are locked or none.
-    if hall.is_locked(evidence::Command::Switch(Flaw::VoteTwice, true)) {
+    if cx.is_locked(evidence::Command::Switch(Flaw::VoteTwice, true)) {
         return Html::default();
     }
     html! {
@@ -59,7 +59,7 @@ pub(super) fn flaws(hall: &Hall, on: &Callback<Command>) -> Html {
                 <h4>{ title }</h4>
                 <ul class="switches">
                     for flaw in flaws {
-                        { row(hall, *flaw, on) }
+                        { row(cx, *flaw, on) }
                     }
                 </ul>
             }
@@ -67,10 +67,10 @@ pub(super) fn flaws(hall: &Hall, on: &Callback<Command>) -> Html {
     }
 }
 
-fn row(hall: &Hall, flaw: Flaw, on: &Callback<Command>) -> Html {
-    let setup = hall.world().setup();
+fn row(cx: &ViewContext, flaw: Flaw, on: &Callback<Command>) -> Html {
+    let setup = cx.player.world().setup();
     let is_on = setup.flaws().has(flaw);
-    let (control, refusal) = hall.offered(evidence::Command::Switch(flaw, !is_on));
+    let (control, refusal) = cx.checked(evidence::Command::Switch(flaw, !is_on));
     let endangered = Property::endangered_by(flaw).map_or("availability only", Property::name);
     let words = html! {
         <>

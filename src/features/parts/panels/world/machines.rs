@@ -6,7 +6,7 @@ use sim::SettingKind::{self, *};
 use super::State;
 use super::slider::slider;
 use crate::features::prelude::*;
-use crate::features::shared::dial::Dial;
+use crate::features::shared::dial::WorldSetting;
 use crate::features::shared::draw::menu;
 use crate::features::world;
 
@@ -21,11 +21,11 @@ const MORE: [(SettingKind, [&str; 3]); 6] = [
 ];
 
 /// The sections.
-pub(super) fn machines(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let servers = all_of(room.world());
-    let whose = room.own.disk.filter(|server| servers.contains(*server));
+pub(super) fn machines(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let servers = all_of(cx.player.world());
+    let whose = cx.state.disk.filter(|server| servers.contains(*server));
     let of_disk = whose.map_or("all disks".to_owned(), |server| format!("disk of {server}"));
-    let is_loaded = room.world().setup().load_interval.is_some();
+    let is_loaded = cx.player.world().setup().load_interval.is_some();
     let turn_load = if is_loaded { world::Command::LoadOff } else { world::Command::LoadOn };
     html! {
         <>
@@ -34,15 +34,15 @@ pub(super) fn machines(room: &Room<State>, on: &Callback<Command>) -> Html {
                     <h3>{ "Disks" }</h3>
                     { disks(servers, whose, on) }
                 </div>
-                { slider(room, Dial::Disk(whose), ["disk", "write latency", &of_disk], on) }
-                { slider(room, Dial::Of(DiskTail), ["disk-tail", "slow writes", "one in a hundred takes longer"], on) }
-                { slider(room, Dial::Of(ApplyTime), ["apply-time", "slow state machine", "time to apply an entry"], on) }
+                { slider(cx, WorldSetting::Disk(whose), ["disk", "write latency", &of_disk], on) }
+                { slider(cx, WorldSetting::Of(DiskTail), ["disk-tail", "slow writes", "one in a hundred takes longer"], on) }
+                { slider(cx, WorldSetting::Of(ApplyTime), ["apply-time", "slow state machine", "time to apply an entry"], on) }
             </section>
             <section class="clocks">
                 <h3>{ "Clocks" }<small>{ "100 % is normal speed" }</small></h3>
                 <div>
                     for server in servers.iter() {
-                        { slider(room, Dial::Clock(server), [&format!("clock-{}", server.number()), &server.to_string(), "clock speed"], on) }
+                        { slider(cx, WorldSetting::Clock(server), [&format!("clock-{}", server.number()), &server.to_string(), "clock speed"], on) }
                     }
                 </div>
             </section>
@@ -51,11 +51,11 @@ pub(super) fn machines(room: &Room<State>, on: &Callback<Command>) -> Html {
                     <h3>{ "Automatic requests" }</h3>
                     { button(turn_load, None, on) }
                 </div>
-                { slider(room, Dial::Of(LoadInterval), ["load", "interval", "automatic requests"], on) }
+                { slider(cx, WorldSetting::Of(LoadInterval), ["load", "interval", "automatic requests"], on) }
                 <details>
                     <summary>{ "More: clients, snapshots, messages" }</summary>
                     for (kind, words) in MORE {
-                        { slider(room, Dial::Of(kind), words, on) }
+                        { slider(cx, WorldSetting::Of(kind), words, on) }
                     }
                 </details>
             </section>

@@ -7,7 +7,7 @@ use web_sys::{Element, HtmlElement};
 use super::State;
 use super::slider::slider;
 use crate::features::prelude::*;
-use crate::features::shared::dial::{Dial, Ways, faults};
+use crate::features::shared::dial::{Ways, WorldSetting, faults};
 use crate::features::shared::draw::menu;
 use crate::features::world;
 use crate::platform::find;
@@ -37,28 +37,28 @@ fn cell(player: &Player, from: ServerId, to: ServerId) -> (String, String, &'sta
 }
 
 /// The section.
-pub(super) fn network(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let ways = room.own.ways;
+pub(super) fn network(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let ways = cx.state.ways;
     let of = ways.name();
     html! {
         <section class="network">
             <div class="heading">
                 <h3>{ "Network" }</h3>
-                { links(room, on) }
+                { links(cx, on) }
             </div>
-            { slider(room, Dial::Loss(ways), ["loss", "loss", &of], on) }
-            { slider(room, Dial::Duplication(ways), ["duplication", "duplication", &of], on) }
-            { slider(room, Dial::Reordering(ways), ["reordering", "reordering", &of], on) }
-            { slider(room, Dial::Latency(ways), ["latency", "latency", &of], on) }
+            { slider(cx, WorldSetting::Loss(ways), ["loss", "loss", &of], on) }
+            { slider(cx, WorldSetting::Duplication(ways), ["duplication", "duplication", &of], on) }
+            { slider(cx, WorldSetting::Reordering(ways), ["reordering", "reordering", &of], on) }
+            { slider(cx, WorldSetting::Latency(ways), ["latency", "latency", &of], on) }
             <div class="links">
-                { table(room, on) }
+                { table(cx, on) }
                 <div>
                     <p>{ "Select a cell for one link, or a name for all links from or to a server. " }
                         <b>{ "✕" }</b>{ " cut, " }<b>{ "20%" }</b>{ " lost, " }<b>{ "30" }</b>{ " ms, " }
                         <b>{ "2×" }</b>{ " duplicated, " }<b>{ "⇄" }</b>{ " reordered, " }<b>{ "+" }</b>{ " more." }</p>
                     <div class="turns" role="group" aria-label={of.clone()}>
                         <span>{ of }</span>
-                        { room.buttons([world::Command::Cut, world::Command::Heal], on) }
+                        { cx.view.buttons([world::Command::Cut, world::Command::Heal], on) }
                     </div>
                 </div>
             </div>
@@ -67,8 +67,8 @@ pub(super) fn network(room: &Room<State>, on: &Callback<Command>) -> Html {
 }
 
 /// A menu of the links, as an alternative to the table.
-fn links(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let (servers, chosen) = (all_of(room.world()), room.own.ways);
+fn links(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let (servers, chosen) = (all_of(cx.player.world()), cx.state.ways);
     let mut ways = vec![Ways::All];
     ways.extend(servers.iter().map(Ways::From).chain(servers.iter().map(Ways::To)));
     if !ways.contains(&chosen) {
@@ -79,8 +79,8 @@ fn links(room: &Room<State>, on: &Callback<Command>) -> Html {
 }
 
 /// The table of all links.
-fn table(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let (servers, chosen) = (all_of(room.world()), room.own.ways);
+fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let (servers, chosen) = (all_of(cx.player.world()), cx.state.ways);
     let onkeydown = move |event: KeyboardEvent| {
         if let Some(cell) = next_cell(&event, servers.len() as usize) {
             event.prevent_default();
@@ -105,7 +105,7 @@ fn table(room: &Room<State>, on: &Callback<Command>) -> Html {
         button(ways, text::capital(&format!("all {}", ways.name())), classes!("name"), server.to_string())
     };
     let link = |from: ServerId, to: ServerId| {
-        let (sign, told, class) = cell(room, from, to);
+        let (sign, told, class) = cell(cx.player, from, to);
         let is_meant = chosen != Ways::All && chosen.has(from, to);
         button(Ways::One(from, to), told, classes!(class, is_meant.then_some("meant")), sign)
     };
@@ -203,7 +203,7 @@ mod tests {
     #[test]
     fn a_cell_shows_the_most_important_fault_and_describes_all() {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
-        let set = |page: &mut Page, dial: fn(Ways) -> Dial, text: &str| {
+        let set = |page: &mut Page, dial: fn(Ways) -> WorldSetting, text: &str| {
             let dial = dial(Ways::One(S1, S3));
             for action in [world::Command::Type(dial, text.to_owned()), world::Command::Enter(dial)] {
                 page.update(action, &mut Vec::new());
@@ -213,9 +213,9 @@ mod tests {
             assert_eq!(cell(page, S1, S3), (sign.to_owned(), format!("S1 to S3: {told}"), class));
         };
         check(&page, "·", "default", "");
-        set(&mut page, Dial::Latency, "30–40 ms");
+        set(&mut page, WorldSetting::Latency, "30–40 ms");
         check(&page, "40", "30–40 ms", "faulty");
-        set(&mut page, Dial::Loss, "20");
+        set(&mut page, WorldSetting::Loss, "20");
         check(&page, "20%+", "20 % lost, 30–40 ms", "faulty");
         page.update(Command::World(world::Command::ChooseLinks(Ways::One(S1, S3))), &mut Vec::new());
         page.update(Command::World(world::Command::Cut), &mut Vec::new());

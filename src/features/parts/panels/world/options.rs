@@ -24,30 +24,30 @@ const OPTIONS: [SettingKind; 12] = [
 ];
 
 /// The section.
-pub(super) fn options(hall: &Hall, on: &Callback<Command>) -> Html {
+pub(super) fn options(cx: &ViewContext, on: &Callback<Command>) -> Html {
     // Either all of them are locked or none.
-    let are_locked = hall.is_locked(world::Command::Switch(Setting::NoOp(true)));
-    if are_locked && hall.is_locked(world::Command::Complete) {
+    let are_locked = cx.is_locked(world::Command::Switch(Setting::NoOp(true)));
+    if are_locked && cx.is_locked(world::Command::Complete) {
         return Html::default();
     }
     html! {
         <section class="options">
             <div class="heading">
                 <h3>{ "Raft options" }</h3>
-                { hall.buttons([world::Command::Complete, world::Command::LikeEtcd], on) }
+                { cx.buttons([world::Command::Complete, world::Command::LikeEtcd], on) }
             </div>
             if !are_locked {
-                <ul class="switches">{ for OPTIONS.map(|option| row(hall, option, on)) }</ul>
+                <ul class="switches">{ for OPTIONS.map(|option| row(cx, option, on)) }</ul>
             }
         </section>
     }
 }
 
-fn row(hall: &Hall, kind: SettingKind, on: &Callback<Command>) -> Html {
+fn row(cx: &ViewContext, kind: SettingKind, on: &Callback<Command>) -> Html {
     let Description { name, sentence, source, .. } = *kind.description();
-    let is_on = hall.world().setup().value(kind).is_some();
+    let is_on = cx.player.world().setup().value(kind).is_some();
     let setting = kind.switched(!is_on);
-    let (control, refusal) = hall.offered(world::Command::Switch(setting));
+    let (control, refusal) = cx.checked(world::Command::Switch(setting));
     let about = refusal.map_or_else(|| format!("{sentence} · {source}"), Unavailable::sentence);
     let words = html! { <><b>{ name }</b><small>{ about }</small></> };
     html! {
@@ -69,8 +69,8 @@ mod tests {
     use crate::features::{Page, stage, time};
 
     fn refusal(page: &Page, kind: SettingKind) -> Option<Unavailable> {
-        page.hall()
-            .offered(world::Command::Switch(kind.switched(page.world().setup().value(kind).is_none())))
+        page.view_context()
+            .checked(world::Command::Switch(kind.switched(page.world().setup().value(kind).is_none())))
             .1
     }
 
@@ -110,7 +110,7 @@ mod tests {
         let mut page = Page::new(&Options::default(), 1, Vec::new());
         press(&mut page, world::Command::Complete);
         assert_eq!(page.world().setup().config, Config::complete());
-        assert!(page.hall().offered(world::Command::Complete).1.is_some(), "there is nothing left");
+        assert!(page.view_context().checked(world::Command::Complete).1.is_some(), "there is nothing left");
         page.update(Command::Time(time::Command::Undo), &mut Vec::new());
         assert_eq!(page.world().setup().config, Config::default());
     }

@@ -4,7 +4,7 @@ use player::servers::all_of;
 use sim::{Action, ClockRate, LinkAction, Links, Permille, Refused, ServerAction, Span};
 
 use crate::features::prelude::*;
-use crate::features::shared::dial::{Dial, latency};
+use crate::features::shared::dial::{WorldSetting, latency};
 use crate::features::world;
 
 /// A preset.
@@ -69,7 +69,7 @@ fn is_so(world: &World, action: &Action) -> bool {
             links.iter().all(|(from, to)| latency(world.link(from, to), world) == *span)
         }
         Action::Server(server, ServerAction::SetDiskLatency(span)) => {
-            Dial::Disk(Some(*server)).read(world).value == Some((*span).into())
+            WorldSetting::Disk(Some(*server)).read(world).value == Some((*span).into())
         }
         action => world.check(action) == Err(Refused::NothingToChange),
     }

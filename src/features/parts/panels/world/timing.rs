@@ -4,7 +4,7 @@ use player::servers::{able, membership};
 use raft::{ServerId, ServerSet};
 use sim::{Host, SettingKind, World};
 
-use crate::features::shared::dial::{self, Dial, DialValue};
+use crate::features::shared::dial::{self, SettingValue, WorldSetting};
 use crate::features::shared::quantity::Value;
 
 /// The durations that decide whether a leader can stay in office, in microseconds.
@@ -65,14 +65,14 @@ pub(crate) enum Handle {
 impl Timing {
     /// The timing of a world. Where servers differ, it spans those of the fastest majority.
     pub(crate) fn of(world: &World) -> Timing {
-        let read = |dial: Dial| dial.read(world).value.unwrap_or_default();
+        let read = |dial: WorldSetting| dial.read(world).value.unwrap_or_default();
         let rates = || world.hosts().iter().map(|host| host.clock_rate().get());
         let voters = membership(world).voters;
         let fastest = voters
             .iter()
             .filter_map(|leader| Some((leader, majority_of(world, voters, leader)?)))
             .min_by_key(|(_, (latency, disk))| 2 * latency.max + disk.max);
-        let usual = (world.setup().latency.into(), read(Dial::Disk(None)));
+        let usual = (world.setup().latency.into(), read(WorldSetting::Disk(None)));
         let (latency, disk) = fastest.map_or(usual, |(_, majority)| majority);
         Timing {
             latency,
@@ -80,8 +80,8 @@ impl Timing {
             farthest: fastest.and_then(|(leader, _)| farthest(world, voters, leader)),
             majority: fastest.is_some(),
             led: is_led(world, voters),
-            heartbeat: read(Dial::Of(SettingKind::HeartbeatInterval)).max,
-            timeout: read(Dial::Of(SettingKind::ElectionTimeout)),
+            heartbeat: read(WorldSetting::Of(SettingKind::HeartbeatInterval)).max,
+            timeout: read(WorldSetting::Of(SettingKind::ElectionTimeout)),
             clocks: (rates().max().unwrap_or(1_000), rates().min().unwrap_or(1_000)),
         }
     }
@@ -161,17 +161,17 @@ impl Timing {
 /// The latencies of links and disks in the fastest majority around a leader. None if too few servers can follow it.
 fn majority_of(world: &World, voters: ServerSet, leader: ServerId) -> Option<(Value, Value)> {
     let able = able(world, voters);
-    let disk = |id| Dial::Disk(Some(id)).read(world).value.unwrap_or_default();
-    let link = |id| DialValue::of([latency(world, leader, id), latency(world, id, leader)]).value;
+    let disk = |id| WorldSetting::Disk(Some(id)).read(world).value.unwrap_or_default();
+    let link = |id| SettingValue::of([latency(world, leader, id), latency(world, id, leader)]).value;
     let joined = |id: &ServerId| !world.link(leader, *id).cut && !world.link(*id, leader).cut;
     let others = able.without(leader).iter().filter(joined);
     let mut others: Vec<(Value, Value)> = others.filter_map(|id| Some((link(id)?, disk(id)))).collect();
     others.sort_unstable_by_key(|(latency, disk)| 2 * latency.max + disk.max);
     // With the leader, more than half.
     let needed = others.get(..voters.len() as usize / 2).filter(|_| able.contains(leader))?;
-    let latency = DialValue::of(needed.iter().map(|(latency, _)| *latency)).value;
+    let latency = SettingValue::of(needed.iter().map(|(latency, _)| *latency)).value;
     let disks = needed.iter().map(|(_, disk)| *disk).chain([disk(leader)]);
-    Some((latency.unwrap_or(world.setup().latency.into()), DialValue::of(disks).value?))
+    Some((latency.unwrap_or(world.setup().latency.into()), SettingValue::of(disks).value?))
 }
 
 /// The latency to the farthest of the voters that don't use Pre-Vote.

@@ -1,8 +1,8 @@
 //! The code that embeds the playground.
 
+use super::settings::{EmbedSettings, StartChoice};
 use super::snippet::Form;
-use super::start::LONGEST_ADDRESS;
-use super::wish::{EmbedWish, StartChoice};
+use super::start::MAX_URL_LENGTH;
 use super::{DIALOG, State};
 use crate::control::{Control, button};
 use crate::features::prelude::*;
@@ -17,7 +17,7 @@ commands! {
         /// Copy the code to the clipboard.
         Copy(Form) => FORMS;
         /// Change the settings.
-        Wish(Box<EmbedWish>);
+        Wish(Box<EmbedSettings>);
         /// The link to the starting moment is ready.
         Packed(String) = IDLE;
     }
@@ -30,38 +30,38 @@ const FORMS: &[(Form, Control)] = &[
     (Form::Markdown, button("copy-markdown", "Copy Markdown", "Copy the Markdown")),
 ];
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
-        let Command::Copy(form) = *self else { return Offer::Yes };
-        let Some(snippet) = room.own.snippet(room.screen) else {
-            return Offer::No("The code is not ready".into());
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
+        let Command::Copy(form) = *self else { return Availability::Enabled };
+        let Some(snippet) = cx.state.snippet(cx.screen) else {
+            return Availability::Disabled("The code is not ready".into());
         };
-        let is_long = form != Form::Tag && LONGEST_ADDRESS < snippet.write(Form::Link).len();
-        Offer::unless(is_long, "The address is too long for web servers. Use the tag instead")
+        let is_long = form != Form::Tag && MAX_URL_LENGTH < snippet.write(Form::Link).len();
+        Availability::disabled_if(is_long, "The address is too long for web servers. Use the tag instead")
     }
 
-    fn needs(&self, _: &Room<State>) -> Vec<Need> {
+    fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
         // It looks for the current moment in the lesson.
         vec![Need::Part(Part::Texts)]
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Open => {
-                (own.wish.start, own.wish.speed) = (StartChoice::Here, player.speed());
-                own.find_start(player, screen);
+                (state.settings.start, state.settings.speed) = (StartChoice::Here, player.speed());
+                state.find_start(player, screen);
                 screen.open_dialog(DIALOG, player);
             }
             Command::Close if screen.has_dialog(DIALOG) => screen.close_dialog(player),
             Command::Close => {}
-            Command::Packed(link) => own.take_link(&link),
+            Command::Packed(link) => state.take_link(&link),
             Command::Copy(form) => {
-                let code = own.snippet(screen).map(|snippet| snippet.write(form));
+                let code = state.snippet(screen).map(|snippet| snippet.write(form));
                 screen.effects.extend(code.map(SideEffect::Copy));
             }
-            Command::Wish(wish) => {
-                if std::mem::replace(&mut own.wish, *wish).start != own.wish.start {
-                    own.find_start(player, screen);
+            Command::Wish(settings) => {
+                if std::mem::replace(&mut state.settings, *settings).start != state.settings.start {
+                    state.find_start(player, screen);
                 }
             }
         }

@@ -5,8 +5,8 @@ use player::Speed;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 
 use super::State;
+use super::settings::{EmbedSettings, PANELS, PRESETS, SIZES, StartChoice};
 use super::snippet::{Form, Reproduction, Snippet};
-use super::wish::{EmbedWish, PANELS, PRESETS, SIZES, StartChoice};
 use crate::features::embed;
 use crate::features::prelude::*;
 use crate::features::shared::controls::groups;
@@ -16,14 +16,14 @@ use crate::features::shared::options::Theme;
 use crate::ui::{style, typed_in};
 
 /// The dialog, while it is open.
-pub(crate) fn embed(room: &Room<State>, on: &Callback<Command>) -> Html {
-    if room.own.found.is_none() {
+pub(crate) fn embed(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    if cx.state.found.is_none() {
         return Html::default();
     }
     // The browser closes the dialog on Escape, so the model is told.
     let onclose = on.reform(|_: Event| embed::Command::Close.into());
-    let (wish, snippet) = (&room.own.wish, room.own.snippet(room.screen));
-    let told = room.screen.told_in_dialog(room).map(|notice| notice.text.clone());
+    let (settings, snippet) = (&cx.state.settings, cx.state.snippet(cx.screen));
+    let told = cx.screen.told_in_dialog(cx.player).map(|notice| notice.text.clone());
     html! {
         <dialog class="share embed" aria-labelledby="embed-title" {onclose}>
             <div class="card-top">
@@ -31,19 +31,19 @@ pub(crate) fn embed(room: &Room<State>, on: &Callback<Command>) -> Html {
             </div>
             <div class="made">
                 <div class="wishes">
-                    { start(room, on) }
-                    { size(wish, on) }
-                    { panels(wish, on) }
-                    { locks(wish, on) }
+                    { start(cx, on) }
+                    { size(settings, on) }
+                    { panels(settings, on) }
+                    { locks(settings, on) }
                 </div>
                 <div class="result">
-                    <p class="error" role="alert">{ room.own.embed_error().unwrap_or_default() }</p>
+                    <p class="error" role="alert">{ cx.state.embed_error().unwrap_or_default() }</p>
                     if let Some(snippet) = &snippet {
                         { preview(snippet) }
                         <h3>{ "Copy into your page" }</h3>
-                        { only_here("These snippets work", &room.screen.address) }
+                        { only_here("These snippets work", &cx.screen.address) }
                         for form in Form::ALL {
-                            { copied(snippet, form, room, on) }
+                            { copied(snippet, form, &cx.view, on) }
                         }
                     }
                 </div>
@@ -55,71 +55,72 @@ pub(crate) fn embed(room: &Room<State>, on: &Callback<Command>) -> Html {
 
 // ── Settings ──
 
-fn start(room: &Room<State>, on: &Callback<Command>) -> Html {
-    let wish = &room.own.wish;
-    let here = format!("Now, {} s", text::seconds(room.world().now()));
-    let other = if let StartChoice::At(text) = &wish.start { text } else { "0s" };
+fn start(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
+    let settings = &cx.state.settings;
+    let here = format!("Now, {} s", text::seconds(cx.player.world().now()));
+    let other = if let StartChoice::At(text) = &settings.start { text } else { "0s" };
     let starts = [
         (&*here, StartChoice::Here),
         ("Beginning", StartChoice::Beginning),
         ("Another moment or line", StartChoice::At(other.to_owned())),
     ];
-    let starts = starts.map(|(name, start)| (name, EmbedWish { start, ..wish.clone() }));
-    let speeds = Speed::ALL.map(|speed| (format!("{speed}×"), EmbedWish { speed, ..wish.clone() }));
+    let starts = starts.map(|(name, start)| (name, EmbedSettings { start, ..settings.clone() }));
+    let speeds = Speed::ALL.map(|speed| (format!("{speed}×"), EmbedSettings { speed, ..settings.clone() }));
     html! {
         <fieldset>
             <legend>{ "Start" }</legend>
-            <label>{ "Start at" }{ choose("embed-start", "Start at", starts, wish, on) }</label>
-            if let StartChoice::At(text) = &wish.start {
-                { typed("start", "Moment or line, such as 2.4s or line 12", text, changed(wish, on, |wish, text| wish.start = StartChoice::At(text))) }
+            <label>{ "Start at" }{ choose("embed-start", "Start at", starts, settings, on) }</label>
+            if let StartChoice::At(text) = &settings.start {
+                { typed("start", "Moment or line, such as 2.4s or line 12", text, changed(settings, on, |settings, text| settings.start = StartChoice::At(text))) }
             }
-            { check("embed-autoplay", "Auto-play".to_owned(), wish.autoplay, changed(wish, on, |wish, is_on| wish.autoplay = is_on)) }
-            <label>{ "Speed" }{ choose("embed-speed", "Speed", speeds, wish, on) }</label>
+            { check("embed-autoplay", "Auto-play".to_owned(), settings.autoplay, changed(settings, on, |settings, is_on| settings.autoplay = is_on)) }
+            <label>{ "Speed" }{ choose("embed-speed", "Speed", speeds, settings, on) }</label>
         </fieldset>
     }
 }
 
-fn size(wish: &EmbedWish, on: &Callback<Command>) -> Html {
-    let sizes = SIZES.into_iter().chain([("Custom", &*wish.width, &*wish.height)]);
+fn size(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
+    let sizes = SIZES.into_iter().chain([("Custom", &*settings.width, &*settings.height)]);
     let sizes = sizes.map(|(name, width, height)| {
-        (name, EmbedWish { width: width.into(), height: height.into(), ..wish.clone() })
+        (name, EmbedSettings { width: width.into(), height: height.into(), ..settings.clone() })
     });
     let themes = [("Same as the host page", Theme::Auto), ("Light", Theme::Light), ("Dark", Theme::Dark)];
-    let themes = themes.map(|(name, theme)| (name, EmbedWish { theme, ..wish.clone() }));
+    let themes = themes.map(|(name, theme)| (name, EmbedSettings { theme, ..settings.clone() }));
     html! {
         <fieldset>
             <legend>{ "Appearance" }</legend>
-            <label>{ "Size" }{ choose("embed-size", "Size", sizes, wish, on) }</label>
+            <label>{ "Size" }{ choose("embed-size", "Size", sizes, settings, on) }</label>
             <div class="row">
-                { typed("width", "Width in pixels", &wish.width, changed(wish, on, |wish, text| wish.width = text)) }
-                { typed("height", "Height in pixels", &wish.height, changed(wish, on, |wish, text| wish.height = text)) }
+                { typed("width", "Width in pixels", &settings.width, changed(settings, on, |settings, text| settings.width = text)) }
+                { typed("height", "Height in pixels", &settings.height, changed(settings, on, |settings, text| settings.height = text)) }
             </div>
-            <label>{ "Theme" }{ choose("embed-theme", "Theme", themes, wish, on) }</label>
+            <label>{ "Theme" }{ choose("embed-theme", "Theme", themes, settings, on) }</label>
         </fieldset>
     }
 }
 
-fn panels(wish: &EmbedWish, on: &Callback<Command>) -> Html {
-    let presets = PRESETS.into_iter().chain([("Custom", &*wish.panels)]);
-    let presets = presets.map(|(name, panels)| (name, EmbedWish { panels: panels.to_vec(), ..wish.clone() }));
+fn panels(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
+    let presets = PRESETS.into_iter().chain([("Custom", &*settings.panels)]);
+    let presets =
+        presets.map(|(name, panels)| (name, EmbedSettings { panels: panels.to_vec(), ..settings.clone() }));
     html! {
         <fieldset>
             <legend>{ "Panels" }</legend>
-            { choose("embed-panels", "Panels", presets, wish, on) }
+            { choose("embed-panels", "Panels", presets, settings, on) }
             <div class="checks">
                 for name in PANELS {
-                    { check(name, words(name), wish.panels.contains(&name),
-                        changed(wish, on, move |wish, is_on| wish.show(name, is_on))) }
+                    { check(name, words(name), settings.panels.contains(&name),
+                        changed(settings, on, move |settings, is_on| settings.show(name, is_on))) }
                 }
             </div>
         </fieldset>
     }
 }
 
-fn locks(wish: &EmbedWish, on: &Callback<Command>) -> Html {
+fn locks(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
     let lock = |name: &'static str, words: String| {
-        let lock = changed(wish, on, move |wish, is_on| wish.lock(name, is_on));
-        check(name, words, wish.locked.contains(&name), lock)
+        let lock = changed(settings, on, move |settings, is_on| settings.lock(name, is_on));
+        check(name, words, settings.locked.contains(&name), lock)
     };
     html! {
         <fieldset>
@@ -133,7 +134,7 @@ fn locks(wish: &EmbedWish, on: &Callback<Command>) -> Html {
                 <summary>{ "Individual controls" }</summary>
                 <div>
                     for (group, controls) in groups() {
-                        if !wish.locked.contains(&group) {
+                        if !settings.locked.contains(&group) {
                             <h3>{ words(group) }</h3>
                             <div class="checks">
                                 // A control with the name of its group cannot be locked on its own.
@@ -151,15 +152,15 @@ fn locks(wish: &EmbedWish, on: &Callback<Command>) -> Html {
 
 /// Reports the changed settings.
 fn changed<T: 'static>(
-    wish: &EmbedWish,
+    settings: &EmbedSettings,
     on: &Callback<Command>,
-    change: impl Fn(&mut EmbedWish, T) + 'static,
+    change: impl Fn(&mut EmbedSettings, T) + 'static,
 ) -> Callback<T> {
-    let wish = wish.clone();
+    let settings = settings.clone();
     on.reform(move |value| {
-        let mut wish = wish.clone();
-        change(&mut wish, value);
-        wished(wish)
+        let mut settings = settings.clone();
+        change(&mut settings, value);
+        wished(settings)
     })
 }
 
@@ -167,16 +168,16 @@ fn changed<T: 'static>(
 fn choose(
     id: &'static str,
     label: &'static str,
-    items: impl IntoIterator<Item = (impl Into<String>, EmbedWish)>,
-    wish: &EmbedWish,
+    items: impl IntoIterator<Item = (impl Into<String>, EmbedSettings)>,
+    settings: &EmbedSettings,
     on: &Callback<Command>,
 ) -> Html {
-    let items = items.into_iter().map(|(name, wish)| (name.into(), wished(wish)));
-    menu(id, label, items.collect(), wished(wish.clone()), on)
+    let items = items.into_iter().map(|(name, settings)| (name.into(), wished(settings)));
+    menu(id, label, items.collect(), wished(settings.clone()), on)
 }
 
-fn wished(wish: EmbedWish) -> Command {
-    embed::Command::Wish(Box::new(wish)).into()
+fn wished(settings: EmbedSettings) -> Command {
+    embed::Command::Wish(Box::new(settings)).into()
 }
 
 /// The label of a panel or a group of controls: *why-not* becomes *Why not*.
@@ -242,7 +243,7 @@ fn preview(snippet: &Snippet) -> Html {
 }
 
 /// A snippet, with a button that copies it.
-fn copied(snippet: &Snippet, form: Form, hall: &Hall, on: &Callback<Command>) -> Html {
+fn copied(snippet: &Snippet, form: Form, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let control = embed::Command::Copy(form);
     let (name, help) = match form {
         Form::Tag => ("Tag", "for pages that allow scripts. Text on the page can control the playground"),
@@ -257,7 +258,7 @@ fn copied(snippet: &Snippet, form: Form, hall: &Hall, on: &Callback<Command>) ->
                 <textarea readonly=true rows="3" spellcheck="false" data-snippet={control.control().id}
                     value={snippet.write(form)} onfocus={select} />
             </label>
-            { hall.button(control, on) }
+            { cx.button(control, on) }
         </div>
     }
 }

@@ -5,8 +5,8 @@ use lessons::Lesson;
 use player::{Pin, Place, SessionSource};
 use scenario::{Scenario, Statement};
 
+use super::settings::StartChoice;
 use super::snippet::{AttributeValue, Reproduction, Snippet};
-use super::wish::StartChoice;
 use super::{State, snippet};
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
@@ -32,7 +32,7 @@ pub(super) struct StartingMoment {
 }
 
 /// Web servers refuse longer addresses, and some programs cut them.
-pub(crate) const LONGEST_ADDRESS: usize = 7_500;
+pub(crate) const MAX_URL_LENGTH: usize = 7_500;
 
 /// The way by a link, which is made later.
 const BY_LINK: Reproduction = Reproduction::Link(String::new());
@@ -40,7 +40,7 @@ const BY_LINK: Reproduction = Reproduction::Link(String::new());
 impl State {
     /// Looks for the starting moment that the visitor wishes.
     pub(super) fn find_start(&mut self, player: &Player, screen: &mut Screen) {
-        self.found = Some(match &self.wish.start {
+        self.found = Some(match &self.settings.start {
             StartChoice::Here => spot_here(player, screen),
             StartChoice::Beginning => set_out_for_start(Place::Start, None, player, screen),
             StartChoice::At(text) => match Place::parse(text) {
@@ -54,7 +54,7 @@ impl State {
     pub(super) fn embed_error(&self) -> Option<String> {
         match self.found.as_ref()? {
             Finding::Nowhere(why) => Some(why.clone()),
-            Finding::Underway(..) | Finding::Packing(..) | Finding::There(_) => self.wish.size().err(),
+            Finding::Underway(..) | Finding::Packing(..) | Finding::There(_) => self.settings.size().err(),
         }
     }
 
@@ -65,14 +65,14 @@ impl State {
         };
         // The embedded playground has nothing to compare at first.
         let tab = Some(screen.tab).filter(|tab| *tab != Tab::Compare).unwrap_or_default();
-        let mut settings = self.wish.settings(tab);
+        let mut settings = self.settings.settings(tab);
         settings.push(("pin", pin.clone()));
         Some(Snippet {
             page: screen.address.clone(),
             title: title.clone(),
             settings,
             way: way.clone(),
-            size: self.wish.size().ok()?,
+            size: self.settings.size().ok()?,
         })
     }
 

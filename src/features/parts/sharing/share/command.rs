@@ -31,49 +31,51 @@ commands! {
     }
 }
 
-impl Does<State> for Command {
-    fn offer(&self, room: &Room<State>) -> Offer {
+impl CommandHandler<State> for Command {
+    fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::PutAddress if !room.screen.has_address => Offer::Absent,
+            Command::PutAddress if !cx.screen.has_address => Availability::Hidden,
             Command::CopyLink | Command::PutAddress => {
-                Offer::unless(room.own.short_link().is_none(), TOO_LONG)
+                Availability::disabled_if(cx.state.short_link().is_none(), TOO_LONG)
             }
-            Command::SaveFile => Offer::present(room.own.session.as_ref().is_none_or(Result::is_ok)),
-            _ => Offer::Yes,
+            Command::SaveFile => {
+                Availability::visible_if(cx.state.session.as_ref().is_none_or(Result::is_ok))
+            }
+            _ => Availability::Enabled,
         }
     }
 
-    fn needs(&self, _: &Room<State>) -> Vec<Need> {
+    fn needs(&self, _: &FeatureContext<State>) -> Vec<Need> {
         // For *Embed*, which then replaces this dialog at once.
         vec![Need::Part(Part::Texts)]
     }
 
-    fn run(self, own: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         let stage = |form| Picture { selector: ".picture > svg", name: "raft-playground".to_owned(), form };
-        let link = own.short_link().map(str::to_owned);
+        let link = state.short_link().map(str::to_owned);
         match self {
             Command::Open => {
-                *own = State::default();
-                own.pack(player, screen);
+                *state = State::default();
+                state.pack(player, screen);
                 screen.open_dialog(DIALOG, player);
             }
             Command::Note(note) => {
-                own.note = note.replace(char::is_control, " ");
-                own.pack(player, screen);
+                state.note = note.replace(char::is_control, " ");
+                state.pack(player, screen);
             }
             Command::Close if screen.has_dialog(DIALOG) => screen.close_dialog(player),
             Command::Close => {}
-            Command::Packed(link) if own.session.is_some() => {
-                own.link = Some(link);
-                if own.packing.take().map(Ok) != own.session {
-                    own.pack(player, screen);
+            Command::Packed(link) if state.session.is_some() => {
+                state.link = Some(link);
+                if state.packing.take().map(Ok) != state.session {
+                    state.pack(player, screen);
                 }
             }
             Command::Packed(link) => screen.then(embed::Command::Packed(link)),
             Command::CopyLink => screen.effects.extend(link.map(SideEffect::Copy)),
             Command::PutAddress => screen.effects.extend(link.map(SideEffect::PutAddress)),
             Command::SaveFile => {
-                if let Some(Ok(text)) = own.session.clone() {
+                if let Some(Ok(text)) = state.session.clone() {
                     let name = "raft-playground.raft-session".to_owned();
                     screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
                 }

@@ -353,5 +353,5 @@ fn a_thousand_random_lines_all_get_an_answer() {
         }
     }
     assert!(seen.iter().all(|count| 20 < *count), "{seen:?}");
-    assert_eq!(page.state::<console::State>().line.answers().count(), MOST_ANSWERS);
+    assert_eq!(page.state::<console::State>().line.answers().count(), MAX_ANSWERS);
 }

@@ -40,12 +40,12 @@ const STALE: &str = include_str!("../../../../../../scenarios/read-stale.raft");
 
 /// What is said about the answers, without buttons.
 fn told(page: &Page) -> Vec<String> {
-    texts(verdict::verdict(&page.hall().enter(), &Callback::noop()))
+    texts(verdict::verdict(&page.view_context().for_feature(), &Callback::noop()))
 }
 
 /// The bars of each lane. Contradicting operations start with their number.
 fn bars(page: &Page) -> Vec<String> {
-    chart::view(&page.hall().enter()).told()
+    chart::view(&page.view_context().for_feature()).told()
 }
 
 #[test]
@@ -173,7 +173,7 @@ fn earlier_operations_can_be_shown_and_stay_in_place() {
     assert!(before < Some(count(&page) - 30));
     play(&mut page);
     assert_eq!(newest(&page), before);
-    while page.hall().offered(clients::Command::Earlier).1.is_none() {
+    while page.view_context().checked(clients::Command::Earlier).1.is_none() {
         press(&mut page, Command::Clients(clients::Command::Earlier));
     }
     assert_eq!(
@@ -182,13 +182,13 @@ fn earlier_operations_can_be_shown_and_stay_in_place() {
     );
     press(&mut page, Command::Clients(clients::Command::Newest));
     assert_eq!(newest(&page), Some(count(&page)));
-    assert!(page.hall().offered_if_present(clients::Command::Newest).is_none());
+    assert!(page.view_context().checked_if_visible(clients::Command::Newest).is_none());
 }
 
 #[test]
 fn bars_extend_from_the_request_to_the_answer() {
     let page = broken(STALE);
-    for (from, effect, until) in chart::view(&page.hall().enter()).spans() {
+    for (from, effect, until) in chart::view(&page.view_context().for_feature()).spans() {
         assert!(from < effect && effect < until, "{from} {effect} {until}");
     }
 }

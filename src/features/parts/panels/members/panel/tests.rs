@@ -11,10 +11,10 @@ fn at_start(servers: u8) -> Page {
 
 /// The number of each server in the list, and what is said about it.
 fn shown(page: &Page) -> Vec<(u8, String, String)> {
-    let room = page.hall().enter();
-    let servers = page.world().hosts().iter().map(Host::id).chain(newcomers(&room));
+    let cx = page.view_context().for_feature();
+    let servers = page.world().hosts().iter().map(Host::id).chain(newcomers(&cx));
     let told = |server: ServerId| {
-        let texts = texts(member(&page.hall().enter(), server, &Callback::noop()));
+        let texts = texts(member(&page.view_context().for_feature(), server, &Callback::noop()));
         let after = |name: &str| texts.iter().position(|text| text == name).expect("its name") + 1;
         let place = after(&server.to_string());
         let uses = texts[place + 1].clone();

@@ -1,7 +1,7 @@
 use sim::SettingKind;
 
 use super::*;
-use crate::features::shared::dial::DialValue;
+use crate::features::shared::dial::SettingValue;
 use crate::features::tests::page;
 use crate::features::{Command, Page, time, world};
 
@@ -12,55 +12,55 @@ fn act(page: &mut Page, action: world::Command) {
     page.update(action, &mut Vec::new());
 }
 
-fn enter(page: &mut Page, dial: Dial, text: &str) {
+fn enter(page: &mut Page, dial: WorldSetting, text: &str) {
     act(page, world::Command::Type(dial, text.to_owned()));
     act(page, world::Command::Enter(dial));
 }
 
 /// The displayed value of a setting.
-fn shown(page: &Page, dial: Dial) -> String {
-    let DialValue { value, differs } = dial.read(page.world());
+fn shown(page: &Page, dial: WorldSetting) -> String {
+    let SettingValue { value, differs } = dial.read(page.world());
     let text = dial.write(value);
     if differs { format!("{text}, differs") } else { text }
 }
 
-fn every_dial() -> [Dial; 14] {
+fn every_dial() -> [WorldSetting; 14] {
     [
-        Dial::Latency(Ways::All),
-        Dial::Loss(Ways::From(S1)),
-        Dial::Duplication(Ways::To(S3)),
-        Dial::Reordering(Ways::One(S1, S3)),
-        Dial::Disk(None),
-        Dial::Clock(S3),
-        Dial::Of(SettingKind::ElectionTimeout),
-        Dial::Of(SettingKind::HeartbeatInterval),
-        Dial::Of(SettingKind::LoadInterval),
-        Dial::Of(SettingKind::ClientPatience),
-        Dial::Of(SettingKind::ClientAttempts),
-        Dial::Of(SettingKind::CompactAfter),
-        Dial::Of(SettingKind::MaxBatch),
-        Dial::Of(SettingKind::MaxInFlight),
+        WorldSetting::Latency(Ways::All),
+        WorldSetting::Loss(Ways::From(S1)),
+        WorldSetting::Duplication(Ways::To(S3)),
+        WorldSetting::Reordering(Ways::One(S1, S3)),
+        WorldSetting::Disk(None),
+        WorldSetting::Clock(S3),
+        WorldSetting::Of(SettingKind::ElectionTimeout),
+        WorldSetting::Of(SettingKind::HeartbeatInterval),
+        WorldSetting::Of(SettingKind::LoadInterval),
+        WorldSetting::Of(SettingKind::ClientPatience),
+        WorldSetting::Of(SettingKind::ClientAttempts),
+        WorldSetting::Of(SettingKind::CompactAfter),
+        WorldSetting::Of(SettingKind::MaxBatch),
+        WorldSetting::Of(SettingKind::MaxInFlight),
     ]
 }
 
 #[test]
 fn a_typed_value_is_set_and_undone_as_one_action() {
     for (dial, before, typed, after) in [
-        (Dial::Latency(Ways::All), "10–20 ms", "3..6", "3–6 ms"),
-        (Dial::Loss(Ways::From(S1)), "0 %", "12.5", "12.5 %"),
-        (Dial::Duplication(Ways::To(S3)), "0 %", "5 %", "5 %"),
-        (Dial::Reordering(Ways::One(S1, S3)), "0 %", "100", "100 %"),
-        (Dial::Disk(None), "1–3 ms", "0.5ms", "0.5 ms"),
-        (Dial::Disk(Some(S3)), "1–3 ms", "1 – 2 s", "1–2 s"),
-        (Dial::Clock(S3), "100 %", "95", "95 %"),
-        (Dial::Of(SettingKind::ElectionTimeout), "150–300 ms", "300-600", "300–600 ms"),
-        (Dial::Of(SettingKind::HeartbeatInterval), "50 ms", "20", "20 ms"),
-        (Dial::Of(SettingKind::LoadInterval), "off", "1 s", "1 s"),
-        (Dial::Of(SettingKind::ClientPatience), "300 ms", "2 s", "2 s"),
-        (Dial::Of(SettingKind::ClientAttempts), "never", "3", "3"),
-        (Dial::Of(SettingKind::CompactAfter), "250", "Never", "never"),
-        (Dial::Of(SettingKind::MaxBatch), "64", "1", "1"),
-        (Dial::Of(SettingKind::MaxInFlight), "1", "16", "16"),
+        (WorldSetting::Latency(Ways::All), "10–20 ms", "3..6", "3–6 ms"),
+        (WorldSetting::Loss(Ways::From(S1)), "0 %", "12.5", "12.5 %"),
+        (WorldSetting::Duplication(Ways::To(S3)), "0 %", "5 %", "5 %"),
+        (WorldSetting::Reordering(Ways::One(S1, S3)), "0 %", "100", "100 %"),
+        (WorldSetting::Disk(None), "1–3 ms", "0.5ms", "0.5 ms"),
+        (WorldSetting::Disk(Some(S3)), "1–3 ms", "1 – 2 s", "1–2 s"),
+        (WorldSetting::Clock(S3), "100 %", "95", "95 %"),
+        (WorldSetting::Of(SettingKind::ElectionTimeout), "150–300 ms", "300-600", "300–600 ms"),
+        (WorldSetting::Of(SettingKind::HeartbeatInterval), "50 ms", "20", "20 ms"),
+        (WorldSetting::Of(SettingKind::LoadInterval), "off", "1 s", "1 s"),
+        (WorldSetting::Of(SettingKind::ClientPatience), "300 ms", "2 s", "2 s"),
+        (WorldSetting::Of(SettingKind::ClientAttempts), "never", "3", "3"),
+        (WorldSetting::Of(SettingKind::CompactAfter), "250", "Never", "never"),
+        (WorldSetting::Of(SettingKind::MaxBatch), "64", "1", "1"),
+        (WorldSetting::Of(SettingKind::MaxInFlight), "1", "16", "16"),
     ] {
         let mut page = page("seed=1");
         let events = page.world().events();
@@ -81,32 +81,40 @@ fn a_typed_value_is_set_and_undone_as_one_action() {
 #[test]
 fn an_invalid_value_is_reported_in_place_and_changes_nothing() {
     for (dial, typed, says) in [
-        (Dial::Loss(Ways::All), "101", "“101” is not valid: enter a percentage"),
-        (Dial::Loss(Ways::All), "1–5 %", "“1–5 %” is not valid"),
-        (Dial::Loss(Ways::All), "off", "“off” is not valid"),
-        (Dial::Latency(Ways::All), "soon", "“soon” is not valid: enter a duration or a range, such as 20 ms"),
-        (Dial::Latency(Ways::All), "  ", "Enter a duration"),
-        (Dial::Latency(Ways::All), "20–10 ms", "the longest must not be shorter than the shortest"),
-        (Dial::Latency(Ways::All), "2000000 s", "“2000000 s” is not valid"),
+        (WorldSetting::Loss(Ways::All), "101", "“101” is not valid: enter a percentage"),
+        (WorldSetting::Loss(Ways::All), "1–5 %", "“1–5 %” is not valid"),
+        (WorldSetting::Loss(Ways::All), "off", "“off” is not valid"),
         (
-            Dial::Of(SettingKind::ElectionTimeout),
+            WorldSetting::Latency(Ways::All),
+            "soon",
+            "“soon” is not valid: enter a duration or a range, such as 20 ms",
+        ),
+        (WorldSetting::Latency(Ways::All), "  ", "Enter a duration"),
+        (WorldSetting::Latency(Ways::All), "20–10 ms", "the longest must not be shorter than the shortest"),
+        (WorldSetting::Latency(Ways::All), "2000000 s", "“2000000 s” is not valid"),
+        (
+            WorldSetting::Of(SettingKind::ElectionTimeout),
             "40–300",
             "The shortest election timeout must be longer than the heartbeat interval (§5.6)",
         ),
         (
-            Dial::Of(SettingKind::HeartbeatInterval),
+            WorldSetting::Of(SettingKind::HeartbeatInterval),
             "150",
             "The shortest election timeout must be longer than the heartbeat interval (§5.6)",
         ),
-        (Dial::Of(SettingKind::HeartbeatInterval), "0", "The heartbeat interval is 0: make it at least 1 us"),
-        (Dial::Of(SettingKind::HeartbeatInterval), "10–20", "“10–20” is not valid"),
-        (Dial::Clock(S3), "9", "from 10 to 1000 %"),
-        (Dial::Clock(S3), "1001", "from 10 to 1000 %"),
-        (Dial::Of(SettingKind::LoadInterval), "0", "must be longer than 0"),
-        (Dial::Of(SettingKind::LoadInterval), "never", "“never” is not valid"),
-        (Dial::Of(SettingKind::ClientAttempts), "0", "1 or more, or never"),
-        (Dial::Of(SettingKind::MaxBatch), "9999999999", "a whole number, 1 or more"),
-        (Dial::Of(SettingKind::MaxBatch), "never", "“never” is not valid"),
+        (
+            WorldSetting::Of(SettingKind::HeartbeatInterval),
+            "0",
+            "The heartbeat interval is 0: make it at least 1 us",
+        ),
+        (WorldSetting::Of(SettingKind::HeartbeatInterval), "10–20", "“10–20” is not valid"),
+        (WorldSetting::Clock(S3), "9", "from 10 to 1000 %"),
+        (WorldSetting::Clock(S3), "1001", "from 10 to 1000 %"),
+        (WorldSetting::Of(SettingKind::LoadInterval), "0", "must be longer than 0"),
+        (WorldSetting::Of(SettingKind::LoadInterval), "never", "“never” is not valid"),
+        (WorldSetting::Of(SettingKind::ClientAttempts), "0", "1 or more, or never"),
+        (WorldSetting::Of(SettingKind::MaxBatch), "9999999999", "a whole number, 1 or more"),
+        (WorldSetting::Of(SettingKind::MaxBatch), "never", "“never” is not valid"),
     ] {
         let mut page = page("seed=1");
         let (before, events) = (shown(&page, dial), page.world().events());
@@ -128,11 +136,14 @@ fn an_invalid_value_is_reported_in_place_and_changes_nothing() {
 fn an_error_stays_until_the_value_is_corrected() {
     let mut page = page("seed=1");
     let write = |page: &mut Page, text: &str| {
-        act(page, world::Command::Type(Dial::Of(SettingKind::HeartbeatInterval), text.to_owned()));
-        page.state::<world::State>().typed.wrong(Dial::Of(SettingKind::HeartbeatInterval)).map(str::to_owned)
+        act(page, world::Command::Type(WorldSetting::Of(SettingKind::HeartbeatInterval), text.to_owned()));
+        page.state::<world::State>()
+            .typed
+            .wrong(WorldSetting::Of(SettingKind::HeartbeatInterval))
+            .map(str::to_owned)
     };
     assert_eq!(write(&mut page, "200 x"), None, "nothing is reported before it is entered");
-    enter(&mut page, Dial::Of(SettingKind::HeartbeatInterval), "200 x");
+    enter(&mut page, WorldSetting::Of(SettingKind::HeartbeatInterval), "200 x");
     assert!(write(&mut page, "20 y").is_some_and(|why| why.contains("“20 y” is not valid")));
     assert!(write(&mut page, "400").is_some_and(|why| why.contains("must be longer than the heartbeat")));
     assert_eq!(write(&mut page, "40"), None);
@@ -173,11 +184,11 @@ fn every_stop_of_every_slider_is_set_or_rejected_with_a_reason() {
 
 #[test]
 fn a_slider_keeps_the_proportions_of_a_range() {
-    let dial = Dial::Latency(Ways::All);
+    let dial = WorldSetting::Latency(Ways::All);
     let at = |text: &str, max| {
         let value = dial.parse(text).expect("it is one");
         let place = dial.stops().iter().position(|stop| *stop == Some(max)).expect("there is such a stop");
-        dial.write(dial.at_stop(place, DialValue { value, differs: false }))
+        dial.write(dial.at_stop(place, SettingValue { value, differs: false }))
     };
     assert_eq!(at("10–20 ms", 40_000), "20–40 ms");
     assert_eq!(at("3–9 ms", 10_000), "3.3–10 ms");
@@ -188,18 +199,18 @@ fn a_slider_keeps_the_proportions_of_a_range() {
 #[test]
 fn links_are_set_one_by_one_or_for_a_whole_server() {
     let mut page = page("seed=1");
-    enter(&mut page, Dial::Loss(Ways::One(S1, S3)), "30");
-    assert_eq!(shown(&page, Dial::Loss(Ways::One(S1, S3))), "30 %");
-    assert_eq!(shown(&page, Dial::Loss(Ways::One(S3, S1))), "0 %");
-    assert_eq!(shown(&page, Dial::Loss(Ways::From(S1))), "0–30 %, differs");
-    assert_eq!(shown(&page, Dial::Loss(Ways::All)), "0–30 %, differs");
-    enter(&mut page, Dial::Loss(Ways::To(S3)), "5");
-    assert_eq!(shown(&page, Dial::Loss(Ways::One(S1, S3))), "5 %");
+    enter(&mut page, WorldSetting::Loss(Ways::One(S1, S3)), "30");
+    assert_eq!(shown(&page, WorldSetting::Loss(Ways::One(S1, S3))), "30 %");
+    assert_eq!(shown(&page, WorldSetting::Loss(Ways::One(S3, S1))), "0 %");
+    assert_eq!(shown(&page, WorldSetting::Loss(Ways::From(S1))), "0–30 %, differs");
+    assert_eq!(shown(&page, WorldSetting::Loss(Ways::All)), "0–30 %, differs");
+    enter(&mut page, WorldSetting::Loss(Ways::To(S3)), "5");
+    assert_eq!(shown(&page, WorldSetting::Loss(Ways::One(S1, S3))), "5 %");
     act(&mut page, world::Command::ChooseLinks(Ways::From(S1)));
     act(&mut page, world::Command::Cut);
     let cut: Vec<_> = player::servers::cut(page.world()).collect();
     assert!(cut.len() == 4 && cut.iter().all(|(from, _)| *from == S1), "{cut:?}");
-    assert!(page.hall().offered(world::Command::Cut).1.is_some());
+    assert!(page.view_context().checked(world::Command::Cut).1.is_some());
     act(&mut page, world::Command::Heal);
     assert!(!player::servers::is_any_cut(page.world()));
 }
@@ -209,18 +220,18 @@ fn settings_of_single_servers_are_shown_and_can_be_set_for_all() {
     let mut page = page("seed=1");
     let own = sim::ServerAction::Set(Setting::ElectionTimeout(sim::Span::millis(100, 200)));
     page.act(sim::Action::Server(S3, own));
-    assert_eq!(shown(&page, Dial::Of(SettingKind::ElectionTimeout)), "100–300 ms, differs");
-    enter(&mut page, Dial::Of(SettingKind::ElectionTimeout), "150–300 ms");
-    assert_eq!(shown(&page, Dial::Of(SettingKind::ElectionTimeout)), "150–300 ms");
+    assert_eq!(shown(&page, WorldSetting::Of(SettingKind::ElectionTimeout)), "100–300 ms, differs");
+    enter(&mut page, WorldSetting::Of(SettingKind::ElectionTimeout), "150–300 ms");
+    assert_eq!(shown(&page, WorldSetting::Of(SettingKind::ElectionTimeout)), "150–300 ms");
 }
 
 #[test]
 fn automatic_requests_can_be_started_and_stopped() {
     let mut page = page("seed=1");
     act(&mut page, world::Command::LoadOn);
-    assert_eq!(shown(&page, Dial::Of(SettingKind::LoadInterval)), "250 ms");
+    assert_eq!(shown(&page, WorldSetting::Of(SettingKind::LoadInterval)), "250 ms");
     act(&mut page, world::Command::LoadOff);
-    assert_eq!(shown(&page, Dial::Of(SettingKind::LoadInterval)), "off");
+    assert_eq!(shown(&page, WorldSetting::Of(SettingKind::LoadInterval)), "off");
 }
 
 #[test]
@@ -243,7 +254,7 @@ fn a_preset_is_one_action_and_calm_resets_everything() {
             assert_eq!(Preset::of(page.world()), Some(expected));
         }
         assert!(!page.can_undo());
-        enter(&mut page, Dial::Loss(Ways::One(S1, S3)), "99");
+        enter(&mut page, WorldSetting::Loss(Ways::One(S1, S3)), "99");
         assert_eq!(Preset::of(page.world()), None, "one link is otherwise");
     }
 }

@@ -1,6 +1,6 @@
 use super::*;
+use crate::features::embed::settings::{EmbedSettings, PANELS};
 use crate::features::embed::snippet::Form;
-use crate::features::embed::wish::{EmbedWish, PANELS};
 use crate::features::shared::options::Theme;
 use crate::features::tests::{page, update};
 use crate::features::{Command, Page, embed, notices, share, time};
@@ -12,10 +12,10 @@ fn embed(page: &mut Page, action: impl Into<crate::features::Command>) -> Vec<Si
     update(page, action)
 }
 
-fn wish(page: &mut Page, change: impl Fn(&mut EmbedWish)) -> Vec<SideEffect> {
-    let mut wish = page.state::<embed::State>().wish.clone();
-    change(&mut wish);
-    embed(page, embed::Command::Wish(Box::new(wish)))
+fn settings(page: &mut Page, change: impl Fn(&mut EmbedSettings)) -> Vec<SideEffect> {
+    let mut settings = page.state::<embed::State>().settings.clone();
+    change(&mut settings);
+    embed(page, embed::Command::Wish(Box::new(settings)))
 }
 
 fn step(page: &mut Page, events: usize) {
@@ -154,7 +154,7 @@ fn it_can_start_at_the_beginning_at_a_time_or_at_a_line() {
     for start in
         [StartChoice::Beginning, StartChoice::At("1.5s".to_owned()), StartChoice::At("line 6".to_owned())]
     {
-        wish(&mut page, |wish| wish.start = start.clone());
+        settings(&mut page, |settings| settings.start = start.clone());
         arrive(&mut page);
         let snippet = page.state::<embed::State>().snippet(&page.screen).expect("it is there");
         let words = match &start {
@@ -176,7 +176,7 @@ fn a_run_with_manual_actions_can_start_at_other_moments() {
     step(&mut page, 60);
     let here = page.session();
     embed(&mut page, embed::Command::Open);
-    wish(&mut page, |wish| wish.start = StartChoice::Beginning);
+    settings(&mut page, |settings| settings.start = StartChoice::Beginning);
     let out = arrive(&mut page);
     let session = pack(&mut page, &out);
     assert!(session.contains("event 0\n") && session.contains("crash"), "{session}");
@@ -187,22 +187,31 @@ fn a_run_with_manual_actions_can_start_at_other_moments() {
 fn an_invalid_start_or_size_is_reported_and_nothing_can_be_copied() {
     let mut page = page("scenario=election-first");
     embed(&mut page, embed::Command::Open);
-    let mut check = |change: &dyn Fn(&mut EmbedWish), expected: &str| {
-        wish(&mut page, change);
+    let mut check = |change: &dyn Fn(&mut EmbedSettings), expected: &str| {
+        settings(&mut page, change);
         arrive(&mut page);
         let error = page.state::<embed::State>().embed_error().expect(expected);
         assert!(error.contains(expected), "{error}");
         assert_eq!(page.state::<embed::State>().snippet(&page.screen), None);
         assert_eq!(embed(&mut page, embed::Command::Copy(Form::Tag)), []);
-        wish(&mut page, |wish| *wish = EmbedWish::default());
+        settings(&mut page, |settings| *settings = EmbedSettings::default());
     };
-    check(&|wish| wish.start = StartChoice::At("yesterday".to_owned()), "“yesterday” is not a moment");
-    check(&|wish| wish.start = StartChoice::At("line 999".to_owned()), "no statement at or after line 999");
     check(
-        &|wish| wish.height = "tall".to_owned(),
+        &|settings| settings.start = StartChoice::At("yesterday".to_owned()),
+        "“yesterday” is not a moment",
+    );
+    check(
+        &|settings| settings.start = StartChoice::At("line 999".to_owned()),
+        "no statement at or after line 999",
+    );
+    check(
+        &|settings| settings.height = "tall".to_owned(),
         "The height must be a whole number of pixels from 160 to 4000",
     );
-    check(&|wish| wish.width = "9".to_owned(), "The width must be a whole number of pixels from 240 to 4000");
+    check(
+        &|settings| settings.width = "9".to_owned(),
+        "The width must be a whole number of pixels from 240 to 4000",
+    );
 }
 
 #[test]
@@ -210,7 +219,7 @@ fn if_the_address_is_too_long_only_the_tag_can_be_copied() {
     let mut page = page("seed=7");
     page.act(sim::Action::Server(S1, sim::ServerAction::Crash));
     embed(&mut page, embed::Command::Open);
-    let long = format!("https://raft.example/#r1z.{}", "A".repeat(LONGEST_ADDRESS));
+    let long = format!("https://raft.example/#r1z.{}", "A".repeat(MAX_URL_LENGTH));
     update(&mut page, Command::Share(share::Command::Packed(long)));
     for form in Form::ALL {
         let out = embed(&mut page, embed::Command::Copy(form));
@@ -228,22 +237,23 @@ fn the_chosen_settings_are_used() {
         own.map(|(name, value)| format!("{name}={value}")).collect()
     };
     assert_eq!(set(&page), ["autoplay=false", "speed=1/50"]);
-    wish(&mut page, |wish| {
-        (wish.autoplay, wish.theme, wish.panels) = (true, Theme::Dark, vec!["caption", "why", "transport"]);
+    settings(&mut page, |settings| {
+        (settings.autoplay, settings.theme, settings.panels) =
+            (true, Theme::Dark, vec!["caption", "why", "transport"]);
         for (name, is_locked) in [("crash", true), ("share", true), ("crash", false)] {
-            wish.lock(name, is_locked);
+            settings.lock(name, is_locked);
         }
     });
     assert_eq!(
         set(&page),
         ["panels=why caption transport", "controls=-share", "autoplay=", "speed=1/50", "theme=dark"]
     );
-    wish(&mut page, |wish| wish.panels = Vec::new());
+    settings(&mut page, |settings| settings.panels = Vec::new());
     assert_eq!(set(&page)[0], "panels=none");
-    wish(&mut page, |wish| ["tape", "why"].into_iter().for_each(|name| wish.show(name, true)));
+    settings(&mut page, |settings| ["tape", "why"].into_iter().for_each(|name| settings.show(name, true)));
     assert_eq!(set(&page)[0], "panels=why tape");
     page.screen.tab = Tab::SpaceTime;
-    wish(&mut page, |wish| wish.panels = PANELS.into());
+    settings(&mut page, |settings| settings.panels = PANELS.into());
     assert_eq!(set(&page)[0], "panels=all space-time");
 }
 

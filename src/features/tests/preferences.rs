@@ -1,4 +1,4 @@
-use player::Say;
+use player::Verbosity;
 
 use super::*;
 use crate::features::tests::{page, update};
@@ -8,9 +8,9 @@ use crate::features::{Command, help};
 fn single_key_shortcuts_stay_off_on_the_next_visit() {
     let mut first = page("");
     let out = update(&mut first, Command::Help(help::Command::Shortcuts));
-    let [SideEffect::Remember(habits)] = &out[..] else { panic!("{out:?}") };
+    let [SideEffect::Remember(preferences)] = &out[..] else { panic!("{out:?}") };
     let mut next = page("");
-    next.resume(habits);
+    next.restore_preferences(preferences);
     for page in [&first, &next] {
         for key in ["3", "c", "?", " ", ":"] {
             assert_eq!(page.key(key), None, "{key}");
@@ -26,11 +26,11 @@ fn single_key_shortcuts_stay_off_on_the_next_visit() {
 
 #[test]
 fn the_amount_of_announcements_is_remembered_too() {
-    let out = update(&mut page(""), Command::Help(help::Command::Say(Say::Nothing)));
-    let [SideEffect::Remember(habits)] = &out[..] else { panic!("{out:?}") };
+    let out = update(&mut page(""), Command::Help(help::Command::SetVerbosity(Verbosity::Nothing)));
+    let [SideEffect::Remember(preferences)] = &out[..] else { panic!("{out:?}") };
     let mut next = page("");
-    next.resume(habits);
-    assert_eq!(next.caption.say, Say::Nothing);
-    next.resume("say something else\nand more");
-    assert!(!next.screen.habits.ignores_characters, "what is not known does no harm");
+    next.restore_preferences(preferences);
+    assert_eq!(next.caption.say, Verbosity::Nothing);
+    next.restore_preferences("say something else\nand more");
+    assert!(!next.screen.preferences.ignores_characters, "what is not known does no harm");
 }

@@ -1,6 +1,6 @@
 //! Everything that the stage depends on, and what its parts share.
 
-use player::{Changed, Dropped, Lit};
+use player::{Changed, Dropped, Highlight};
 use sim::{Flight, MessageId};
 
 use super::traffic::Traffic;
@@ -14,7 +14,7 @@ pub(super) const LOST_AFTER: u64 = 600;
 
 /// Everything that the stage depends on.
 #[derive(Clone, Copy)]
-pub(crate) struct Gaze<'a> {
+pub(crate) struct StageInputs<'a> {
     /// What applies to all pictures: the time, and the open lesson.
     pub(crate) player: &'a Player,
     /// The run that is shown: the player's, or that of another branch.
@@ -22,7 +22,7 @@ pub(crate) struct Gaze<'a> {
     pub(crate) pace: Option<SteadyPace>,
     pub(crate) reduced_motion: bool,
     pub(crate) selection: Option<Selected>,
-    pub(crate) lit: &'a Lit,
+    pub(crate) highlight: &'a Highlight,
     pub(crate) tool: Option<Tool>,
     pub(crate) link: Option<(ServerId, ServerId)>,
     /// The message that the visitor has just dropped.
@@ -35,16 +35,16 @@ pub(crate) struct Gaze<'a> {
     pub(crate) is_plain: bool,
 }
 
-impl<'a> Gaze<'a> {
+impl<'a> StageInputs<'a> {
     /// A player's world, without any tools.
-    pub(crate) fn at(player: &'a Player) -> Gaze<'a> {
-        Gaze {
+    pub(crate) fn at(player: &'a Player) -> StageInputs<'a> {
+        StageInputs {
             player,
             run: &player.run,
             pace: None,
             reduced_motion: false,
             selection: player.selection,
-            lit: player.spotlight.lit(),
+            highlight: player.spotlight.highlight(),
             tool: None,
             link: None,
             dropped: None,
@@ -55,18 +55,18 @@ impl<'a> Gaze<'a> {
     }
 
     /// The same as the visitor sees it.
-    pub(crate) fn of(room: &Room<'a, State>) -> Gaze<'a> {
-        let (own, player, screen) = (room.own, room.player, room.screen);
+    pub(crate) fn of(cx: &FeatureContext<'a, State>) -> StageInputs<'a> {
+        let (state, player, screen) = (cx.state, cx.player, cx.screen);
         let is_fast = player.is_playing() && (!player.speed().is_readable() || player.is_hurrying());
-        Gaze {
+        StageInputs {
             pace: screen.pace,
             reduced_motion: screen.reduced_motion,
-            tool: own.tool,
-            link: own.link,
-            dropped: own.dropped(&player.run),
-            traffic: is_fast.then_some(&own.traffic),
+            tool: state.tool,
+            link: state.link,
+            dropped: state.dropped(&player.run),
+            traffic: is_fast.then_some(&state.traffic),
             changed: Some(&player.changed),
-            ..Gaze::at(player)
+            ..StageInputs::at(player)
         }
     }
 
@@ -84,11 +84,11 @@ impl<'a> Gaze<'a> {
 }
 
 /// How far a message has travelled, in thousandths.
-pub(super) fn progress(now: Time, gaze: Gaze<'_>, id: MessageId, flight: &Flight) -> u64 {
+pub(super) fn progress(now: Time, inputs: StageInputs<'_>, id: MessageId, flight: &Flight) -> u64 {
     if flight.waits {
         return 1_000;
     }
-    if gaze.reduced_motion {
+    if inputs.reduced_motion {
         // Messages that do not move are offset, so that they do not overlap.
         return [500, 360, 640][(id.0 % 3) as usize];
     }

@@ -3,7 +3,7 @@ use sim::BranchId;
 
 use super::*;
 use crate::features::shared::options::Options;
-use crate::features::time::tape::rows::{Sort, TapeMark};
+use crate::features::time::timeline::rows::{MarkView, Sort};
 use crate::features::{Command, Page, branches, time};
 use crate::text::letter;
 
@@ -43,8 +43,8 @@ fn at(ms: u64) -> Time {
     Time::from_micros(1_000 * ms)
 }
 
-fn tape(page: &Page) -> Tape {
-    Tape::new(page, &[])
+fn timeline(page: &Page) -> TimelineView {
+    TimelineView::new(page, &[])
 }
 
 const QUERY: &str = "seed=7&speed=1&load=250";
@@ -57,14 +57,14 @@ fn bands_show_leaders_and_the_gaps_between_them() {
     crash(&mut page, old.number());
     play(&mut page, 2_000);
     let new = page.world().leader().unwrap();
-    let tape = tape(&page);
-    let [first, .., last] = &tape.rows[0].bands[..] else { panic!("two leaders make two bands") };
+    let timeline = timeline(&page);
+    let [first, .., last] = &timeline.rows[0].bands[..] else { panic!("two leaders make two bands") };
     assert_eq!((first.leader, first.term, first.until), (old, Term(1), Some(crashed)));
     assert_eq!((last.leader, last.until), (new, None));
     let near = raft::Duration::from_millis(1);
-    assert_eq!(tape.tell(at(1_900), near), format!("1.900 s · term 1 · {old} leads"));
+    assert_eq!(timeline.tell(at(1_900), near), format!("1.900 s · term 1 · {old} leads"));
     assert_eq!(
-        tape.tell(crashed, near),
+        timeline.tell(crashed, near),
         format!("{} s · no leader · you: crash {old}", text::seconds(crashed))
     );
 }
@@ -77,23 +77,23 @@ fn marks_that_would_overlap_are_merged_with_a_number() {
     }
     play(&mut page, 2_000);
     crash(&mut page, 4);
-    let tape = tape(&page);
-    let row = &tape.rows[0];
+    let timeline = timeline(&page);
+    let row = &timeline.rows[0];
     let actions = |width| {
-        let marks = row.merged(tape.scale, width).into_iter().filter(|mark| mark.sort == Sort::Action);
+        let marks = row.merged(timeline.scale, width).into_iter().filter(|mark| mark.sort == Sort::Action);
         marks.map(|mark| (mark.count, mark.tell())).collect::<Vec<_>>()
     };
     let one = |count: u32, told: &str| (count, told.to_owned());
     assert_eq!(actions(1_000), [one(2, "2 manual actions"), one(1, "you: crash S4")]);
     assert_eq!(actions(10), [one(3, "3 manual actions")]);
     for width in [10, 300, 1_000, 10_000] {
-        let count = |marks: &[TapeMark]| marks.iter().map(|mark| mark.count).sum::<u32>();
-        assert_eq!(count(&row.merged(tape.scale, width)), count(&row.marks), "{width}");
+        let count = |marks: &[MarkView]| marks.iter().map(|mark| mark.count).sum::<u32>();
+        assert_eq!(count(&row.merged(timeline.scale, width)), count(&row.marks), "{width}");
     }
-    assert!(row.merged(tape.scale, 10_000).is_sorted_by_key(|mark| mark.sort), "what matters comes last");
-    assert!(tape.summary.ends_with("3 manual actions"), "{}", tape.summary);
-    assert_eq!(tape.named.len(), 3);
-    assert!(tape.named[2].ends_with(" s: you: crash S4"), "{:?}", tape.named);
+    assert!(row.merged(timeline.scale, 10_000).is_sorted_by_key(|mark| mark.sort), "what matters comes last");
+    assert!(timeline.summary.ends_with("3 manual actions"), "{}", timeline.summary);
+    assert_eq!(timeline.named.len(), 3);
+    assert!(timeline.named[2].ends_with(" s: you: crash S4"), "{:?}", timeline.named);
 }
 
 #[test]
@@ -106,20 +106,20 @@ fn a_branch_starts_at_its_first_difference_and_is_connected() {
     crash(&mut page, 2);
     // C splits off from B, and B from A.
     let lanes = |page: &Page| {
-        let rows = tape(page).rows;
+        let rows = timeline(page).rows;
         rows.iter().map(|row| (text::letter(row.branch), row.from, row.rise)).collect::<Vec<_>>()
     };
     let lane = |name: &str, from, rise| (name.to_owned(), at(from), rise);
-    let begin = tape(&page).rows[0].from;
+    let begin = timeline(&page).rows[0].from;
     let shown = |name: &str| (name.to_owned(), begin, 0);
     assert_eq!(lanes(&page), [shown("C"), lane("A", 2_000, 1), lane("B", 3_000, 2)]);
     let ids: Vec<BranchId> = page.run.history().branches().iter().map(sim::Branch::id).collect();
     update(&mut page, Command::Branches(branches::Command::GoTo(ids[0], None)));
     assert_eq!(lanes(&page), [shown("A"), lane("B", 2_000, 1), lane("C", 3_000, 1)]);
-    let names: Vec<String> = tape(&page).rows.into_iter().map(|row| row.name).collect();
+    let names: Vec<String> = timeline(&page).rows.into_iter().map(|row| row.name).collect();
     assert_eq!(names, ["the first run", "crash S1 instead", "crash S2 instead"]);
     // The shared part is drawn only once.
-    let rows = tape(&page).rows;
+    let rows = timeline(&page).rows;
     for row in &rows[1..] {
         assert!(row.marks.iter().all(|mark| row.from <= mark.until), "{row:?}");
         assert!(row.bands.iter().all(|band| row.from <= band.from), "{row:?}");
@@ -130,10 +130,10 @@ fn a_branch_starts_at_its_first_difference_and_is_connected() {
 fn during_playback_the_timeline_rarely_changes() {
     let mut page = ran("seed=7&speed=1", 3_000);
     let mut changes = 0;
-    let mut before = tape(&page);
+    let mut before = timeline(&page);
     for _ in 0..60 {
         play(&mut page, 100);
-        let now = tape(&page);
+        let now = timeline(&page);
         changes += u32::from(now != before);
         before = now;
     }
@@ -167,5 +167,5 @@ fn the_timeline_is_described_for_screen_readers() {
     scrub(&mut page, 1_500);
     let end = text::seconds(page.run.end().at);
     assert_eq!(told(&page), format!("1.500 of {end} s, term 1, {leader} leads"));
-    assert!(tape(&page).summary.starts_with("1 term, "), "{}", tape(&page).summary);
+    assert!(timeline(&page).summary.starts_with("1 term, "), "{}", timeline(&page).summary);
 }

@@ -1,4 +1,4 @@
-use player::{Order, SessionSource};
+use player::{HostRequest, SessionSource};
 
 use super::*;
 use crate::features::tests::{page, update};
@@ -16,10 +16,10 @@ fn answers(out: Vec<SideEffect>) -> Vec<Answer> {
     out.into_iter().filter_map(answer).collect()
 }
 
-fn order(page: &mut Page, id: u64, text: &str) -> Vec<Answer> {
-    let mut order = Order::read(text, true).expect(text);
-    order.id = id;
-    answers(update(page, Command::Cluster(cluster::Command::CarryOut(order))))
+fn request(page: &mut Page, id: u64, text: &str) -> Vec<Answer> {
+    let mut request = HostRequest::read(text, true).expect(text);
+    request.id = id;
+    answers(update(page, Command::Cluster(cluster::Command::CarryOut(request))))
 }
 
 fn frames(page: &mut Page) -> Vec<Answer> {
@@ -33,7 +33,7 @@ fn frames(page: &mut Page) -> Vec<Answer> {
 /// Three servers, paused, with the first as the leader.
 fn led() -> Page {
     let mut page = page("servers=3&seed=8&paused");
-    assert!(order(&mut page, 0, "elect S1").is_empty() || page.world().leader().is_some());
+    assert!(request(&mut page, 0, "elect S1").is_empty() || page.world().leader().is_some());
     frames(&mut page);
     assert_eq!(page.world().leader(), Some(raft::ServerId::new(1)));
     page
@@ -46,11 +46,11 @@ fn said((_, answer): &Answer) -> String {
 #[test]
 fn an_instant_statement_gets_its_reply_at_once_and_can_be_undone() {
     let mut page = led();
-    let told = order(&mut page, 7, "crash leader");
+    let told = request(&mut page, 7, "crash leader");
     assert_eq!(told.len(), 1);
     assert!(told[0].0 == 7 && said(&told[0]).starts_with("S1 crashes"), "{told:?}");
-    assert_eq!(said(&order(&mut page, 8, "crash S1")[0]), "refused: S1 has crashed: restart it first");
-    assert_eq!(said(&order(&mut page, 9, "expect S1 is crashed")[0]), "This is true");
+    assert_eq!(said(&request(&mut page, 8, "crash S1")[0]), "refused: S1 has crashed: restart it first");
+    assert_eq!(said(&request(&mut page, 9, "expect S1 is crashed")[0]), "This is true");
     update(&mut page, Command::Time(time::Command::Undo));
     frames(&mut page);
     assert_eq!(page.world().leader(), Some(raft::ServerId::new(1)));
@@ -61,10 +61,10 @@ fn an_instant_statement_gets_its_reply_at_once_and_can_be_undone() {
 #[test]
 fn orders_run_one_after_the_other_and_each_gets_a_reply() {
     let mut page = led();
-    let mut told = order(&mut page, 1, "wait 60s");
+    let mut told = request(&mut page, 1, "wait 60s");
     assert!(told.is_empty() && page.is_moving(), "it takes several frames");
-    told.extend(order(&mut page, 2, "crash S1\nuntil S2 leads within 1ms\nrestart S1"));
-    told.extend(order(&mut page, 3, "expect S1 is crashed"));
+    told.extend(request(&mut page, 2, "crash S1\nuntil S2 leads within 1ms\nrestart S1"));
+    told.extend(request(&mut page, 3, "expect S1 is crashed"));
     assert!(told.is_empty());
     told.extend(frames(&mut page));
     assert_eq!(told.iter().map(|(id, _)| *id).collect::<Vec<_>>(), [1, 2, 3]);
@@ -75,7 +75,7 @@ fn orders_run_one_after_the_other_and_each_gets_a_reply() {
 #[test]
 fn an_order_with_several_lines_returns_all_results() {
     let mut page = led();
-    let told = order(&mut page, 1, "# two of them\ncrash S2\n\nsay Done.\n");
+    let told = request(&mut page, 1, "# two of them\ncrash S2\n\nsay Done.\n");
     assert!(said(&told[0]).starts_with("S2 crashes") && said(&told[0]).ends_with("Done."), "{told:?}");
 }
 
@@ -90,8 +90,8 @@ fn another_action_cancels_all_orders_and_each_gets_a_reply() {
     ];
     for other in others {
         let mut page = led();
-        order(&mut page, 1, "wait 600s");
-        order(&mut page, 2, "crash S1");
+        request(&mut page, 1, "wait 600s");
+        request(&mut page, 2, "crash S1");
         let told = answers(update(&mut page, other.clone()));
         assert_eq!(told.len(), 2, "{other:?}");
         for answer in &told {
@@ -105,13 +105,13 @@ fn another_action_cancels_all_orders_and_each_gets_a_reply() {
 fn an_order_waits_for_jumps_and_links() {
     let mut page = led();
     let sent = page.session().expect("it can be told");
-    order(&mut page, 1, "wait 60s");
+    request(&mut page, 1, "wait 60s");
     frames(&mut page);
     let far = page.session().expect("it can be told");
     update(&mut page, Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(sent))));
     frames(&mut page);
     update(&mut page, Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(far))));
-    let mut told = order(&mut page, 2, "wait 1s\nexpect S1 is running");
+    let mut told = request(&mut page, 2, "wait 1s\nexpect S1 is running");
     while page.is_moving() {
         told.extend(answers(update(&mut page, FRAME)));
     }
@@ -122,10 +122,10 @@ fn an_order_waits_for_jumps_and_links() {
 #[test]
 fn the_queue_is_limited() {
     let mut page = led();
-    order(&mut page, 1, "wait 600s");
+    request(&mut page, 1, "wait 600s");
     for id in 0..200 {
-        assert_eq!(order(&mut page, 10 + id, "say Later."), []);
+        assert_eq!(request(&mut page, 10 + id, "say Later."), []);
     }
-    let told = order(&mut page, 5, "say Too late.");
+    let told = request(&mut page, 5, "say Too late.");
     assert!(said(&told[0]).starts_with("refused: 200 other commands are waiting"), "{told:?}");
 }

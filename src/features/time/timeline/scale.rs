@@ -11,13 +11,13 @@ pub(crate) struct Scale {
 }
 
 /// The shortest range.
-const SHORTEST_US: u64 = 500_000;
+const MIN_US: u64 = 500_000;
 
 impl Scale {
     /// The range for a run between two times.
     pub(super) fn new(from: Time, until: Time) -> Scale {
         let used_us = until.since(from).as_micros();
-        let mut length_us = SHORTEST_US;
+        let mut length_us = MIN_US;
         while length_us < used_us + used_us / 32 {
             length_us += length_us / 4;
         }

@@ -5,7 +5,7 @@ use sim::{Endpoint, MessageId};
 
 /// Highlighted servers and messages, numbered in the order of events.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Lit {
+pub struct Highlight {
     /// Servers that take part.
     pub servers: ServerSet,
     /// Servers with evidence, each with the number of the event.
@@ -16,10 +16,14 @@ pub struct Lit {
     pub arrows: Vec<(Endpoint, Endpoint, u32)>,
 }
 
-impl Lit {
+impl Highlight {
     /// No highlights.
-    pub const NOTHING: Lit =
-        Lit { servers: ServerSet::EMPTY, numbers: Vec::new(), messages: Vec::new(), arrows: Vec::new() };
+    pub const NOTHING: Highlight = Highlight {
+        servers: ServerSet::EMPTY,
+        numbers: Vec::new(),
+        messages: Vec::new(),
+        arrows: Vec::new(),
+    };
 
     /// The numbers of a server's events in the evidence: *2* or *2 3*.
     pub fn numbers_of(&self, server: ServerId) -> String {
@@ -30,6 +34,6 @@ impl Lit {
 
     /// The number of a message in flight, if it is highlighted.
     pub fn number(&self, message: MessageId) -> Option<u32> {
-        self.messages.iter().find(|(lit, _)| *lit == message).map(|(_, number)| *number)
+        self.messages.iter().find(|(highlight, _)| *highlight == message).map(|(_, number)| *number)
     }
 }

@@ -15,10 +15,10 @@ use crate::text::thousandths;
 use crate::ui::{memo, style, use_width};
 
 use label::Label;
-use rows::{Band, TapeRow};
+use rows::{Band, RowView};
 use scale::Scale;
 
-pub(crate) use rows::Tape;
+pub(crate) use rows::TimelineView;
 
 /// The cursor and the end of the run, in percent of the timeline. They are rounded to about a pixel, so that smaller
 /// changes are not rendered.
@@ -31,12 +31,12 @@ pub(crate) struct CursorView {
 }
 
 /// The current cursor.
-pub(crate) fn cursor(player: &Player, tape: &Tape, window: Option<[Time; 2]>) -> CursorView {
+pub(crate) fn cursor(player: &Player, timeline: &TimelineView, window: Option<[Time; 2]>) -> CursorView {
     let rounded = |percent: f64| (percent * 10.0).floor() / 10.0;
-    let [now, end] = times(player).map(|at| rounded(tape.scale.place(at)));
+    let [now, end] = times(player).map(|at| rounded(timeline.scale.place(at)));
 
     let window = window.map(|window| {
-        let [from, until] = window.map(|at| tape.scale.place(at).min(100.0));
+        let [from, until] = window.map(|at| timeline.scale.place(at).min(100.0));
         // The width by itself, because it would change in every frame as the difference of two rounded places.
         [from, until - from].map(rounded)
     });
@@ -73,8 +73,8 @@ fn told(player: &Player) -> String {
 }
 
 #[derive(PartialEq, Properties)]
-pub(crate) struct TapeProps {
-    pub(crate) tape: Rc<Tape>,
+pub(crate) struct TimelineProps {
+    pub(crate) timeline: Rc<TimelineView>,
     pub(crate) cursor: CursorView,
     pub(crate) here: Here,
     pub(crate) on: Callback<Command>,
@@ -85,12 +85,12 @@ const WIDTH: u64 = 1_000;
 
 /// The timeline.
 #[component]
-pub(crate) fn TapePanel(TapeProps { tape, cursor, here, on }: &TapeProps) -> Html {
+pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &TimelineProps) -> Html {
     let track = use_node_ref();
     let width = use_width(&track, WIDTH);
     let hover = use_state_eq(|| None::<f64>);
-    let pointer = pointer(track.clone(), tape.scale, hover.setter(), on.clone());
-    let (shown, is_branched) = (&tape.rows[0], 1 < tape.rows.len());
+    let pointer = pointer(track.clone(), timeline.scale, hover.setter(), on.clone());
+    let (shown, is_branched) = (&timeline.rows[0], 1 < timeline.rows.len());
     let CursorView { now, end, window } = *cursor;
     // At the end it would be hidden.
     let ahead = if now < end { now } else { 100.0 };
@@ -101,11 +101,11 @@ pub(crate) fn TapePanel(TapeProps { tape, cursor, here, on }: &TapeProps) -> Htm
                     <Label branch={shown.branch} name={shown.name.clone()} is_shown={true} {on} />
                 }
                 <div class="track" data-tape="" role="slider" tabindex="0" aria-label="Time" ref={track}
-                    aria-valuemin={millis(tape.scale.from)} aria-valuemax={&here.end_millis}
+                    aria-valuemin={millis(timeline.scale.from)} aria-valuemax={&here.end_millis}
                     aria-valuenow={&here.now_millis} aria-valuetext={&here.told} aria-describedby="tape-summary"
                     onpointerdown={&pointer} onpointermove={&pointer} onpointerleave={&pointer}>
                     <div class="frames">
-                        { memo(marks, (tape.clone(), width)) }
+                        { memo(marks, (timeline.clone(), width)) }
                         <i class="ahead" ~style={moved(ahead)} />
                         <i class="blank" ~style={moved(end)} />
                     </div>
@@ -114,17 +114,17 @@ pub(crate) fn TapePanel(TapeProps { tape, cursor, here, on }: &TapeProps) -> Htm
                         <i class="bracket" ~style={moved(from)}><i ~style={style(format!("width: {}%", thousandths(width)))} /></i>
                     }
                     if let Some(part) = *hover {
-                        { pointed_at(tape, part, width) }
+                        { pointed_at(timeline, part, width) }
                     }
                 </div>
                 if is_branched {
                     <p class="lane-acts">{ "shown" }</p>
                 }
             </div>
-            { memo(lanes, (tape.clone(), width, on.clone())) }
-            <p class="unseen" id="tape-summary">{ &tape.summary }</p>
+            { memo(lanes, (timeline.clone(), width, on.clone())) }
+            <p class="unseen" id="tape-summary">{ &timeline.summary }</p>
             <ul class="unseen" aria-label="Your actions and violations">
-                for named in tape.named.iter() {
+                for named in timeline.named.iter() {
                     <li>{ named }</li>
                 }
             </ul>
@@ -159,50 +159,50 @@ fn pointer(track: NodeRef, scale: Scale, hover: SetHover, on: Callback<Command>)
 }
 
 /// The tooltip for a time.
-fn pointed_at(tape: &Tape, part: f64, width: u64) -> Html {
+fn pointed_at(timeline: &TimelineView, part: f64, width: u64) -> Html {
     let place = 100.0 * part;
     html! {
         <>
             <i class="hover" ~style={moved(place)} />
             <output class="hover-tells" aria-hidden="true"
                 ~style={style(format!("left: {place}%; transform: translateX(-{place}%)", place = thousandths(place)))}>
-                { tape.tell(tape.scale.time(part), tape.scale.pixels(4, width)) }
+                { timeline.tell(timeline.scale.time(part), timeline.scale.pixels(4, width)) }
             </output>
         </>
     }
 }
 
 /// The bands and marks of the current branch.
-fn marks((tape, width): &(Rc<Tape>, u64)) -> Html {
-    let shown = &tape.rows[0];
-    let parting = tape.rows.iter().enumerate().skip(1).filter(|(place, row)| row.rise == *place);
+fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
+    let shown = &timeline.rows[0];
+    let parting = timeline.rows.iter().enumerate().skip(1).filter(|(place, row)| row.rise == *place);
     html! {
         <>
             // The part after the end is hidden by an overlay.
-            { bands(tape, shown, *width, String::new()) }
-            for mark in shown.merged(tape.scale, *width) {
-                <i class={classes!("mark", mark.sort.class())} ~style={at(tape.scale.place(mark.at))}>
+            { bands(timeline, shown, *width, String::new()) }
+            for mark in shown.merged(timeline.scale, *width) {
+                <i class={classes!("mark", mark.sort.class())} ~style={at(timeline.scale.place(mark.at))}>
                     if 1 < mark.count && mark.sort.is_numbered() {
                         <b>{ mark.count }</b>
                     }
                 </i>
             }
-            if 1 < tape.chances.len() {
-                { chances(tape) }
+            if 1 < timeline.chances.len() {
+                { chances(timeline) }
             }
             for (_, row) in parting {
-                <i class="joint" ~style={at(tape.scale.place(row.from))} />
+                <i class="joint" ~style={at(timeline.scale.place(row.from))} />
             }
         </>
     }
 }
 
 /// How likely an outcome was at earlier moments, as a line from the lower edge to the upper one.
-fn chances(tape: &Tape) -> Html {
+fn chances(timeline: &TimelineView) -> Html {
     let point = |(at, permille): &(Time, u64)| {
-        format!("{},{} ", thousandths(tape.scale.place(*at) * 10.0), 1_000 - permille)
+        format!("{},{} ", thousandths(timeline.scale.place(*at) * 10.0), 1_000 - permille)
     };
-    let points: String = tape.chances.iter().map(point).collect();
+    let points: String = timeline.chances.iter().map(point).collect();
     html! {
         <svg class="chances" viewBox="0 0 1000 1000" preserveAspectRatio="none" aria-hidden="true">
             <polyline class="halo" points={points.clone()} />
@@ -212,12 +212,12 @@ fn chances(tape: &Tape) -> Html {
 }
 
 /// The other branches.
-fn lanes((tape, width, on): &(Rc<Tape>, u64, Callback<Command>)) -> Html {
-    let lane = |row: &TapeRow| {
+fn lanes((timeline, width, on): &(Rc<TimelineView>, u64, Callback<Command>)) -> Html {
+    let lane = |row: &RowView| {
         html! {
             <div class="row lane" key={row.branch.0} data-branch={row.branch.0.to_string()}>
                 <Label branch={row.branch} name={row.name.clone()} is_shown={false} {on} />
-                { lane(tape, row, *width, on) }
+                { lane(timeline, row, *width, on) }
                 <p class="lane-acts">
                     { button(compare::Command::Compare(row.branch), None, on) }
                     { button(branches::Command::Delete(row.branch), None, on) }
@@ -226,17 +226,17 @@ fn lanes((tape, width, on): &(Rc<Tape>, u64, Callback<Command>)) -> Html {
         }
     };
     html! {
-        if 1 < tape.rows.len() {
+        if 1 < timeline.rows.len() {
             <div class="lanes" role="group" aria-label="Other branches">
-                { for tape.rows.iter().skip(1).map(lane) }
+                { for timeline.rows.iter().skip(1).map(lane) }
             </div>
         }
     }
 }
 
 /// A thin timeline, connected to the branch that it splits off from.
-fn lane(tape: &Tape, row: &TapeRow, width: u64, on: &Callback<Command>) -> Html {
-    let (scale, branch) = (tape.scale, row.branch);
+fn lane(timeline: &TimelineView, row: &RowView, width: u64, on: &Callback<Command>) -> Html {
+    let (scale, branch) = (timeline.scale, row.branch);
     let (from, end) = (scale.place(row.from), scale.place(row.end));
     let clip = format!("clip-path: inset(0 {}% 0 {}%)", thousandths(100.0 - end), thousandths(from));
     let joint = format!("left: {}%; height: calc({} * var(--lane) - 5px)", thousandths(from), row.rise);
@@ -247,27 +247,27 @@ fn lane(tape: &Tape, row: &TapeRow, width: u64, on: &Callback<Command>) -> Html 
     });
     html! {
         <div class="track" {onclick}>
-            { bands(tape, row, width, clip) }
+            { bands(timeline, row, width, clip) }
             <i class="joint" ~style={style(joint)} />
         </div>
     }
 }
 
-fn bands(tape: &Tape, row: &TapeRow, width: u64, clip: String) -> Html {
+fn bands(timeline: &TimelineView, row: &RowView, width: u64, clip: String) -> Html {
     html! {
         <div class="bands" ~style={style(clip)}>
             for band in row.bands.iter() {
-                { draw_band(tape, band, row.end, width) }
+                { draw_band(timeline, band, row.end, width) }
             }
         </div>
     }
 }
 
-fn draw_band(tape: &Tape, band: &Band, end: Time, width: u64) -> Html {
-    let from = tape.scale.place(band.from);
-    let until = band.until.map_or(100.0, |until| tape.scale.place(until));
+fn draw_band(timeline: &TimelineView, band: &Band, end: Time, width: u64) -> Html {
+    let from = timeline.scale.place(band.from);
+    let until = band.until.map_or(100.0, |until| timeline.scale.place(until));
     let in_sight = band.until.unwrap_or(end).min(end);
-    let pixels = (tape.scale.place(in_sight) - from) * width as f64 / 100.0;
+    let pixels = (timeline.scale.place(in_sight) - from) * width as f64 / 100.0;
     let label = match pixels {
         pixels if 64.0 < pixels => format!("term {}", band.term),
         pixels if 14.0 < pixels => band.term.to_string(),

@@ -6,7 +6,7 @@
 
 use experiment::Session;
 use lessons::LESSONS;
-use player::{LOCKED, Player};
+use player::Player;
 use raft::{Config, Flaw, ServerId};
 use scenario::{Instruction, MemberChange, Route, Scenario, Servers, Statement};
 use sim::{
@@ -14,22 +14,12 @@ use sim::{
     Setup, World,
 };
 
-use crate::features::shared::allowed::Allowed;
-use crate::features::shared::dial::Dial;
+use crate::features::shared::allowed::{Allowed, locked};
+use crate::features::shared::dial::WorldSetting;
 use crate::features::shared::need::Need;
 use crate::features::{
     Command, Part, clients, cluster, evidence, members, message, scenarios, server, stage, time, world,
 };
-
-/// Why a locked action does nothing, with the id of the missing right.
-pub(crate) fn locked(right: &'static str) -> String {
-    format!("{LOCKED}: “{right}” is locked")
-}
-
-/// Why something is not opened or run.
-pub(crate) fn locked_content(right: &'static str) -> String {
-    format!("it uses “{right}”, which this page has locked")
-}
 
 /// What an action needs: one right of each inner list.
 type Needs = Vec<Vec<&'static str>>;
@@ -133,7 +123,7 @@ fn of_setup(setup: &Setup, known: [&Setup; 3]) -> Needs {
 
 /// Any setting of *World*.
 fn dial() -> Command {
-    world::Command::Set(Dial::Disk(None), None).into()
+    world::Command::Set(WorldSetting::Disk(None), None).into()
 }
 
 // ── The commands that do what a statement does ──

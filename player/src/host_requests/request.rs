@@ -6,7 +6,7 @@ use scenario::{Scenario, ScenarioError, Statement};
 
 /// Statements from the host page, one per line.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Order {
+pub struct HostRequest {
     /// The number that its reply carries.
     pub id: u64,
     /// The statements that are left, each with its line number; or why one may not run.
@@ -20,13 +20,13 @@ pub struct Order {
 }
 
 /// The most statements in an order.
-const MOST_STATEMENTS: usize = 200;
+const MAX_STATEMENTS: usize = 200;
 const NOTHING: &str = "there is nothing to run: write a statement, such as crash leader";
 const IN_A_SCENARIO: &str = "This statement only works in a scenario. Add it to the text and run that";
 const IN_THE_SETUP: &str = "This line sets up a new cluster, and this one is already running. Add it to the text of a scenario and \
      run that";
 
-impl Order {
+impl HostRequest {
     /// The order ends at the first statement for which `lock` has a reason, unless it comes from the author.
     pub fn lock(&mut self, lock: impl Fn(&Statement) -> Option<String>) {
         for (_, statement) in self.statements.iter_mut().filter(|_| !self.is_author) {
@@ -41,14 +41,14 @@ impl Order {
     /// # Errors
     ///
     /// The first error and its line.
-    pub fn read(text: &str, is_author: bool) -> Result<Order, String> {
+    pub fn read(text: &str, is_author: bool) -> Result<HostRequest, String> {
         let mut statements = VecDeque::new();
         for (number, line) in (1..).zip(text.trim_end().split('\n')) {
             match read_statement(line) {
                 Ok(None) => {}
                 Ok(Some(statement)) => statements.push_back((number, Ok(statement))),
-                Err(NoStatement::Elsewhere(why)) => return Err(format!("line {number}: {why}")),
-                Err(NoStatement::Wrong(mut error)) => {
+                Err(StatementError::Elsewhere(why)) => return Err(format!("line {number}: {why}")),
+                Err(StatementError::Wrong(mut error)) => {
                     error.line = number;
                     return Err(error.to_string());
                 }
@@ -56,16 +56,18 @@ impl Order {
         }
         match statements.len() {
             0 => Err(NOTHING.to_owned()),
-            length if MOST_STATEMENTS < length => {
-                Err(format!("{length} statements are too many: send at most {MOST_STATEMENTS} at once"))
+            length if MAX_STATEMENTS < length => {
+                Err(format!("{length} statements are too many: send at most {MAX_STATEMENTS} at once"))
             }
-            length => Ok(Order { id: 0, statements, said: Vec::new(), has_lines: 1 < length, is_author }),
+            length => {
+                Ok(HostRequest { id: 0, statements, said: Vec::new(), has_lines: 1 < length, is_author })
+            }
         }
     }
 }
 
 /// Why a line cannot run.
-pub enum NoStatement {
+pub enum StatementError {
     /// It belongs somewhere else, as this sentence says.
     Elsewhere(&'static str),
     /// It is not a statement.
@@ -77,7 +79,7 @@ pub enum NoStatement {
 /// # Errors
 ///
 /// If it is no such statement.
-pub fn read_statement(line: &str) -> Result<Option<Statement>, NoStatement> {
+pub fn read_statement(line: &str) -> Result<Option<Statement>, StatementError> {
     match Statement::parse(line) {
         Ok(Some(
             Statement::Never(_)
@@ -87,11 +89,11 @@ pub fn read_statement(line: &str) -> Result<Option<Statement>, NoStatement> {
             | Statement::Quiz(_)
             | Statement::Repeat(_)
             | Statement::End,
-        )) => Err(NoStatement::Elsewhere(IN_A_SCENARIO)),
+        )) => Err(StatementError::Elsewhere(IN_A_SCENARIO)),
         Ok(statement) => Ok(statement),
         // A line that is a valid scenario but not a statement belongs to the setup.
-        Err(_) if Scenario::parse(line).is_ok() => Err(NoStatement::Elsewhere(IN_THE_SETUP)),
-        Err(error) => Err(NoStatement::Wrong(error)),
+        Err(_) if Scenario::parse(line).is_ok() => Err(StatementError::Elsewhere(IN_THE_SETUP)),
+        Err(error) => Err(StatementError::Wrong(error)),
     }
 }
 
@@ -102,7 +104,7 @@ mod tests {
     #[test]
     fn an_invalid_statement_is_reported_with_its_position_and_a_suggestion() {
         let check = |text: &str, expected: &str| {
-            assert_eq!(Order::read(text, true).map(|_| ()), Err(expected.to_owned()), "{text}");
+            assert_eq!(HostRequest::read(text, true).map(|_| ()), Err(expected.to_owned()), "{text}");
         };
         check("crahs leader", "line 1, column 1: “crahs”: unknown statement; did you mean “crash”?");
         check(
@@ -120,7 +122,7 @@ mod tests {
             "say A\ngoal S1 leads",
             "line 2: This statement only works in a scenario. Add it to the text and run that",
         );
-        let many = "say A\n".repeat(MOST_STATEMENTS + 1);
+        let many = "say A\n".repeat(MAX_STATEMENTS + 1);
         check(&many, "201 statements are too many: send at most 200 at once");
     }
 }

@@ -9,7 +9,7 @@ use crate::features::shared::panels::Panels;
 
 /// The settings of an embedded playground.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct EmbedWish {
+pub struct EmbedSettings {
     /// The visible panels, in the order of the table.
     pub panels: Vec<&'static str>,
     /// The locked groups and controls.
@@ -69,9 +69,9 @@ pub const SIZES: [(&str, &str, &str); 4] = [
 const WIDTHS: std::ops::RangeInclusive<u16> = 240..=4000;
 const HEIGHTS: std::ops::RangeInclusive<u16> = 160..=4000;
 
-impl Default for EmbedWish {
-    fn default() -> EmbedWish {
-        EmbedWish {
+impl Default for EmbedSettings {
+    fn default() -> EmbedSettings {
+        EmbedSettings {
             panels: PANELS.into(),
             locked: Vec::new(),
             start: StartChoice::Here,
@@ -84,7 +84,7 @@ impl Default for EmbedWish {
     }
 }
 
-impl EmbedWish {
+impl EmbedSettings {
     /// The size.
     ///
     /// # Errors

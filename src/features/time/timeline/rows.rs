@@ -6,16 +6,16 @@ use sim::{Branch, BranchId, TimedAction, sorted_places};
 use trials::Chance;
 
 use crate::features::prelude::*;
-use crate::features::time::tape::scale::Scale;
+use crate::features::time::timeline::scale::Scale;
 
 /// The content of the timeline, except the cursor.
 #[derive(PartialEq, Eq, Debug)]
-pub(crate) struct Tape {
+pub(crate) struct TimelineView {
     pub(crate) scale: Scale,
     /// How likely the outcome that the visitor traces back was at earlier moments, in thousandths.
     pub(crate) chances: Vec<(Time, u64)>,
     /// The current branch, then the others, oldest first.
-    pub(crate) rows: Vec<TapeRow>,
+    pub(crate) rows: Vec<RowView>,
     /// A summary for screen readers.
     pub(crate) summary: String,
     /// The latest actions and violations in words.
@@ -23,11 +23,11 @@ pub(crate) struct Tape {
 }
 
 /// The most items in that list.
-const MOST_NAMED: usize = 12;
+const MAX_NAMED: usize = 12;
 
 /// A branch.
 #[derive(PartialEq, Eq, Debug)]
-pub(crate) struct TapeRow {
+pub(crate) struct RowView {
     pub(crate) branch: BranchId,
     pub(crate) name: String,
     /// Where it splits off from another row; for the current branch, the beginning of the timeline.
@@ -37,7 +37,7 @@ pub(crate) struct TapeRow {
     /// The number of rows up to the one that it splits off from.
     pub(crate) rise: usize,
     pub(crate) bands: Vec<Band>,
-    pub(crate) marks: Vec<TapeMark>,
+    pub(crate) marks: Vec<MarkView>,
 }
 
 /// A period with a leader.
@@ -54,7 +54,7 @@ pub(crate) struct Band {
 
 /// A mark, or several that would overlap.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct TapeMark {
+pub(crate) struct MarkView {
     pub(crate) sort: Sort,
     pub(crate) at: Time,
     pub(crate) until: Time,
@@ -100,35 +100,35 @@ impl Sort {
     }
 }
 
-impl Tape {
+impl TimelineView {
     /// The current timeline.
-    pub(crate) fn new(player: &Player, chances: &[Chance]) -> Tape {
+    pub(crate) fn new(player: &Player, chances: &[Chance]) -> TimelineView {
         let (run, from) = (&player.run, player.beginning().at);
         let (shown, branches) = (run.branch().id(), run.history().branches());
         let until = branches.iter().map(|branch| branch.end().at).max().unwrap_or(from);
         let others = branches.iter().filter(|branch| branch.id() != shown);
         let order: Vec<&Branch> = std::iter::once(run.branch()).chain(others).collect();
         let scale = Scale::new(from, until);
-        let rows: Vec<TapeRow> = (0..order.len()).map(|place| row(player, &order, place, scale)).collect();
+        let rows: Vec<RowView> = (0..order.len()).map(|place| row(player, &order, place, scale)).collect();
         let chances = chances.iter().map(|chance| (chance.moment.at, chance.permille)).collect();
         let named = rows[0].named();
-        Tape { scale, chances, rows, summary: summary(run.timeline()), named }
+        TimelineView { scale, chances, rows, summary: summary(run.timeline()), named }
     }
 
     /// A description of a time on the current branch, including marks within this distance.
     pub(crate) fn tell(&self, at: Time, near: Duration) -> String {
         let row = &self.rows[0];
         let mut parts = vec![text::seconds(at) + " s", row.leader(at)];
-        let mut there: Vec<TapeMark> = Vec::new();
+        let mut there: Vec<MarkView> = Vec::new();
         for mark in row.marks.iter().filter(|mark| mark.at - near <= at && at <= mark.until + near) {
-            TapeMark::join(&mut there, mark, |_| true);
+            MarkView::join(&mut there, mark, |_| true);
         }
-        parts.extend(there.iter().map(TapeMark::tell));
+        parts.extend(there.iter().map(MarkView::tell));
         parts.join(" · ")
     }
 }
 
-impl TapeRow {
+impl RowView {
     fn take_in(&mut self, mark: &TimelineMark, actions: &[&[TimedAction]]) {
         let (at, count) = (mark.from.at.max(self.from), mark.count);
         let (sort, what) = match mark.kind {
@@ -147,7 +147,7 @@ impl TapeRow {
         let what = if count == 1 { what } else { String::new() };
         // The last ones are drawn on top.
         let place = self.marks.partition_point(|known| known.sort <= sort);
-        self.marks.insert(place, TapeMark { sort, at, until: mark.until.unwrap_or(at).max(at), count, what });
+        self.marks.insert(place, MarkView { sort, at, until: mark.until.unwrap_or(at).max(at), count, what });
     }
 
     /// The leader at a time.
@@ -162,28 +162,28 @@ impl TapeRow {
 
     /// The marks for a timeline of this width. Marks that would overlap are merged, and the most important
     /// ones come last.
-    pub(crate) fn merged(&self, scale: Scale, width: u64) -> Vec<TapeMark> {
-        let mut merged: Vec<TapeMark> = Vec::new();
+    pub(crate) fn merged(&self, scale: Scale, width: u64) -> Vec<MarkView> {
+        let mut merged: Vec<MarkView> = Vec::new();
         for mark in &self.marks {
             let (_, pixels, ..) = mark.sort.about();
             let apart = scale.pixels(pixels, width);
-            TapeMark::join(&mut merged, mark, |last| mark.at < last.at + apart);
+            MarkView::join(&mut merged, mark, |last| mark.at < last.at + apart);
         }
         merged
     }
 
     /// The visitor's actions and the violations, each with its time.
     fn named(&self) -> Vec<String> {
-        let marks: Vec<&TapeMark> = self.marks.iter().filter(|mark| mark.sort.is_numbered()).collect();
+        let marks: Vec<&MarkView> = self.marks.iter().filter(|mark| mark.sort.is_numbered()).collect();
         let order = sorted_places(marks.iter().map(|mark| mark.at.as_micros()));
-        let last = order.skip(marks.len().saturating_sub(MOST_NAMED)).map(|place| marks[place]);
+        let last = order.skip(marks.len().saturating_sub(MAX_NAMED)).map(|place| marks[place]);
         last.map(|mark| format!("{} s: {}", text::seconds(mark.at), mark.tell())).collect()
     }
 }
 
-impl TapeMark {
+impl MarkView {
     /// Adds a mark, or merges it with the previous one if that is of the same kind and close.
-    fn join(marks: &mut Vec<TapeMark>, mark: &TapeMark, is_near: impl Fn(&TapeMark) -> bool) {
+    fn join(marks: &mut Vec<MarkView>, mark: &MarkView, is_near: impl Fn(&MarkView) -> bool) {
         match marks.last_mut().filter(|last| last.sort == mark.sort && is_near(last)) {
             Some(last) => {
                 last.count += mark.count;
@@ -214,7 +214,7 @@ fn path(branches: &[Branch], branch: BranchId) -> Vec<(&Branch, Option<Time>)> {
     path
 }
 
-fn row(player: &Player, order: &[&Branch], place: usize, scale: Scale) -> TapeRow {
+fn row(player: &Player, order: &[&Branch], place: usize, scale: Scale) -> RowView {
     let (branch, is_shown) = (order[place], place == 0);
     let [way, own_way] = [order[0], branch].map(|last| path(player.run.history().branches(), last.id()));
     let leaves = way.iter().find(|(along, _)| along.id() == branch.id()).and_then(|(_, left)| *left);
@@ -234,7 +234,7 @@ fn row(player: &Player, order: &[&Branch], place: usize, scale: Scale) -> TapeRo
     let marks = player.run.timeline_of(branch.id()).into_iter().flat_map(Timeline::marks);
     // All actions up to the end of the branch, latest part first.
     let actions: Vec<&[TimedAction]> = own_way.iter().map(|(along, _)| along.actions()).collect();
-    let mut row = TapeRow {
+    let mut row = RowView {
         branch: branch.id(),
         name: branch.name().to_owned(),
         from,

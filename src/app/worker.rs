@@ -48,8 +48,8 @@ async fn work_for(request: &str, ms: f64) -> Result<String, DownloadError> {
 }
 
 /// The helper. When it is dropped, it stops at once.
-pub(crate) struct Helper {
-    job: Rc<HelperJob>,
+pub(crate) struct BackgroundWorker {
+    job: Rc<WorkerJob>,
     worker: Option<Worker>,
     _heard: Closure<dyn Fn(MessageEvent)>,
     _failed: Closure<dyn Fn()>,
@@ -57,7 +57,7 @@ pub(crate) struct Helper {
 
 /// What the helper is working on.
 #[derive(Default)]
-struct HelperJob {
+struct WorkerJob {
     on: Callback<Command>,
     number: Cell<u64>,
     request: Cell<Rc<str>>,
@@ -66,9 +66,9 @@ struct HelperJob {
     is_alone: Cell<bool>,
 }
 
-impl Helper {
-    pub(crate) fn new(on: &Callback<Command>) -> Helper {
-        let job = Rc::new(HelperJob { on: on.clone(), ..HelperJob::default() });
+impl BackgroundWorker {
+    pub(crate) fn new(on: &Callback<Command>) -> BackgroundWorker {
+        let job = Rc::new(WorkerJob { on: on.clone(), ..WorkerJob::default() });
         let create = CREATE_WORKER.take();
         CREATE_WORKER.set(create.clone());
         let created = create.and_then(|create| create.call0(&JsValue::NULL).ok());
@@ -87,7 +87,7 @@ impl Helper {
             worker.set_onmessage(Some(heard.as_ref().unchecked_ref()));
             worker.set_onerror(Some(failed.as_ref().unchecked_ref()));
         }
-        Helper { job, worker, _heard: heard, _failed: failed }
+        BackgroundWorker { job, worker, _heard: heard, _failed: failed }
     }
 
     pub(crate) fn request(&self, number: u64, text: String) {
@@ -103,7 +103,7 @@ impl Helper {
     }
 }
 
-impl Drop for Helper {
+impl Drop for BackgroundWorker {
     fn drop(&mut self) {
         if let Some(worker) = &self.worker {
             worker.terminate();
@@ -111,7 +111,7 @@ impl Drop for Helper {
     }
 }
 
-impl HelperJob {
+impl WorkerJob {
     fn answer(&self, answer: String) {
         if !has_panicked() {
             let (request, ms) = (self.number.get(), (Date::now() - self.since.get()) as u64);
@@ -120,7 +120,7 @@ impl HelperJob {
     }
 
     /// Does the next piece when the page has time.
-    fn work_on_page(self: &Rc<HelperJob>) {
+    fn work_on_page(self: &Rc<WorkerJob>) {
         let job = Rc::downgrade(self);
         let turn = Closure::once_into_js(move || {
             // After the helper is dismissed, nobody waits for an answer.

@@ -4,7 +4,7 @@ use js_sys::Reflect;
 use wasm_bindgen::JsValue;
 
 /// The name of the preferences.
-pub(crate) const HABITS: &str = "raft-playground habits";
+pub(crate) const PREFERENCES: &str = "raft-playground habits";
 /// The name of what the visitor has learned.
 pub(crate) const PROGRESS: &str = "raft-playground progress";
 

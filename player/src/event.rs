@@ -7,7 +7,7 @@ use sim::{Flight, MessageAction, MessageId, World};
 
 /// Something has happened that can't be seen from the state afterwards.
 #[derive(Clone, Debug)]
-pub enum Cue {
+pub enum PlayerEvent {
     /// Another run has begun, about which nothing is known yet.
     RunBegan,
     /// A scenario was opened. Before, the open one had this text.

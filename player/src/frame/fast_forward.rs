@@ -9,7 +9,7 @@ use crate::scene::Scene;
 /// How long nothing may happen, in wall-clock time, before time passes faster.
 const PATIENCE_US: u64 = 1_500_000;
 /// How many times faster it passes then.
-const HASTE: u64 = 10;
+const FAST_FORWARD: u64 = 10;
 
 impl Player {
     /// Whether a quiet stretch passes quickly.
@@ -23,7 +23,7 @@ impl Player {
         let is_led = self.has_scenario() && !self.is_over() || waits();
         self.playback.quiet_us =
             if is_led && is_quiet(self.world()) { self.playback.quiet_us + elapsed_us } else { 0 };
-        if self.is_hurrying() { elapsed_us * HASTE } else { elapsed_us }
+        if self.is_hurrying() { elapsed_us * FAST_FORWARD } else { elapsed_us }
     }
 }
 

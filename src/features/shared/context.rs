@@ -1,0 +1,99 @@
+//! What a feature sees while it draws or decides.
+
+use player::Player;
+use yew::{Callback, Html};
+
+use super::classes::Extent;
+use super::screen::Screen;
+use crate::features::shared::availability::{Availability, CheckedCommand};
+use crate::features::{Command, LazyFeature, Page};
+
+/// What all features see: the player, the screen, and which commands are available.
+#[derive(Clone, Copy)]
+pub(crate) struct ViewContext<'a> {
+    pub(crate) player: &'a Player,
+    pub(crate) screen: &'a Screen,
+    /// How much of a list is drawn.
+    pub(crate) extent: Extent,
+    pub(super) page: &'a Page,
+}
+
+/// The shared context and one feature's state.
+pub(crate) struct FeatureContext<'a, S> {
+    pub(crate) state: &'a S,
+    pub(crate) player: &'a Player,
+    pub(crate) screen: &'a Screen,
+    pub(crate) view: ViewContext<'a>,
+}
+
+/// What a feature remembers.
+pub(crate) trait FeatureState {
+    fn of(page: &Page) -> &Self;
+}
+
+/// What one feature draws inside another.
+#[derive(Clone, Copy)]
+pub(crate) enum Slot {
+    Catch,
+    Causes,
+    Console,
+    DueReviews,
+    Loading,
+    Symbols,
+}
+
+impl Page {
+    pub(crate) fn view_context(&self) -> ViewContext<'_> {
+        ViewContext { player: &self.player, screen: &self.screen, extent: Extent::Whole, page: self }
+    }
+}
+
+impl<'a> ViewContext<'a> {
+    /// The room that a view asks for. A feature can only name its own.
+    pub(crate) fn for_feature<S: FeatureState>(&self) -> FeatureContext<'a, S> {
+        FeatureContext { state: S::of(self.page), player: self.player, screen: self.screen, view: *self }
+    }
+
+    pub(crate) fn slot(&self, slot: Slot, on: &Callback<Command>) -> Html {
+        slot.draw(self.page, on)
+    }
+
+    /// The view of a feature in a part, or a placeholder until that has arrived.
+    pub(crate) fn feature_view(&self, feature: LazyFeature, on: &Callback<Command>) -> Html {
+        self.feature_view_if_loaded(feature, on).unwrap_or_else(|| self.slot(Slot::Loading, on))
+    }
+
+    /// The view of a feature in a part; `None` until that has arrived.
+    pub(crate) fn feature_view_if_loaded(
+        &self,
+        feature: LazyFeature,
+        on: &Callback<Command>,
+    ) -> Option<Html> {
+        Some(self.page.features.loaded(feature)?.view(self, on))
+    }
+
+    /// Whether a command is available at the moment.
+    pub(crate) fn availability(&self, command: impl Into<Command>) -> Availability {
+        self.page.availability(&command.into())
+    }
+
+    /// Whether the visitor may not do this.
+    pub(crate) fn is_locked(&self, command: impl Into<Command>) -> bool {
+        self.page.lock(&command.into()).is_some()
+    }
+
+    /// A command, with the reason if it is not available.
+    pub(crate) fn checked(&self, command: impl Into<Command>) -> CheckedCommand {
+        self.page.checked(command.into())
+    }
+
+    /// The same; `None` if it is not on the page.
+    pub(crate) fn checked_if_visible(&self, command: impl Into<Command>) -> Option<CheckedCommand> {
+        let command = command.into();
+        match self.availability(&command) {
+            Availability::Enabled => Some((command, None)),
+            Availability::Disabled(why) => Some((command, Some(why))),
+            Availability::Hidden => None,
+        }
+    }
+}
