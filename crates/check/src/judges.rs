@@ -6,9 +6,9 @@ mod committed;
 mod durability;
 mod election;
 mod exactly_once;
+mod known_servers;
 mod log;
 mod monotonic;
-mod picture;
 mod quorum;
 #[cfg(test)]
 mod tests;
@@ -22,16 +22,16 @@ use clients::Clients;
 use commit::CommitJudge;
 use election::ElectionJudge;
 use exactly_once::ExactlyOnce;
+use known_servers::KnownServers;
 use log::Logs;
 use monotonic::Monotonic;
-use picture::KnownServers;
 use quorum::Quorum;
 use witness::{Now, Sighting, Verdicts};
 
 /// Checks a world, event by event. The cost of a check does not grow with the history.
 #[derive(Clone, Debug)]
 pub struct Judges {
-    picture: KnownServers,
+    known_servers: KnownServers,
     elections: ElectionJudge,
     logs: Logs,
     commits: CommitJudge,
@@ -61,10 +61,10 @@ impl Judges {
     /// Starts to check a world. Earlier events are not checked.
     #[must_use]
     pub fn new(world: &World) -> Judges {
-        let picture = KnownServers::of(world);
+        let known_servers = KnownServers::of(world);
         Judges {
-            elections: ElectionJudge::of(&picture, world),
-            picture,
+            elections: ElectionJudge::of(&known_servers, world),
+            known_servers,
             logs: Logs::default(),
             commits: CommitJudge::default(),
             monotonic: Monotonic::default(),
@@ -78,7 +78,7 @@ impl Judges {
 
     /// Checks a world after an event, given the event's new records.
     pub fn observe(&mut self, world: &World, happened: &[Event]) {
-        self.picture.grow(world.hosts().len());
+        self.known_servers.grow(world.hosts().len());
         if self.guesses && !world.is_replaying() {
             self.guesses = false;
             self.begin_with(world);
@@ -124,11 +124,11 @@ impl Judges {
                 }
                 EventKind::Acted(action) => self.on_action(action, world),
                 // What the old cluster has committed still counts, so a loss is a violation.
-                EventKind::StartedNewCluster { server, .. } => self.picture.look_again(*server, world),
+                EventKind::StartedNewCluster { server, .. } => self.known_servers.reload(*server, world),
                 // A server that has stopped by itself has only what is on its disk.
                 other => {
                     if let Some(server) = other.server().filter(|server| world.server(*server).is_none()) {
-                        self.picture.look_again(server, world);
+                        self.known_servers.reload(server, world);
                     }
                 }
             }
@@ -190,17 +190,17 @@ impl Judges {
             Reason::Started { term, .. } => self.monotonic.on_start(term, now, &mut self.verdicts),
             Reason::BecameLeader { term, .. } => {
                 self.elections.on_election(term, now, &mut self.verdicts);
-                self.picture.server_mut(server).leads = Some(term);
-                self.commits.on_election(term, now, &self.picture, &mut self.verdicts);
+                self.known_servers.server_mut(server).leads = Some(term);
+                self.commits.on_election(term, now, &self.known_servers, &mut self.verdicts);
             }
             Reason::HigherTerm { .. }
             | Reason::LostQuorum { .. }
             | Reason::LeftCluster { .. }
             | Reason::Resigned { .. } => {
-                self.picture.server_mut(server).leads = None;
+                self.known_servers.server_mut(server).leads = None;
             }
             Reason::Committed { index, entry_term, .. } => {
-                self.quorum.on_commit(index, entry_term, now, &self.picture, world, &mut self.verdicts);
+                self.quorum.on_commit(index, entry_term, now, &self.known_servers, world, &mut self.verdicts);
                 self.on_commit(index, now, world);
             }
             Reason::RefusedToUncommit { leader, leader_term, from, .. }
@@ -216,16 +216,16 @@ impl Judges {
     fn on_commit(&mut self, index: LogIndex, now: Now, world: &World) {
         let running = world.server(now.witness.server);
         let in_term = running.map_or(Term::ZERO, |server| server.state().current_term());
-        self.commits.on_commit(index, in_term, now, &self.picture, &mut self.verdicts);
+        self.commits.on_commit(index, in_term, now, &self.known_servers, &mut self.verdicts);
     }
 
     fn on_write(&mut self, write: &DiskWrite, now: Now, world: &World) {
-        let written = self.picture.server_mut(now.witness.server);
+        let written = self.known_servers.server_mut(now.witness.server);
         match write {
             DiskWrite::Vote { .. } => {}
             DiskWrite::Snapshot(snapshot) => {
                 written.save(snapshot);
-                self.forget_before(picture::lowest_base(world).next());
+                self.forget_before(known_servers::lowest_base(world).next());
             }
             DiskWrite::Truncate(from) => {
                 written.log.truncate_at(*from);
@@ -278,12 +278,12 @@ impl Judges {
                 | ServerAction::CrashSynced
                 | ServerAction::CrashTorn
                 | ServerAction::MakeWitness,
-            ) => self.picture.look_again(server, world),
+            ) => self.known_servers.reload(server, world),
             Action::Server(
                 server,
                 ServerAction::WipeDisk | ServerAction::CrashLossy | ServerAction::Truncate,
             ) => {
-                self.picture.look_again(server, world);
+                self.known_servers.reload(server, world);
                 self.forgive(server, world);
             }
             Action::Server(server, ServerAction::SetState(_)) => self.on_state_set(server, world),
@@ -309,8 +309,8 @@ impl Judges {
     /// Takes the servers as they are.
     fn begin_with(&mut self, world: &World) {
         self.clients.give_up();
-        self.picture = KnownServers::of(world);
-        self.elections = ElectionJudge::of(&self.picture, world);
+        self.known_servers = KnownServers::of(world);
+        self.elections = ElectionJudge::of(&self.known_servers, world);
         self.logs = Logs::default();
         self.commits = CommitJudge::default();
         self.exactly_once = ExactlyOnce::default();

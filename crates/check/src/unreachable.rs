@@ -25,7 +25,7 @@ pub enum Unreachable {
 }
 
 /// The entries of a term.
-struct Reign<'a> {
+struct TermEntries<'a> {
     term: Term,
     first: (ServerId, usize),
     /// The longest log that the leader is known to have had.
@@ -56,38 +56,38 @@ impl Unreachable {
         }
         let logs: Vec<Vec<Term>> =
             hosts.iter().map(|host| host.log().iter().map(|entry| entry.term).collect()).collect();
-        let mut reigns: Vec<Reign<'_>> = Vec::new();
+        let mut groups: Vec<TermEntries<'_>> = Vec::new();
         for (host, log) in hosts.iter().zip(&logs) {
             let mut end = 0;
             for entries in log.chunk_by(|one, next| one == next) {
                 let (term, first) = (entries[0], end);
                 end += entries.len();
-                match reigns.iter_mut().find(|reign| reign.term == term) {
-                    None => reigns.push(Reign { term, first: (host.id(), first), log: &log[..end] }),
-                    Some(reign) if reign.first.1 != first => {
-                        let entries = [reign.first, (host.id(), first)]
+                match groups.iter_mut().find(|group| group.term == term) {
+                    None => groups.push(TermEntries { term, first: (host.id(), first), log: &log[..end] }),
+                    Some(group) if group.first.1 != first => {
+                        let entries = [group.first, (host.id(), first)]
                             .map(|(server, at)| (server, LogIndex(at as u64 + 1)));
                         return Some(Unreachable::Beginnings { term, entries });
                     }
-                    Some(reign) if reign.log.len() < end => reign.log = &log[..end],
+                    Some(group) if group.log.len() < end => group.log = &log[..end],
                     Some(_) => {}
                 }
             }
         }
-        let impossible = reigns.iter().filter_map(|reign| {
-            let (term, before) = (reign.term, &reign.log[..reign.first.1]);
+        let impossible = groups.iter().filter_map(|group| {
+            let (term, before) = (group.term, &group.log[..group.first.1]);
             let could_vote = |host: &Host, log: &[Term]| {
                 // Later leaders can have sent it the rest. Of a term without entries, nothing is known.
                 let mut later = (term.0..=host.term().0).map(Term);
-                let is_from_later = |other: Term| match reigns.iter().find(|reign| reign.term == other) {
-                    Some(reign) => reign.log.starts_with(log),
+                let is_from_later = |other: Term| match groups.iter().find(|group| group.term == other) {
+                    Some(group) => group.log.starts_with(log),
                     None => true,
                 };
                 term <= host.term() && (rank(log) <= rank(before) || later.any(is_from_later))
             };
             let voters = hosts.iter().zip(&logs).filter(|(host, log)| could_vote(host, log));
             let voters: ServerSet = voters.map(|(host, _)| host.id()).collect();
-            let first = LogIndex(reign.first.1 as u64 + 1);
+            let first = LogIndex(group.first.1 as u64 + 1);
             (!membership.is_quorum(voters)).then_some((term, Unreachable::Election { term, first, voters }))
         });
         impossible.min_by_key(|(term, _)| *term).map(|(_, election)| election)

@@ -2,10 +2,10 @@
 
 use raft::{Body, Flaw, Message, Role, ServerId, Term};
 
-use crate::atlas::{Atlas, HostNumber, MessageNumber, Move, MoveEffect};
 use crate::bounds::Bounds;
 use crate::host::HostState;
-use crate::laws::{Law, LawHistory, nothing_goes_back};
+use crate::interner::{HostNumber, MessageNumber, Move, MoveEffect, StateInterner};
+use crate::laws::{Law, LawHistory, monotonicity};
 
 /// A state of the cluster.
 ///
@@ -16,7 +16,7 @@ pub(crate) struct ClusterState {
     pub(crate) hosts: Vec<HostNumber>,
     sent: Vec<MessageNumber>,
     spent: Spent,
-    pub(crate) past: LawHistory,
+    pub(crate) history: LawHistory,
 }
 
 /// What the bounds limit.
@@ -34,20 +34,20 @@ impl ClusterState {
     pub(crate) fn new(
         hosts: Vec<HostNumber>,
         mut sent: Vec<MessageNumber>,
-        past: LawHistory,
+        history: LawHistory,
     ) -> ClusterState {
         sent.sort_unstable();
         sent.dedup();
-        ClusterState { hosts, sent, spent: Spent::default(), past }
+        ClusterState { hosts, sent, spent: Spent::default(), history }
     }
 
     /// All moves that are possible now, with the server concerned.
-    pub(crate) fn moves(&self, atlas: &Atlas, bounds: &Bounds) -> Vec<(usize, Move)> {
+    pub(crate) fn moves(&self, interner: &StateInterner, bounds: &Bounds) -> Vec<(usize, Move)> {
         let mut moves = Vec::new();
-        for (server, host) in self.hosts.iter().map(|number| atlas.host(*number)).enumerate() {
-            let mut may = |does, allowed| {
+        for (server, host) in self.hosts.iter().map(|number| interner.host(*number)).enumerate() {
+            let mut may = |action, allowed| {
                 if allowed {
-                    moves.push((server, does));
+                    moves.push((server, action));
                 }
             };
             if host.is_down {
@@ -60,23 +60,23 @@ impl ClusterState {
             let term_left = self.spent.campaigns < bounds.campaigns && host.term() < Term(bounds.terms);
             may(Move::Campaign, !leads && its_turn && term_left);
             may(Move::Propose(self.spent.commands + 1), leads && self.spent.commands < bounds.commands);
-            may(Move::Beat, leads && self.spent.beats < bounds.beats);
+            may(Move::Heartbeat, leads && self.spent.beats < bounds.beats);
             may(Move::Sync, host.is_writing());
             may(Move::Restart, self.spent.crashes < bounds.crashes);
         }
-        let arrivals = self.sent.iter().map(|message| (position(atlas.message(*message).to), *message));
-        let is_heard = |server: &usize| !atlas.host(self.hosts[*server]).is_down;
+        let arrivals = self.sent.iter().map(|message| (position(interner.message(*message).to), *message));
+        let is_up = |server: &usize| !interner.host(self.hosts[*server]).is_down;
         moves.extend(
             arrivals
-                .filter(|(server, _)| is_heard(server))
+                .filter(|(server, _)| is_up(server))
                 .map(|(server, message)| (server, Move::Receive(message))),
         );
         moves
     }
 
     /// Whether a move changes nothing.
-    pub(crate) fn is_idle(&self, server: usize, does: Move, effect: &MoveEffect) -> bool {
-        let may_be = matches!(does, Move::Receive(_) | Move::Restart);
+    pub(crate) fn is_idle(&self, server: usize, action: Move, effect: &MoveEffect) -> bool {
+        let may_be = matches!(action, Move::Receive(_) | Move::Restart);
         let is_old = |message| self.sent.binary_search(message).is_ok();
         may_be && effect.host == self.hosts[server] && effect.sent.iter().all(is_old)
     }
@@ -84,59 +84,59 @@ impl ClusterState {
     /// Makes `next` the state after a move. Its memory is used again, because most moves lead to known states.
     pub(crate) fn after(
         &self,
-        atlas: &Atlas,
+        interner: &StateInterner,
         bounds: &Bounds,
-        (server, does): (usize, Move),
+        (server, action): (usize, Move),
         effect: &MoveEffect,
         next: &mut ClusterState,
     ) {
-        let ClusterState { hosts, sent, spent, past } = self;
+        let ClusterState { hosts, sent, spent, history } = self;
         next.hosts.clone_from(hosts);
         next.sent.clone_from(sent);
-        next.past.copy(past);
+        next.history.copy(history);
         next.spent = *spent;
         next.hosts[server] = effect.host;
-        match does {
+        match action {
             Move::Campaign => next.spent.campaigns += 1,
             Move::Propose(_) => next.spent.commands += 1,
-            Move::Beat => next.spent.beats += 1,
+            Move::Heartbeat => next.spent.beats += 1,
             Move::Restart => next.spent.crashes += 1,
             Move::Receive(_) | Move::Sync | Move::Start => {}
         }
         for message in &effect.sent {
-            if let Err(place) = next.sent.binary_search(message) {
-                next.sent.insert(place, *message);
+            if let Err(position) = next.sent.binary_search(message) {
+                next.sent.insert(position, *message);
             }
         }
         if !bounds.keep_dead {
             let ClusterState { hosts, sent, .. } = next;
-            let host = |server| atlas.host(hosts[position(server)]);
+            let host = |server| interner.host(hosts[position(server)]);
             sent.retain(|message| {
-                let message = atlas.message(*message);
+                let message = interner.message(*message);
                 // Nothing has changed for the others.
                 let is_concerned = [message.from, message.to].map(position).contains(&server);
-                !is_concerned || !is_dead(message, [host(message.from), host(message.to)], atlas, bounds)
+                !is_concerned || !is_dead(message, [host(message.from), host(message.to)], interner, bounds)
             });
         }
     }
 
-    /// Checks all properties after `does` at `server`.
+    /// Checks all properties after `action` at `server`.
     pub(crate) fn judge(
         &mut self,
-        atlas: &Atlas,
+        interner: &StateInterner,
         before: &ClusterState,
-        (server, does): (usize, Move),
+        (server, action): (usize, Move),
         effect: &MoveEffect,
     ) -> Result<(), Law> {
-        let mut hosts = [atlas.host(self.hosts[0]); MAX_SERVERS];
+        let mut hosts = [interner.host(self.hosts[0]); MAX_SERVERS];
         for (host, number) in hosts.iter_mut().zip(&self.hosts) {
-            *host = atlas.host(*number);
+            *host = interner.host(*number);
         }
         let hosts = &hosts[..self.hosts.len()];
-        self.past.judge(&atlas.settled, hosts, server, &effect.applied)?;
+        self.history.judge(&interner.committed_prefix, hosts, server, &effect.applied)?;
         // Flaws may undo durable state. The question is whether that violates one of the paper's properties.
-        if atlas.flaws.is_empty() {
-            nothing_goes_back(atlas.host(before.hosts[server]), hosts[server], does)?;
+        if interner.flaws.is_empty() {
+            monotonicity(interner.host(before.hosts[server]), hosts[server], action)?;
         }
         Ok(())
     }
@@ -144,11 +144,16 @@ impl ClusterState {
 
 /// Whether a message can no longer have an effect. Dropping such messages merges states that are otherwise
 /// equal. Only durable state counts, because a crash may undo the rest.
-fn is_dead(message: &Message, [from, to]: [&HostState; 2], atlas: &Atlas, bounds: &Bounds) -> bool {
+fn is_dead(
+    message: &Message,
+    [from, to]: [&HostState; 2],
+    interner: &StateInterner,
+    bounds: &Bounds,
+) -> bool {
     if bounds.cut && ServerId::new(3) != message.from && ServerId::new(3) != message.to {
         return true;
     }
-    if atlas.flaws.has(Flaw::TrustStaleAcknowledgement) {
+    if interner.flaws.has(Flaw::TrustStaleAcknowledgement) {
         return false;
     }
     let (term, durable) = (message.term, to.held.current_term);
@@ -156,8 +161,8 @@ fn is_dead(message: &Message, [from, to]: [&HostState; 2], atlas: &Atlas, bounds
         // A stale reply is ignored. The reply to a stale request teaches its sender the current term, unless
         // both servers have already reached the last term of the search.
         let last = Term(bounds.terms);
-        let is_question = matches!(message.body, Body::RequestVote(_) | Body::AppendEntries(_));
-        return !is_question || durable == last && from.held.current_term == last;
+        let is_request = matches!(message.body, Body::RequestVote(_) | Body::AppendEntries(_));
+        return !is_request || durable == last && from.held.current_term == last;
     }
     if durable < term || to.term() != term {
         return false;
@@ -165,7 +170,7 @@ fn is_dead(message: &Message, [from, to]: [&HostState; 2], atlas: &Atlas, bounds
     match &message.body {
         // The server has voted in this term and sent its reply. If the search began later, the reply may be lost.
         Body::RequestVote(_) => {
-            to.held.voted_for.is_some_and(|voted_for| atlas.is_fresh || voted_for != message.from)
+            to.held.voted_for.is_some_and(|voted_for| interner.is_fresh || voted_for != message.from)
         }
         // Refusals have no effect, and no server starts two elections in one term.
         Body::RequestVoteReply(reply) => {

@@ -10,7 +10,7 @@ use raft::{
 };
 use sim::Digest;
 
-use crate::prints::{essence, longer};
+use crate::fingerprints::{entry_key, extend_prefix};
 
 /// How fast a disk completes writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -44,7 +44,7 @@ pub(crate) struct HostState {
 pub(crate) enum HostInput {
     Campaign,
     /// A leader's heartbeat timer expires.
-    Beat,
+    Heartbeat,
     /// A client proposes the command with this number.
     Propose(u8),
     Receive(Message),
@@ -96,7 +96,7 @@ impl HostState {
         let mut outcome = HostOutcome::default();
         match event {
             HostInput::Campaign => self.input(Input::Campaign, &mut outcome),
-            HostInput::Beat => self.beat(&mut outcome),
+            HostInput::Heartbeat => self.beat(&mut outcome),
             HostInput::Propose(number) => self.input(Input::Propose(command(number)), &mut outcome),
             HostInput::Receive(message) => self.input(Input::Receive(message), &mut outcome),
             HostInput::Sync => self.sync(&mut outcome),
@@ -167,7 +167,7 @@ impl HostState {
         let entries = self.server.state().log().iter();
         self.prefixes = entries
             .scan(0, |before, entry| {
-                *before = longer(*before, essence(entry));
+                *before = extend_prefix(*before, entry_key(entry));
                 Some(*before)
             })
             .collect();

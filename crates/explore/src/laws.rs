@@ -4,10 +4,10 @@ use std::fmt;
 
 use raft::{Entry, LogIndex, ServerId, Term};
 
-use crate::atlas::Move;
+use crate::committed_prefix::CommittedPrefix;
+use crate::fingerprints::entry_key;
 use crate::host::{DiskSpeed, HostState};
-use crate::prints::essence;
-use crate::settled::Settled;
+use crate::interner::Move;
 
 /// A property.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -62,7 +62,7 @@ impl LawHistory {
     /// Checks the cluster after a step of server number `moved`. The others have not changed.
     pub(crate) fn judge(
         &mut self,
-        settled: &Settled,
+        committed_prefix: &CommittedPrefix,
         hosts: &[&HostState],
         moved: usize,
         applied: &[Entry],
@@ -70,8 +70,8 @@ impl LawHistory {
         let others = (0..hosts.len()).filter(|other| *other != moved);
         self.election_safety(hosts[moved])?;
         others.map(|other| hosts[other]).try_for_each(|other| log_matching(hosts[moved], other))?;
-        self.state_machine_safety(settled, hosts[moved].term(), applied)?;
-        self.leader_completeness(settled, hosts)
+        self.state_machine_safety(committed_prefix, hosts[moved].term(), applied)?;
+        self.leader_completeness(committed_prefix, hosts)
     }
 
     /// The highest term that had a leader.
@@ -85,8 +85,8 @@ impl LawHistory {
     }
 
     /// The number of committed entries.
-    pub(crate) fn committed(&self, settled: &Settled) -> usize {
-        settled.entries.len() + self.committed.len()
+    pub(crate) fn committed(&self, committed_prefix: &CommittedPrefix) -> usize {
+        committed_prefix.entries.len() + self.committed.len()
     }
 
     /// "At most one leader can be elected in a given term."
@@ -110,16 +110,19 @@ impl LawHistory {
     /// will ever apply a different log entry for the same index."
     fn state_machine_safety(
         &mut self,
-        settled: &Settled,
+        committed_prefix: &CommittedPrefix,
         in_term: Term,
         applied: &[Entry],
     ) -> Result<(), Law> {
         for entry in applied {
-            let (term, command) = essence(entry);
-            let place = entry.index.0 as usize - 1;
-            let later =
-                || self.committed.get(place - settled.entries.len()).map(|known| (known.term, known.command));
-            match settled.entries.get(place).copied().or_else(later) {
+            let (term, command) = entry_key(entry);
+            let position = entry.index.0 as usize - 1;
+            let later = || {
+                self.committed
+                    .get(position - committed_prefix.entries.len())
+                    .map(|known| (known.term, known.command))
+            };
+            match committed_prefix.entries.get(position).copied().or_else(later) {
                 Some(known) if known != (term, command) => return Err(Law::StateMachineSafety),
                 Some(_) => {}
                 None => self.committed.push(CommittedEntry { term, command, in_term }),
@@ -130,14 +133,18 @@ impl LawHistory {
 
     /// "If a log entry is committed in a given term, then that entry will be present in the logs of
     /// the leaders for all higher-numbered terms."
-    fn leader_completeness(&self, settled: &Settled, hosts: &[&HostState]) -> Result<(), Law> {
+    fn leader_completeness(
+        &self,
+        committed_prefix: &CommittedPrefix,
+        hosts: &[&HostState],
+    ) -> Result<(), Law> {
         for leader in hosts.iter().filter(|host| host.server.is_leader()) {
-            if settled.in_term < leader.term() && !settled.are_in(&leader.prefixes) {
+            if committed_prefix.in_term < leader.term() && !committed_prefix.are_in(&leader.prefixes) {
                 return Err(Law::LeaderCompleteness);
             }
             let log = leader.server.state().log();
-            for (index, committed) in (settled.entries.len() as u64 + 1..).zip(&self.committed) {
-                let held = log.entry(LogIndex(index)).map(essence);
+            for (index, committed) in (committed_prefix.entries.len() as u64 + 1..).zip(&self.committed) {
+                let held = log.entry(LogIndex(index)).map(entry_key);
                 if committed.in_term < leader.term() && held != Some((committed.term, committed.command)) {
                     return Err(Law::LeaderCompleteness);
                 }
@@ -157,7 +164,7 @@ fn log_matching(one: &HostState, other: &HostState) -> Result<(), Law> {
 }
 
 /// Durable state is never undone, and a commit index decreases only when the server restarts.
-pub(crate) fn nothing_goes_back(before: &HostState, after: &HostState, step: Move) -> Result<(), Law> {
+pub(crate) fn monotonicity(before: &HostState, after: &HostState, step: Move) -> Result<(), Law> {
     let restarts = step == Move::Restart;
     if after.server.state().commit_index() < before.server.state().commit_index() && !restarts {
         return Err(Law::CommitNeverGoesBack);

@@ -15,14 +15,14 @@
 //! println!("{} states", search.states());
 //! ```
 
-mod atlas;
 mod bounds;
 mod cluster;
+mod committed_prefix;
+mod fingerprints;
 mod host;
+mod interner;
 mod laws;
-mod prints;
 mod search;
-mod settled;
 mod start;
 mod story;
 

@@ -4,12 +4,12 @@ use std::collections::VecDeque;
 
 use raft::{Reason, ServerSet, Term};
 
-use crate::atlas::{Atlas, FirstReached};
 use crate::bounds::Bounds;
 use crate::cluster::ClusterState;
+use crate::committed_prefix::CommittedPrefix;
+use crate::fingerprints::{FingerprintSet, fingerprint};
+use crate::interner::{FirstReached, StateInterner};
 use crate::laws::{Law, LawHistory};
-use crate::prints::{Prints, print};
-use crate::settled::Settled;
 use crate::start::Start;
 use crate::story;
 
@@ -25,13 +25,13 @@ pub struct Counterexample {
 /// A search, which visits all states within its bounds or stops at the first that violates a property.
 pub struct Search {
     bounds: Bounds,
-    atlas: Atlas,
+    interner: StateInterner,
     beginning: ClusterState,
     /// The step that first led to each state, or none for the initial state.
     steps: Vec<Option<FirstReached>>,
-    seen: Prints,
+    seen: FingerprintSet,
     /// The states whose moves are still to be tried, with their number and their distance from the beginning.
-    ahead: VecDeque<(u32, u32, ClusterState)>,
+    frontier: VecDeque<(u32, u32, ClusterState)>,
     /// Where the next state is made.
     next: ClusterState,
     depth: u32,
@@ -46,64 +46,64 @@ impl Search {
     /// Starts a search.
     #[must_use]
     pub fn new(start: Start, bounds: Bounds) -> Search {
-        let mut atlas = Atlas::new(start.is_fresh, start.flaws, Settled::of(&start.hosts));
-        let past = LawHistory::of(&start.hosts);
-        let hosts = start.hosts.into_iter().map(|host| atlas.host_number(host)).collect();
-        let sent = start.messages.into_iter().map(|message| atlas.message_number(message)).collect();
-        let beginning = ClusterState::new(hosts, sent, past);
-        let mut seen = Prints::new();
-        seen.insert(print(&beginning));
+        let mut interner = StateInterner::new(start.is_fresh, start.flaws, CommittedPrefix::of(&start.hosts));
+        let history = LawHistory::of(&start.hosts);
+        let hosts = start.hosts.into_iter().map(|host| interner.host_number(host)).collect();
+        let sent = start.messages.into_iter().map(|message| interner.message_number(message)).collect();
+        let beginning = ClusterState::new(hosts, sent, history);
+        let mut seen = FingerprintSet::new();
+        seen.insert(fingerprint(&beginning));
         Search {
             bounds,
             steps: vec![None],
             seen,
-            ahead: VecDeque::from([(0, 0, beginning.clone())]),
+            frontier: VecDeque::from([(0, 0, beginning.clone())]),
             next: beginning.clone(),
             depth: 0,
-            led: beginning.past.led(),
+            led: beginning.history.led(),
             elected: ServerSet::EMPTY,
-            committed: beginning.past.committed(&atlas.settled),
-            atlas,
+            committed: beginning.history.committed(&interner.committed_prefix),
+            interner,
             beginning,
             broken: None,
         }
     }
 
     /// Tries the moves of at most this many states. Call it again to continue.
-    pub fn run(&mut self, most: usize) {
-        for _ in 0..most {
-            let Some((from, distance, cluster)) = self.ahead.pop_front() else {
+    pub fn run(&mut self, max_states: usize) {
+        for _ in 0..max_states {
+            let Some((from, distance, cluster)) = self.frontier.pop_front() else {
                 return;
             };
             self.depth = distance;
             if let Err(law) = self.try_moves(from, &cluster) {
-                let story = story::tell(&mut self.atlas, &self.beginning, &self.steps);
+                let story = story::describe(&mut self.interner, &self.beginning, &self.steps);
                 self.broken = Some(Counterexample { law, story });
-                self.ahead.clear();
+                self.frontier.clear();
             }
         }
     }
 
     fn try_moves(&mut self, from: u32, cluster: &ClusterState) -> Result<(), Law> {
-        let Search { bounds, atlas, next, .. } = self;
-        for (server, does) in cluster.moves(atlas, bounds) {
-            let effect = atlas.effect(cluster.hosts[server], does);
-            if cluster.is_idle(server, does, &effect) {
+        let Search { bounds, interner, next, .. } = self;
+        for (server, action) in cluster.moves(interner, bounds) {
+            let effect = interner.effect(cluster.hosts[server], action);
+            if cluster.is_idle(server, action, &effect) {
                 continue;
             }
-            cluster.after(atlas, bounds, (server, does), &effect, next);
-            let verdict = next.judge(atlas, cluster, (server, does), &effect);
-            let step = Some(FirstReached { from, server: server as u8, does });
+            cluster.after(interner, bounds, (server, action), &effect, next);
+            let verdict = next.judge(interner, cluster, (server, action), &effect);
+            let step = Some(FirstReached { from, server: server as u8, action });
             if verdict.is_err() {
                 self.steps.push(step);
                 return verdict;
             }
-            if self.seen.insert(print(next)) {
-                self.led = self.led.max(next.past.led());
-                let elected = next.past.elected_after(self.beginning.past.led()).collect();
+            if self.seen.insert(fingerprint(next)) {
+                self.led = self.led.max(next.history.led());
+                let elected = next.history.elected_after(self.beginning.history.led()).collect();
                 self.elected = self.elected.union(elected);
-                self.committed = self.committed.max(next.past.committed(&atlas.settled));
-                self.ahead.push_back((self.steps.len() as u32, self.depth + 1, next.clone()));
+                self.committed = self.committed.max(next.history.committed(&interner.committed_prefix));
+                self.frontier.push_back((self.steps.len() as u32, self.depth + 1, next.clone()));
                 self.steps.push(step);
             }
         }
@@ -113,7 +113,7 @@ impl Search {
     /// Whether there is nothing left to visit.
     #[must_use]
     pub fn is_over(&self) -> bool {
-        self.ahead.is_empty()
+        self.frontier.is_empty()
     }
 
     /// The number of states so far.
@@ -154,12 +154,12 @@ impl Search {
 
     /// The reasons for all decisions of all servers.
     pub fn reasons(&self) -> impl Iterator<Item = &Reason> {
-        self.atlas.reasons()
+        self.interner.reasons()
     }
 
     /// The fingerprints of all states of single servers, in ascending order.
     #[must_use]
     pub fn host_prints(&self) -> Vec<u64> {
-        self.atlas.host_prints()
+        self.interner.host_prints()
     }
 }

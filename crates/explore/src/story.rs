@@ -5,52 +5,52 @@ use std::fmt;
 use raft::{Body, Reason, ServerId, Time};
 use sim::{Event, EventKind};
 
-use crate::atlas::{Atlas, FirstReached, Move};
 use crate::cluster::ClusterState;
+use crate::interner::{FirstReached, Move, StateInterner};
 
 /// Describes the steps that lead to the last state.
-pub(crate) fn tell(
-    atlas: &mut Atlas,
+pub(crate) fn describe(
+    interner: &mut StateInterner,
     beginning: &ClusterState,
     steps: &[Option<FirstReached>],
 ) -> Vec<String> {
-    let mut way = Vec::new();
+    let mut path = Vec::new();
     let mut last = steps.last();
     while let Some(Some(step)) = last {
-        way.push(*step);
+        path.push(*step);
         last = steps.get(step.from as usize);
     }
     let mut hosts = beginning.hosts.clone();
     let mut story = Vec::new();
-    for FirstReached { server, does, .. } in way.into_iter().rev() {
-        let place = usize::from(server);
-        let effect = atlas.effect(hosts[place], does);
-        hosts[place] = effect.host;
+    for FirstReached { server, action, .. } in path.into_iter().rev() {
+        let position = usize::from(server);
+        let effect = interner.effect(hosts[position], action);
+        hosts[position] = effect.host;
         let id = ServerId::new(server + 1);
-        story.push(format!("{}. {}", Did { atlas, id, does }, because(id, &effect.reasons)));
+        story.push(format!("{}. {}", MoveDescription { interner, id, action }, because(id, &effect.reasons)));
     }
     story
 }
 
-struct Did<'a> {
-    atlas: &'a Atlas,
+struct MoveDescription<'a> {
+    interner: &'a StateInterner,
     id: ServerId,
-    does: Move,
+    action: Move,
 }
 
-impl fmt::Display for Did<'_> {
+impl fmt::Display for MoveDescription<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let id = self.id;
-        let number = match self.does {
+        let number = match self.action {
             Move::Campaign => return write!(f, "{id} times out"),
-            Move::Beat => return write!(f, "{id}'s heartbeat timer expires"),
+            Move::Heartbeat => return write!(f, "{id}'s heartbeat timer expires"),
             Move::Propose(number) => return write!(f, "{id} receives command {number}"),
             Move::Sync => return write!(f, "{id}'s disk completes its oldest write"),
             Move::Restart => return write!(f, "{id} crashes and restarts"),
             Move::Start => return write!(f, "{id} starts again"),
             Move::Receive(number) => number,
         };
-        let message = self.atlas.message(number);
+        let message = self.interner.message(number);
         let name = match message.body {
             Body::RequestVote(_) => "RequestVote",
             Body::RequestVoteReply(_) => "the answer to RequestVote",
@@ -67,6 +67,7 @@ fn because(server: ServerId, reasons: &[Reason]) -> String {
         let kind = EventKind::Explained { server, reason: *reason };
         scenario::narrate(&Event { at: Time::ZERO, step: 0, kind })
     };
-    let told: Vec<String> = reasons.iter().filter_map(sentence).map(|sentence| sentence.headline).collect();
-    told.join("; ")
+    let headlines: Vec<String> =
+        reasons.iter().filter_map(sentence).map(|sentence| sentence.headline).collect();
+    headlines.join("; ")
 }

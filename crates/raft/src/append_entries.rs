@@ -79,10 +79,10 @@ impl State {
         if window == 1 || request.entries.is_empty() || prev_log_index <= self.log.last_index() {
             return;
         }
-        if let Err(place) =
+        if let Err(position) =
             self.early.binary_search_by_key(&prev_log_index, |(_, known)| known.prev_log_index)
         {
-            self.early.insert(place, (leader, request));
+            self.early.insert(position, (leader, request));
             self.early.truncate(window);
         }
     }

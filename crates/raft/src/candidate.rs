@@ -130,7 +130,7 @@ impl Candidate {
             return self.count(state, from, turn);
         }
         if self.refused.insert(from) {
-            turn.explain(Reason::WasRefusedVote { from, term: self.wanted(state), pre_vote });
+            turn.explain(Reason::WasRefusedVote { from, term: self.election_term(state), pre_vote });
         }
         None
     }
@@ -142,7 +142,7 @@ impl Candidate {
     /// "does not count its own vote in elections unless it is part of its latest configuration" (thesis
     /// 4.2.2).
     fn count(&mut self, state: &State, from: ServerId, turn: &mut Turn<'_>) -> Option<MajorityOutcome> {
-        let (term, membership) = (self.wanted(state), state.membership());
+        let (term, membership) = (self.election_term(state), state.membership());
         if !membership.is_voter(from) || !self.granted.insert(from) {
             return None;
         }
@@ -163,7 +163,7 @@ impl Candidate {
     }
 
     /// Candidates 3: "If AppendEntries RPC received from new leader: convert to follower" (§5.2).
-    pub(crate) fn give_way(&self, state: &mut State, leader: ServerId, turn: &mut Turn<'_>) -> Follower {
+    pub(crate) fn follow_leader(&self, state: &mut State, leader: ServerId, turn: &mut Turn<'_>) -> Follower {
         // A Pre-Vote asks about the next term, so the server was no candidate in this one.
         let was_candidate = !self.pre_vote;
         turn.explain(Reason::FollowsLeader { leader, term: state.current_term, was_candidate });
@@ -176,7 +176,7 @@ impl Candidate {
     }
 
     /// The term of the election, or for a Pre-Vote the next one.
-    fn wanted(&self, state: &State) -> Term {
+    fn election_term(&self, state: &State) -> Term {
         if self.pre_vote { state.current_term.next() } else { state.current_term }
     }
 }

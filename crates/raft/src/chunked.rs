@@ -101,9 +101,9 @@ impl<T> Chunked<T> {
     }
 
     fn at(&self, position: usize) -> &T {
-        let place = self.skipped + position;
-        let chunk = self.full.get(place / CHUNK).map_or(&self.last[..], |chunk| chunk);
-        &chunk[place % CHUNK]
+        let offset = self.skipped + position;
+        let chunk = self.full.get(offset / CHUNK).map_or(&self.last[..], |chunk| chunk);
+        &chunk[offset % CHUNK]
     }
 }
 

@@ -68,10 +68,10 @@ impl Corner {
         REACHED.with_borrow_mut(|reached| reached.insert(self));
     }
 
-    /// Records that a server reached this branch, if `is_so`.
+    /// Records that a server reached this branch, if `condition`.
     #[inline]
-    pub(crate) fn reached_if(self, is_so: bool) {
-        if is_so {
+    pub(crate) fn reached_if(self, condition: bool) {
+        if condition {
             self.reached();
         }
     }

@@ -19,7 +19,7 @@ pub struct Follower {
 
 impl Follower {
     /// A follower that knows no leader yet.
-    pub(crate) fn of_nobody(state: &mut State, now: Time) -> Follower {
+    pub(crate) fn without_leader(state: &mut State, now: Time) -> Follower {
         Follower { leader: None, timer: state.election_timer(now) }
     }
 
@@ -40,7 +40,7 @@ impl Follower {
 
     /// "… without receiving AppendEntries RPC from current leader": resets the election timer. A snapshot
     /// chunk counts, too.
-    pub(crate) fn hear(&mut self, state: &mut State, leader: ServerId, turn: &mut Turn<'_>) {
+    pub(crate) fn on_leader_message(&mut self, state: &mut State, leader: ServerId, turn: &mut Turn<'_>) {
         if self.leader != Some(leader) {
             let term = state.current_term;
             turn.explain(Reason::FollowsLeader { leader, term, was_candidate: false });

@@ -15,14 +15,16 @@ pub(crate) fn receive(
 ) -> bool {
     let pre_vote = request.purpose == VotePurpose::PreVote;
     // A Pre-Vote is about the next term (thesis 9.6).
-    let wanted = if pre_vote { term.next() } else { term };
-    let refusal = refusal(state, candidate, wanted, request);
+    let election_term = if pre_vote { term.next() } else { term };
+    let refusal = refusal(state, candidate, election_term, request);
     match refusal {
         None => {
             let up_to_date = own_last(state) <= last_of(request);
-            turn.explain(Reason::GrantedVote { candidate, term: wanted, up_to_date, pre_vote });
+            turn.explain(Reason::GrantedVote { candidate, term: election_term, up_to_date, pre_vote });
         }
-        Some(because) => turn.explain(Reason::RefusedVote { candidate, term: wanted, because, pre_vote }),
+        Some(because) => {
+            turn.explain(Reason::RefusedVote { candidate, term: election_term, because, pre_vote })
+        }
     }
     let vote_granted = refusal.is_none();
     if vote_granted && !pre_vote && state.voted_for.is_none() {

@@ -45,7 +45,7 @@ impl Server {
     #[must_use]
     pub fn new(now: Time, id: ServerId, config: Config, disk: Recovered, seed: u64) -> Server {
         let mut state = State::recovered(now, id, config, disk, seed);
-        let role = Role::Follower(Follower::of_nobody(&mut state, now));
+        let role = Role::Follower(Follower::without_leader(&mut state, now));
         Server { state, role }
     }
 
@@ -241,12 +241,12 @@ impl Server {
         match body {
             Body::RequestVote(request) => self.on_request_vote(from, term, request, turn),
             Body::AppendEntries(request) => {
-                if self.obeys(from, term, turn) {
+                if self.accepts_leader(from, term, turn) {
                     append_entries::receive(&mut self.state, from, term, request, turn);
                 }
             }
             Body::InstallSnapshot(request) => {
-                if self.obeys(from, term, turn) {
+                if self.accepts_leader(from, term, turn) {
                     install_snapshot::receive(&mut self.state, from, term, request, turn);
                 }
             }
@@ -264,7 +264,7 @@ impl Server {
             // A server that was asking for Pre-Votes stops and waits for the candidate it voted for.
             Role::Candidate(_) if granted => {
                 Corner::PreCandidateVotes.reached();
-                self.role = Role::Follower(Follower::of_nobody(&mut self.state, turn.now));
+                self.role = Role::Follower(Follower::without_leader(&mut self.state, turn.now));
             }
             _ => {}
         }
@@ -279,7 +279,7 @@ impl Server {
         match (body, &mut self.role) {
             (Body::RequestVoteReply(reply), Role::Candidate(candidate)) => {
                 let outcome = candidate.on_vote(&self.state, from, reply, turn);
-                self.go_on(outcome, turn);
+                self.on_vote_outcome(outcome, turn);
             }
             (Body::AppendEntriesReply(reply), Role::Leader(leader)) => {
                 leader.on_append_reply(&mut self.state, from, reply, turn);
@@ -380,14 +380,14 @@ impl Server {
     /// Whether to process a message from a server that claims to lead. The server follows any leader of its
     /// own term, unless it leads that term itself. Messages from an earlier term pass, because their receiver
     /// rejects them.
-    fn obeys(&mut self, leader: ServerId, term: Term, turn: &mut Turn<'_>) -> bool {
+    fn accepts_leader(&mut self, leader: ServerId, term: Term, turn: &mut Turn<'_>) -> bool {
         if term < self.state.current_term {
             return true;
         }
         match &mut self.role {
-            Role::Follower(follower) => follower.hear(&mut self.state, leader, turn),
+            Role::Follower(follower) => follower.on_leader_message(&mut self.state, leader, turn),
             Role::Candidate(candidate) => {
-                self.role = Role::Follower(candidate.give_way(&mut self.state, leader, turn));
+                self.role = Role::Follower(candidate.follow_leader(&mut self.state, leader, turn));
             }
             Role::Leader(_) => {
                 turn.explain(Reason::HeardRivalLeader { rival: leader, term });
@@ -460,11 +460,11 @@ impl Server {
     fn count_own_vote(&mut self, turn: &mut Turn<'_>) {
         if let Role::Candidate(candidate) = &mut self.role {
             let outcome = candidate.count_own_vote(&self.state, turn);
-            self.go_on(outcome, turn);
+            self.on_vote_outcome(outcome, turn);
         }
     }
 
-    fn go_on(&mut self, outcome: Option<MajorityOutcome>, turn: &mut Turn<'_>) {
+    fn on_vote_outcome(&mut self, outcome: Option<MajorityOutcome>, turn: &mut Turn<'_>) {
         match outcome {
             Some(MajorityOutcome::WouldBeElected { by }) => {
                 self.campaign(ElectionCause::WouldBeElected { by }, turn);

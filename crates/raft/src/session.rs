@@ -39,10 +39,10 @@ impl Sessions {
     ///
     /// A client that requests a session twice gets two, because only the client knows which one it will use.
     pub fn open(&mut self, id: SessionId, client: ClientId, at: LogIndex, limit: u32) -> Option<ClientId> {
-        match self.place(id) {
-            Ok(place) => self.open[place].1.last_used = at,
-            Err(place) => {
-                self.open.insert(place, (id, ClientSession { client, last_serial: None, last_used: at }));
+        match self.position(id) {
+            Ok(position) => self.open[position].1.last_used = at,
+            Err(position) => {
+                self.open.insert(position, (id, ClientSession { client, last_serial: None, last_used: at }));
             }
         }
         if self.open.len() <= limit as usize {
@@ -55,10 +55,10 @@ impl Sessions {
 
     /// Decides whether a command takes effect, and if so records it.
     pub fn admit(&mut self, id: Option<SessionId>, serial: u64, at: LogIndex) -> Admission {
-        let Some(place) = id.and_then(|id| self.place(id).ok()) else {
+        let Some(position) = id.and_then(|id| self.position(id).ok()) else {
             return Admission::NoSession;
         };
-        let (_, session) = &mut self.open[place];
+        let (_, session) = &mut self.open[position];
         session.last_used = at;
         if session.last_serial.is_some_and(|last| serial <= last) {
             return Admission::Duplicate;
@@ -85,7 +85,7 @@ impl Sessions {
         self.open.is_empty()
     }
 
-    fn place(&self, id: SessionId) -> Result<usize, usize> {
+    fn position(&self, id: SessionId) -> Result<usize, usize> {
         self.open.binary_search_by_key(&id, |(id, _)| *id)
     }
 }

@@ -25,9 +25,9 @@ impl Ticker {
 
     /// The election timeout: from 10 to 19 ticks for 1 s to 2 s with a heartbeat every 100 ms.
     pub(crate) fn timeout(self, now: Time, config: &Config) -> Duration {
-        let [least, most] =
+        let [min, max] =
             [config.election_timeout_min, config.election_timeout_max].map(|time| in_ticks(time, config));
-        self.until(least + self.drawn.0 % (most - least).max(1), now, config)
+        self.until(min + self.drawn.0 % (max - min).max(1), now, config)
     }
 
     /// The shortest election timeout.

@@ -152,12 +152,14 @@ impl SettingUnit {
     /// Whether a value can be one of this unit. The world may still refuse it.
     #[must_use]
     pub fn allows(self, SettingValue { min, max }: SettingValue) -> bool {
-        let (least, most) = match self {
+        let (lower_bound, upper_bound) = match self {
             SettingUnit::Span | SettingUnit::Duration => (0, MAX_DURATION.as_micros()),
             SettingUnit::Percent => (0, u32::MAX.into()),
             SettingUnit::Count | SettingUnit::Switch => (1, u32::MAX.into()),
         };
-        least <= min.min(max) && min.max(max) <= most && (self == SettingUnit::Span || min == max)
+        lower_bound <= min.min(max)
+            && min.max(max) <= upper_bound
+            && (self == SettingUnit::Span || min == max)
     }
 }
 
@@ -194,13 +196,13 @@ impl From<u32> for SettingValue {
 }
 
 /// The types that a [`Setting`] holds.
-trait Held {
+trait SettingType {
     const CAN_BE_OFF: bool = false;
     fn from_value(value: Option<SettingValue>) -> Self;
     fn to_value(self) -> Option<SettingValue>;
 }
 
-impl Held for Span {
+impl SettingType for Span {
     fn from_value(value: Option<SettingValue>) -> Span {
         value.unwrap_or_default().span()
     }
@@ -210,7 +212,7 @@ impl Held for Span {
     }
 }
 
-impl Held for Duration {
+impl SettingType for Duration {
     fn from_value(value: Option<SettingValue>) -> Duration {
         Span::from_value(value).max
     }
@@ -220,7 +222,7 @@ impl Held for Duration {
     }
 }
 
-impl Held for u32 {
+impl SettingType for u32 {
     fn from_value(value: Option<SettingValue>) -> u32 {
         u32::try_from(value.unwrap_or_default().max).unwrap_or(u32::MAX)
     }
@@ -230,7 +232,7 @@ impl Held for u32 {
     }
 }
 
-impl Held for bool {
+impl SettingType for bool {
     const CAN_BE_OFF: bool = true;
 
     fn from_value(value: Option<SettingValue>) -> bool {
@@ -242,7 +244,7 @@ impl Held for bool {
     }
 }
 
-impl<T: Held> Held for Option<T> {
+impl<T: SettingType> SettingType for Option<T> {
     const CAN_BE_OFF: bool = true;
 
     fn from_value(value: Option<SettingValue>) -> Option<T> {
@@ -262,8 +264,8 @@ mod tests {
     #[test]
     fn a_setup_gives_back_each_value_that_was_set() {
         for &kind in SettingKind::ALL {
-            let Description { unit, can_be_off, range: (least, most), .. } = *kind.description();
-            let values = [least, most].map(|end| Some(SettingValue::one(end)));
+            let Description { unit, can_be_off, range: (lower_bound, upper_bound), .. } = *kind.description();
+            let values = [lower_bound, upper_bound].map(|end| Some(SettingValue::one(end)));
             assert!(values.iter().flatten().all(|value| unit.allows(*value)), "{kind:?}");
             for value in values.into_iter().chain(can_be_off.then_some(None)) {
                 let mut setup = Setup::default();

@@ -189,7 +189,7 @@ impl Disk {
     }
 
     /// Discards the torn record when the server restarts.
-    pub(crate) fn cut_off(&mut self) -> Option<DiskWrite> {
+    pub(crate) fn discard_torn(&mut self) -> Option<DiskWrite> {
         self.torn.take()
     }
 

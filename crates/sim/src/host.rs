@@ -6,7 +6,7 @@ use raft::{
 };
 
 use crate::clock::Clock;
-use crate::refused::is_news;
+use crate::refused::require_change;
 use crate::setting::MAX_DURATION;
 use crate::{ClockRate, Disk, HostLog, Key, KeyValue, Refused, Setting, Span, purpose};
 
@@ -31,7 +31,7 @@ pub struct Host {
     /// Whether the server is paused.
     pub(crate) paused: bool,
     /// The latest write that completed during a pause. The server does not know of it yet.
-    pub(crate) unheard: Option<Mark>,
+    pub(crate) unreported_write: Option<Mark>,
     durable: Mark,
     /// Messages that wait for a write.
     outbox: Vec<(Mark, Message)>,
@@ -240,18 +240,18 @@ impl Host {
                 needs(state.log().base_index() < state.last_applied(), Refused::NothingToCompact)
             }
             ServerAction::SetDiskLatency(span) => span.validate().map_err(Refused::BadSetting),
-            ServerAction::SetClock(rate) => is_news(self.clock.rate != rate),
-            ServerAction::FillDisk => is_news(!self.is_disk_full),
-            ServerAction::FreeDisk => is_news(self.is_disk_full),
+            ServerAction::SetClock(rate) => require_change(self.clock.rate != rate),
+            ServerAction::FillDisk => require_change(!self.is_disk_full),
+            ServerAction::FreeDisk => require_change(self.is_disk_full),
             ServerAction::ForceNewCluster => has_data.and(is_readable).and(has_room),
             ServerAction::BackUp => {
                 let is_empty = self.awake()?.state().last_applied() == LogIndex::ZERO;
                 has_data.and(unless(is_empty, " has applied no entry yet, so there is nothing to back up"))
             }
             ServerAction::Restore => has_room,
-            ServerAction::Prefer => has_data.and(is_news(!self.is_preferred)),
-            ServerAction::StopPreferring => is_news(self.is_preferred),
-            ServerAction::MakeWitness => is_news(!self.is_witness).and(is_readable).and(has_room),
+            ServerAction::Prefer => has_data.and(require_change(!self.is_preferred)),
+            ServerAction::StopPreferring => require_change(self.is_preferred),
+            ServerAction::MakeWitness => require_change(!self.is_witness).and(is_readable).and(has_room),
             ServerAction::ClockForward(by) | ServerAction::ClockBack(by) if MAX_DURATION < by => {
                 Err(Refused::TooLong(by))
             }
@@ -271,7 +271,7 @@ impl Host {
     }
 
     /// Carries out what an action changes on the host. The world does what needs events or the queue.
-    pub(crate) fn undergo(&mut self, action: &ServerAction, now: Time) {
+    pub(crate) fn apply(&mut self, action: &ServerAction, now: Time) {
         match *action {
             ServerAction::Crash | ServerAction::ForceNewCluster => self.crash(now),
             ServerAction::SetState(_) | ServerAction::Restore => {
@@ -361,7 +361,7 @@ impl Host {
             key_value: KeyValue::default(),
             boot: 0,
             paused: false,
-            unheard: None,
+            unreported_write: None,
             durable: Mark::NONE,
             outbox: Vec::new(),
             reads: Vec::new(),
@@ -567,7 +567,7 @@ impl Host {
         self.disk.lose_unsynced(now);
         self.key_value = KeyValue::default();
         self.paused = false;
-        self.unheard = None;
+        self.unreported_write = None;
         self.failed = None;
         self.durable = Mark::NONE;
         self.outbox.clear();
@@ -611,8 +611,8 @@ impl Host {
 
     /// The key of a read that is not answered yet.
     pub(crate) fn end_read(&mut self, client: ClientId, serial: u64) -> Option<Key> {
-        let place = self.reads.iter().position(|(c, s, _)| (*c, *s) == (client, serial))?;
-        Some(self.reads.swap_remove(place).2)
+        let position = self.reads.iter().position(|(c, s, _)| (*c, *s) == (client, serial))?;
+        Some(self.reads.swap_remove(position).2)
     }
 }
 

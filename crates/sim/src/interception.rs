@@ -126,7 +126,7 @@ impl Rules {
 
     /// The combined effect of all matching rules. Dropping takes precedence over holding, holding over
     /// delays, and delays add up.
-    pub(crate) fn judge(&self, packet: &Packet) -> Option<Interception> {
+    pub(crate) fn effect_on(&self, packet: &Packet) -> Option<Interception> {
         let fitting = self.0.iter().filter(|(pattern, _)| pattern.fits(packet));
         fitting.map(|(_, how)| *how).reduce(|one, other| match (one, other) {
             (Interception::Drop, _) | (_, Interception::Drop) => Interception::Drop,

@@ -78,15 +78,15 @@ impl KeyValue {
     /// The value of a key.
     #[must_use]
     pub fn get(&self, key: Key) -> Option<i64> {
-        let place = self.values.binary_search_by_key(&key, |(key, _)| *key).ok()?;
-        Some(self.values[place].1)
+        let index = self.values.binary_search_by_key(&key, |(key, _)| *key).ok()?;
+        Some(self.values[index].1)
     }
 
     /// The last answer to a client.
     #[must_use]
     pub fn last_answer(&self, client: ClientId) -> Option<i64> {
-        let place = self.answers.binary_search_by_key(&client, |(client, _)| *client).ok()?;
-        self.answers[place].1
+        let index = self.answers.binary_search_by_key(&client, |(client, _)| *client).ok()?;
+        self.answers[index].1
     }
 
     /// The complete state, for a snapshot.
@@ -134,9 +134,9 @@ impl KeyValue {
 /// Sets the value of a key in a sorted vector, and returns the previous value.
 fn put<K: Ord + Copy, V>(sorted: &mut Vec<(K, V)>, key: K, value: V) -> Option<V> {
     match sorted.binary_search_by_key(&key, |(key, _)| *key) {
-        Ok(place) => Some(std::mem::replace(&mut sorted[place].1, value)),
-        Err(place) => {
-            sorted.insert(place, (key, value));
+        Ok(index) => Some(std::mem::replace(&mut sorted[index].1, value)),
+        Err(index) => {
+            sorted.insert(index, (key, value));
             None
         }
     }

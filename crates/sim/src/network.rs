@@ -77,11 +77,11 @@ impl Network {
     }
 
     pub(crate) fn link(&self, from: ServerId, to: ServerId) -> &Link {
-        &self.links[place(from) * usize::from(Setup::MAX_SERVERS) + place(to)]
+        &self.links[server_index(from) * usize::from(Setup::MAX_SERVERS) + server_index(to)]
     }
 
     pub(crate) fn link_mut(&mut self, from: ServerId, to: ServerId) -> &mut Link {
-        &mut self.links[place(from) * usize::from(Setup::MAX_SERVERS) + place(to)]
+        &mut self.links[server_index(from) * usize::from(Setup::MAX_SERVERS) + server_index(to)]
     }
 
     /// Adds a message in flight.
@@ -95,12 +95,12 @@ impl Network {
     /// The latency of the next message between a client and a server.
     pub(crate) fn roll_client_latency(&mut self, from: Endpoint, to: Endpoint, latency: Span) -> Duration {
         let known = self.client_links.iter().position(|link| (link.0, link.1) == (from, to));
-        let place = known.unwrap_or_else(|| {
-            let dice = Dice::keyed(self.seed, &[purpose::LINK, name(from), name(to)]);
+        let index = known.unwrap_or_else(|| {
+            let dice = Dice::keyed(self.seed, &[purpose::LINK, dice_key(from), dice_key(to)]);
             self.client_links.push((from, to, dice));
             self.client_links.len() - 1
         });
-        latency.roll(&mut self.client_links[place].2)
+        latency.roll(&mut self.client_links[index].2)
     }
 
     /// Removes a message that was delivered or lost.
@@ -115,8 +115,9 @@ impl Network {
 
 impl Link {
     fn new(seed: u64, from: ServerId, to: ServerId) -> Link {
-        let dice =
-            |purpose| Dice::keyed(seed, &[purpose, name(Endpoint::Server(from)), name(Endpoint::Server(to))]);
+        let dice = |purpose| {
+            Dice::keyed(seed, &[purpose, dice_key(Endpoint::Server(from)), dice_key(Endpoint::Server(to))])
+        };
         Link {
             cut: false,
             latency: None,
@@ -143,7 +144,7 @@ impl Link {
     }
 
     /// When a message arrives that may not overtake an earlier one.
-    pub(crate) fn behind_the_last(&mut self, arrives: Time) -> Time {
+    pub(crate) fn in_order_arrival(&mut self, arrives: Time) -> Time {
         self.last_arrival = self.last_arrival.max(arrives);
         self.last_arrival
     }
@@ -155,13 +156,13 @@ impl Link {
 }
 
 /// The number that selects an endpoint's random numbers.
-fn name(endpoint: Endpoint) -> u64 {
+fn dice_key(endpoint: Endpoint) -> u64 {
     match endpoint {
         Endpoint::Server(server) => server.number().into(),
         Endpoint::Client(ClientId(client)) => 1_000 + u64::from(client),
     }
 }
 
-fn place(server: ServerId) -> usize {
+fn server_index(server: ServerId) -> usize {
     usize::from(server.number()) - 1
 }

@@ -6,5 +6,5 @@
 pub fn sorted_places(keys: impl Iterator<Item = u64>) -> impl Iterator<Item = usize> {
     let mut sorted: Vec<(u64, u32)> = keys.zip(0..).collect();
     sorted.sort_unstable();
-    sorted.into_iter().map(|(_, place)| place as usize)
+    sorted.into_iter().map(|(_, index)| index as usize)
 }

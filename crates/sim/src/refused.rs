@@ -85,6 +85,6 @@ impl fmt::Display for Refused {
 impl std::error::Error for Refused {}
 
 /// Refuses an action that would change nothing.
-pub(crate) fn is_news(news: bool) -> Result<(), Refused> {
-    if news { Ok(()) } else { Err(Refused::NothingToChange) }
+pub(crate) fn require_change(changes: bool) -> Result<(), Refused> {
+    if changes { Ok(()) } else { Err(Refused::NothingToChange) }
 }

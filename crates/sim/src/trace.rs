@@ -28,7 +28,7 @@ pub struct Trace {
     /// A slice instead of the `Vec` would copy all reports once more.
     reports: Arc<Vec<Report>>,
     /// What happened around the servers.
-    around: Arc<[(Time, EventKind)]>,
+    surroundings: Arc<[(Time, EventKind)]>,
     commands: Arc<[SeenCommand]>,
     lines: Option<Arc<[LogLine]>>,
     pub(crate) code: &'static TraceCode,
@@ -195,13 +195,19 @@ impl Report {
 impl Trace {
     /// A trace without reports.
     pub(crate) fn empty(code: &'static TraceCode) -> Trace {
-        Trace { reports: Arc::default(), around: Arc::default(), commands: Arc::default(), lines: None, code }
+        Trace {
+            reports: Arc::default(),
+            surroundings: Arc::default(),
+            commands: Arc::default(),
+            lines: None,
+            code,
+        }
     }
 
     /// Two setups with the same trace usually share it, and comparing a million reports would take long.
     pub(crate) fn is_same(&self, other: &Trace) -> bool {
         (Arc::ptr_eq(&self.reports, &other.reports) || self.reports == other.reports)
-            && self.around == other.around
+            && self.surroundings == other.surroundings
             && (Arc::ptr_eq(&self.commands, &other.commands) || self.commands == other.commands)
     }
 
@@ -215,15 +221,15 @@ impl Trace {
     /// The same trace with what happened around the servers, as far as it is known: faults, and the clients' calls and
     /// answers. It must be in order.
     #[must_use]
-    pub fn with_surroundings(self, around: Vec<(Time, EventKind)>) -> Trace {
-        debug_assert!(around.is_sorted_by_key(|(at, _)| *at));
-        Trace { around: around.into(), ..self }
+    pub fn with_surroundings(self, surroundings: Vec<(Time, EventKind)>) -> Trace {
+        debug_assert!(surroundings.is_sorted_by_key(|(at, _)| *at));
+        Trace { surroundings: surroundings.into(), ..self }
     }
 
     /// What happened around the servers.
     #[must_use]
     pub fn surroundings(&self) -> &[(Time, EventKind)] {
-        &self.around
+        &self.surroundings
     }
 
     /// The same trace with the commands of its entries.

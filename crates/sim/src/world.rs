@@ -357,7 +357,7 @@ impl World {
     /// Lets the writes that have begun take no longer than new ones, so that a disk that hangs can be repaired.
     ///
     /// A slower disk doesn't delay them, and they draw no random numbers: all other runs stay as they were.
-    fn hasten_writes(&mut self, server: ServerId, longest: Duration) {
+    fn speed_up_writes(&mut self, server: ServerId, longest: Duration) {
         let started = self.host_mut(server).boot;
         let write = |Reverse((at, order, event)): &Reverse<(Time, u64, Scheduled)>| match *event {
             Scheduled::Sync { server: whose, boot, mark } if (whose, boot) == (server, started) => {
@@ -368,8 +368,8 @@ impl World {
         let writes: Vec<(Time, u64, Mark)> = self.queue.iter().filter_map(write).collect();
         let (mut latest, mut late) = (self.now, Vec::new());
         // A disk completes its writes in order.
-        for place in sorted_places(writes.iter().map(|(.., mark)| mark.0)) {
-            let (at, order, mark) = writes[place];
+        for index in sorted_places(writes.iter().map(|(.., mark)| mark.0)) {
+            let (at, order, mark) = writes[index];
             latest = at.min(latest + longest);
             if latest < at {
                 late.push((order, latest, mark));
@@ -410,7 +410,7 @@ impl World {
                 Scheduled::Load { plan } => plan != self.load_plan,
                 Scheduled::Report => !self.is_replaying(),
                 Scheduled::Apply { server } => self.host_mut(server).applies_at != Some(at),
-                Scheduled::Wake { server } => self.put_off(server, at),
+                Scheduled::Wake { server } => self.skip_or_reschedule_wake(server, at),
             };
             if !void {
                 return;
@@ -420,7 +420,7 @@ impl World {
     }
 
     /// Whether the wake-up at `at` is void. If the deadline has moved, schedules a new one.
-    fn put_off(&mut self, server: ServerId, at: Time) -> bool {
+    fn skip_or_reschedule_wake(&mut self, server: ServerId, at: Time) -> bool {
         let deadline = self.deadline(server);
         let host = self.host_mut(server);
         if host.wake_at != Some(at) {

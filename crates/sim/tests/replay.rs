@@ -8,19 +8,19 @@ use sim::{
 
 /// Writes down what the servers of a world do, as another implementation would.
 #[derive(Default)]
-struct Scribe {
+struct TraceRecorder {
     reports: Vec<Report>,
     /// The ids that the world gave to the messages, in the order of the trace.
     sent: Vec<MessageId>,
 }
 
-impl Scribe {
+impl TraceRecorder {
     fn note(&mut self, world: &World, happened: &[Event]) {
         for event in happened {
             match &event.kind {
                 EventKind::Sent { id, packet: Packet::Raft(message), .. } => {
                     self.sent.push(*id);
-                    self.tell(event.at, message.from, Told::Send(letter(message)), Seen::default());
+                    self.report(event.at, message.from, Told::Send(letter(message)), Seen::default());
                 }
                 EventKind::Arrived { id, packet: Packet::Raft(message) } => {
                     let number =
@@ -32,10 +32,10 @@ impl Scribe {
                     }
                     let grants = happened.iter().find_map(|event| grants(event, message.to));
                     let told = Told::Handle { message: MessageId(number), grants };
-                    self.tell(event.at, message.to, told, seen(world, message.to));
+                    self.report(event.at, message.to, told, seen(world, message.to));
                 }
                 EventKind::Explained { server, reason: Reason::Started { .. } } => {
-                    self.tell(event.at, *server, Told::Start, seen(world, *server));
+                    self.report(event.at, *server, Told::Start, seen(world, *server));
                 }
                 _ => {}
             }
@@ -50,13 +50,13 @@ impl Scribe {
                     .rev()
                     .find(|report| report.server == host.id() && report.after != Seen::default());
                 if last.is_none_or(|last| last.after != after) {
-                    self.tell(event.at, host.id(), Told::Change, after);
+                    self.report(event.at, host.id(), Told::Change, after);
                 }
             }
         }
     }
 
-    fn tell(&mut self, at: Time, server: ServerId, told: Told, after: Seen) {
+    fn report(&mut self, at: Time, server: ServerId, told: Told, after: Seen) {
         let line = self.reports.len() as u32 + 1;
         self.reports.push(Report::new(at, line, server, told, after));
     }
@@ -130,21 +130,21 @@ fn trace(seed: u64, flaw: Option<Flaw>) -> Trace {
         setup.set(Setting::Flaw(flaw, true));
     }
     let mut world = World::new(setup).expect("the defaults work");
-    let (mut scribe, mut out) = (Scribe::default(), Vec::new());
+    let (mut recorder, mut out) = (TraceRecorder::default(), Vec::new());
     for round in 1..=60 {
         let until = Time::from_micros(round * 100_000);
         while world.next_event_at().is_some_and(|at| at <= until) {
             world.step(&mut out);
-            scribe.note(&world, &out);
+            recorder.note(&world, &out);
             out.clear();
         }
         let action = act(&mut dice, &world);
         // Most actions are impossible now and then.
         let _ = world.act(action, &mut out);
-        scribe.note(&world, &out);
+        recorder.note(&world, &out);
         out.clear();
     }
-    Trace::new(scribe.reports)
+    Trace::new(recorder.reports)
 }
 
 fn act(dice: &mut Dice, world: &World) -> Action {

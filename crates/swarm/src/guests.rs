@@ -3,7 +3,7 @@
 use raft::{Config, Dice, Duration, Time};
 use sim::{Setup, Span};
 
-use crate::deeds::Deeds;
+use crate::generator::ActionGenerator;
 use crate::outcome::Deed;
 use crate::plan::{Kind, Plan, one_in};
 use crate::trial::{Broken, Cluster, ClusterTrial};
@@ -58,8 +58,8 @@ impl Plan {
     pub fn visit<C: Cluster>(&self, cluster: C) -> Visit<C> {
         let end = Time::ZERO + self.length;
         let mut trial = ClusterTrial { cluster, deeds: Vec::new() };
-        let faults = trial.befall(&mut Deeds::new(self), end);
-        trial.leave(&faults, Some(end))
+        let faults = trial.inject_faults(&mut ActionGenerator::new(self), end);
+        trial.into_visit(&faults, Some(end))
     }
 }
 
@@ -67,13 +67,13 @@ impl<C: Cluster> Visit<C> {
     /// Applies the same actions to another cluster, and repairs everything at `heal`, or ends at `end`.
     pub fn again(cluster: C, deeds: &[Deed], heal: Option<Time>, end: Time) -> Visit<C> {
         let mut trial = ClusterTrial { cluster, deeds: Vec::new() };
-        let faults = trial.redo(deeds, heal.unwrap_or(end));
-        trial.leave(&faults, heal)
+        let faults = trial.replay(deeds, heal.unwrap_or(end));
+        trial.into_visit(&faults, heal)
     }
 }
 
 impl<C: Cluster> ClusterTrial<C> {
-    fn leave(mut self, faults: &Result<(), Broken>, heal: Option<Time>) -> Visit<C> {
+    fn into_visit(mut self, faults: &Result<(), Broken>, heal: Option<Time>) -> Visit<C> {
         let count = self.deeds.len();
         let healed = heal.filter(|_| faults.is_ok() && self.heal().is_ok());
         Visit { cluster: self.cluster, deeds: self.deeds, faults: count, healed }

@@ -52,11 +52,11 @@ impl Hunt {
     pub fn plan_without(self, seed: u64) -> Plan {
         let mut plan = Plan::new(seed);
         let dice = &mut Dice::keyed(seed, &[HUNT, self.flaw as u64]);
-        let HuntingGround { servers, deeds, pause } = ground(self.flaw);
+        let Conditions { servers, shares, pause } = conditions(self.flaw);
         plan.setup.servers = pick(dice, servers);
         plan.pause = dice.between(pause.min, pause.max);
-        plan.shares = deeds.to_vec();
-        settle(self.flaw, &mut plan.setup, dice);
+        plan.shares = shares.to_vec();
+        adjust_settings(self.flaw, &mut plan.setup, dice);
         if self.flaw == Flaw::TrustStaleAcknowledgement {
             plan.length = Hunt::LONG;
         }
@@ -68,18 +68,18 @@ impl Hunt {
 const HUNT: u64 = 102;
 
 /// The conditions under which a flaw is likely to do harm.
-struct HuntingGround {
+struct Conditions {
     /// The possible cluster sizes.
     servers: &'static [u8],
-    deeds: &'static [(Kind, u64)],
+    shares: &'static [(Kind, u64)],
     pause: Span,
 }
 
 /// The conditions for a flaw. Most only need elections, and entries that some servers lack.
-fn ground(flaw: Flaw) -> HuntingGround {
+fn conditions(flaw: Flaw) -> Conditions {
     use Kind::*;
     let usual = Span::millis(10, 60);
-    let of = |servers, deeds, pause| HuntingGround { servers, deeds, pause };
+    let of = |servers, shares, pause| Conditions { servers, shares, pause };
     match flaw {
         Flaw::VoteTwice | Flaw::ForgetTerm => of(
             &[3, 5],
@@ -115,7 +115,7 @@ fn ground(flaw: Flaw) -> HuntingGround {
         Flaw::TrustStaleAcknowledgement => {
             // With short pauses, many actions happen while a message is held, so elections and conflicts can
             // come first.
-            let deeds = &[
+            let shares = &[
                 (Hold, 6),
                 (Release, 6),
                 (Transfer, 4),
@@ -124,7 +124,7 @@ fn ground(flaw: Flaw) -> HuntingGround {
                 (Campaign, 6),
                 (Write, 12),
             ];
-            of(&[5], deeds, Span::millis(5, 15))
+            of(&[5], shares, Span::millis(5, 15))
         }
         Flaw::AcknowledgeBeforeDurable | Flaw::LeaderCountsUnsyncedSelf => {
             of(&[3, 5], &[(Crash, 4), (DiskLatency, 4), (Campaign, 2), (Write, 10), (Restart, 5)], usual)
@@ -142,7 +142,7 @@ fn ground(flaw: Flaw) -> HuntingGround {
             of(&[3, 4, 5], &[(Read, 10), (Write, 6), (Campaign, 3), (Partition, 3), (Heal, 4)], usual)
         }
         Flaw::ReuseSessionId => {
-            let deeds = &[
+            let shares = &[
                 (Write, 12),
                 (Duplicate, 8),
                 (Hold, 8),
@@ -151,7 +151,7 @@ fn ground(flaw: Flaw) -> HuntingGround {
                 (Release, 5),
                 (Deliver, 4),
             ];
-            of(&[3, 5], deeds, usual)
+            of(&[3, 5], shares, usual)
         }
         Flaw::SnapshotGoesBack => of(
             &[3, 4, 5],
@@ -184,7 +184,7 @@ fn ground(flaw: Flaw) -> HuntingGround {
 }
 
 /// Changes settings without which a flaw does little or no harm.
-fn settle(flaw: Flaw, setup: &mut Setup, dice: &mut Dice) {
+fn adjust_settings(flaw: Flaw, setup: &mut Setup, dice: &mut Dice) {
     let config = &mut setup.config;
     // Make it easier for elections to change the leader.
     (config.leader_stickiness, config.lease_reads, config.check_quorum) = (false, false, false);
@@ -193,7 +193,7 @@ fn settle(flaw: Flaw, setup: &mut Setup, dice: &mut Dice) {
             config.no_op = false;
             setup.load_interval = None;
             if flaw == Flaw::ChangeMembershipBeforeOwnCommit {
-                swift(setup);
+                use_low_latencies(setup);
             }
         }
         Flaw::ReadBeforeOwnCommit => config.no_op = false,
@@ -209,7 +209,7 @@ fn settle(flaw: Flaw, setup: &mut Setup, dice: &mut Dice) {
             // A lease long enough for a whole election.
             (config.election_timeout_min, config.election_timeout_max) =
                 (Duration::from_millis(600), Duration::from_millis(1_200));
-            swift(setup);
+            use_low_latencies(setup);
         }
         // Frequent retries fill the log of a leader that has no followers.
         Flaw::TrustStaleAcknowledgement => setup.client_patience = Duration::from_millis(60),
@@ -220,7 +220,7 @@ fn settle(flaw: Flaw, setup: &mut Setup, dice: &mut Dice) {
             (config.election_timeout_min, config.election_timeout_max) =
                 (Duration::from_millis(300), Duration::from_millis(600));
             setup.set_own(ServerId::new(1), Setting::ElectionTimeout(Span::millis(150, 150)));
-            swift(setup);
+            use_low_latencies(setup);
         }
         _ => {}
     }
@@ -230,6 +230,6 @@ fn settle(flaw: Flaw, setup: &mut Setup, dice: &mut Dice) {
 }
 
 /// Low latencies, so that actions between two messages are seldom too late.
-fn swift(setup: &mut Setup) {
+fn use_low_latencies(setup: &mut Setup) {
     (setup.latency, setup.disk_latency) = (Span::millis(1, 3), Span::millis(0, 1));
 }

@@ -7,9 +7,10 @@
 //! Results depend only on the seed, not on a clock or on threads. To use several cores, give each its own
 //! seeds.
 
-mod deeds;
+mod generator;
 mod guests;
 mod hunt;
+mod observer;
 mod operator;
 mod outcome;
 mod plan;
@@ -17,7 +18,6 @@ mod shrink;
 mod story;
 mod trial;
 mod trouble;
-mod watched;
 
 pub use guests::Visit;
 pub use hunt::Hunt;

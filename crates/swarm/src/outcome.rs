@@ -83,16 +83,16 @@ pub struct Deed {
     /// The action.
     pub action: Action,
     /// For an action on a message, describes the message in a way that still works if earlier actions change.
-    pub(crate) pick: Option<MessagePlace>,
+    pub(crate) selector: Option<MessageSelector>,
 }
 
 /// Identifies a message in flight by its position among those with the same sender, receiver and kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct MessagePlace {
+pub(crate) struct MessageSelector {
     from: Endpoint,
     to: Endpoint,
     kind: u8,
-    place: usize,
+    index: usize,
 }
 
 impl TrialOutcome {
@@ -130,16 +130,16 @@ impl TrialFailure {
 impl Deed {
     /// Describes an action that is about to be applied.
     pub(crate) fn now(world: &World, action: Action) -> Deed {
-        let pick = message(&action).and_then(|id| MessagePlace::of(world, id));
-        Deed { events: world.events(), at: world.now(), action, pick }
+        let selector = message(&action).and_then(|id| MessageSelector::of(world, id));
+        Deed { events: world.events(), at: world.now(), action, selector }
     }
 
     /// The same action in another world, or none if that world has no such message.
     pub(crate) fn in_world(&self, world: &World) -> Option<Action> {
-        let Some(pick) = self.pick else {
+        let Some(selector) = self.selector else {
             return Some(self.action.clone());
         };
-        let id = pick.find(world)?;
+        let id = selector.find(world)?;
         match self.action {
             Action::Message(_, action) => Some(Action::Message(id, action)),
             _ => None,
@@ -155,29 +155,32 @@ fn message(action: &Action) -> Option<MessageId> {
     }
 }
 
-impl MessagePlace {
-    fn of(world: &World, id: MessageId) -> Option<MessagePlace> {
-        let first = MessagePlace::first_like(world.flight(id)?);
-        let place = first.matching(world).position(|other| other == id)?;
-        Some(MessagePlace { place, ..first })
+impl MessageSelector {
+    fn of(world: &World, id: MessageId) -> Option<MessageSelector> {
+        let first = MessageSelector::first_like(world.flight(id)?);
+        let index = first.matching(world).position(|other| other == id)?;
+        Some(MessageSelector { index, ..first })
     }
 
-    fn first_like(flight: &Flight) -> MessagePlace {
-        MessagePlace {
+    fn first_like(flight: &Flight) -> MessageSelector {
+        MessageSelector {
             from: flight.packet.from(),
             to: flight.packet.to(),
             kind: kind(&flight.packet),
-            place: 0,
+            index: 0,
         }
     }
 
     fn find(self, world: &World) -> Option<MessageId> {
-        self.matching(world).nth(self.place)
+        self.matching(world).nth(self.index)
     }
 
     fn matching(self, world: &World) -> impl Iterator<Item = MessageId> {
-        let first = MessagePlace { place: 0, ..self };
-        world.flights().filter(move |(_, flight)| MessagePlace::first_like(flight) == first).map(|(id, _)| id)
+        let first = MessageSelector { index: 0, ..self };
+        world
+            .flights()
+            .filter(move |(_, flight)| MessageSelector::first_like(flight) == first)
+            .map(|(id, _)| id)
     }
 }
 

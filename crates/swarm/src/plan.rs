@@ -171,24 +171,24 @@ impl Kind {
     ];
 
     /// The action and its target, for the kinds that only need a server.
-    pub(crate) fn on_server(self) -> Option<(ServerAction, Aim)> {
+    pub(crate) fn on_server(self) -> Option<(ServerAction, Target)> {
         let writes = |host: &Host| host.server().is_some() && 0 < host.disk().writing();
         Some(match self {
-            Kind::TimeOut => (ServerAction::TimeOut, Aim::Any),
-            Kind::Campaign => (ServerAction::Campaign, Aim::Any),
-            Kind::Crash => (ServerAction::Crash, Aim::Victim),
-            Kind::CrashSynced => (ServerAction::CrashSynced, Aim::Victim),
-            Kind::CrashTorn => (ServerAction::CrashTorn, Aim::Such(writes)),
-            Kind::Restart => (ServerAction::Restart, Aim::Such(|host| host.server().is_none())),
-            Kind::Pause => (ServerAction::Pause, Aim::Victim),
-            Kind::Resume => (ServerAction::Resume, Aim::Such(Host::is_paused)),
-            Kind::Compact => (ServerAction::Compact, Aim::Victim),
-            Kind::FillDisk => (ServerAction::FillDisk, Aim::Victim),
-            Kind::FreeDisk => (ServerAction::FreeDisk, Aim::Such(Host::is_disk_full)),
-            Kind::Resign => (ServerAction::Resign, Aim::Such(|host| host.leading().is_some())),
-            Kind::Prefer => (ServerAction::Prefer, Aim::Any),
-            Kind::StopPreferring => (ServerAction::StopPreferring, Aim::Such(Host::is_preferred)),
-            Kind::Repair => (ServerAction::Repair, Aim::Such(|host| host.disk().corrupt().is_some())),
+            Kind::TimeOut => (ServerAction::TimeOut, Target::Any),
+            Kind::Campaign => (ServerAction::Campaign, Target::Any),
+            Kind::Crash => (ServerAction::Crash, Target::Victim),
+            Kind::CrashSynced => (ServerAction::CrashSynced, Target::Victim),
+            Kind::CrashTorn => (ServerAction::CrashTorn, Target::Matching(writes)),
+            Kind::Restart => (ServerAction::Restart, Target::Matching(|host| host.server().is_none())),
+            Kind::Pause => (ServerAction::Pause, Target::Victim),
+            Kind::Resume => (ServerAction::Resume, Target::Matching(Host::is_paused)),
+            Kind::Compact => (ServerAction::Compact, Target::Victim),
+            Kind::FillDisk => (ServerAction::FillDisk, Target::Victim),
+            Kind::FreeDisk => (ServerAction::FreeDisk, Target::Matching(Host::is_disk_full)),
+            Kind::Resign => (ServerAction::Resign, Target::Matching(|host| host.leading().is_some())),
+            Kind::Prefer => (ServerAction::Prefer, Target::Any),
+            Kind::StopPreferring => (ServerAction::StopPreferring, Target::Matching(Host::is_preferred)),
+            Kind::Repair => (ServerAction::Repair, Target::Matching(|host| host.disk().corrupt().is_some())),
             _ => return None,
         })
     }
@@ -209,11 +209,11 @@ impl Kind {
 }
 
 /// How the server for an action is chosen.
-pub(crate) enum Aim {
+pub(crate) enum Target {
     Any,
     /// The leader more often than the others.
     Victim,
-    Such(fn(&Host) -> bool),
+    Matching(fn(&Host) -> bool),
 }
 
 /// Combinations that are harmful only together. Chosen independently, they would rarely coincide.
@@ -328,7 +328,7 @@ impl Plan {
                 (config.sessions, config.max_sessions) = (true, 1 + dice.below(3) as u32);
                 // Short patience leaves copies of requests behind. It must still be long enough for an
                 // answer.
-                (setup.latency, setup.disk_latency) = swift(dice);
+                (setup.latency, setup.disk_latency) = low_latencies(dice);
                 setup.client_patience = Duration::from_millis(40 + dice.below(80));
                 self.pause = dice.between(Duration::from_millis(10), Duration::from_millis(60));
             }
@@ -340,7 +340,7 @@ impl Plan {
                 config.election_timeout_min = Duration::from_millis(shortest);
                 config.election_timeout_max = Duration::from_millis(3 * shortest / 2);
                 config.heartbeat_interval = Duration::from_millis(shortest / 4);
-                (setup.latency, setup.disk_latency) = swift(dice);
+                (setup.latency, setup.disk_latency) = low_latencies(dice);
                 setup.client_patience = Duration::from_millis(40 + dice.below(40));
                 self.pause = dice.between(Duration::from_millis(10), Duration::from_millis(50));
             }
@@ -355,7 +355,7 @@ impl Plan {
                 let changes = [Kind::ChangeOne, Kind::Replace, Kind::Demote];
                 self.shares.retain(|(kind, _)| !changes.contains(kind));
                 setup.servers = pick(dice, &[3, 3, 4, 5]);
-                (setup.latency, setup.disk_latency) = swift(dice);
+                (setup.latency, setup.disk_latency) = low_latencies(dice);
                 self.pause = dice.between(Duration::from_millis(5), Duration::from_millis(30));
             }
             Mixture::Snapshots => {
@@ -378,7 +378,7 @@ impl Plan {
 }
 
 /// The client that tests for progress after the repair. No plan uses it earlier.
-pub(crate) const FRESH: ClientId = ClientId(World::MAX_CLIENTS);
+pub(crate) const PROBE_CLIENT: ClientId = ClientId(World::MAX_CLIENTS);
 
 /// The first seed whose plan may fill disks. Tests and published examples name lower seeds, which keep their runs.
 const FULL_DISKS_FROM: u64 = 500;
@@ -443,14 +443,14 @@ pub(crate) fn pick<T: Copy>(dice: &mut Dice, from: &[T]) -> T {
     from[dice.below(from.len() as u64) as usize]
 }
 
-/// A random range of durations up to `most`.
-pub(crate) fn span(dice: &mut Dice, most: Duration) -> Span {
-    let max = dice.between(Duration::ZERO, most);
+/// A random range of durations up to `limit`.
+pub(crate) fn span(dice: &mut Dice, limit: Duration) -> Span {
+    let max = dice.between(Duration::ZERO, limit);
     Span { min: dice.between(Duration::ZERO, max), max }
 }
 
 /// Latencies of messages and disks, low enough for several of both within 40 ms.
-fn swift(dice: &mut Dice) -> (Span, Span) {
+fn low_latencies(dice: &mut Dice) -> (Span, Span) {
     (span(dice, Duration::from_millis(5)), span(dice, Duration::from_millis(2)))
 }
 

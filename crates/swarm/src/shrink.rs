@@ -22,7 +22,7 @@ impl TrialOutcome {
     pub fn shrink_within(&self, replays: u32) -> TrialOutcome {
         let until_harm = self.until_harm;
         self.shrink_with(replays, &mut |setup, deeds, heal, end| {
-            ClusterTrial::again(setup, deeds, heal, end, until_harm)
+            ClusterTrial::rerun(setup, deeds, heal, end, until_harm)
         })
     }
 
@@ -33,11 +33,11 @@ impl TrialOutcome {
         let Some(failure) = &self.failure else {
             return self.clone();
         };
-        let mut shrinking = Shrinking { best: self.clone(), name: failure.name(), left: replays, again };
-        shrinking.deeds();
-        shrinking.settings();
-        shrinking.deeds();
-        shrinking.best
+        let mut shrinker = Shrinker { best: self.clone(), name: failure.name(), left: replays, again };
+        shrinker.shrink_actions();
+        shrinker.shrink_settings();
+        shrinker.shrink_actions();
+        shrinker.best
     }
 
     /// The actions that are faults or load.
@@ -49,7 +49,7 @@ impl TrialOutcome {
 /// Runs a candidate.
 pub type Again<'a> = dyn FnMut(&Setup, &[Deed], Option<Time>, Time) -> TrialOutcome + 'a;
 
-struct Shrinking<'a, 'b> {
+struct Shrinker<'a, 'b> {
     again: &'a mut Again<'b>,
     best: TrialOutcome,
     /// The name of the failure to preserve.
@@ -58,9 +58,9 @@ struct Shrinking<'a, 'b> {
     left: u32,
 }
 
-impl Shrinking<'_, '_> {
+impl Shrinker<'_, '_> {
     /// Removes ever smaller chunks of actions as long as the run still fails.
-    fn deeds(&mut self) {
+    fn shrink_actions(&mut self) {
         let mut size = self.best.faults.div_ceil(2);
         while 0 < size {
             let before = self.best.faults;
@@ -86,8 +86,8 @@ impl Shrinking<'_, '_> {
     }
 
     /// Replaces settings with their defaults one by one.
-    fn settings(&mut self) {
-        for change in PLAINER {
+    fn shrink_settings(&mut self) {
+        for change in SIMPLIFICATIONS {
             let mut setup = self.best.setup.clone();
             change(&mut setup);
             if setup != self.best.setup && setup.validate().is_ok() {
@@ -126,7 +126,7 @@ impl Shrinking<'_, '_> {
 }
 
 /// Changes that simplify a setup.
-const PLAINER: [fn(&mut Setup); 14] = [
+const SIMPLIFICATIONS: [fn(&mut Setup); 14] = [
     |setup| setup.load_interval = None,
     |setup| setup.compact_after = None,
     |setup| setup.config = Config { flaws: setup.config.flaws, ..Config::default() },

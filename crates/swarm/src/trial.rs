@@ -8,10 +8,10 @@ use sim::{
     MessageId, Operation, Permille, Refused, ServerAction, Setting, Setup, World,
 };
 
-use crate::deeds::Deeds;
+use crate::generator::ActionGenerator;
+use crate::observer::TrialObserver;
 use crate::outcome::{Deed, TrialFailure, TrialOutcome};
-use crate::plan::{FRESH, Plan};
-use crate::watched::Watched;
+use crate::plan::{PROBE_CLIENT, Plan};
 
 /// A cluster that a plan can be tried on.
 pub trait Cluster {
@@ -29,7 +29,7 @@ pub trait Cluster {
     fn is_broken(&self) -> bool;
 }
 
-impl Cluster for Experiment<Watched> {
+impl Cluster for Experiment<TrialObserver> {
     fn world(&self) -> &World {
         Experiment::world(self)
     }
@@ -48,7 +48,7 @@ impl Cluster for Experiment<Watched> {
 }
 
 /// A cluster under test and the actions applied so far.
-pub(crate) struct ClusterTrial<C = Experiment<Watched>> {
+pub(crate) struct ClusterTrial<C = Experiment<TrialObserver>> {
     pub(crate) cluster: C,
     pub(crate) deeds: Vec<Deed>,
 }
@@ -61,14 +61,14 @@ impl Plan {
     #[must_use]
     pub fn run(&self) -> TrialOutcome {
         let mut trial = ClusterTrial::new(self.setup.clone(), self.until_harm);
-        let faults = trial.befall(&mut Deeds::new(self), Time::ZERO + self.length);
+        let faults = trial.inject_faults(&mut ActionGenerator::new(self), Time::ZERO + self.length);
         trial.finish(faults.is_ok().then_some(Time::ZERO + self.length))
     }
 }
 
 impl ClusterTrial {
     /// Repeats the given actions, then repairs everything at `heal`, or ends at `end`.
-    pub(crate) fn again(
+    pub(crate) fn rerun(
         setup: &Setup,
         deeds: &[Deed],
         heal: Option<Time>,
@@ -76,12 +76,12 @@ impl ClusterTrial {
         until_harm: bool,
     ) -> TrialOutcome {
         let mut trial = ClusterTrial::new(setup.clone(), until_harm);
-        let faults = trial.redo(deeds, heal.unwrap_or(end));
+        let faults = trial.replay(deeds, heal.unwrap_or(end));
         trial.finish(heal.filter(|_| faults.is_ok()))
     }
 
     fn new(setup: Setup, until_harm: bool) -> ClusterTrial {
-        let experiment = Experiment::watched(setup, |world| Watched::new(world, until_harm))
+        let experiment = Experiment::watched(setup, |world| TrialObserver::new(world, until_harm))
             .expect("a plan's setup is valid");
         ClusterTrial { cluster: experiment, deeds: Vec::new() }
     }
@@ -98,18 +98,18 @@ impl ClusterTrial {
                 let answered = is_answered(&self.cluster);
                 recovered_in = answered.then_some(waited);
                 stuck = (!answered).then_some(TrialFailure::Stuck { waited });
-                if answered && let Ok(Some(server)) = self.follow_up(self.world().now() + patience) {
+                if answered && let Ok(Some(server)) = self.wait_for_catch_up(self.world().now() + patience) {
                     let waited = self.world().now().since(healed);
                     behind = Some(TrialFailure::LeftBehind { server, waited });
                 }
             }
         }
-        let (world, watched) = (self.cluster.world(), self.cluster.watch());
-        let violation = watched.violation().cloned().map(TrialFailure::Violation);
+        let (world, observer) = (self.cluster.world(), self.cluster.watch());
+        let violation = observer.violation().cloned().map(TrialFailure::Violation);
         let violations = self.cluster.judges().violations();
         let is_broken = |property: &Property| violations.iter().any(|verdict| verdict.property == *property);
-        let in_vain = watched.waits_in_vain().map(|(leader, to)| TrialFailure::WaitsInVain { leader, to });
-        let late = watched.late_pre_vote().filter(|_| !world.setup().config.late_pre_votes);
+        let in_vain = observer.waits_in_vain().map(|(leader, to)| TrialFailure::WaitsInVain { leader, to });
+        let late = observer.late_pre_vote().filter(|_| !world.setup().config.late_pre_votes);
         let late = late.map(|(candidate, voter)| TrialFailure::LatePreVote { candidate, voter });
         TrialOutcome {
             setup: self.cluster.history().setup().clone(),
@@ -119,7 +119,7 @@ impl ClusterTrial {
             recovered_in,
             patience,
             broken: Property::ALL.into_iter().filter(is_broken).collect(),
-            until_harm: watched.until_harm(),
+            until_harm: observer.until_harm(),
             failure: violation.or(in_vain).or(late).or(stuck).or(behind),
             digest: world.digest(),
             events: world.events(),
@@ -129,30 +129,34 @@ impl ClusterTrial {
 }
 
 impl<C: Cluster> ClusterTrial<C> {
-    pub(crate) fn befall(&mut self, deeds: &mut Deeds, until: Time) -> Result<(), Broken> {
-        while let Some(at) = deeds.next_before(until) {
-            self.go_on(at)?;
-            if let Some(action) = deeds.roll(self.world()) {
+    pub(crate) fn inject_faults(
+        &mut self,
+        generator: &mut ActionGenerator,
+        until: Time,
+    ) -> Result<(), Broken> {
+        while let Some(at) = generator.next_before(until) {
+            self.run_until(at)?;
+            if let Some(action) = generator.roll(self.world()) {
                 self.act(action)?;
             }
-            while let Some(action) = deeds.go_on(self.world()) {
+            while let Some(action) = generator.follow_up_action(self.world()) {
                 self.act(action)?;
             }
         }
-        self.go_on(until)
+        self.run_until(until)
     }
 
-    pub(crate) fn redo(&mut self, deeds: &[Deed], until: Time) -> Result<(), Broken> {
+    pub(crate) fn replay(&mut self, deeds: &[Deed], until: Time) -> Result<(), Broken> {
         for deed in deeds {
-            self.go_on(deed.at)?;
+            self.run_until(deed.at)?;
             if let Some(action) = deed.in_world(self.world()) {
                 self.act(action)?;
             }
         }
-        self.go_on(until)
+        self.run_until(until)
     }
 
-    fn go_on(&mut self, until: Time) -> Result<(), Broken> {
+    fn run_until(&mut self, until: Time) -> Result<(), Broken> {
         self.cluster.run(until);
         self.verdict()
     }
@@ -219,7 +223,7 @@ impl<C: Cluster> ClusterTrial<C> {
         // The read comes first: it must not block the write that follows it.
         let key = Key::new("healed").expect("letters are a key");
         for operation in [Operation::Get { key }, Operation::Set { key, value: 1 }] {
-            self.act(Action::Cluster(ClusterAction::Request { client: FRESH, via: None, operation }))?;
+            self.act(Action::Cluster(ClusterAction::Request { client: PROBE_CLIENT, via: None, operation }))?;
         }
         Ok(())
     }
@@ -237,7 +241,7 @@ impl ClusterTrial {
         // Settings may differ between servers, so the slowest value counts.
         let configs = || hosts.iter().map(|host| self.world().setup().of(host.id()).config);
         let longest = |of: fn(Config) -> Duration| configs().map(of).max().unwrap_or_default().as_micros();
-        let least = |of: fn(Config) -> u32| u64::from(configs().map(of).min().unwrap_or(1));
+        let smallest = |of: fn(Config) -> u32| u64::from(configs().map(of).min().unwrap_or(1));
         // Random timeouts end every series of failed elections, but no number of them is certain to be enough (§5.2). The
         // longest series has two voters of which only one can win: the other one has always just voted for itself,
         // until the first starts two elections between two of the other's.
@@ -251,15 +255,19 @@ impl ClusterTrial {
         // Without backtracking, the leader goes back one entry at a time to find where the logs match (§5.3).
         let back = if configs().all(|config| config.backtracking) { 0 } else { entries };
         let pieces = 1
-            + bytes / least(|config| config.snapshot_chunk)
-            + entries / least(|config| config.max_batch)
+            + bytes / smallest(|config| config.snapshot_chunk)
+            + entries / smallest(|config| config.max_batch)
             + back;
         let writing = hosts.iter().map(|host| host.disk().writing() as u64).max().unwrap_or_default();
-        let backlog = writing * Deeds::SLOWEST_DISK.as_micros();
+        let backlog = writing * ActionGenerator::SLOWEST_DISK.as_micros();
         Duration::from_micros(elections + search + pieces * round + backlog)
     }
 
-    fn go_on_unless(&mut self, stop: fn(&Experiment<Watched>) -> bool, until: Time) -> Result<(), Broken> {
+    fn run_until_or(
+        &mut self,
+        stop: fn(&Experiment<TrialObserver>) -> bool,
+        until: Time,
+    ) -> Result<(), Broken> {
         Experiment::run(&mut self.cluster, until, u64::MAX, |now| is_broken(now) || stop(now));
         self.verdict()
     }
@@ -282,14 +290,14 @@ impl ClusterTrial {
                 all = !all;
             }
             let next = (now + config.heartbeat_interval).min(until);
-            self.go_on_unless(is_answered, next)?;
+            self.run_until_or(is_answered, next)?;
         }
         Ok(())
     }
 
     /// Waits until every member has all entries that are committed now. Returns a member that does not, if
     /// time runs out.
-    fn follow_up(&mut self, until: Time) -> Result<Option<ServerId>, Broken> {
+    fn wait_for_catch_up(&mut self, until: Time) -> Result<Option<ServerId>, Broken> {
         let committed =
             |world: &World, server| world.server(server).map(|server| server.state().commit_index());
         let ids = self.world().hosts().iter().map(Host::id);
@@ -305,7 +313,7 @@ impl ClusterTrial {
                 self.switch(needed)?;
             }
             let next = self.world().now() + self.world().setup().config.heartbeat_interval;
-            self.go_on(next.min(until))?;
+            self.run_until(next.min(until))?;
         }
     }
 
@@ -342,14 +350,14 @@ impl ClusterTrial {
     }
 }
 
-fn is_broken(now: &Experiment<Watched>) -> bool {
+fn is_broken(now: &Experiment<TrialObserver>) -> bool {
     now.watch().is_broken()
 }
 
 /// Whether the last event answered the test client's write.
-fn is_answered(now: &Experiment<Watched>) -> bool {
+fn is_answered(now: &Experiment<TrialObserver>) -> bool {
     let answers = |what: &EventKind| match what {
-        EventKind::Returned { client: FRESH, operation, answer, .. } if !operation.is_read() => {
+        EventKind::Returned { client: PROBE_CLIENT, operation, answer, .. } if !operation.is_read() => {
             *answer != Answer::NoSession || now.watch().has_expired()
         }
         _ => false,

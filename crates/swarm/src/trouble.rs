@@ -3,13 +3,13 @@
 use raft::{Duration, Time};
 use sim::{Action, World};
 
-use crate::deeds::Deeds;
+use crate::generator::ActionGenerator;
 use crate::plan::{Kind, Plan};
 
 /// Random faults that anyone can follow: crashes, partitions and cut links, and their repair.
 #[derive(Clone, Debug)]
 pub struct Trouble {
-    deeds: Deeds,
+    generator: ActionGenerator,
     next: Time,
 }
 
@@ -29,8 +29,8 @@ impl Trouble {
     pub fn new(world: &World) -> Trouble {
         let pause = Duration::from_micros(world.setup().config.election_timeout_max.as_micros() * 3 / 2);
         let plan = Plan { shares: Trouble::SHARES.into(), pause, ..Plan::new(world.digest()) };
-        let mut deeds = Deeds::new(&plan);
-        Trouble { next: deeds.next_after(world.now()), deeds }
+        let mut generator = ActionGenerator::new(&plan);
+        Trouble { next: generator.next_after(world.now()), generator }
     }
 
     /// The next fault, if its time has come. The world may refuse it.
@@ -38,7 +38,7 @@ impl Trouble {
         if world.now() < self.next {
             return None;
         }
-        self.next = self.deeds.next_after(world.now());
-        self.deeds.roll(world)
+        self.next = self.generator.next_after(world.now());
+        self.generator.roll(world)
     }
 }

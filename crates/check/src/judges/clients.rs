@@ -73,8 +73,8 @@ impl Clients {
         answer: Answer,
         event: u64,
     ) -> Option<Misplaced> {
-        let place = self.calls.iter().position(|call| (call.client, call.serial) == (client, serial))?;
-        let WatchedCall { attempts, .. } = self.calls.swap_remove(place);
+        let position = self.calls.iter().position(|call| (call.client, call.serial) == (client, serial))?;
+        let WatchedCall { attempts, .. } = self.calls.swap_remove(position);
         match answer {
             Answer::Done { value } => self.history.returned(client, serial, operation, value, event),
             Answer::Accepted => self.history.accepted(client, serial, operation, event),

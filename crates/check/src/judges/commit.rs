@@ -2,7 +2,7 @@
 
 use raft::{Entry, LogIndex, ServerId, Term};
 
-use super::picture::KnownServers;
+use super::known_servers::KnownServers;
 use super::witness::{Now, Sighting, Verdicts};
 use crate::Property;
 use crate::from_index::FromIndex;
@@ -49,11 +49,11 @@ impl CommitJudge {
         &mut self,
         term: Term,
         now: Now,
-        picture: &KnownServers,
+        known_servers: &KnownServers,
         verdicts: &mut Verdicts,
     ) {
         let end = self.committed.partition_point(|committed| committed.in_term < term);
-        self.check(end, now.witness.server, term, now, picture, verdicts);
+        self.check(end, now.witness.server, term, now, known_servers, verdicts);
     }
 
     /// Leader Completeness for entries that are committed while there are leaders of higher terms.
@@ -62,10 +62,10 @@ impl CommitJudge {
         index: LogIndex,
         in_term: Term,
         now: Now,
-        picture: &KnownServers,
+        known_servers: &KnownServers,
         verdicts: &mut Verdicts,
     ) {
-        let log = &picture.server(now.witness.server).log;
+        let log = &known_servers.server(now.witness.server).log;
         let mut next = self.committed.next_index().max(log.first_index());
         if index < next {
             return;
@@ -76,8 +76,8 @@ impl CommitJudge {
             self.committed.push_at(next, WitnessedCommit { term: *term, in_term, witness: now.witness });
             next = next.next();
         }
-        for (leader, term) in picture.leaders().filter(|(_, term)| in_term < *term) {
-            self.check(next, leader, term, now, picture, verdicts);
+        for (leader, term) in known_servers.leaders().filter(|(_, term)| in_term < *term) {
+            self.check(next, leader, term, now, known_servers, verdicts);
         }
     }
 
@@ -91,10 +91,10 @@ impl CommitJudge {
         leader: ServerId,
         term: Term,
         now: Now,
-        picture: &KnownServers,
+        known_servers: &KnownServers,
         verdicts: &mut Verdicts,
     ) {
-        let log = picture.server(leader);
+        let log = known_servers.server(leader);
         let misses = |index: &LogIndex| {
             self.committed.get(*index).filter(|committed| !log.holds(*index, committed.term)).is_some()
         };

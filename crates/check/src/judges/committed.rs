@@ -8,7 +8,7 @@ use crate::Property;
 
 /// A leader asked a server to delete committed entries, and the server refused.
 pub(super) fn on_refusal(leader: ServerId, term: Term, from: LogIndex, now: Now, verdicts: &mut Verdicts) {
-    verdicts.promise_broken(Property::CommittedStays, now, leader, term, &[from]);
+    verdicts.broken_between(Property::CommittedStays, now, leader, term, &[from]);
 }
 
 /// A server has handled an input. Its log must reach its commit index.

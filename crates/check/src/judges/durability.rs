@@ -35,7 +35,7 @@ pub(super) fn on_send(message: &Message, now: Now, world: &World, verdicts: &mut
         && (held.current_term, held.voted_for) != (term, Some(candidate))
         && held.current_term <= term
     {
-        verdicts.promise_broken(Property::Durability, now, candidate, term, &[]);
+        verdicts.broken_between(Property::Durability, now, candidate, term, &[]);
     }
     if let Some(index) = acknowledged(&message.body)
         && !holds(held, index, running)

@@ -3,7 +3,7 @@
 use raft::Term;
 use sim::World;
 
-use super::picture::KnownServers;
+use super::known_servers::KnownServers;
 use super::witness::{Now, Sighting, Verdicts};
 use crate::sorted::entry;
 use crate::{Judges, Property};
@@ -20,9 +20,9 @@ pub(super) struct ElectionJudge {
 impl ElectionJudge {
     /// Servers that already lead when checking starts. Their terms are known, but not their election
     /// events.
-    pub(super) fn of(picture: &KnownServers, world: &World) -> ElectionJudge {
+    pub(super) fn of(known_servers: &KnownServers, world: &World) -> ElectionJudge {
         let mut leaders = Vec::new();
-        for (server, term) in picture.leaders() {
+        for (server, term) in known_servers.leaders() {
             entry(&mut leaders, term, || Sighting { server, event: world.events() });
         }
         ElectionJudge { leaders, remembers_from: Term::ZERO }
@@ -33,13 +33,13 @@ impl ElectionJudge {
             return;
         }
         match self.leaders.binary_search_by_key(&term, |(known, _)| *known) {
-            Ok(place) => {
-                let (_, winner) = self.leaders[place];
+            Ok(position) => {
+                let (_, winner) = self.leaders[position];
                 if winner.server != now.witness.server {
                     verdicts.broken(Property::ElectionSafety, now, &[winner], term, &[]);
                 }
             }
-            Err(place) => self.leaders.insert(place, (term, now.witness)),
+            Err(position) => self.leaders.insert(position, (term, now.witness)),
         }
         if Judges::MAX_TERMS < self.leaders.len() {
             let (forgotten, _) = self.leaders.remove(0);

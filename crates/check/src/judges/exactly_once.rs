@@ -37,8 +37,8 @@ impl ExactlyOnce {
 
 impl Executed {
     fn find(&self, serial: u64) -> Option<(LogIndex, Sighting)> {
-        let place = partition_point(&self.0, |(known, ..)| *known < serial);
-        let (known, index, witness) = self.0.get(place)?;
+        let position = partition_point(&self.0, |(known, ..)| *known < serial);
+        let (known, index, witness) = self.0.get(position)?;
         (*known == serial).then_some((*index, *witness))
     }
 

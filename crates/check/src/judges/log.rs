@@ -94,8 +94,8 @@ impl Logs {
         if self.first.get(index).is_none() {
             self.first.push_at(index, known);
         } else {
-            let place = self.others.partition_point(|(other, _)| *other <= index);
-            self.others.insert(place, (index, known));
+            let position = self.others.partition_point(|(other, _)| *other <= index);
+            self.others.insert(position, (index, known));
         }
     }
 }

@@ -21,7 +21,7 @@ struct HighestValues {
     followers: Vec<(ServerId, Stamped<LogIndex>)>,
     leads: bool,
     /// The highest term in its messages, including those before a restart.
-    told: Stamped<Term>,
+    sent_term: Stamped<Term>,
 }
 
 /// A value with the event that set it.
@@ -44,20 +44,20 @@ impl<T: Copy + Ord> Stamped<T> {
 
 impl Monotonic {
     pub(super) fn on_send(&mut self, term: Term, now: Now) {
-        let told = &mut self.seen(now.witness.server).told;
-        if told.value < term {
-            *told = Stamped { value: term, event: now.witness.event };
+        let sent_term = &mut self.seen(now.witness.server).sent_term;
+        if sent_term.value < term {
+            *sent_term = Stamped { value: term, event: now.witness.event };
         }
     }
 
     /// A server that restarts may lose a term that it entered, but not one that it sent.
     pub(super) fn on_start(&mut self, term: Term, now: Now, verdicts: &mut Verdicts) {
         let seen = self.seen(now.witness.server);
-        let told = seen.told;
-        *seen = HighestValues { told, ..HighestValues::default() };
-        if term < told.value {
-            let before = Sighting { event: told.event, ..now.witness };
-            verdicts.broken(Property::Monotonicity, now, &[before], told.value, &[]);
+        let sent_term = seen.sent_term;
+        *seen = HighestValues { sent_term, ..HighestValues::default() };
+        if term < sent_term.value {
+            let before = Sighting { event: sent_term.event, ..now.witness };
+            verdicts.broken(Property::Monotonicity, now, &[before], sent_term.value, &[]);
         }
     }
 
@@ -89,11 +89,11 @@ impl Monotonic {
     }
 
     fn seen(&mut self, server: ServerId) -> &mut HighestValues {
-        let place = usize::from(server.number()) - 1;
-        if self.servers.len() <= place {
-            self.servers.resize_with(place + 1, HighestValues::default);
+        let position = usize::from(server.number()) - 1;
+        if self.servers.len() <= position {
+            self.servers.resize_with(position + 1, HighestValues::default);
         }
-        &mut self.servers[place]
+        &mut self.servers[position]
     }
 }
 
@@ -108,29 +108,29 @@ impl HighestValues {
         }
         self.leads = true;
         let mut count = 0;
-        for (place, (follower, progress)) in leader.followers().enumerate() {
+        for (position, (follower, progress)) in leader.followers().enumerate() {
             let match_index = progress.match_index;
             // Followers are ordered by number. If one is unexpected, the configuration has changed.
-            if self.followers.get(place).is_none_or(|(known, _)| *known != follower) {
-                self.enlist(place, follower);
+            if self.followers.get(position).is_none_or(|(known, _)| *known != follower) {
+                self.insert_follower(position, follower);
             }
-            if let Some(before) = self.followers[place].1.follow(match_index, now.witness.event) {
+            if let Some(before) = self.followers[position].1.follow(match_index, now.witness.event) {
                 let term = running.state().current_term();
                 let indexes = [before.value, match_index];
-                verdicts.promise_broken(Property::Monotonicity, now, follower, term, &indexes);
+                verdicts.broken_between(Property::Monotonicity, now, follower, term, &indexes);
             }
-            count = place + 1;
+            count = position + 1;
         }
         self.followers.truncate(count);
     }
 
     /// Makes room for a follower.
-    fn enlist(&mut self, place: usize, follower: ServerId) {
-        while self.followers.get(place).is_some_and(|(known, _)| *known < follower) {
-            self.followers.remove(place);
+    fn insert_follower(&mut self, position: usize, follower: ServerId) {
+        while self.followers.get(position).is_some_and(|(known, _)| *known < follower) {
+            self.followers.remove(position);
         }
-        if self.followers.get(place).is_none_or(|(known, _)| *known != follower) {
-            self.followers.insert(place, (follower, Stamped::default()));
+        if self.followers.get(position).is_none_or(|(known, _)| *known != follower) {
+            self.followers.insert(position, (follower, Stamped::default()));
         }
     }
 }

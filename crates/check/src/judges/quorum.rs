@@ -5,7 +5,7 @@ use raft::{LogIndex, ServerId, ServerSet, Term};
 use sim::World;
 
 use super::durability::{base, term_at};
-use super::picture::KnownServers;
+use super::known_servers::KnownServers;
 use super::witness::{Now, Verdicts};
 use crate::Property;
 
@@ -22,7 +22,7 @@ impl Quorum {
         index: LogIndex,
         term: Term,
         now: Now,
-        picture: &KnownServers,
+        known_servers: &KnownServers,
         world: &World,
         verdicts: &mut Verdicts,
     ) {
@@ -31,7 +31,7 @@ impl Quorum {
             return;
         };
         // As of now: in the same step the leader may have appended the next configuration.
-        let last = picture.server(leader).log.next_index().previous();
+        let last = known_servers.server(leader).log.next_index().previous();
         let membership = running.state().log().membership_at(last);
         let holds = |server: &ServerId| self.is_forgiven(*server, term) || holds(world, *server, index, term);
         let holders: ServerSet = membership.all().iter().filter(holds).collect();

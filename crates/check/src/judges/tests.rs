@@ -32,7 +32,7 @@ impl Story {
         Story { judges: Judges::new(&world), world, event: 0 }
     }
 
-    fn tell(mut self, kind: EventKind) -> Story {
+    fn push(mut self, kind: EventKind) -> Story {
         self.event += 1;
         let event = Event { at: Time::ZERO, step: self.event, kind };
         self.judges.observe(&self.world, &[event]);
@@ -43,12 +43,12 @@ impl Story {
         let membership = Membership::of(ServerSet::first(3));
         let reason =
             Reason::BecameLeader { term: Term(term), voters: ServerSet::first(2), of: 3, membership };
-        self.tell(EventKind::Explained { server, reason })
+        self.push(EventKind::Explained { server, reason })
     }
 
     fn writes(self, server: ServerId, entries: &[(u64, u64, u8)]) -> Story {
         let entries: Vec<Entry> = entries.iter().map(|e| entry(*e)).collect();
-        self.tell(EventKind::Wrote { server, write: DiskWrite::Entries(entries.into()) })
+        self.push(EventKind::Wrote { server, write: DiskWrite::Entries(entries.into()) })
     }
 
     /// A leader commits. (`learns` commits without a leader, and so without a quorum.)
@@ -56,7 +56,7 @@ impl Story {
         let (index, term) = (LogIndex(index), Term(term));
         let (holders, membership) = (ServerSet::first(2), Membership::of(ServerSet::first(3)));
         let reason = Reason::Committed { index, entry_term: term, term, holders, of: 3, membership };
-        self.tell(EventKind::Explained { server, reason })
+        self.push(EventKind::Explained { server, reason })
     }
 
     /// The world of a story has not started, so everything is committed in term 0.
@@ -64,25 +64,25 @@ impl Story {
         let commit_index = LogIndex(index);
         let reason =
             Reason::LearnedCommit { commit_index, leader_commit: commit_index, last_new: commit_index };
-        self.tell(EventKind::Explained { server, reason })
+        self.push(EventKind::Explained { server, reason })
     }
 
     fn starts(self, server: ServerId, term: u64) -> Story {
         let reason = Reason::Started { term: Term(term), voted_for: None, last_index: LogIndex::ZERO };
-        self.tell(EventKind::Explained { server, reason })
+        self.push(EventKind::Explained { server, reason })
     }
 
     fn sends(self, from: ServerId, to: ServerId, term: u64, body: Body) -> Story {
         let packet = Packet::Raft(Message { from, to, term: Term(term), body });
-        self.tell(EventKind::Sent { id: MessageId(1), packet, copy_of: None })
+        self.push(EventKind::Sent { id: MessageId(1), packet, copy_of: None })
     }
 
     fn applies(self, server: ServerId, applied: (u64, u64, u8)) -> Story {
-        self.tell(EventKind::Applied { server, entry: entry(applied), executed: true })
+        self.push(EventKind::Applied { server, entry: entry(applied), executed: true })
     }
 
     fn skips(self, server: ServerId, applied: (u64, u64, u8)) -> Story {
-        self.tell(EventKind::Applied { server, entry: entry(applied), executed: false })
+        self.push(EventKind::Applied { server, entry: entry(applied), executed: false })
     }
 
     /// Continues the story in this world.
@@ -136,11 +136,11 @@ fn two_leaders_in_one_term_break_election_safety() {
 #[test]
 fn a_leader_that_deletes_entries_breaks_leader_append_only() {
     let truncates =
-        |story: Story| story.tell(EventKind::Wrote { server: S1, write: DiskWrite::Truncate(LogIndex(2)) });
+        |story: Story| story.push(EventKind::Wrote { server: S1, write: DiskWrite::Truncate(LogIndex(2)) });
     let story = || Story::new().writes(S1, &[(1, 1, 0), (2, 1, 0)]);
     truncates(story()).check(&[]);
     let deposed = Reason::HigherTerm { from: S2, old: Term(2), new: Term(3) };
-    truncates(story().leads(S1, 2).tell(EventKind::Explained { server: S1, reason: deposed })).check(&[]);
+    truncates(story().leads(S1, 2).push(EventKind::Explained { server: S1, reason: deposed })).check(&[]);
     truncates(story().leads(S1, 2)).check(&[(Property::LeaderAppendOnly, &[3], &[S1], &[2])]);
 }
 
@@ -268,10 +268,10 @@ fn a_commit_index_without_a_majority_is_a_contradiction_and_is_checked() {
 
 #[test]
 fn a_server_that_forgets_a_term_it_sent_breaks_monotonicity() {
-    let told = || Story::new().sends(S1, S2, 3, Body::TimeoutNow);
-    told().starts(S1, 3).starts(S2, 0).check(&[]);
-    told().starts(S1, 2).check(&[(Property::Monotonicity, &[1, 2], &[S1, S1], &[])]);
-    told().tell(EventKind::Acted(Action::Server(S1, ServerAction::WipeDisk))).starts(S1, 0).check(&[]);
+    let answered = || Story::new().sends(S1, S2, 3, Body::TimeoutNow);
+    answered().starts(S1, 3).starts(S2, 0).check(&[]);
+    answered().starts(S1, 2).check(&[(Property::Monotonicity, &[1, 2], &[S1, S1], &[])]);
+    answered().push(EventKind::Acted(Action::Server(S1, ServerAction::WipeDisk))).starts(S1, 0).check(&[]);
 }
 
 /// Shows the judges an earlier state of the same world last.
@@ -297,7 +297,7 @@ fn terms_and_indexes_that_go_back_break_monotonicity() {
     let follower = world_followers(&now, leader);
     let moves = |story: Story, world: &World| {
         let reason = Reason::SentHeartbeat { to: leader };
-        story.in_world(world).tell(EventKind::Explained { server: leader, reason })
+        story.in_world(world).push(EventKind::Explained { server: leader, reason })
     };
     moves(moves(Story::new(), &elected), &now).check(&[]);
     let back = moves(moves(Story::new(), &now), &elected);
@@ -372,7 +372,7 @@ fn a_leader_that_replaces_committed_entries_breaks_committed_entries_stay() {
         leader_term: Term(2),
         commit_index: LogIndex(1),
     };
-    let story = Story::new().tell(EventKind::Explained { server: S1, reason });
+    let story = Story::new().push(EventKind::Explained { server: S1, reason });
     story.check(&[(Property::CommittedStays, &[1], &[S1, S2], &[1])]);
 }
 
@@ -381,7 +381,7 @@ fn a_leader_that_replaces_committed_entries_breaks_committed_entries_stay() {
 fn a_wiped_disk_is_not_a_violation() {
     let wiped = Story::new()
         .in_world(&placed(&[S1], &[Term(1)]))
-        .tell(EventKind::Acted(Action::Server(S2, ServerAction::WipeDisk)));
+        .push(EventKind::Acted(Action::Server(S2, ServerAction::WipeDisk)));
     wiped.writes(S1, &[(1, 1, 0)]).commits(S1, 1, 1).check(&[]);
 }
 
@@ -400,7 +400,7 @@ fn an_expired_session_does_not_excuse_a_second_execution() {
     let sessions = Config { sessions: true, ..Config::default() };
     let expired = Reason::ExpiredSession { client: ClientId(1) };
     let story = Story::of(sessions).applies(S1, (1, 1, 0));
-    let story = story.tell(EventKind::Explained { server: S1, reason: expired }).applies(S1, (3, 1, 0));
+    let story = story.push(EventKind::Explained { server: S1, reason: expired }).applies(S1, (3, 1, 0));
     story.check(&[(Property::ExactlyOnce, &[1, 3], &[S1, S1], &[1, 3])]);
 }
 
@@ -415,8 +415,8 @@ impl Caller {
         Caller { story: Story::of(config), serial: 0 }
     }
 
-    fn tell(mut self, kind: EventKind) -> Caller {
-        self.story = self.story.tell(kind);
+    fn push(mut self, kind: EventKind) -> Caller {
+        self.story = self.story.push(kind);
         self
     }
 
@@ -424,13 +424,13 @@ impl Caller {
         self.serial += 1;
         let (client, serial) = (World::VISITOR, self.serial);
         let operation = Operation::parse(operation).expect(operation);
-        self.tell(EventKind::Called { client, serial, operation }).asks(operation)
+        self.push(EventKind::Called { client, serial, operation }).asks(operation)
     }
 
     fn asks(self, operation: Operation) -> Caller {
         let (client, serial, ask) = (World::VISITOR, self.serial, Ask::Operation(operation));
         let packet = Packet::Request { client, to: S1, session: None, serial, ask };
-        self.tell(EventKind::Sent { id: MessageId(1), packet, copy_of: None })
+        self.push(EventKind::Sent { id: MessageId(1), packet, copy_of: None })
     }
 
     fn refused(self) -> Caller {
@@ -440,17 +440,17 @@ impl Caller {
     fn refusal(self, copy_of: Option<MessageId>) -> Caller {
         let (client, serial, answer) = (World::VISITOR, self.serial, Answer::NotLeader { leader: None });
         let packet = Packet::Answer { from: S1, client, serial, answer };
-        self.tell(EventKind::Sent { id: MessageId(1), packet, copy_of })
+        self.push(EventKind::Sent { id: MessageId(1), packet, copy_of })
     }
 
-    fn told(self, operation: &str, answer: Answer) -> Caller {
+    fn answered(self, operation: &str, answer: Answer) -> Caller {
         let (client, serial) = (World::VISITOR, self.serial);
         let operation = Operation::parse(operation).expect(operation);
-        self.tell(EventKind::Returned { client, serial, operation, answer })
+        self.push(EventKind::Returned { client, serial, operation, answer })
     }
 
     fn does(self, operation: &str, value: Option<i64>) -> Caller {
-        self.calls(operation).told(operation, Answer::Done { value })
+        self.calls(operation).answered(operation, Answer::Done { value })
     }
 
     fn check(&self, expected: &[Expected<'_>], unjudged: &[(&str, Unjudged)]) {
@@ -474,32 +474,32 @@ fn a_key_is_not_checked_after_a_command_was_sent_twice_without_a_session() {
     let add = Operation::parse("add x 1").expect("an operation");
     let twice = |config| Caller::of(config).calls("add x 1").asks(add);
     let done = Answer::Done { value: Some(2) };
-    twice(Config::default()).told("add x 1", done).check(&[], &[("x", Unjudged::SentTwice)]);
+    twice(Config::default()).answered("add x 1", done).check(&[], &[("x", Unjudged::SentTwice)]);
     let sessions = Config { sessions: true, ..Config::default() };
-    let broken = twice(sessions).told("add x 1", done);
+    let broken = twice(sessions).answered("add x 1", done);
     broken.check(&[(Property::Linearizability, &[1, 4], &[], &[])], &[("x", Unjudged::Broken)]);
     let refused = Caller::of(Config::default()).calls("add x 1").refused().asks(add);
-    refused.told("add x 1", Answer::Done { value: Some(1) }).check(&[], &[]);
+    refused.answered("add x 1", Answer::Done { value: Some(1) }).check(&[], &[]);
     let get = Operation::parse("get x").expect("an operation");
     let read = Caller::of(Config::default()).calls("get x").asks(get);
-    read.told("get x", Answer::Done { value: None }).check(&[], &[]);
+    read.answered("get x", Answer::Done { value: None }).check(&[], &[]);
 }
 
 #[test]
 fn a_command_without_a_session_has_no_effect_if_it_was_sent_once() {
     let sessions = Config { sessions: true, ..Config::default() };
-    let refused = || Caller::of(sessions).calls("add x 1").told("add x 1", Answer::NoSession);
+    let refused = || Caller::of(sessions).calls("add x 1").answered("add x 1", Answer::NoSession);
     refused().does("get x", None).check(&[], &[]);
     refused()
         .does("get x", Some(1))
         .check(&[(Property::Linearizability, &[3, 4, 6], &[], &[])], &[("x", Unjudged::Broken)]);
     let add = Operation::parse("add x 1").expect("an operation");
-    let twice = Caller::of(sessions).calls("add x 1").asks(add).told("add x 1", Answer::NoSession);
+    let twice = Caller::of(sessions).calls("add x 1").asks(add).answered("add x 1", Answer::NoSession);
     twice.does("get x", Some(1)).check(&[], &[("x", Unjudged::SessionEnded)]);
     // One of two attempts is refused, and the refusal arrives twice. The other may still take effect.
     let refused = Caller::of(sessions).calls("add x 1").asks(add).refused().refusal(Some(MessageId(1)));
-    let told = refused.asks(add).told("add x 1", Answer::NoSession);
-    told.does("get x", Some(1)).check(&[], &[("x", Unjudged::SessionEnded)]);
+    let answered = refused.asks(add).answered("add x 1", Answer::NoSession);
+    answered.does("get x", Some(1)).check(&[], &[("x", Unjudged::SessionEnded)]);
 }
 
 #[test]
@@ -514,9 +514,9 @@ fn a_state_set_by_hand_is_not_compared_with_the_history() {
         }),
     );
     let story = Story::new().leads(S1, 1).writes(S1, &[(1, 1, 0)]).applies(S1, (1, 1, 7));
-    let story = story.in_world(&placed(&[S1, S2], &[Term(1)])).tell(EventKind::Acted(set.clone()));
+    let story = story.in_world(&placed(&[S1, S2], &[Term(1)])).push(EventKind::Acted(set.clone()));
     story.applies(S2, (1, 1, 8)).leads(S2, 1).commits(S2, 1, 1).check(&[]);
-    let mut caller = Caller::of(Config::default()).does("set x 1", None).tell(EventKind::Acted(set));
+    let mut caller = Caller::of(Config::default()).does("set x 1", None).push(EventKind::Acted(set));
     caller = caller.does("get x", None).does("get i1", Some(1)).does("get y", None);
     caller.check(&[], &[("i1", Unjudged::StateSet), ("x", Unjudged::StateSet)]);
 }

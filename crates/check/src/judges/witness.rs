@@ -51,7 +51,7 @@ impl Verdicts {
     }
 
     /// A server breaks a property that involves another server.
-    pub(super) fn promise_broken(
+    pub(super) fn broken_between(
         &mut self,
         property: Property,
         now: Now,

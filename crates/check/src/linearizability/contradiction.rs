@@ -39,17 +39,17 @@ pub fn contradiction(exchanges: &[Exchange], forgotten_until: Option<u64>) -> Op
     let mut kept = history.shortest_stretch(&recent)?;
     // Removes reads first, because a write explains a contradiction better than a read.
     for reads in [true, false] {
-        for &place in recent.iter().filter(|place| exchanges[**place].operation.is_read() == reads) {
-            let was = std::mem::replace(&mut kept[place], false);
-            kept[place] = was && !history.contradicts(&kept);
+        for &index in recent.iter().filter(|index| exchanges[**index].operation.is_read() == reads) {
+            let was = std::mem::replace(&mut kept[index], false);
+            kept[index] = was && !history.contradicts(&kept);
         }
     }
-    let mut places: Vec<(u64, usize)> = (0..exchanges.len())
-        .filter(|place| kept[*place])
-        .map(|place| (exchanges[place].called, place))
+    let mut indexes: Vec<(u64, usize)> = (0..exchanges.len())
+        .filter(|index| kept[*index])
+        .map(|index| (exchanges[index].called, index))
         .collect();
-    distinct(&mut places);
-    Some(places.into_iter().map(|(_, place)| place).collect())
+    distinct(&mut indexes);
+    Some(indexes.into_iter().map(|(_, index)| index).collect())
 }
 
 struct ExchangeHistory<'a> {
@@ -64,9 +64,9 @@ type CallOrAnswer = (u64, bool, usize);
 
 fn turns(exchanges: &[Exchange]) -> Vec<CallOrAnswer> {
     let mut turns = Vec::new();
-    for (place, exchange) in exchanges.iter().enumerate() {
-        turns.push((exchange.called, true, place));
-        turns.extend(exchange.answered.map(|(event, _)| (event, false, place)));
+    for (index, exchange) in exchanges.iter().enumerate() {
+        turns.push((exchange.called, true, index));
+        turns.extend(exchange.answered.map(|(event, _)| (event, false, index)));
     }
     distinct(&mut turns);
     turns
@@ -76,9 +76,9 @@ fn turns(exchanges: &[Exchange]) -> Vec<CallOrAnswer> {
 fn by_end(exchanges: &[Exchange]) -> Vec<usize> {
     let end = |exchange: &Exchange| exchange.answered.map_or(u64::MAX, |(event, _)| event);
     let mut ends: Vec<(u64, usize)> =
-        exchanges.iter().enumerate().map(|(place, exchange)| (end(exchange), place)).collect();
+        exchanges.iter().enumerate().map(|(index, exchange)| (end(exchange), index)).collect();
     distinct(&mut ends);
-    ends.into_iter().map(|(_, place)| place).collect()
+    ends.into_iter().map(|(_, index)| index).collect()
 }
 
 /// A possible state at one time.
@@ -97,14 +97,14 @@ enum KeyContent {
 }
 
 /// The maximum number of possible states.
-const MAX_WAYS: usize = 1_024;
+const MAX_STATES: usize = 1_024;
 
 impl ExchangeHistory<'_> {
     /// The fewest of the latest operations that contradict each other.
     fn shortest_stretch(&self, by_end: &[usize]) -> Option<Vec<bool>> {
         let last = |count: usize| {
             let mut kept = vec![false; by_end.len()];
-            by_end.iter().rev().take(count).for_each(|place| kept[*place] = true);
+            by_end.iter().rev().take(count).for_each(|index| kept[*index] = true);
             kept
         };
         let (mut too_few, mut enough) = (0, by_end.len());
@@ -121,48 +121,48 @@ impl ExchangeHistory<'_> {
     /// Whether the kept operations are contradictory, whatever the others did.
     fn contradicts(&self, kept: &[bool]) -> bool {
         let value = if self.forgotten_until.is_some() { KeyContent::Any } else { KeyContent::Known(None) };
-        let mut ways = vec![PossibleState { value, done: Vec::new() }];
+        let mut states = vec![PossibleState { value, done: Vec::new() }];
         let mut open = Vec::new();
-        for &(event, is_call, place) in &self.turns {
+        for &(event, is_call, index) in &self.turns {
             if is_call {
-                open.push(place);
+                open.push(index);
             } else {
-                open.retain(|open| *open != place);
-                if kept[place] && !self.has_no_effect(place) {
-                    ways.retain(|way| way.done.contains(&place));
-                    ways.iter_mut().for_each(|way| way.done.retain(|done| *done != place));
+                open.retain(|open| *open != index);
+                if kept[index] && !self.has_no_effect(index) {
+                    states.retain(|state| state.done.contains(&index));
+                    states.iter_mut().for_each(|state| state.done.retain(|done| *done != index));
                 }
             }
             let forgotten = self.forgotten_until.is_some_and(|until| event < until);
-            self.go_on(&mut ways, &open, kept, forgotten);
-            if MAX_WAYS < ways.len() {
+            self.expand(&mut states, &open, kept, forgotten);
+            if MAX_STATES < states.len() {
                 return false;
             }
         }
-        ways.is_empty()
+        states.is_empty()
     }
 
     /// Adds all states that open operations can lead to.
-    fn go_on(&self, ways: &mut Vec<PossibleState>, open: &[usize], kept: &[bool], forgotten: bool) {
+    fn expand(&self, states: &mut Vec<PossibleState>, open: &[usize], kept: &[bool], forgotten: bool) {
         let mut next = 0;
-        while next < ways.len() && ways.len() <= MAX_WAYS {
-            let way = ways[next].clone();
-            let add = |ways: &mut Vec<PossibleState>, way: PossibleState| {
-                if !ways.contains(&way) {
-                    ways.push(way);
+        while next < states.len() && states.len() <= MAX_STATES {
+            let state = states[next].clone();
+            let add = |states: &mut Vec<PossibleState>, state: PossibleState| {
+                if !states.contains(&state) {
+                    states.push(state);
                 }
             };
             if forgotten {
-                add(ways, PossibleState { value: KeyContent::Any, ..way.clone() });
+                add(states, PossibleState { value: KeyContent::Any, ..state.clone() });
             }
-            for &place in open {
-                if !kept[place] {
-                    let value = left_out(self.exchanges[place].operation).unwrap_or(way.value);
-                    add(ways, PossibleState { value, ..way.clone() });
-                } else if let Some(value) = self.effect(place, &way) {
-                    let mut done = way.done.clone();
-                    done.insert(done.partition_point(|other| *other < place), place);
-                    add(ways, PossibleState { value, done });
+            for &index in open {
+                if !kept[index] {
+                    let value = left_out(self.exchanges[index].operation).unwrap_or(state.value);
+                    add(states, PossibleState { value, ..state.clone() });
+                } else if let Some(value) = self.effect(index, &state) {
+                    let mut done = state.done.clone();
+                    done.insert(done.partition_point(|other| *other < index), index);
+                    add(states, PossibleState { value, done });
                 }
             }
             next += 1;
@@ -170,37 +170,37 @@ impl ExchangeHistory<'_> {
     }
 
     /// The value after an operation, if the operation can take effect now and give its answer.
-    fn effect(&self, place: usize, PossibleState { value, done }: &PossibleState) -> Option<KeyContent> {
-        let Exchange { operation, answered, .. } = self.exchanges[place];
-        if done.contains(&place) || self.has_no_effect(place) {
+    fn effect(&self, index: usize, PossibleState { value, done }: &PossibleState) -> Option<KeyContent> {
+        let Exchange { operation, answered, .. } = self.exchanges[index];
+        if done.contains(&index) || self.has_no_effect(index) {
             return None;
         }
-        let told = match answered {
+        let reported = match answered {
             Some((_, Answer::Done { value })) => Some(value),
             Some((_, Answer::Accepted)) => accepted(operation),
             _ => None,
         };
-        match (*value, told) {
-            (KeyContent::Known(value), told) => {
-                let (value, said) = take_effect(operation, value);
-                told.is_none_or(|told| told == said).then_some(KeyContent::Known(value))
+        match (*value, reported) {
+            (KeyContent::Known(value), reported) => {
+                let (value, result) = take_effect(operation, value);
+                reported.is_none_or(|reported| reported == result).then_some(KeyContent::Known(value))
             }
             (KeyContent::Any, None) => Some(left_out(operation).unwrap_or(KeyContent::Any)),
-            (KeyContent::Any, Some(told)) => Some(match operation {
+            (KeyContent::Any, Some(reported)) => Some(match operation {
                 Operation::Set { value, .. } => KeyContent::Known(Some(value)),
-                Operation::Swap { expected, value, .. } if told == Some(expected) => {
+                Operation::Swap { expected, value, .. } if reported == Some(expected) => {
                     KeyContent::Known(Some(value))
                 }
                 Operation::Add { .. } | Operation::Swap { .. } | Operation::Get { .. } => {
-                    KeyContent::Known(told)
+                    KeyContent::Known(reported)
                 }
             }),
         }
     }
 
     /// Whether the client got this answer.
-    fn has_no_effect(&self, place: usize) -> bool {
-        matches!(self.exchanges[place].answered, Some((_, Answer::NoSession | Answer::Refused)))
+    fn has_no_effect(&self, index: usize) -> bool {
+        matches!(self.exchanges[index].answered, Some((_, Answer::NoSession | Answer::Refused)))
     }
 }
 
@@ -229,16 +229,16 @@ mod tests {
             None => (rest, None),
             Some((called, rest)) => (called, Some(rest.split_once(" = ").expect(line))),
         };
-        let answer = |told: &str| match told {
+        let answer = |reported: &str| match reported {
             "no session" => Answer::NoSession,
-            told => Answer::Done { value: told.parse().ok() },
+            reported => Answer::Done { value: reported.parse().ok() },
         };
         Exchange {
             client: ClientId(client[1..].parse().expect(line)),
             serial: 1,
             operation: Operation::parse(operation).expect(line),
             called: called.parse().expect(line),
-            answered: answered.map(|(event, told)| (event.parse().expect(line), answer(told))),
+            answered: answered.map(|(event, reported)| (event.parse().expect(line), answer(reported))),
         }
     }
 
@@ -305,7 +305,7 @@ mod tests {
 
         /// Tries all orders from an event on. `value` is none if the key can have any value.
         fn try_all(&self, left: &mut Vec<usize>, now: u64, value: Option<Option<i64>>) -> bool {
-            let is_needed = |place: &usize| match self.exchanges[*place].answered {
+            let is_needed = |index: &usize| match self.exchanges[*index].answered {
                 Some((_, answer)) => answer != Answer::NoSession,
                 None => false,
             };
@@ -313,13 +313,13 @@ mod tests {
                 return true;
             }
             for turn in 0..left.len() {
-                let place = left.swap_remove(turn);
-                let is_so = self.sources(place, now, value).into_iter().any(|(at, value)| {
-                    let at = at.max(self.exchanges[place].called);
-                    let next = self.next(place, value).filter(|_| self.is_open(place, at));
+                let index = left.swap_remove(turn);
+                let is_so = self.sources(index, now, value).into_iter().any(|(at, value)| {
+                    let at = at.max(self.exchanges[index].called);
+                    let next = self.next(index, value).filter(|_| self.is_open(index, at));
                     next.is_some_and(|next| self.try_all(left, at, next))
                 });
-                left.push(place);
+                left.push(index);
                 let end = left.len() - 1;
                 left.swap(turn, end);
                 if is_so {
@@ -329,8 +329,8 @@ mod tests {
             false
         }
 
-        fn is_open(&self, place: usize, at: u64) -> bool {
-            let Exchange { called, answered, .. } = self.exchanges[place];
+        fn is_open(&self, index: usize, at: u64) -> bool {
+            let Exchange { called, answered, .. } = self.exchanges[index];
             called <= at && answered.is_none_or(|(event, _)| at < event)
         }
 
@@ -342,9 +342,9 @@ mod tests {
             value: Option<Option<i64>>,
         ) -> Vec<(u64, Option<Option<i64>>)> {
             let mut sources = vec![(now, value)];
-            for (place, exchange) in self.exchanges.iter().enumerate() {
+            for (index, exchange) in self.exchanges.iter().enumerate() {
                 let at = now.max(exchange.called);
-                if place == kept || self.kept.contains(&place) || !self.is_open(place, at) {
+                if index == kept || self.kept.contains(&index) || !self.is_open(index, at) {
                     continue;
                 }
                 match exchange.operation {
@@ -358,9 +358,9 @@ mod tests {
             sources
         }
 
-        fn next(&self, place: usize, value: Option<Option<i64>>) -> Option<Option<Option<i64>>> {
-            let Exchange { operation, answered, .. } = self.exchanges[place];
-            let told = match answered {
+        fn next(&self, index: usize, value: Option<Option<i64>>) -> Option<Option<Option<i64>>> {
+            let Exchange { operation, answered, .. } = self.exchanges[index];
+            let reported = match answered {
                 Some((_, Answer::NoSession)) => return None,
                 Some((_, Answer::Done { value })) => Some(value),
                 _ => None,
@@ -368,19 +368,19 @@ mod tests {
             let Some(value) = value else {
                 return Some(match operation {
                     Operation::Set { value, .. } => Some(Some(value)),
-                    Operation::Swap { expected, value, .. } if told == Some(Some(expected)) => {
+                    Operation::Swap { expected, value, .. } if reported == Some(Some(expected)) => {
                         Some(Some(value))
                     }
-                    _ => told,
+                    _ => reported,
                 });
             };
-            let (after, said) = match operation {
+            let (after, result) = match operation {
                 Operation::Set { value: new, .. } => (Some(new), value),
                 Operation::Add { by, .. } => (Some(value.unwrap_or(0) + by), Some(value.unwrap_or(0) + by)),
                 Operation::Swap { expected, value: new, .. } if value == Some(expected) => (Some(new), value),
                 Operation::Swap { .. } | Operation::Get { .. } => (value, value),
             };
-            told.is_none_or(|told| told == said).then_some(Some(after))
+            reported.is_none_or(|reported| reported == result).then_some(Some(after))
         }
     }
 
@@ -407,13 +407,13 @@ mod tests {
             } else if !open.is_empty() {
                 let turn = dice.below(open.len() as u64) as usize;
                 let Exchange { client, operation, .. } = exchanges[open[turn].0];
-                let Some(said) = open[turn].1 else {
-                    let (after, said) = take_effect(operation, value);
+                let Some(result) = open[turn].1 else {
+                    let (after, result) = take_effect(operation, value);
                     value = after;
-                    open[turn].1 = Some(said);
+                    open[turn].1 = Some(result);
                     continue;
                 };
-                let (place, _) = open.swap_remove(turn);
+                let (index, _) = open.swap_remove(turn);
                 if dice.below(8) == 0 {
                     // It is never answered.
                     if operation.is_read() {
@@ -421,9 +421,9 @@ mod tests {
                     }
                     continue;
                 }
-                let told = if dice.below(4) == 0 { Some(dice.below(3) as i64) } else { said };
-                exchanges[place].answered = Some((event, Answer::Done { value: told }));
-                if judge.returned(client, 1, operation, told, event).is_some() {
+                let reported = if dice.below(4) == 0 { Some(dice.below(3) as i64) } else { result };
+                exchanges[index].answered = Some((event, Answer::Done { value: reported }));
+                if judge.returned(client, 1, operation, reported, event).is_some() {
                     return Some(exchanges);
                 }
             }
@@ -441,7 +441,7 @@ mod tests {
             let can_be = |kept: &[usize]| Naive { exchanges: &exchanges, kept }.can_be();
             assert!(!can_be(&found), "seed {seed}: {found:?} of {exchanges:?}");
             for left_out in &found {
-                let rest: Vec<usize> = found.iter().copied().filter(|place| place != left_out).collect();
+                let rest: Vec<usize> = found.iter().copied().filter(|index| index != left_out).collect();
                 assert!(can_be(&rest), "seed {seed}: {rest:?} of {exchanges:?}");
             }
             let last = exchanges

@@ -31,7 +31,7 @@ struct OpenCall {
 
 impl KeyHistory {
     pub(super) fn new() -> KeyHistory {
-        let possibilities = Possibilities::at_first();
+        let possibilities = Possibilities::initial();
         KeyHistory { unjudged: None, open: Vec::new(), possibilities, last_answer: None }
     }
 
@@ -47,7 +47,7 @@ impl KeyHistory {
         }
         let after = self.last_answer;
         let call = Some(OpenCall { client, serial, operation, called: event, after });
-        if let Some(free) = self.open.iter_mut().find(|place| place.is_none()) {
+        if let Some(free) = self.open.iter_mut().find(|slot| slot.is_none()) {
             *free = call;
         } else if self.open.len() < Linearizability::MAX_OPEN {
             self.open.push(call);
@@ -64,37 +64,37 @@ impl KeyHistory {
         answer: Option<Option<i64>>,
         event: u64,
     ) -> Option<Misplaced> {
-        let (place, call) = self.find(client, serial)?;
-        let open: Vec<OpenOperation> = self.places().map(|(place, call)| (place, call.operation)).collect();
-        let Some(left) = self.possibilities.after_answer(&open, (place, call.operation), answer) else {
+        let (slot, call) = self.find(client, serial)?;
+        let open: Vec<OpenOperation> = self.slots().map(|(slot, call)| (slot, call.operation)).collect();
+        let Some(left) = self.possibilities.after_answer(&open, (slot, call.operation), answer) else {
             self.give_up(Unjudged::TooMuchPossible);
             return None;
         };
         let answer = answer.map_or(Answer::Accepted, |value| Answer::Done { value });
-        self.go_on(place, call, left, answer, event)
+        self.complete(slot, call, left, answer, event)
     }
 
     pub(super) fn withdraw(&mut self, client: ClientId, serial: u64, event: u64) -> Option<Misplaced> {
-        let (place, call) = self.find(client, serial)?;
+        let (slot, call) = self.find(client, serial)?;
         let left = if call.operation.is_read() {
-            self.possibilities.without_read(place)
+            self.possibilities.without_read(slot)
         } else {
-            self.possibilities.without_command(place)
+            self.possibilities.without_command(slot)
         };
-        self.go_on(place, call, left, Answer::NoSession, event)
+        self.complete(slot, call, left, Answer::NoSession, event)
     }
 
     pub(super) fn abandon(&mut self, client: ClientId, serial: u64) {
-        if let Some((place, _)) = self.find(client, serial) {
-            self.open[usize::from(place)] = None;
-            self.possibilities.forget(place);
+        if let Some((slot, _)) = self.find(client, serial) {
+            self.open[usize::from(slot)] = None;
+            self.possibilities.forget(slot);
         }
     }
 
     /// An operation is over, and only these possible states are left.
-    fn go_on(
+    fn complete(
         &mut self,
-        place: u8,
+        slot: u8,
         call: OpenCall,
         left: Possibilities,
         answer: Answer,
@@ -107,7 +107,7 @@ impl KeyHistory {
             return Some(Misplaced { client, serial, operation, answer, called, answered: event, against });
         }
         self.possibilities = left;
-        self.open[usize::from(place)] = None;
+        self.open[usize::from(slot)] = None;
         self.last_answer = Some(event);
         self.give_up_reads();
         None
@@ -115,22 +115,22 @@ impl KeyHistory {
 
     /// A read that waits for long can have seen too many values to track.
     fn give_up_reads(&mut self) {
-        if self.possibilities.most_answers() <= Linearizability::MAX_SEEN {
+        if self.possibilities.max_answers() <= Linearizability::MAX_SEEN {
             return;
         }
-        for (place, open) in (0..).zip(&mut self.open) {
+        for (slot, open) in (0..).zip(&mut self.open) {
             if open.take_if(|call| call.operation.is_read()).is_some() {
-                self.possibilities.forget(place);
+                self.possibilities.forget(slot);
             }
         }
     }
 
     fn find(&self, client: ClientId, serial: u64) -> Option<(u8, OpenCall)> {
         let is = |call: &OpenCall| (call.client, call.serial) == (client, serial);
-        self.places().find(|(_, call)| is(call)).map(|(place, call)| (place, *call))
+        self.slots().find(|(_, call)| is(call)).map(|(slot, call)| (slot, *call))
     }
 
-    fn places(&self) -> impl Iterator<Item = (u8, &OpenCall)> {
-        (0..).zip(&self.open).filter_map(|(place, open)| Some((place, open.as_ref()?)))
+    fn slots(&self) -> impl Iterator<Item = (u8, &OpenCall)> {
+        (0..).zip(&self.open).filter_map(|(slot, open)| Some((slot, open.as_ref()?)))
     }
 }

@@ -24,7 +24,7 @@ pub(super) struct Possibilities(Vec<Possibility>);
 
 impl Possibilities {
     /// A key without a value.
-    pub(super) fn at_first() -> Possibilities {
+    pub(super) fn initial() -> Possibilities {
         Possibilities(vec![Possibility { value: None, answers: Vec::new() }])
     }
 
@@ -38,7 +38,7 @@ impl Possibilities {
     }
 
     /// The maximum number of answers to track.
-    pub(super) fn most_answers(&self) -> usize {
+    pub(super) fn max_answers(&self) -> usize {
         self.0.iter().map(|possibility| possibility.answers.len()).max().unwrap_or_default()
     }
 
@@ -47,27 +47,27 @@ impl Possibilities {
     pub(super) fn after_answer(
         &self,
         open: &[OpenOperation],
-        (place, operation): OpenOperation,
+        (slot, operation): OpenOperation,
         answer: Option<Option<i64>>,
     ) -> Option<Possibilities> {
-        let fits = |said: Option<i64>| answer.is_none_or(|answer| answer == said);
+        let fits = |result: Option<i64>| answer.is_none_or(|answer| answer == result);
         let mut answered = Vec::new();
         // The states of a level differ from the current ones by the same number of commands.
         let mut level = Vec::new();
         for possibility in &self.0 {
-            if possibility.answers.iter().any(|(other, said)| *other == place && fits(*said)) {
-                answered.push(Possibility { answers: possibility.without(place), ..*possibility });
-            } else if operation.is_read() || !possibility.answered(place) {
+            if possibility.answers.iter().any(|(other, result)| *other == slot && fits(*result)) {
+                answered.push(Possibility { answers: possibility.without(slot), ..*possibility });
+            } else if operation.is_read() || !possibility.answered(slot) {
                 level.push(possibility.clone());
             }
         }
         while !level.is_empty() {
             let mut next = Vec::new();
             for possibility in level {
-                let (value, said) = take_effect(operation, possibility.value);
-                if fits(said) {
-                    let mut after = possibility.after_effect(open, place, operation);
-                    after.forget(place);
+                let (value, result) = take_effect(operation, possibility.value);
+                if fits(result) {
+                    let mut after = possibility.after_effect(open, slot, operation);
+                    after.forget(slot);
                     debug_assert_eq!(after.value, value);
                     answered.push(after);
                     // A read changes nothing: whatever else takes effect can do so later as well.
@@ -75,7 +75,7 @@ impl Possibilities {
                         continue;
                     }
                 }
-                possibility.advance(open, (place, operation), answer, &mut next);
+                possibility.advance(open, (slot, operation), answer, &mut next);
             }
             distinct(&mut next);
             level = next;
@@ -88,19 +88,19 @@ impl Possibilities {
     }
 
     /// The possible states if a command has not taken effect and never will.
-    pub(super) fn without_command(&self, place: u8) -> Possibilities {
-        Possibilities(self.0.iter().filter(|possibility| !possibility.answered(place)).cloned().collect())
+    pub(super) fn without_command(&self, slot: u8) -> Possibilities {
+        Possibilities(self.0.iter().filter(|possibility| !possibility.answered(slot)).cloned().collect())
     }
 
     /// The possible states if a read never gets its answer. It changes nothing, whatever it saw.
-    pub(super) fn without_read(&self, place: u8) -> Possibilities {
+    pub(super) fn without_read(&self, slot: u8) -> Possibilities {
         let mut rest = self.clone();
-        rest.forget(place);
+        rest.forget(slot);
         rest
     }
 
-    pub(super) fn forget(&mut self, place: u8) {
-        self.0.iter_mut().for_each(|possibility| possibility.forget(place));
+    pub(super) fn forget(&mut self, slot: u8) {
+        self.0.iter_mut().for_each(|possibility| possibility.forget(slot));
         distinct(&mut self.0);
     }
 }
@@ -110,12 +110,12 @@ impl Possibility {
     fn advance(
         &self,
         open: &[OpenOperation],
-        (place, operation): OpenOperation,
+        (slot, operation): OpenOperation,
         answer: Option<Option<i64>>,
         next: &mut Vec<Possibility>,
     ) {
         let can =
-            |&(other, command): &OpenOperation| !command.is_read() && other != place && !self.answered(other);
+            |&(other, command): &OpenOperation| !command.is_read() && other != slot && !self.answered(other);
         let commands: Vec<OpenOperation> = open.iter().copied().filter(can).collect();
         for &(other, command) in &commands {
             let (value, _) = take_effect(command, self.value);
@@ -130,35 +130,35 @@ impl Possibility {
     }
 
     /// An operation takes effect. Open reads can have seen the value before it.
-    fn after_effect(&self, open: &[OpenOperation], place: u8, operation: Operation) -> Possibility {
+    fn after_effect(&self, open: &[OpenOperation], slot: u8, operation: Operation) -> Possibility {
         let (value, answer) = take_effect(operation, self.value);
         let mut after = Possibility { value, answers: self.answers.clone() };
         if operation.is_read() {
             return after;
         }
-        after.note(place, answer);
+        after.note(slot, answer);
         for (reader, _) in open.iter().filter(|(_, operation)| operation.is_read()) {
             after.note(*reader, self.value);
         }
         after
     }
 
-    fn note(&mut self, place: u8, answer: Option<i64>) {
-        if let Err(at) = self.answers.binary_search(&(place, answer)) {
-            self.answers.insert(at, (place, answer));
+    fn note(&mut self, slot: u8, answer: Option<i64>) {
+        if let Err(at) = self.answers.binary_search(&(slot, answer)) {
+            self.answers.insert(at, (slot, answer));
         }
     }
 
-    fn answered(&self, place: u8) -> bool {
-        self.answers.iter().any(|(answered, _)| *answered == place)
+    fn answered(&self, slot: u8) -> bool {
+        self.answers.iter().any(|(answered, _)| *answered == slot)
     }
 
-    fn forget(&mut self, place: u8) {
-        self.answers.retain(|(answered, _)| *answered != place);
+    fn forget(&mut self, slot: u8) {
+        self.answers.retain(|(answered, _)| *answered != slot);
     }
 
-    fn without(&self, place: u8) -> Vec<(u8, Option<i64>)> {
-        self.answers.iter().copied().filter(|(answered, _)| *answered != place).collect()
+    fn without(&self, slot: u8) -> Vec<(u8, Option<i64>)> {
+        self.answers.iter().copied().filter(|(answered, _)| *answered != slot).collect()
     }
 }
 
@@ -193,5 +193,5 @@ fn is_reachable(
 fn is_sum(value: Option<i64>, commands: &[Operation], wanted: impl Fn(Option<i64>) -> bool + Copy) -> bool {
     let adds = || commands.iter().enumerate().filter(|(_, command)| matches!(command, Operation::Add { .. }));
     wanted(value)
-        || adds().any(|(place, add)| is_sum(take_effect(*add, value).0, &commands[place + 1..], wanted))
+        || adds().any(|(slot, add)| is_sum(take_effect(*add, value).0, &commands[slot + 1..], wanted))
 }

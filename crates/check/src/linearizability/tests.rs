@@ -13,7 +13,7 @@ struct Clients {
 impl Clients {
     /// `C1 set x 1` is a call, `C1 = 5` an answer, `C1 = none` one without a value, and with `C1 ?` a
     /// read is given up.
-    fn tell(story: &[&str]) -> Clients {
+    fn from_lines(story: &[&str]) -> Clients {
         let judge = Linearizability::default();
         let mut clients = Clients { judge, open: Vec::new(), event: 0, broken: Vec::new() };
         for line in story {
@@ -47,7 +47,7 @@ impl Clients {
 type Broken = (u32, u64, u64, Option<u64>);
 
 fn check(story: &[&str], expected: Option<Broken>) {
-    let told = Clients::tell(story);
+    let told = Clients::from_lines(story);
     let broken = |m: &Misplaced| (m.client.0, m.called, m.answered, m.against);
     assert_eq!(told.broken.first().map(broken), expected, "{story:?}");
     assert_eq!(told.judge.unjudged().count(), usize::from(expected.is_some()));
@@ -119,7 +119,7 @@ fn a_command_without_an_answer_can_take_effect_at_any_later_time_or_never() {
 #[test]
 fn a_command_reported_to_have_no_effect_must_have_none() {
     let withdraw = |story: &[&str]| {
-        let mut clients = Clients::tell(story);
+        let mut clients = Clients::from_lines(story);
         let operation = Operation::parse("add x 1").expect("an operation");
         let misplaced = clients.judge.withdraw(ClientId(1), 1, operation, 9);
         (misplaced.map(|m| (m.called, m.answered, m.against, m.answer)), clients)
@@ -136,7 +136,7 @@ fn a_command_reported_to_have_no_effect_must_have_none() {
 /// The read may have seen any value that the key had in the meantime, or none.
 #[test]
 fn a_withdrawn_read_rules_out_no_state() {
-    let mut clients = Clients::tell(&["C1 get x", "C2 set x 1", "C2 = none", "C3 set x 2", "C3 = 1"]);
+    let mut clients = Clients::from_lines(&["C1 get x", "C2 set x 1", "C2 = none", "C3 set x 2", "C3 = 1"]);
     let read = Operation::parse("get x").expect("an operation");
     assert_eq!(clients.judge.withdraw(ClientId(1), 1, read, 6), None);
     clients.line("C3 get x");
@@ -154,7 +154,7 @@ fn keys_are_checked_separately() {
 /// A key with too many possible states is no longer checked, and has no violations.
 fn check_given_up(calls: &[String], answer: &str, why: Unjudged) {
     let calls: Vec<&str> = calls.iter().map(String::as_str).collect();
-    let mut clients = Clients::tell(&calls);
+    let mut clients = Clients::from_lines(&calls);
     clients.line(answer);
     clients.line("C50 get x");
     clients.line("C50 = -1");
@@ -177,7 +177,7 @@ fn a_key_with_too_many_possible_states_is_given_up() {
 /// The maximum number of open commands costs nothing if the answers come in order.
 #[test]
 fn sequential_answers_leave_one_possible_state() {
-    let mut clients = Clients::tell(&[]);
+    let mut clients = Clients::from_lines(&[]);
     let last = Linearizability::MAX_OPEN;
     (1..=last).for_each(|client| clients.line(&format!("C{client} add x 1")));
     for client in 1..=last {
@@ -189,7 +189,7 @@ fn sequential_answers_leave_one_possible_state() {
 
 #[test]
 fn a_read_that_may_have_seen_too_many_values_is_given_up_alone() {
-    let mut clients = Clients::tell(&["C1 get x"]);
+    let mut clients = Clients::from_lines(&["C1 get x"]);
     for value in 1..=Linearizability::MAX_SEEN + 1 {
         clients.line("C2 add x 1");
         clients.line(&format!("C2 = {value}"));

@@ -50,7 +50,7 @@ impl Leader {
         // The new round distinguishes a new member's replies from those it sent before it was removed.
         self.start_round(state, turn.now);
         self.follow_membership(state, turn.now);
-        self.abort_transfer_if_vain(state, turn);
+        self.abort_transfer_if_not_voter(state, turn);
         self.replicate(state, batches, turn);
         self.advance_commit(state, turn);
     }

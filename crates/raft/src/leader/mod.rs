@@ -182,7 +182,7 @@ impl Leader {
     ) {
         let round = self.round;
         let current = reply.outcome != AppendOutcome::StaleTerm;
-        let Some(progress) = self.heard(from, current.then_some(reply.round), turn.now) else {
+        let Some(progress) = self.record_reply(from, current.then_some(reply.round), turn.now) else {
             turn.explain(Reason::IgnoredStaleReply { from, term: state.current_term });
             return;
         };
@@ -244,7 +244,7 @@ impl Leader {
     ) {
         let round = self.round;
         let current = reply.outcome != InstallOutcome::StaleTerm;
-        let Some(progress) = self.heard(from, current.then_some(reply.round), turn.now) else {
+        let Some(progress) = self.record_reply(from, current.then_some(reply.round), turn.now) else {
             turn.explain(Reason::IgnoredStaleReply { from, term: state.current_term });
             return;
         };
@@ -315,7 +315,7 @@ impl Leader {
             if waits || index <= state.commit_index || best.is_some_and(|(found, _)| index <= found) {
                 continue;
             }
-            let mut holders = self.who(|progress| index <= progress.match_index);
+            let mut holders = self.followers_where(|progress| index <= progress.match_index);
             if index <= own {
                 holders.insert(state.id);
             }
@@ -328,7 +328,7 @@ impl Leader {
     }
 
     /// The followers whose progress satisfies `is`.
-    fn who(&self, is: impl Fn(&Progress) -> bool) -> ServerSet {
+    fn followers_where(&self, is: impl Fn(&Progress) -> bool) -> ServerSet {
         self.followers.iter().filter(|(_, progress)| is(progress)).map(|(server, _)| *server).collect()
     }
 
@@ -345,9 +345,9 @@ impl Leader {
         let members = state.membership().all().without(state.id);
         self.followers.retain(|(server, _)| members.contains(*server));
         for server in members.iter() {
-            if let Err(place) = self.followers.binary_search_by_key(&server, |(known, _)| *known) {
+            if let Err(position) = self.followers.binary_search_by_key(&server, |(known, _)| *known) {
                 self.followers
-                    .insert(place, (server, Progress::new(state.log.last_index(), now, self.round)));
+                    .insert(position, (server, Progress::new(state.log.last_index(), now, self.round)));
             }
         }
     }
@@ -373,7 +373,7 @@ impl Leader {
     }
 
     pub(crate) fn has_recent_quorum(&self, state: &State, now: Time, within: crate::Duration) -> bool {
-        let mut heard = self.who(|progress| now.since(progress.heard) < within);
+        let mut heard = self.followers_where(|progress| now.since(progress.heard) < within);
         heard.insert(state.id);
         state.membership().is_quorum(heard)
     }
@@ -381,13 +381,15 @@ impl Leader {
     /// Whether a responsive follower is still catching up from a snapshot.
     pub(crate) fn has_follower_catching_up(&self, state: &State, now: Time) -> bool {
         let within = state.config.election_timeout_max;
-        !self.who(|progress| progress.is_catching_up() && now.since(progress.heard) < within).is_empty()
+        !self
+            .followers_where(|progress| progress.is_catching_up() && now.since(progress.heard) < within)
+            .is_empty()
     }
 
     /// Records a reply from a follower. `round` is the heartbeat round it belongs to, or none if the follower
     /// rejected a message of an earlier term, whose rounds prove nothing in this one. Returns none if the
     /// reply dates from before the follower was removed and added again.
-    fn heard(&mut self, from: ServerId, round: Option<Round>, now: Time) -> Option<&mut Progress> {
+    fn record_reply(&mut self, from: ServerId, round: Option<Round>, now: Time) -> Option<&mut Progress> {
         let progress = self.progress(from)?;
         if round.is_some_and(|round| round < progress.since) {
             Corner::AnswerBeforeRemoval.reached();

@@ -24,7 +24,7 @@ pub struct Progress {
     /// until it has the entries up to there.
     pub(super) goal: LogIndex,
     /// The entries last resent to fill a gap.
-    again: ResentEntries,
+    resent: ResentEntries,
 }
 
 /// Entries that were resent during replication because the follower reported them missing.
@@ -82,7 +82,7 @@ impl Progress {
             round: Round::default(),
             since,
             goal: LogIndex::ZERO,
-            again: ResentEntries::default(),
+            resent: ResentEntries::default(),
         }
     }
 
@@ -128,7 +128,7 @@ impl Progress {
     /// is missing. Every message that overtook the entry causes such a reply. The leader resends the entry
     /// for the first one only, unless a later heartbeat finds the gap still there.
     pub(super) fn gap(&self, missing: LogIndex, answered: Round) -> GapResponse {
-        let ResentEntries { first, last, round } = self.again;
+        let ResentEntries { first, last, round } = self.resent;
         let is_later = round < answered;
         let follows = LogIndex::ZERO < first && first <= missing;
         if missing <= self.match_index || follows && missing <= last && !is_later {
@@ -140,8 +140,8 @@ impl Progress {
         }
     }
 
-    pub(super) fn sent_again(&mut self, first: LogIndex, last: LogIndex, round: Round) {
-        self.again = ResentEntries { first, last, round };
+    pub(super) fn record_resend(&mut self, first: LogIndex, last: LogIndex, round: Round) {
+        self.resent = ResentEntries { first, last, round };
     }
 
     /// Whether entries are pipelined. The logs are then known to match at the match index, so a mismatch

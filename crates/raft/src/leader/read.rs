@@ -121,7 +121,7 @@ impl Leader {
 
     /// Whether a majority, including the leader, has replied to this heartbeat round or a later one.
     fn led_in(&self, state: &State, round: Round) -> bool {
-        let mut answered = self.who(|progress| round <= progress.round);
+        let mut answered = self.followers_where(|progress| round <= progress.round);
         answered.insert(state.id);
         state.membership().is_quorum(answered)
     }

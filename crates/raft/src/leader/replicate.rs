@@ -124,7 +124,7 @@ impl Progress {
     ) {
         let entries = state.log.slice(first, state.config.max_batch);
         if let Some(last) = entries.last().map(|entry| entry.index) {
-            self.sent_again(first, last, round);
+            self.record_resend(first, last, round);
             self.send_entries(state, to, first, entries, round, turn);
         }
     }

@@ -9,7 +9,7 @@ use crate::{Body, Corner, Duration, Progress, Reason, ServerId, State, Time, Tra
 pub(super) struct Transfer {
     under_way: Option<(ServerId, Time)>,
     /// Whether any server was told to take over in this term. That message may still arrive.
-    told: bool,
+    sent_timeout_now: bool,
     /// Until this time, it doesn't hand over to a preferred server.
     settles_until: Time,
 }
@@ -41,7 +41,7 @@ impl Transfer {
     }
 
     pub(super) fn may_be_deposed(&self) -> bool {
-        self.told || self.under_way.is_some()
+        self.sent_timeout_now || self.under_way.is_some()
     }
 }
 
@@ -95,7 +95,7 @@ impl Leader {
     pub(super) fn hand_over_if_ready(&mut self, state: &State, follower: ServerId, turn: &mut Turn<'_>) {
         let has_all = |progress: &mut Progress| progress.match_index == state.log.last_index();
         if self.transfer.target() == Some(follower) && self.progress(follower).is_some_and(has_all) {
-            self.transfer.told = true;
+            self.transfer.sent_timeout_now = true;
             turn.explain(Reason::ToldToTakeOver { to: follower });
             state.send(follower, Body::TimeoutNow, turn);
         }
@@ -113,7 +113,7 @@ impl Leader {
 
     /// Aborts a transfer to a server that is no longer a voter: it can't take over, and clients would wait in
     /// vain.
-    pub(super) fn abort_transfer_if_vain(&mut self, state: &State, turn: &mut Turn<'_>) {
+    pub(super) fn abort_transfer_if_not_voter(&mut self, state: &State, turn: &mut Turn<'_>) {
         if let Some(to) = self.transfer.target()
             && !state.membership().is_voter(to)
         {

@@ -57,7 +57,7 @@ impl Server {
             | (ObservedRole::Candidate, Role::Candidate(_))
             | (ObservedRole::Leader(_), Role::Leader(_)) => {}
             (ObservedRole::Follower, _) => {
-                self.role = Role::Follower(Follower::of_nobody(&mut self.state, now));
+                self.role = Role::Follower(Follower::without_leader(&mut self.state, now));
             }
             (ObservedRole::Candidate, _) => {
                 self.role = Role::Candidate(Candidate::observed(&mut self.state, now));

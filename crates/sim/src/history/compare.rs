@@ -44,7 +44,7 @@ pub struct Side {
 }
 
 impl<O: Observer> History<O> {
-    /// Compares two branches, replaying at most `most` events to find the first difference. Events for which
+    /// Compares two branches, replaying at most `max_events` events to find the first difference. Events for which
     /// `counts` returns false are ignored.
     ///
     /// # Errors
@@ -54,7 +54,7 @@ impl<O: Observer> History<O> {
         &self,
         one: BranchId,
         other: BranchId,
-        most: u64,
+        max_events: u64,
         counts: &dyn Fn(&Event) -> bool,
     ) -> Result<Comparison, BranchError> {
         let branches = [self.tree.branch(one)?, self.tree.branch(other)?];
@@ -66,7 +66,7 @@ impl<O: Observer> History<O> {
             actions: self.since(parted, branch.id()),
         };
         let sides = branches.map(side);
-        let difference = self.first_difference(parted, &sides, most, counts);
+        let difference = self.first_difference(parted, &sides, max_events, counts);
         Ok(Comparison { parted, difference, sides })
     }
 
@@ -92,7 +92,7 @@ impl<O: Observer> History<O> {
         &self,
         parted: Moment,
         sides: &[Side; 2],
-        mut most: u64,
+        mut max_events: u64,
         counts: &dyn Fn(&Event) -> bool,
     ) -> Difference {
         if sides.iter().any(|side| side.events == 0) {
@@ -102,10 +102,10 @@ impl<O: Observer> History<O> {
         let keyframe = self.keyframes.latest(&path, Target::Moment(parted));
         let mut common = Track::new(keyframe.world.clone(), self.tree.actions(sides[0].branch));
         let mut out = Vec::new();
-        while common.world().events() < parted.events && 0 < most {
+        while common.world().events() < parted.events && 0 < max_events {
             common.step(&mut out);
             out.clear();
-            most -= 1;
+            max_events -= 1;
         }
         let replay = |side: &Side| BranchReplay {
             track: Track::new(common.world().clone(), self.tree.actions(side.branch)),
@@ -115,7 +115,7 @@ impl<O: Observer> History<O> {
         let [mut one, mut other] = [replay(&sides[0]), replay(&sides[1])];
         let ends = [sides[0].end.at, sides[1].end.at];
         loop {
-            let pair = match (one.next(&mut most, counts), other.next(&mut most, counts)) {
+            let pair = match (one.next(&mut max_events, counts), other.next(&mut max_events, counts)) {
                 (NextEvent::GaveUp, _) | (_, NextEvent::GaveUp) => return Difference::GaveUp,
                 (NextEvent::Event(one), NextEvent::End) if one.at < ends[1] => [Some(one), None],
                 (NextEvent::End, NextEvent::Event(other)) if other.at < ends[0] => [None, Some(other)],
@@ -147,7 +147,7 @@ enum NextEvent {
 
 impl BranchReplay {
     /// The next event that counts, ignoring actions.
-    fn next(&mut self, most: &mut u64, counts: &dyn Fn(&Event) -> bool) -> NextEvent {
+    fn next(&mut self, max_events: &mut u64, counts: &dyn Fn(&Event) -> bool) -> NextEvent {
         loop {
             if let Some(event) = self.happened.pop_front() {
                 return NextEvent::Event(event);
@@ -155,14 +155,14 @@ impl BranchReplay {
             if self.end <= self.track.world().events() {
                 return NextEvent::End;
             }
-            if *most == 0 {
+            if *max_events == 0 {
                 return NextEvent::GaveUp;
             }
-            *most -= 1;
+            *max_events -= 1;
             let mut out = Vec::new();
             self.track.step(&mut out);
-            let is_told = |h: &Event| !matches!(h.kind, EventKind::Acted(_)) && counts(h);
-            self.happened.extend(out.into_iter().filter(is_told));
+            let is_relevant = |h: &Event| !matches!(h.kind, EventKind::Acted(_)) && counts(h);
+            self.happened.extend(out.into_iter().filter(is_relevant));
         }
     }
 }

@@ -48,12 +48,12 @@ pub(super) struct Keyframes<O> {
     /// The world at the start of the history.
     first: Arc<Keyframe<O>>,
     /// The other keyframes in order of creation, at multiples of [`HistoryLimits::spacing`].
-    laid: Vec<Arc<Keyframe<O>>>,
+    stored: Vec<Arc<Keyframe<O>>>,
 }
 
 impl<O: Clone> Keyframes<O> {
     pub(super) fn new(first: Keyframe<O>, limits: HistoryLimits) -> Keyframes<O> {
-        Keyframes { limits, first: Arc::new(first), laid: Vec::new() }
+        Keyframes { limits, first: Arc::new(first), stored: Vec::new() }
     }
 
     pub(super) fn first(&self) -> &Keyframe<O> {
@@ -66,9 +66,9 @@ impl<O: Clone> Keyframes<O> {
     }
 
     /// Adds a keyframe, and drops another if there are too many.
-    pub(super) fn lay(&mut self, keyframe: Keyframe<O>) {
-        self.laid.push(Arc::new(keyframe));
-        if self.limits.keyframes < self.laid.len() {
+    pub(super) fn add(&mut self, keyframe: Keyframe<O>) {
+        self.stored.push(Arc::new(keyframe));
+        if self.limits.keyframes < self.stored.len() {
             self.thin();
         }
     }
@@ -79,43 +79,43 @@ impl<O: Clone> Keyframes<O> {
         fits.max_by_key(|keyframe| keyframe.world.events()).unwrap_or(&self.first)
     }
 
-    /// The last keyframe on a path, after `after` events and no later than `end`, at which `has_not_come`
+    /// The last keyframe on a path, after `after` events and no later than `end`, at which `predicate`
     /// still holds.
     pub(super) fn last_while(
         &self,
         path: &Path,
         after: u64,
         end: Moment,
-        has_not_come: impl Fn(&O) -> bool,
+        predicate: impl Fn(&O) -> bool,
     ) -> Option<&Keyframe<O>> {
         let ahead = |k: &&Keyframe<O>| after < k.world.events() && k.moment() <= end;
-        let not_yet = self.on(path).filter(ahead).filter(|keyframe| has_not_come(&keyframe.observer));
+        let not_yet = self.on(path).filter(ahead).filter(|keyframe| predicate(&keyframe.observer));
         not_yet.max_by_key(|keyframe| keyframe.world.events())
     }
 
     /// Removes and returns the first keyframe on a path after so many events.
     pub(super) fn take_first_after(&mut self, path: &Path, events: u64) -> Option<Keyframe<O>> {
         let later = |k: &Keyframe<O>| path.holds(k.branch, k.world.events()) && events < k.world.events();
-        let places = (0..self.laid.len()).filter(|place| later(&self.laid[*place]));
-        let place = places.min_by_key(|place| self.laid[*place].world.events())?;
-        Some(Arc::unwrap_or_clone(self.laid.remove(place)))
+        let indexes = (0..self.stored.len()).filter(|index| later(&self.stored[*index]));
+        let index = indexes.min_by_key(|index| self.stored[*index].world.events())?;
+        Some(Arc::unwrap_or_clone(self.stored.remove(index)))
     }
 
     /// Makes `first` the first keyframe, and drops earlier ones and those of deleted branches.
-    pub(super) fn begin_with(&mut self, first: Keyframe<O>, is_there: impl Fn(BranchId) -> bool) {
+    pub(super) fn begin_with(&mut self, first: Keyframe<O>, exists: impl Fn(BranchId) -> bool) {
         let begin = first.world.events();
-        self.laid.retain(|k| is_there(k.branch) && begin < k.world.events());
+        self.stored.retain(|k| exists(k.branch) && begin < k.world.events());
         self.first = Arc::new(first);
     }
 
     /// Drops the keyframes of a branch.
     pub(super) fn forget(&mut self, branch: BranchId) {
-        self.laid.retain(|keyframe| keyframe.branch != branch);
+        self.stored.retain(|keyframe| keyframe.branch != branch);
     }
 
     /// Drops the keyframes of a branch after a moment.
     pub(super) fn forget_after(&mut self, branch: BranchId, moment: Moment) {
-        self.laid.retain(|keyframe| keyframe.branch != branch || keyframe.moment() <= moment);
+        self.stored.retain(|keyframe| keyframe.branch != branch || keyframe.moment() <= moment);
     }
 
     pub(super) fn detail(&self, path: &Path, end: Moment) -> Detail {
@@ -128,11 +128,11 @@ impl<O: Clone> Keyframes<O> {
             before,
             spacing: wide.iter().fold(spacing, |widest, (gap, _)| widest.max(*gap)),
         });
-        Detail { keyframes: 1 + self.laid.len(), spacing, thinned }
+        Detail { keyframes: 1 + self.stored.len(), spacing, thinned }
     }
 
     pub(super) fn all(&self) -> impl Iterator<Item = &Keyframe<O>> {
-        std::iter::once(&self.first).chain(&self.laid).map(|keyframe| &**keyframe)
+        std::iter::once(&self.first).chain(&self.stored).map(|keyframe| &**keyframe)
     }
 
     fn on(&self, path: &Path) -> impl Iterator<Item = &Keyframe<O>> {
@@ -142,11 +142,11 @@ impl<O: Clone> Keyframes<O> {
     /// Drops one of the older keyframes: first every second one, oldest first, then every second one of the
     /// rest, and so on.
     fn thin(&mut self) {
-        let older = self.laid.len() - self.limits.recent;
+        let older = self.stored.len() - self.limits.recent;
         let halvings =
-            |place: &usize| (self.laid[*place].world.events() / self.limits.spacing).trailing_zeros();
-        if let Some(place) = (0..older).min_by_key(halvings) {
-            self.laid.remove(place);
+            |index: &usize| (self.stored[*index].world.events() / self.limits.spacing).trailing_zeros();
+        if let Some(index) = (0..older).min_by_key(halvings) {
+            self.stored.remove(index);
         }
     }
 }

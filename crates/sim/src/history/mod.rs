@@ -62,7 +62,7 @@ pub struct History<O> {
     setup: Setup,
     tree: Tree,
     keyframes: Keyframes<O>,
-    most_actions: usize,
+    max_actions: usize,
     /// The cursor's branch, the path to it, and the world on that path.
     current: BranchId,
     path: Path,
@@ -136,7 +136,7 @@ impl<O: Observer> History<O> {
             path: tree.path(current),
             tree,
             keyframes: Keyframes::new(first, limits),
-            most_actions: limits.actions,
+            max_actions: limits.actions,
             current,
             track: Track::new(world, Vec::new()),
             observer,
@@ -201,7 +201,7 @@ impl<O: Observer> History<O> {
     /// When the next event or recorded action is due, or the observer's next call.
     #[must_use]
     pub fn next_at(&self) -> Option<Time> {
-        self.look_at().or_else(|| self.track.next_at())
+        self.next_observation_at().or_else(|| self.track.next_at())
     }
 
     /// Processes the next event, recorded action or observer call, even past the end of the branch, and
@@ -214,9 +214,9 @@ impl<O: Observer> History<O> {
     /// Processes all events and recorded actions up to and including `until`, even past the end of the
     /// branch.
     ///
-    /// Stops after `most` events and returns false if more are due. Call it again to continue.
-    pub fn run_until(&mut self, until: Time, most: u64, out: &mut Vec<Event>) -> bool {
-        for _ in 0..most {
+    /// Stops after `max_events` events and returns false if more are due. Call it again to continue.
+    pub fn run_until(&mut self, until: Time, max_events: u64, out: &mut Vec<Event>) -> bool {
+        for _ in 0..max_events {
             if !self.has_next_by(until) {
                 break;
             }
@@ -232,11 +232,11 @@ impl<O: Observer> History<O> {
     /// Advances the time to `until`, or to the next event or recorded action if that comes first.
     pub fn rest_until(&mut self, until: Time) {
         self.target = None;
-        while let Some(at) = self.look_at().filter(|at| *at <= until) {
-            self.look_again(at);
+        while let Some(at) = self.next_observation_at().filter(|at| *at <= until) {
+            self.observe_at(at);
         }
         self.track.rest_until(until);
-        self.reach();
+        self.extend_branch();
     }
 
     /// Applies and records an action at the cursor. At the end of a branch this continues the branch.
@@ -261,9 +261,9 @@ impl<O: Observer> History<O> {
             self.path = self.tree.path(self.current);
         }
         self.tree.record(self.current, timed);
-        self.look(&out[before..]);
-        while self.most_actions < self.tree.actions_in_all() {
-            self.forget_a_part();
+        self.observe_event(&out[before..]);
+        while self.max_actions < self.tree.actions_in_all() {
+            self.drop_start();
         }
         Ok(())
     }
@@ -302,15 +302,15 @@ impl<O: Observer> History<O> {
     /// If the branch does not exist.
     pub fn switch_begin(&mut self, branch: BranchId, target: Target) -> Result<(), BranchError> {
         let target = target.within(self.tree.branch(branch)?.end());
-        let turns = branch != self.current;
-        if turns {
+        let changes_branch = branch != self.current;
+        if changes_branch {
             self.current = branch;
             self.path = self.tree.path(branch);
         }
         let keyframe = self.keyframes.latest(&self.path, target);
         let here = Moment::of(self.track.world());
-        if turns || target.is_before(here) || here.events < keyframe.moment().events {
-            let actions = turns.then(|| self.tree.actions(branch));
+        if changes_branch || target.is_before(here) || here.events < keyframe.moment().events {
+            let actions = changes_branch.then(|| self.tree.actions(branch));
             self.track.put(keyframe.world.clone(), actions);
             self.observer = keyframe.observer.clone();
         }
@@ -318,25 +318,25 @@ impl<O: Observer> History<O> {
         Ok(())
     }
 
-    /// Jumps forward to the last keyframe on the branch at which `has_not_come` still holds, without calling
+    /// Jumps forward to the last keyframe on the branch at which `predicate` still holds, without calling
     /// the observer in between. The cursor stays if there is none. Once the condition is false, it must
     /// remain false.
-    pub fn skip_while(&mut self, has_not_come: impl Fn(&O) -> bool) {
+    pub fn skip_while(&mut self, predicate: impl Fn(&O) -> bool) {
         self.target = None;
         let here = self.world().events();
-        if let Some(keyframe) = self.keyframes.last_while(&self.path, here, self.end(), has_not_come) {
+        if let Some(keyframe) = self.keyframes.last_while(&self.path, here, self.end(), predicate) {
             self.track.put(keyframe.world.clone(), None);
             self.observer = keyframe.observer.clone();
         }
     }
 
-    /// Continues a seek by at most `most` events. Returns true once the cursor has reached the target.
-    pub fn seek_on(&mut self, most: u64) -> bool {
+    /// Continues a seek by at most `max_events` events. Returns true once the cursor has reached the target.
+    pub fn seek_on(&mut self, max_events: u64) -> bool {
         let Some(target) = self.target else {
             return true;
         };
         let mut out = std::mem::take(&mut self.scratch);
-        for _ in 0..most {
+        for _ in 0..max_events {
             if self.track.is_at(target) {
                 break;
             }
@@ -411,29 +411,29 @@ impl<O: Observer> History<O> {
     }
 
     fn advance(&mut self, out: &mut Vec<Event>) -> bool {
-        if let Some(at) = self.look_at() {
-            self.look_again(at);
+        if let Some(at) = self.next_observation_at() {
+            self.observe_at(at);
             return true;
         }
         let before = out.len();
-        let goes = self.track.step(out);
-        if goes {
-            self.look(&out[before..]);
+        let has_stepped = self.track.step(out);
+        if has_stepped {
+            self.observe_event(&out[before..]);
         }
-        goes
+        has_stepped
     }
 
     /// Updates the observer, the branch and the keyframes after an event.
-    fn look(&mut self, happened: &[Event]) {
+    fn observe_event(&mut self, happened: &[Event]) {
         self.observer.observe(self.track.world(), happened);
-        self.reach();
+        self.extend_branch();
         if self.keyframes.is_due(&self.path, self.moment()) {
-            self.keyframes.lay(self.keyframe());
+            self.keyframes.add(self.keyframe());
         }
     }
 
     /// When the observer is to be called next, if no event or action comes first.
-    fn look_at(&self) -> Option<Time> {
+    fn next_observation_at(&self) -> Option<Time> {
         let at = self.observer.looks_at()?;
         let world = self.track.world();
         let is_next = world.now() < at
@@ -442,20 +442,20 @@ impl<O: Observer> History<O> {
         is_next.then_some(at)
     }
 
-    fn look_again(&mut self, at: Time) {
+    fn observe_at(&mut self, at: Time) {
         self.track.rest_until(at);
         self.observer.observe(self.track.world(), &[]);
-        self.reach();
+        self.extend_branch();
     }
 
     /// Extends the branch to the cursor if necessary.
-    fn reach(&mut self) {
+    fn extend_branch(&mut self) {
         self.tree.extend(self.current, Moment::of(self.track.world()));
     }
 
     /// Drops the start of the history, with about half of the actions before the cursor and the branches that
     /// split off there.
-    fn forget_a_part(&mut self) {
+    fn drop_start(&mut self) {
         let later = self.keyframes.take_first_after(&self.path, self.track.middle());
         let first = later.unwrap_or_else(|| self.keyframe());
         self.tree.begin_at(first.branch, first.moment());

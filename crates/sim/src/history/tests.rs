@@ -43,15 +43,15 @@ impl Observer for Seen {
 
 /// Everything that can be observed at a moment.
 #[derive(Clone, PartialEq, Debug)]
-struct Sight {
+struct Observation {
     branch: BranchId,
     moment: Moment,
     digest: u64,
     seen: Seen,
 }
 
-fn sight(history: &History<Seen>) -> Sight {
-    Sight {
+fn observation(history: &History<Seen>) -> Observation {
+    Observation {
         branch: history.branch().id(),
         moment: history.moment(),
         digest: history.world().digest(),
@@ -72,7 +72,7 @@ fn begin(setup: Setup, limits: HistoryLimits) -> History<Seen> {
     History::with_limits(setup, |_| Seen::default(), limits).expect("a valid setup")
 }
 
-fn go_on(history: &mut History<Seen>, events: u64) {
+fn run_events(history: &mut History<Seen>, events: u64) {
     let until = history.moment().events + events;
     while history.moment().events < until {
         history.step(&mut Vec::new());
@@ -113,15 +113,15 @@ fn anywhere(history: &History<Seen>, dice: &mut Dice) -> Target {
 }
 
 /// Continues at random with occasional actions, and returns what could be observed after each step.
-fn wander(history: &mut History<Seen>, dice: &mut Dice, steps: u32) -> Vec<Sight> {
+fn wander(history: &mut History<Seen>, dice: &mut Dice, steps: u32) -> Vec<Observation> {
     let mut sights = Vec::new();
     for _ in 0..steps {
         match dice.below(10) {
             0 => drop(act(history, dice)),
             1 => rest(history, dice),
-            _ => go_on(history, 1),
+            _ => run_events(history, 1),
         }
-        sights.push(sight(history));
+        sights.push(observation(history));
     }
     sights
 }
@@ -158,7 +158,7 @@ fn seeking_restores_every_moment_exactly() {
             for _ in 0..200 {
                 let sight_then = &sights[dice.below(sights.len() as u64) as usize];
                 history.seek(Target::Moment(sight_then.moment));
-                assert_eq!(sight(&history), *sight_then);
+                assert_eq!(observation(&history), *sight_then);
             }
             assert_eq!(history.branches().len(), 1);
         }
@@ -192,7 +192,7 @@ fn an_observer_is_called_when_requested_between_events_and_before_actions() {
 #[test]
 fn skipping_ahead_stops_at_the_last_keyframe_before_the_change() {
     let mut history = begin(busy(1), TIGHT);
-    go_on(&mut history, 300);
+    run_events(&mut history, 300);
     for sought in [0, 5, 16, 17, 100, 299, 300] {
         history.seek(Target::Moment(Moment { events: 5, at: Time::ZERO }));
         history.skip_while(|seen| seen.events < sought);
@@ -232,7 +232,7 @@ fn seeking_a_time_includes_all_events_of_that_time() {
         let sights = wander(&mut history, dice, 500);
         for pair in sights.windows(2).filter(|pair| pair[0].moment.at < pair[1].moment.at) {
             history.seek(Target::Time(pair[0].moment.at));
-            assert_eq!(sight(&history), pair[0]);
+            assert_eq!(observation(&history), pair[0]);
         }
         history.seek(Target::Time(history.end().at + Duration::from_millis(1)));
         assert_eq!(history.moment(), history.end());
@@ -262,7 +262,7 @@ fn acting_in_the_past_changes_no_existing_branch() {
                 .switch_begin(sight_then.branch, Target::Moment(sight_then.moment))
                 .expect("the branch exists");
             while !history.seek_on(dice.below(20)) {}
-            assert_eq!(sight(&history), *sight_then);
+            assert_eq!(observation(&history), *sight_then);
         }
         for branch in history.branches().to_vec() {
             history.switch_to(branch.id()).expect("the branch exists");
@@ -275,7 +275,7 @@ fn acting_in_the_past_changes_no_existing_branch() {
 #[test]
 fn time_does_not_advance_past_a_recorded_action() {
     let mut history = begin(busy(1), TIGHT);
-    go_on(&mut history, 50);
+    run_events(&mut history, 50);
     rest(&mut history, &mut Dice::new(1));
     let Moment { events, at } = history.moment();
     history.act(Action::Server(S1, ServerAction::Crash), &mut Vec::new()).expect("the server is running");
@@ -288,7 +288,7 @@ fn time_does_not_advance_past_a_recorded_action() {
 #[test]
 fn acting_opens_a_branch_only_if_events_follow() {
     let mut history = begin(busy(1), TIGHT);
-    go_on(&mut history, 50);
+    run_events(&mut history, 50);
     let moment = history.moment();
     history.rest_until(history.next_at().expect("a request is due"));
     history.seek(Target::Moment(moment));
@@ -310,12 +310,12 @@ fn acting_opens_a_branch_only_if_events_follow() {
 #[test]
 fn a_refused_action_changes_nothing() {
     let mut history = begin(busy(1), TIGHT);
-    go_on(&mut history, 200);
+    run_events(&mut history, 200);
     let check = |history: &mut History<Seen>, action: Action, expected| {
-        let (branches, here) = (history.branches().to_vec(), sight(history));
+        let (branches, here) = (history.branches().to_vec(), observation(history));
         let mut out = Vec::new();
         assert_eq!(history.act(action, &mut out), Err(expected));
-        assert_eq!((history.branches(), sight(history), out), (&branches[..], here, Vec::new()));
+        assert_eq!((history.branches(), observation(history), out), (&branches[..], here, Vec::new()));
     };
     let unknown = ServerId::new(9);
     check(&mut history, Action::Server(unknown, ServerAction::Crash), Refused::NoSuchServer(unknown));
@@ -345,10 +345,10 @@ fn cost(history: &mut History<Seen>, events: u64) -> u64 {
 #[test]
 fn keyframes_are_bounded_and_detail_reports_the_cost() {
     let mut history = begin(busy(1), TIGHT);
-    go_on(&mut history, TIGHT.spacing * TIGHT.keyframes as u64);
+    run_events(&mut history, TIGHT.spacing * TIGHT.keyframes as u64);
     assert_eq!(history.detail(), Detail { keyframes: 1 + TIGHT.keyframes, spacing: 16, thinned: None });
     for _ in 0..20 {
-        go_on(&mut history, 1_000);
+        run_events(&mut history, 1_000);
         let Detail { keyframes, spacing, thinned } = history.detail();
         assert_eq!(keyframes, 1 + TIGHT.keyframes);
         let thinned = thinned.expect("some keyframes must have been dropped");
@@ -372,7 +372,7 @@ fn keyframes_are_bounded_and_detail_reports_the_cost() {
 #[test]
 fn seeking_restores_dropped_keyframes() {
     let mut history = begin(busy(1), TIGHT);
-    go_on(&mut history, 20_000);
+    run_events(&mut history, 20_000);
     assert!(TIGHT.spacing < cost(&mut history, 3_000));
     assert!(cost(&mut history, 2_999) < TIGHT.spacing);
     // A keyframe on the part that two branches share serves both.
@@ -391,7 +391,7 @@ fn too_many_actions_drop_the_start_of_the_history() {
     let mut sights = wander(&mut history, dice, 100);
     let first = history.branch().id();
     let early = history.moment();
-    go_on(&mut history, 50);
+    run_events(&mut history, 50);
     history.seek(Target::Moment(early));
     history
         .act(Action::Server(S1, ServerAction::TimeOut), &mut Vec::new())
@@ -408,11 +408,12 @@ fn too_many_actions_drop_the_start_of_the_history() {
     assert_eq!(history.switch_to(first), Err(BranchError::NoSuchBranch(first)));
     assert_eq!(history.actions(second), Err(BranchError::BeginningForgotten(begins_at)));
     assert_eq!((history.branch().parent(), history.branch().fork()), (None, begins_at));
-    let left: Vec<&Sight> = sights.iter().filter(|sight| begins_at <= sight.moment).collect();
+    let left: Vec<&Observation> =
+        sights.iter().filter(|observation| begins_at <= observation.moment).collect();
     for _ in 0..200 {
         let sight_then = left[dice.below(left.len() as u64) as usize];
         history.seek(Target::Moment(sight_then.moment));
-        assert_eq!(sight(&history), *sight_then);
+        assert_eq!(observation(&history), *sight_then);
     }
     history.seek(Target::Moment(Moment { events: begins_at.events - 1, ..begins_at }));
     assert_eq!(history.moment(), begins_at);
@@ -432,22 +433,22 @@ fn a_branch_that_splits_off_after_the_new_start_remains() {
         history.act(action, &mut Vec::new()).expect("S1 is either running or crashed");
     };
     for _ in 0..18 {
-        go_on(&mut history, 40);
+        run_events(&mut history, 40);
         toggle(&mut history);
     }
     let (first, fork) = (history.branch().id(), history.moment());
-    go_on(&mut history, 200);
-    let old_future = sight(&history);
+    run_events(&mut history, 200);
+    let old_future = observation(&history);
     history.seek(Target::Moment(fork));
     toggle(&mut history);
     assert_ne!(history.branch().id(), first);
     toggle(&mut history);
     toggle(&mut history);
-    let new_future = sight(&history);
+    let new_future = observation(&history);
     assert!(0 < history.begins_at().events);
     for sight_then in [old_future, new_future] {
         history.switch_to(sight_then.branch).expect("the branch splits off after the new start");
-        assert_eq!(sight(&history), sight_then);
+        assert_eq!(observation(&history), sight_then);
     }
     // If all actions share a moment, there is no keyframe between them, so the history starts right there.
     for _ in 0..40 {
@@ -509,9 +510,9 @@ fn a_comparison_finds_the_first_difference() {
 #[test]
 fn a_comparison_shows_the_first_effect_of_a_crash() {
     let mut history = begin(busy(1), TIGHT);
-    go_on(&mut history, 300);
+    run_events(&mut history, 300);
     let (one, fork) = (history.branch().id(), history.moment());
-    go_on(&mut history, 300);
+    run_events(&mut history, 300);
     history.seek(Target::Moment(fork));
     history.act(Action::Server(S2, ServerAction::Crash), &mut Vec::new()).expect("the server is running");
     let other = history.branch().id();
@@ -519,7 +520,7 @@ fn a_comparison_shows_the_first_effect_of_a_crash() {
         history.compare(one, other, 1_000, &|_| true).expect("both exist").difference,
         Difference::None
     );
-    go_on(&mut history, 300);
+    run_events(&mut history, 300);
     let Difference::Found(found) =
         history.compare(one, other, 1_000, &|_| true).expect("both exist").difference
     else {
@@ -540,7 +541,7 @@ fn branches_can_be_named_and_deleted_from_the_leaves_up() {
     let mut history = begin(busy(1), TIGHT);
     let id = |number| BranchId(number);
     for events in [300, 200, 100] {
-        go_on(&mut history, 400);
+        run_events(&mut history, 400);
         history.seek(Target::Moment(Moment { events, at: Time::ZERO }));
         history.act(Action::Server(S1, ServerAction::Crash), &mut Vec::new()).expect("the server is running");
         history.switch_to(id(1)).expect("the branch exists");
@@ -552,7 +553,7 @@ fn branches_can_be_named_and_deleted_from_the_leaves_up() {
     history.switch_to(id(4)).expect("the branch exists");
     assert_eq!(history.delete(id(1)), Err(BranchError::HasBranch { branch: id(1), child: id(2) }));
     history.switch_to(id(3)).expect("the branch exists");
-    go_on(&mut history, 3 * TIGHT.spacing);
+    run_events(&mut history, 3 * TIGHT.spacing);
     history.switch_to(id(4)).expect("the branch exists");
     let kept = |history: &History<Seen>| history.keyframes.all().filter(|k| k.branch == id(3)).count();
     assert_ne!(kept(&history), 0);

@@ -86,7 +86,7 @@ impl Tree {
     }
 
     pub(super) fn branch(&self, id: BranchId) -> Result<&Branch, BranchError> {
-        self.place(id).map(|place| &self.branches[place])
+        self.index(id).map(|index| &self.branches[index])
     }
 
     /// The path to the end of a branch.
@@ -139,17 +139,17 @@ impl Tree {
     }
 
     pub(super) fn rename(&mut self, id: BranchId, name: &str) -> Result<(), BranchError> {
-        let place = self.place(id)?;
-        self.branches[place].name = name.chars().take(Branch::LONGEST_NAME).collect();
+        let index = self.index(id)?;
+        self.branches[index].name = name.chars().take(Branch::LONGEST_NAME).collect();
         Ok(())
     }
 
     pub(super) fn delete(&mut self, id: BranchId) -> Result<(), BranchError> {
-        let place = self.place(id)?;
+        let index = self.index(id)?;
         if let Some(child) = self.branches.iter().find(|branch| branch.parent == Some(id)) {
             return Err(BranchError::HasBranch { branch: id, child: child.id });
         }
-        self.branches.remove(place);
+        self.branches.remove(index);
         Ok(())
     }
 
@@ -167,13 +167,13 @@ impl Tree {
     }
 
     fn branch_mut(&mut self, id: BranchId) -> &mut Branch {
-        let place = self.place(id).expect("callers have checked that the branch exists");
-        &mut self.branches[place]
+        let index = self.index(id).expect("callers have checked that the branch exists");
+        &mut self.branches[index]
     }
 
-    fn place(&self, id: BranchId) -> Result<usize, BranchError> {
-        let place = self.branches.binary_search_by_key(&id, |branch| branch.id);
-        place.map_err(|_| BranchError::NoSuchBranch(id))
+    fn index(&self, id: BranchId) -> Result<usize, BranchError> {
+        let index = self.branches.binary_search_by_key(&id, |branch| branch.id);
+        index.map_err(|_| BranchError::NoSuchBranch(id))
     }
 }
 

@@ -35,13 +35,18 @@ pub(super) fn other_commands(trace: &Trace, servers: u8) -> BTreeMap<usize, Mist
         lines.entry((command.line, command.server)).or_default().push(command);
     }
     let mut firsts: BTreeMap<(LogIndex, Term), &SeenCommand> = BTreeMap::new();
-    for (place, report) in trace.reports().iter().enumerate().filter(|(_, report)| report.after.log.is_some())
+    for (position, report) in
+        trace.reports().iter().enumerate().filter(|(_, report)| report.after.log.is_some())
     {
         for command in lines.remove(&(report.line, report.server)).unwrap_or_default() {
             let SeenCommand { index, term, digest, .. } = *command;
             let first = firsts.entry((index, term)).or_insert(command);
             if first.digest != digest {
-                mistakes.entry(place).or_insert(Mistake::OtherCommand { index, term, other: first.server });
+                mistakes.entry(position).or_insert(Mistake::OtherCommand {
+                    index,
+                    term,
+                    other: first.server,
+                });
             }
         }
     }

@@ -22,7 +22,7 @@ pub(super) fn complete(reports: &[Report], has_all_kinds: bool) -> Vec<bool> {
             continue;
         };
         let message = handled(report, &messages);
-        let goes_on = match last[slot(*server)].replace((after, *number)) {
+        let is_continuous = match last[slot(*server)].replace((after, *number)) {
             Some((before, last)) => {
                 numbers.are_all_there(last, *number)
                     && (report.told == Told::Start || before.may_become(after, message))
@@ -30,7 +30,7 @@ pub(super) fn complete(reports: &[Report], has_all_kinds: bool) -> Vec<bool> {
             None => after.is_blank(),
         };
         let is_whole = after.is_whole() && message.is_none_or(|letter| letter.is_whole(report));
-        if !goes_on || !is_whole {
+        if !is_continuous || !is_whole {
             known = known.iter().filter(|other| other != server).collect();
         }
         complete.push(known.contains(*server));

@@ -23,38 +23,38 @@ impl TraceEvidence {
     }
 
     /// The mistake that a report proves together with the one before it.
-    pub(crate) fn election_mistake(&self, place: usize) -> Option<Mistake> {
-        let report = &self.trace.reports()[place];
+    pub(crate) fn election_mistake(&self, position: usize) -> Option<Mistake> {
+        let report = &self.trace.reports()[position];
         if !matches!(report.told, Told::Change | Told::Handle { .. }) {
             return None;
         }
-        let before = self.state_before(report.server, place)?;
+        let before = self.state_before(report.server, position)?;
         match report.after.role? {
-            SeenRole::Follower => self.kept_vote(before, report, place),
-            SeenRole::Candidate | SeenRole::Leader => self.kept_term(before, report, place),
+            SeenRole::Follower => self.kept_vote(before, report, position),
+            SeenRole::Candidate | SeenRole::Leader => self.kept_term(before, report, position),
         }
     }
 
     /// "On conversion to candidate, start election: increment currentTerm" (Figure 2).
-    fn kept_term(&self, before: &Seen, report: &Report, place: usize) -> Option<Mistake> {
+    fn kept_term(&self, before: &Seen, report: &Report, position: usize) -> Option<Mistake> {
         let Report { server, after, .. } = report;
         let term = after.term.filter(|term| before.term == Some(*term))?;
         // Otherwise, it may have raised its term a moment before it changed its role.
         let has_followed = before.role == Some(SeenRole::Follower)
             && before.voted_for.is_some_and(|vote| vote != Some(*server))
-            && self.elections.following.get(&(term, *server)).is_some_and(|since| *since < place);
+            && self.elections.following.get(&(term, *server)).is_some_and(|since| *since < position);
         // Otherwise, it may only ask for pre-votes (thesis 9.6), or raise its term a moment later.
         let asks = after.voted_for == Some(Some(*server)) && self.elections.asking.contains(&(term, *server));
         let wins = after.role == Some(SeenRole::Candidate)
             && self
                 .leaders
                 .get(&term)
-                .is_some_and(|(leader, last)| leader == server && place < *last as usize);
+                .is_some_and(|(leader, last)| leader == server && position < *last as usize);
         (has_followed && (asks || wins)).then_some(Mistake::KeptTerm { term })
     }
 
     /// "votedFor: candidateId that received vote in current term (or null if none)" (Figure 2).
-    fn kept_vote(&self, before: &Seen, report: &Report, place: usize) -> Option<Mistake> {
+    fn kept_vote(&self, before: &Seen, report: &Report, position: usize) -> Option<Mistake> {
         let TraceElections { asking, standing, is_gapless, logs_timeouts, logs_requests, .. } =
             &self.elections;
         let (old, new) = before.term.zip(report.after.term).filter(|(old, new)| old < new)?;
@@ -70,6 +70,6 @@ impl TraceEvidence {
         // If the server itself is a candidate in this term, that is later, and for pre-votes.
         let stands = asking.contains(&(new, candidate))
             || candidate != report.server && standing.contains(&(new, candidate));
-        (is_gapless[place] && !may_be_new && !stands).then_some(Mistake::KeptVote { candidate, old, new })
+        (is_gapless[position] && !may_be_new && !stands).then_some(Mistake::KeptVote { candidate, old, new })
     }
 }

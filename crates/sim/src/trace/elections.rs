@@ -32,7 +32,7 @@ impl TraceElections {
         handled: impl Fn(&Report) -> Option<&'a Letter>,
     ) -> TraceElections {
         let mut elections = TraceElections { is_gapless: gapless(reports), ..TraceElections::default() };
-        for (place, report) in reports.iter().enumerate() {
+        for (position, report) in reports.iter().enumerate() {
             let Report { server, told, after: Seen { role, term, voted_for, .. }, .. } = report;
             if let Some(Letter { term, says: Says::RequestVote { pre_vote: false, .. }, .. }) = report.sent()
             {
@@ -47,9 +47,9 @@ impl TraceElections {
             elections.recorded.extend(voted_for.flatten().map(|candidate| (term, candidate)));
             match role {
                 Some(SeenRole::Follower) => {
-                    let is_told = matches!(told, Told::Start | Told::Handle { .. });
-                    if is_told && voted_for.is_none_or(|vote| vote != Some(*server)) {
-                        elections.following.entry((term, *server)).or_insert(place);
+                    let is_passive = matches!(told, Told::Start | Told::Handle { .. });
+                    if is_passive && voted_for.is_none_or(|vote| vote != Some(*server)) {
+                        elections.following.entry((term, *server)).or_insert(position);
                     }
                 }
                 Some(role) => {

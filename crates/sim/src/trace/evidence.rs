@@ -46,7 +46,7 @@ pub(crate) struct TraceEvidence {
     /// The reports with an entry that has the wrong command.
     other_commands: BTreeMap<usize, Mistake>,
     /// The voters, if all servers were there from the start.
-    founders: Option<Membership>,
+    initial_members: Option<Membership>,
 }
 
 impl TraceEvidence {
@@ -63,25 +63,25 @@ impl TraceEvidence {
             leaders: BTreeMap::new(),
             elections: TraceElections::default(),
             other_commands: other_commands(&trace, servers),
-            founders: None,
+            initial_members: None,
             trace: trace.clone(),
         };
         let mut now = vec![Durable::default(); usize::from(ServerId::MAX)];
         let mut durable = now.clone();
         let guessed = guessed_sendings(trace.reports());
-        for (place, report) in trace.reports().iter().enumerate() {
+        for (position, report) in trace.reports().iter().enumerate() {
             let (id, server) = (report.server, slot(report.server));
-            let place = place as u32;
+            let position = position as u32;
             match &report.told {
                 Told::Send(letter) => {
                     let is_guessed = guessed.get(evidence.sendings.len()).copied().unwrap_or_default();
-                    evidence.sendings.push(place);
-                    let is_sent = !is_guessed && !evidence.interrupted.contains(&(place as usize));
+                    evidence.sendings.push(position);
+                    let is_sent = !is_guessed && !evidence.interrupted.contains(&(position as usize));
                     if is_sent && !letter.is_pre_vote() {
                         durable[server] = now[server].with(letter, id).after(durable[server]);
                     }
                     if let Says::Vote { granted: true, pre_vote: false } = letter.says {
-                        evidence.votes.entry((letter.term, id)).or_insert((letter.to, place));
+                        evidence.votes.entry((letter.term, id)).or_insert((letter.to, position));
                     }
                     continue;
                 }
@@ -96,13 +96,13 @@ impl TraceEvidence {
                 }
                 Told::Change | Told::Start => {}
             }
-            evidence.states[server].push((place, durable[server]));
+            evidence.states[server].push((position, durable[server]));
             let Seen { term, voted_for, .. } = report.after;
             let Some(term) = term else { continue };
             let known = now[server].voted_for.filter(|_| now[server].term == term);
             now[server] = Durable { term, voted_for: voted_for.unwrap_or(known) };
             if report.after.role == Some(SeenRole::Leader) {
-                evidence.leaders.insert(term, (id, place));
+                evidence.leaders.insert(term, (id, position));
             }
             // A vote that a crash has undone before anybody knew of it doesn't count.
             if let Some(vote) = voted_for
@@ -113,22 +113,22 @@ impl TraceEvidence {
                 evidence.votes.remove(&(term, id));
             }
             if let Some(candidate) = now[server].voted_for {
-                evidence.votes.entry((term, id)).or_insert((candidate, place));
+                evidence.votes.entry((term, id)).or_insert((candidate, position));
             }
         }
-        evidence.founders = (has_all_kinds && evidence.are_founders())
+        evidence.initial_members = (has_all_kinds && evidence.all_are_initial_members())
             .then(|| Membership { voters: ServerSet::first(servers), ..Membership::default() });
         evidence.elections = TraceElections::of(evidence.trace.reports(), |report| evidence.message(report));
         evidence
     }
 
     /// The mistake if the report at this place has an entry with the wrong command.
-    pub(crate) fn other_command(&self, place: usize) -> Option<Mistake> {
-        self.other_commands.get(&place).copied()
+    pub(crate) fn other_command(&self, position: usize) -> Option<Mistake> {
+        self.other_commands.get(&position).copied()
     }
 
     /// Whether every server that reports anything was there before the first election.
-    fn are_founders(&self) -> bool {
+    fn all_are_initial_members(&self) -> bool {
         /// A log with so many events of all kinds names every member.
         const ENOUGH: usize = 60;
         let reports = self.trace.reports();
@@ -159,17 +159,21 @@ impl TraceEvidence {
     }
 
     /// The reports about a server's state before a place, and those that are certainly after it.
-    pub(super) fn around(&self, server: ServerId, place: usize) -> (&[ReportedState], &[ReportedState]) {
+    pub(super) fn states_around(
+        &self,
+        server: ServerId,
+        position: usize,
+    ) -> (&[ReportedState], &[ReportedState]) {
         let states = &self.states[slot(server)];
-        let settled = self.settled(place);
-        let here = states.partition_point(|(state, _)| (*state as usize) < place);
+        let settled = self.settled(position);
+        let here = states.partition_point(|(state, _)| (*state as usize) < position);
         let later = states.partition_point(|(state, _)| self.clock(*state) <= settled);
         (&states[..here], &states[later.max(here)..])
     }
 
     /// When the server certainly had the state that a report describes.
-    pub(super) fn settled(&self, place: usize) -> Time {
-        let Report { line, settled, clock, .. } = self.trace.reports()[place];
+    pub(super) fn settled(&self, position: usize) -> Time {
+        let Report { line, settled, clock, .. } = self.trace.reports()[position];
         if line == settled {
             return clock;
         }
@@ -177,33 +181,33 @@ impl TraceEvidence {
         self.clocks[..lines].last().map_or(clock, |(_, latest)| clock.max(*latest))
     }
 
-    fn clock(&self, place: u32) -> Time {
-        self.trace.reports()[place as usize].clock
+    fn clock(&self, position: u32) -> Time {
+        self.trace.reports()[position as usize].clock
     }
 
-    pub(super) fn durable(&self, server: ServerId, place: usize) -> Durable {
+    pub(super) fn durable(&self, server: ServerId, position: usize) -> Durable {
         let states = &self.states[slot(server)];
-        let here = states.partition_point(|(state, _)| (*state as usize) < place);
+        let here = states.partition_point(|(state, _)| (*state as usize) < position);
         states.get(here).map_or_else(Durable::default, |(_, durable)| *durable)
     }
 
-    pub(super) fn state_before(&self, server: ServerId, place: usize) -> Option<&Seen> {
-        let (before, _) = self.around(server, place);
+    pub(super) fn state_before(&self, server: ServerId, position: usize) -> Option<&Seen> {
+        let (before, _) = self.states_around(server, position);
         before.last().map(|(state, _)| &self.trace.reports()[*state as usize].after)
     }
 
     /// The first state that a server certainly had later.
-    pub(super) fn next(&self, server: ServerId, place: usize) -> Option<&Report> {
-        let (_, later) = self.around(server, place);
+    pub(super) fn next(&self, server: ServerId, position: usize) -> Option<&Report> {
+        let (_, later) = self.states_around(server, position);
         later.first().map(|(state, _)| &self.trace.reports()[*state as usize])
     }
 
     /// The configuration that a server uses in an event, if it is known.
-    pub(super) fn members(&self, server: ServerId, place: usize) -> Option<Membership> {
-        match self.trace.reports()[place].after.members {
+    pub(super) fn members(&self, server: ServerId, position: usize) -> Option<Membership> {
+        match self.trace.reports()[position].after.members {
             // Since its last report, it can have won an election and changed the members.
-            Some(now) => (self.state_before(server, place)?.members == Some(now)).then_some(now),
-            None => self.founders,
+            Some(now) => (self.state_before(server, position)?.members == Some(now)).then_some(now),
+            None => self.initial_members,
         }
     }
 }
@@ -231,9 +235,10 @@ fn guessed_sendings(reports: &[Report]) -> Vec<bool> {
     let mut guessed = vec![false; lines.len()];
     for report in reports {
         if let Told::Handle { message, .. } = report.told
-            && let Some(place) = (message.0 as usize).checked_sub(1).filter(|place| *place < lines.len())
+            && let Some(position) =
+                (message.0 as usize).checked_sub(1).filter(|position| *position < lines.len())
         {
-            guessed[place] = lines[place] == report.line;
+            guessed[position] = lines[position] == report.line;
         }
     }
     guessed

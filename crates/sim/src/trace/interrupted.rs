@@ -10,27 +10,27 @@ use super::{Letter, Report, Told};
 /// The places of the events that a crash may have interrupted after they were logged, and of their replies. Such an event is
 /// the last one before a start, and no server has got its reply.
 pub(super) fn interrupted(reports: &[Report]) -> BTreeSet<usize> {
-    let mut places = BTreeSet::new();
+    let mut positions = BTreeSet::new();
     // For each server, the places of its last event. That can take several lines.
     let mut last: Vec<Vec<usize>> = vec![Vec::new(); usize::from(ServerId::MAX)];
-    for (place, report) in reports.iter().enumerate() {
+    for (position, report) in reports.iter().enumerate() {
         let event = &mut last[slot(report.server)];
         let first = event.first().map(|first| &reports[*first]);
         match &report.told {
             Told::Start => {
-                if !event.iter().any(|sending| has_arrived(&reports[*sending], &reports[place..])) {
-                    places.extend(event.iter());
+                if !event.iter().any(|sending| has_arrived(&reports[*sending], &reports[position..])) {
+                    positions.extend(event.iter());
                 }
                 event.clear();
             }
             // A reply is logged together with its request, before it is sent.
-            Told::Send(_) if first.is_some_and(|first| first.line == report.line) => event.push(place),
+            Told::Send(_) if first.is_some_and(|first| first.line == report.line) => event.push(position),
             Told::Send(_) => {}
-            Told::Change if first.is_some_and(|first| first.clock == report.clock) => event.push(place),
-            Told::Change | Told::Handle { .. } => *event = vec![place],
+            Told::Change if first.is_some_and(|first| first.clock == report.clock) => event.push(position),
+            Told::Change | Told::Handle { .. } => *event = vec![position],
         }
     }
-    places
+    positions
 }
 
 /// Whether the receiver has got this message, and not only an equal one from a later report.

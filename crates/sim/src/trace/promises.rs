@@ -15,68 +15,70 @@ fn reaches(letter: &Letter, index: LogIndex) -> bool {
 
 impl TraceEvidence {
     /// The vote that others may rely on, if the server of this report has given one in this term.
-    pub(crate) fn promised_vote(&self, place: usize, term: Term) -> Option<ServerId> {
-        let durable = self.durable(self.trace.reports()[place].server, place);
+    pub(crate) fn promised_vote(&self, position: usize, term: Term) -> Option<ServerId> {
+        let durable = self.durable(self.trace.reports()[position].server, position);
         durable.voted_for.filter(|_| durable.term == term)
     }
 
     /// Whether a leader has needed the vote of this report's server by then. That shows even if no reply is logged.
-    pub(super) fn has_elected(&self, place: usize, term: Term) -> bool {
+    pub(super) fn has_elected(&self, position: usize, term: Term) -> bool {
         let reports = self.trace.reports();
-        let server = reports[place].server;
+        let server = reports[position].server;
         let Some((leader, _)) = self.leaders.get(&term).filter(|(leader, _)| *leader != server) else {
             return false;
         };
         let leads = |(state, _): &ReportedState| {
             let Report { after, clock, .. } = &reports[*state as usize];
-            after.term == Some(term) && after.role == Some(SeenRole::Leader) && *clock < reports[place].clock
+            after.term == Some(term)
+                && after.role == Some(SeenRole::Leader)
+                && *clock < reports[position].clock
         };
-        self.around(*leader, place).0.iter().any(leads)
-            && self.members(server, place).is_some_and(|members| {
-                !members.is_quorum(self.possible_voters(*leader, term, place).without(server))
+        self.states_around(*leader, position).0.iter().any(leads)
+            && self.members(server, position).is_some_and(|members| {
+                !members.is_quorum(self.possible_voters(*leader, term, position).without(server))
             })
     }
 
     /// Whether the leader that has made an entry has committed it by then, and needed the copy of this report's server.
-    fn has_helped_commit(&self, place: usize, index: LogIndex, term: Term) -> bool {
+    fn has_helped_commit(&self, position: usize, index: LogIndex, term: Term) -> bool {
         let reports = self.trace.reports();
-        let server = reports[place].server;
+        let server = reports[position].server;
         let Some((leader, _)) = self.leaders.get(&term).filter(|(leader, _)| *leader != server) else {
             return false;
         };
         let commits = |(state, _): &ReportedState| {
             let Report { after, clock, .. } = &reports[*state as usize];
-            after.term == Some(term) && Some(index) <= after.commit && *clock < reports[place].clock
+            after.term == Some(term) && Some(index) <= after.commit && *clock < reports[position].clock
         };
-        self.around(*leader, place).0.iter().any(commits)
-            && self.members(server, place).is_some_and(|members| {
-                !members.is_quorum(self.possible_holders(*leader, (index, term), place).without(server))
+        self.states_around(*leader, position).0.iter().any(commits)
+            && self.members(server, position).is_some_and(|members| {
+                !members.is_quorum(self.possible_holders(*leader, (index, term), position).without(server))
             })
     }
 
     /// Whether a server had to save this entry, which it had before this place.
-    pub(super) fn promised_entry(&self, server: ServerId, place: usize, index: LogIndex) -> bool {
-        let (before, _) = self.around(server, place);
+    pub(super) fn promised_entry(&self, server: ServerId, position: usize, index: LogIndex) -> bool {
+        let (before, _) = self.states_around(server, position);
         let report = |(state, _): &ReportedState| &self.trace.reports()[*state as usize];
         let Some(Slot::Entry(term)) = before.last().map(|last| report(last).after.slot(index)) else {
             return false;
         };
-        if self.has_helped_commit(place, index, term) {
+        if self.has_helped_commit(position, index, term) {
             return true;
         }
         let has_got_it = self.leaders.get(&term).is_some_and(|(leader, _)| *leader != server);
         let holding =
             before.iter().rev().take_while(|state| !report(state).after.slot(index).differs_from(term));
         holding.filter(|state| report(state).after.slot(index) == Slot::Entry(term)).any(|state| {
-            let (place, report) = (state.0 as usize, report(state));
+            let (position, report) = (state.0 as usize, report(state));
             let has_replied = has_got_it || self.confirms(report, index);
-            has_replied && !self.interrupted.contains(&place) || self.counts_itself(place, index)
+            has_replied && !self.interrupted.contains(&position) || self.counts_itself(position, index)
         })
     }
 
     /// Whether a server has appended this entry as a leader, and no line shows that it has sent or saved it.
-    pub(super) fn is_own_draft(&self, server: ServerId, place: usize, index: LogIndex) -> bool {
-        let Some(Slot::Entry(term)) = self.state_before(server, place).map(|before| before.slot(index))
+    pub(super) fn is_unsent_own_entry(&self, server: ServerId, position: usize, index: LogIndex) -> bool {
+        let Some(Slot::Entry(term)) = self.state_before(server, position).map(|before| before.slot(index))
         else {
             return false;
         };
@@ -84,7 +86,7 @@ impl TraceEvidence {
             self.trace.reports().iter().filter(|report| report.server == server).filter_map(Report::sent);
         self.leaders.get(&term).is_some_and(|(leader, _)| *leader == server)
             && !sent.any(|letter| letter.term == term && reaches(letter, index))
-            && !self.promised_entry(server, place, index)
+            && !self.promised_entry(server, position, index)
     }
 
     /// Whether a server tells a leader that it has this entry.
@@ -95,12 +97,12 @@ impl TraceEvidence {
 
     /// Whether a leader commits this entry or a later one here, and needs its own copy for that. With a majority of other
     /// servers, it may commit before it has saved the entry (thesis 10.2.1).
-    fn counts_itself(&self, place: usize, index: LogIndex) -> bool {
-        let report = &self.trace.reports()[place];
+    fn counts_itself(&self, position: usize, index: LogIndex) -> bool {
+        let report = &self.trace.reports()[position];
         let Report { server, after, .. } = report;
         let Some(commit) = after.commit.filter(|commit| index <= *commit) else { return false };
         let Slot::Entry(term) = after.slot(commit) else { return false };
-        if after.role != Some(SeenRole::Leader) || !self.commits_as_leader(report, place, commit) {
+        if after.role != Some(SeenRole::Leader) || !self.commits_as_leader(report, position, commit) {
             return false;
         }
         // Some programs log each step on the way to the entry that they commit.
@@ -108,19 +110,19 @@ impl TraceEvidence {
             return false;
         }
         let holders = self
-            .counted_copies(place, commit)
-            .unwrap_or_else(|| self.possible_holders(*server, (commit, term), place).without(*server));
+            .counted_copies(position, commit)
+            .unwrap_or_else(|| self.possible_holders(*server, (commit, term), position).without(*server));
         let all = Membership { voters: ServerSet::first(self.servers), ..Membership::default() };
         !after.members.unwrap_or(all).is_quorum(holders)
     }
 
     /// The followers that have confirmed an entry to a leader, if the log has all their replies.
-    fn counted_copies(&self, place: usize, index: LogIndex) -> Option<ServerSet> {
+    fn counted_copies(&self, position: usize, index: LogIndex) -> Option<ServerSet> {
         let reports = self.trace.reports();
-        let Report { server, told, after, .. } = &reports[place];
+        let Report { server, told, after, .. } = &reports[position];
         let states = &self.states[slot(*server)];
         // Some programs log a reply after what it led to.
-        let end = states.partition_point(|(state, _)| *state as usize <= place)
+        let end = states.partition_point(|(state, _)| *state as usize <= position)
             + usize::from(*told == Told::Change);
         let heard = states.get(..end)?;
         let confirms = |report: &&Report| {

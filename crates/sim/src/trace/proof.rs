@@ -20,31 +20,33 @@ use crate::Mistake;
 
 impl TraceEvidence {
     /// Whether no correct Raft could have written the report at this place. The mistake is what our own server found.
-    pub(crate) fn proves(&self, place: usize, mistake: &Mistake) -> bool {
-        let report = &self.trace.reports()[place];
+    pub(crate) fn proves(&self, position: usize, mistake: &Mistake) -> bool {
+        let report = &self.trace.reports()[position];
         let is_message = matches!(report.told, Told::Handle { .. });
         // A server that crashes may have saved what it could no longer log, or logged what it could no longer save.
-        let is_told = is_message || !mistake.counts_replies() && !mistake.follows_crash();
-        if matches!(mistake, Mistake::StayedCandidate { .. }) && self.follows_at_once(report, place) {
+        let has_logged_cause = is_message || !mistake.counts_replies() && !mistake.follows_crash();
+        if matches!(mistake, Mistake::StayedCandidate { .. }) && self.follows_at_once(report, position) {
             return false;
         }
-        if is_told && self.is_complete[place] {
+        if has_logged_cause && self.is_complete[position] {
             // A server decides by what it has seen, so it should have decided as ours did.
             return true;
         }
         let after = &report.after;
         let message = self.message(report);
-        let durable = self.durable(report.server, place);
+        let durable = self.durable(report.server, position);
         let accepts = matches!(report.told, Told::Handle { grants: Some(true), .. });
         match *mistake {
-            Mistake::ForgotTerm { old, new } if after.term == Some(new) && self.has_elected(place, old) => {
+            Mistake::ForgotTerm { old, new }
+                if after.term == Some(new) && self.has_elected(position, old) =>
+            {
                 true
             }
             Mistake::ForgotVote { term, candidate }
                 if after.term == Some(term)
                     && after.voted_for.is_some()
                     && self.leaders.get(&term).is_some_and(|(leader, _)| *leader == candidate)
-                    && self.has_elected(place, term) =>
+                    && self.has_elected(position, term) =>
             {
                 true
             }
@@ -65,7 +67,7 @@ impl TraceEvidence {
                 after.term == Some(term)
                     && after.voted_for == Some(mistake.is_harmless().then_some(candidate))
                     && self.log_order(report, message).is_some_and(|order| order.is_ge())
-                    && self.nobody_led(term, place)
+                    && self.had_no_leader(term, position)
             }
             Mistake::ChangedVote { term, old, .. } | Mistake::ForgotVote { term, candidate: old } => {
                 after.voted_for.is_some()
@@ -92,11 +94,11 @@ impl TraceEvidence {
                 };
                 after.role == Some(SeenRole::Leader)
                     && after.term == Some(term)
-                    && !self.state_before(report.server, place).is_some_and(may_lead)
-                    && self.members(report.server, place).is_some_and(|members| {
-                        let counted = self.counted_votes(report.server, term, place);
+                    && !self.state_before(report.server, position).is_some_and(may_lead)
+                    && self.members(report.server, position).is_some_and(|members| {
+                        let counted = self.counted_votes(report.server, term, position);
                         let voters =
-                            counted.unwrap_or_else(|| self.possible_voters(report.server, term, place));
+                            counted.unwrap_or_else(|| self.possible_voters(report.server, term, position));
                         !members.is_quorum(voters)
                     })
             }
@@ -122,34 +124,36 @@ impl TraceEvidence {
             // Without a message, a crash may have undone what wasn't on disk yet.
             Mistake::DeletedEntries { from, last } => {
                 is_message
-                    && self.cannot_delete(report, place, from, last)
-                    && !self.is_own_draft(report.server, place, from)
+                    && self.cannot_delete(report, position, from, last)
+                    && !self.is_unsent_own_entry(report.server, position, from)
             }
             Mistake::ForgotEntries { from, last } => {
-                self.cannot_delete(report, place, from, last)
-                    && self.promised_entry(report.server, place, from)
+                self.cannot_delete(report, position, from, last)
+                    && self.promised_entry(report.server, position, from)
             }
-            Mistake::RewroteOwnLog { .. } => self.state_before(report.server, place).is_some_and(|before| {
-                before.role == Some(SeenRole::Leader)
-                    && before.term == after.term
-                    && after.role == Some(SeenRole::Leader)
-                    && before.lost_entries(after)
-            }),
+            Mistake::RewroteOwnLog { .. } => {
+                self.state_before(report.server, position).is_some_and(|before| {
+                    before.role == Some(SeenRole::Leader)
+                        && before.term == after.term
+                        && after.role == Some(SeenRole::Leader)
+                        && before.lost_entries(after)
+                })
+            }
             Mistake::CommittedWithoutMajority { index, .. } => match after.slot(index) {
-                Slot::Entry(term) if self.commits_as_leader(report, place, index) => {
-                    self.members(report.server, place).is_some_and(|members| {
-                        !members.is_quorum(self.possible_holders(report.server, (index, term), place))
+                Slot::Entry(term) if self.commits_as_leader(report, position, index) => {
+                    self.members(report.server, position).is_some_and(|members| {
+                        !members.is_quorum(self.possible_holders(report.server, (index, term), position))
                     })
                 }
                 _ => false,
             },
             Mistake::CommittedOldTerm { index, term, .. } => {
-                self.commits_as_leader(report, place, index)
+                self.commits_as_leader(report, position, index)
                     && matches!(after.slot(index), Slot::Entry(old) if old < term)
-                    && !self.commits_in_steps(report, place, index, term)
+                    && !self.commits_in_steps(report, position, index, term)
             }
             Mistake::CommittedTooMuch { index, .. } => {
-                is_whole(message) && self.commits_too_much(report, place, index)
+                is_whole(message) && self.commits_too_much(report, position, index)
             }
             Mistake::StayedCandidate { term, .. } => {
                 let obeys = message.is_some_and(|letter| {
@@ -163,9 +167,9 @@ impl TraceEvidence {
     }
 
     /// Whether a server's next line says that it is a follower now. Some handlers leave that to another thread.
-    fn follows_at_once(&self, report: &Report, place: usize) -> bool {
+    fn follows_at_once(&self, report: &Report, position: usize) -> bool {
         let states = &self.states[slot(report.server)];
-        let next = states.get(states.partition_point(|(state, _)| *state as usize <= place));
+        let next = states.get(states.partition_point(|(state, _)| *state as usize <= position));
         next.map(|(state, _)| &self.trace.reports()[*state as usize]).is_some_and(
             |Report { told, after, .. }| {
                 *told == Told::Change
@@ -187,9 +191,9 @@ impl TraceEvidence {
     }
 
     /// The votes that a candidate has counted, if the log has them all. Some programs log a reply after what it led to.
-    fn counted_votes(&self, candidate: ServerId, term: Term, place: usize) -> Option<ServerSet> {
+    fn counted_votes(&self, candidate: ServerId, term: Term, position: usize) -> Option<ServerSet> {
         let (states, reports) = (&self.states[slot(candidate)], self.trace.reports());
-        let next = states.partition_point(|(state, _)| *state as usize <= place);
+        let next = states.partition_point(|(state, _)| *state as usize <= position);
         let (last, _) = states.get(next)?;
         let vote = |report: &Report| match self.message(report) {
             Some(Letter { term, says: Says::Vote { granted, pre_vote: false }, .. }) => {
@@ -198,20 +202,21 @@ impl TraceEvidence {
             _ => None,
         };
         let reply = &reports[*last as usize];
-        let shows_all =
-            self.is_complete[*last as usize] && reply.clock == reports[place].clock && vote(reply).is_some();
+        let shows_all = self.is_complete[*last as usize]
+            && reply.clock == reports[position].clock
+            && vote(reply).is_some();
         let heard = states[..=next].iter().map(|(state, _)| &reports[*state as usize]);
         let voters = heard.filter(|report| vote(report) == Some((term, true)));
         shows_all.then(|| voters.filter_map(|report| self.sender(report)).chain([candidate]).collect())
     }
 
     /// The servers that can have voted for a candidate by then.
-    pub(super) fn possible_voters(&self, candidate: ServerId, term: Term, place: usize) -> ServerSet {
+    pub(super) fn possible_voters(&self, candidate: ServerId, term: Term, position: usize) -> ServerSet {
         let all = ServerSet::first(ServerId::MAX);
-        all.iter().filter(|voter| self.may_have_voted(*voter, candidate, term, place)).collect()
+        all.iter().filter(|voter| self.may_have_voted(*voter, candidate, term, position)).collect()
     }
 
-    fn may_have_voted(&self, voter: ServerId, candidate: ServerId, term: Term, place: usize) -> bool {
+    fn may_have_voted(&self, voter: ServerId, candidate: ServerId, term: Term, position: usize) -> bool {
         let reports = self.trace.reports();
         if let Some((voted_for, shown)) = self.votes.get(&(term, voter)) {
             // The vote was cast when it first shows, if the server then handles the request for it, and the log lacks no
@@ -223,31 +228,31 @@ impl TraceEvidence {
                     letter.term == term && matches!(letter.says, Says::RequestVote { .. })
                 });
             return *voted_for == candidate
-                && ((*shown as usize) < place || cast.clock <= self.settled(place) || !is_cast);
+                && ((*shown as usize) < position || cast.clock <= self.settled(position) || !is_cast);
         }
-        let here =
-            Some(&reports[place]).filter(|report| report.server == voter && report.after.term == Some(term));
-        here.or_else(|| self.next(voter, place)).is_none_or(|Report { after, .. }| match after.term {
+        let here = Some(&reports[position])
+            .filter(|report| report.server == voter && report.after.term == Some(term));
+        here.or_else(|| self.next(voter, position)).is_none_or(|Report { after, .. }| match after.term {
             Some(own) if own == term => after.voted_for.is_none(),
             own => own.is_none_or(|own| term < own),
         })
     }
 
     /// Whether no server can have led this term by then.
-    fn nobody_led(&self, term: Term, place: usize) -> bool {
-        let server = self.trace.reports()[place].server;
-        self.members(server, place).is_some_and(|members| {
+    fn had_no_leader(&self, term: Term, position: usize) -> bool {
+        let server = self.trace.reports()[position].server;
+        self.members(server, position).is_some_and(|members| {
             let mut voters = members.voters.union(members.outgoing).iter();
             !voters.any(|leader| {
-                self.may_have_led(leader, term, place)
-                    && members.is_quorum(self.possible_voters(leader, term, place))
+                self.may_have_led(leader, term, position)
+                    && members.is_quorum(self.possible_voters(leader, term, position))
             })
         })
     }
 
     /// A leader stays one until its term ends.
-    fn may_have_led(&self, server: ServerId, term: Term, place: usize) -> bool {
-        self.next(server, place).is_none_or(|Report { after, .. }| {
+    fn may_have_led(&self, server: ServerId, term: Term, position: usize) -> bool {
+        self.next(server, position).is_none_or(|Report { after, .. }| {
             after.term.is_none_or(|own| term <= own)
                 && !(after.term == Some(term) && after.role == Some(SeenRole::Candidate))
         })
@@ -258,21 +263,21 @@ impl TraceEvidence {
         &self,
         leader: ServerId,
         entry: (LogIndex, Term),
-        place: usize,
+        position: usize,
     ) -> ServerSet {
         let all = ServerSet::first(ServerId::MAX);
-        all.iter().filter(|holder| *holder == leader || self.may_hold(*holder, entry, place)).collect()
+        all.iter().filter(|holder| *holder == leader || self.may_hold(*holder, entry, position)).collect()
     }
 
-    fn may_hold(&self, holder: ServerId, (index, term): (LogIndex, Term), place: usize) -> bool {
-        let (before, _) = self.around(holder, place);
+    fn may_hold(&self, holder: ServerId, (index, term): (LogIndex, Term), position: usize) -> bool {
+        let (before, _) = self.states_around(holder, position);
         let reports = self.trace.reports();
         let held =
             |(state, _): &ReportedState| reports[*state as usize].after.slot(index) == Slot::Entry(term);
         if before.last().is_some_and(held) {
             return true;
         }
-        let Some(next) = self.next(holder, place) else { return true };
+        let Some(next) = self.next(holder, position) else { return true };
         match next.after.slot(index) {
             // Nobody deletes a committed entry.
             Slot::Empty => false,
@@ -282,26 +287,29 @@ impl TraceEvidence {
     }
 
     /// Whether a server lost these entries although no leader can have replaced them.
-    fn cannot_delete(&self, report: &Report, place: usize, from: LogIndex, last: LogIndex) -> bool {
-        let (Some(before), Some(term)) = (self.state_before(report.server, place), report.after.term) else {
+    fn cannot_delete(&self, report: &Report, position: usize, from: LogIndex, last: LogIndex) -> bool {
+        let (Some(before), Some(term)) = (self.state_before(report.server, position), report.after.term)
+        else {
             return false;
         };
         let is_gone = report.after.slot(from) == Slot::Empty;
         let Slot::Entry(newest) = before.slot(last) else { return false };
         // Within a term, its only leader doesn't replace its own entries.
-        is_gone && (newest == term || self.all_leaders_agree(before, term, last, place))
+        is_gone && (newest == term || self.all_leaders_agree(before, term, last, position))
     }
 
     /// Whether all leaders since then, up to this term, had nothing else in the place of these entries.
-    fn all_leaders_agree(&self, before: &Seen, term: Term, last_index: LogIndex, place: usize) -> bool {
+    fn all_leaders_agree(&self, before: &Seen, term: Term, last_index: LogIndex, position: usize) -> bool {
         const MAX_TERMS: u64 = 20;
         let Some(from) = before.term.filter(|from| term.0 - from.0.min(term.0) < MAX_TERMS) else {
             return false;
         };
         (from.0..=term.0).map(Term).all(|term| {
-            let Some((leader, last)) = self.leaders.get(&term) else { return self.nobody_led(term, place) };
+            let Some((leader, last)) = self.leaders.get(&term) else {
+                return self.had_no_leader(term, position);
+            };
             // What it has appended since then doesn't matter.
-            let next = self.next(*leader, place).map(|next| &next.after);
+            let next = self.next(*leader, position).map(|next| &next.after);
             let then = next.filter(|next| next.term == Some(term) && next.role == Some(SeenRole::Leader));
             let log = then.unwrap_or(&self.trace.reports()[*last as usize].after);
             (1..=last_index.0)
@@ -311,8 +319,8 @@ impl TraceEvidence {
     }
 
     /// Whether a server has led since its last report, and then committed this entry.
-    pub(super) fn commits_as_leader(&self, report: &Report, place: usize, index: LogIndex) -> bool {
-        self.state_before(report.server, place).is_some_and(|before| {
+    pub(super) fn commits_as_leader(&self, report: &Report, position: usize, index: LogIndex) -> bool {
+        self.state_before(report.server, position).is_some_and(|before| {
             before.role == Some(SeenRole::Leader)
                 && before.term.is_some()
                 && before.term == report.after.term
@@ -321,7 +329,7 @@ impl TraceEvidence {
     }
 
     /// Whether a leader may have committed an entry of its own term after this one, and logs each step on the way there.
-    fn commits_in_steps(&self, report: &Report, place: usize, index: LogIndex, term: Term) -> bool {
+    fn commits_in_steps(&self, report: &Report, position: usize, index: LogIndex, term: Term) -> bool {
         let Some(log) = &report.after.log else { return true };
         let mut own = (index.0 + 1..=log.last_index().0).map(LogIndex);
         let Some(own) =
@@ -329,22 +337,23 @@ impl TraceEvidence {
         else {
             return false;
         };
-        self.members(report.server, place)
-            .is_none_or(|members| members.is_quorum(self.possible_holders(report.server, (own, term), place)))
+        self.members(report.server, position).is_none_or(|members| {
+            members.is_quorum(self.possible_holders(report.server, (own, term), position))
+        })
     }
 
     /// Whether a follower can't have heard from its leader that an entry is committed.
-    fn commits_too_much(&self, report: &Report, place: usize, index: LogIndex) -> bool {
+    fn commits_too_much(&self, report: &Report, position: usize, index: LogIndex) -> bool {
         let Some(term) = report.after.term else { return false };
         let Some((leader, last)) = self.leaders.get(&term) else { return false };
         let log = &self.trace.reports()[*last as usize].after;
         let conflicts = matches!((report.after.slot(index), log.slot(index)), (Slot::Entry(own), Slot::Entry(other)) if own != other);
-        let before = self.state_before(report.server, place);
+        let before = self.state_before(report.server, position);
         // Since then, it can only have heard from this leader.
-        let is_news = before.is_some_and(|before| {
+        let is_from_this_leader = before.is_some_and(|before| {
             before.term == Some(term) && before.commit.is_some_and(|commit| commit < index)
         });
-        let later = self.next(*leader, place).filter(|_| is_news).map(|next| &next.after);
+        let later = self.next(*leader, position).filter(|_| is_from_this_leader).map(|next| &next.after);
         conflicts
             || later.is_some_and(|after| {
                 after.term == Some(term)

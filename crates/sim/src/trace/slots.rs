@@ -59,8 +59,8 @@ impl SeenLog {
             return Slot::Empty;
         }
         let (after, terms) = self.entries();
-        let place = (index.0 - 1).checked_sub(after);
-        place.and_then(|place| terms.get(place as usize)).map_or(Slot::Unknown, |term| Slot::Entry(*term))
+        let offset = (index.0 - 1).checked_sub(after);
+        offset.and_then(|offset| terms.get(offset as usize)).map_or(Slot::Unknown, |term| Slot::Entry(*term))
     }
 }
 
@@ -96,11 +96,11 @@ impl Seen {
     /// Whether this log lacks entries that a request has brought.
     pub(super) fn contradicts(&self, request: &Letter) -> bool {
         let Says::AppendEntries { prev_log_index, entries, .. } = &request.says else { return false };
-        let slot = |place: u64| self.slot(LogIndex(prev_log_index.0.saturating_add(place)));
+        let slot = |offset: u64| self.slot(LogIndex(prev_log_index.0.saturating_add(offset)));
         match entries {
             Sent::Count(count) => slot(u64::from(*count)) == Slot::Empty,
             Sent::Terms(terms) => {
-                (1..).zip(terms.iter()).any(|(place, term)| slot(place).differs_from(*term))
+                (1..).zip(terms.iter()).any(|(offset, term)| slot(offset).differs_from(*term))
             }
         }
     }

@@ -5,7 +5,7 @@ use raft::{Change, Duration, Input, Membership, Server, ServerId, ServerSet, Ter
 use super::World;
 use super::placed::{MAX_PLACED, placed};
 use crate::interception::Rules;
-use crate::refused::is_news;
+use crate::refused::require_change;
 use crate::{
     Action, Client, ClusterAction, Endpoint, Event, EventKind, Flight, Host, Interception, Link, LinkAction,
     Links, LossCause, MessageAction, MessageId, MessagePattern, PlacedState, Refused, ServerAction, Setting,
@@ -74,7 +74,7 @@ impl World {
         let now = self.now;
         let host = self.host_mut(server);
         let (was_running, before) = (host.server().is_some(), (host.is_preferred(), host.is_witness()));
-        host.undergo(&action, now);
+        host.apply(&action, now);
         if before != (host.is_preferred(), host.is_witness()) {
             self.reconfigure_all();
         }
@@ -84,7 +84,7 @@ impl World {
             ServerAction::Restart => self.restart(server, out),
             ServerAction::Resume => self.resume(server, out),
             ServerAction::Compact => self.compact(server, out),
-            ServerAction::SetDiskLatency(span) => self.hasten_writes(server, span.max),
+            ServerAction::SetDiskLatency(span) => self.speed_up_writes(server, span.max),
             ServerAction::Resign => self.input(server, Input::Resign, out),
             ServerAction::MakeWitness if was_running => self.restart(server, out),
             ServerAction::BackUp => self.back_up(server),
@@ -188,13 +188,13 @@ impl World {
                 self.asked(via)?;
                 self.existing(to).map(|_| ())
             }
-            ClusterAction::FollowRaft => is_news(self.is_replaying()),
+            ClusterAction::FollowRaft => require_change(self.is_replaying()),
         }
     }
 
     fn do_to_cluster(&mut self, action: ClusterAction, out: &mut Vec<Event>) {
         match action {
-            ClusterAction::SpreadTimers => self.set_timers(|place| place),
+            ClusterAction::SpreadTimers => self.set_timers(|position| position),
             ClusterAction::LineUpTimers => self.set_timers(|_| 0),
             ClusterAction::Partition(groups) => {
                 for (from, to) in Links::ALL.iter() {
@@ -266,7 +266,7 @@ impl World {
         for servers in [links.from, links.to] {
             servers.iter().try_for_each(World::check_end)?;
         }
-        is_news(links.iter().any(|(from, to)| differs(self.network.link(from, to))))
+        require_change(links.iter().any(|(from, to)| differs(self.network.link(from, to))))
     }
 
     /// Servers that may be added later have links already.
@@ -284,7 +284,7 @@ impl World {
             named = named.union(group);
         }
         let differs = |(from, to)| self.network.link(from, to).cut == together(groups, from, to);
-        is_news(Links::ALL.iter().any(differs))
+        require_change(Links::ALL.iter().any(differs))
     }
 
     fn check_rule(&self, pattern: MessagePattern, how: Interception) -> Result<(), Refused> {
@@ -306,7 +306,7 @@ impl World {
         if known.is_none() && Rules::MAX <= self.rules().len() {
             return Err(Refused::TooManyRules);
         }
-        is_news(known != Some(how))
+        require_change(known != Some(how))
     }
 
     fn check_change(&self, change: Change) -> Result<(), Refused> {
@@ -336,7 +336,7 @@ impl World {
     fn check_setting(&self, setting: Setting, set: impl FnOnce(&mut Setup)) -> Result<(), Refused> {
         let mut next = self.setup.clone();
         set(&mut next);
-        is_news(next != self.setup)?;
+        require_change(next != self.setup)?;
         next.validate().map_err(Refused::BadSetting)?;
         // Servers that apply the same entries differently would never agree again.
         let begun = || self.hosts.iter().any(|host| !host.is_blank());
@@ -349,7 +349,7 @@ impl World {
     // ── Effects ──
 
     pub(super) fn restart(&mut self, server: ServerId, out: &mut Vec<Event>) {
-        if let Some(torn) = self.host_mut(server).disk_mut().cut_off() {
+        if let Some(torn) = self.host_mut(server).disk_mut().discard_torn() {
             self.record(EventKind::CutOff { server, torn }, out);
         }
         let reason = self.start(server);
@@ -359,12 +359,13 @@ impl World {
     /// Resumes a server. It handles completed disk writes and waiting messages first, then expired timers.
     fn resume(&mut self, server: ServerId, out: &mut Vec<Event>) {
         let now = self.now;
-        if let Some(mark) = self.host_mut(server).unheard.take() {
-            self.hear_disk(server, mark, out);
+        if let Some(mark) = self.host_mut(server).unreported_write.take() {
+            self.report_writes(server, mark, out);
         }
-        let at_its_door = |flight: &Flight| flight.waits && flight.packet.to() == Endpoint::Server(server);
+        let is_waiting_here =
+            |flight: &Flight| flight.waits && flight.packet.to() == Endpoint::Server(server);
         let waiting: Vec<MessageId> =
-            self.flights().filter(|(_, flight)| at_its_door(flight)).map(|(id, _)| id).collect();
+            self.flights().filter(|(_, flight)| is_waiting_here(flight)).map(|(id, _)| id).collect();
         for id in waiting {
             self.change_flight(id, |flight| {
                 flight.waits = false;
@@ -387,8 +388,8 @@ impl World {
         let (min, max) = (self.setup.config.election_timeout_min, self.setup.config.election_timeout_max);
         let spread = max.as_micros() - min.as_micros();
         let last = (servers.len() as u64).saturating_sub(1).max(1);
-        for (place, server) in (0..).zip(servers) {
-            let timeout = Duration::from_micros(min.as_micros() + spread * steps(place) / last);
+        for (position, server) in (0..).zip(servers) {
+            let timeout = Duration::from_micros(min.as_micros() + spread * steps(position) / last);
             let now = self.now;
             let host = self.host_mut(server);
             let local = host.local_time(now);

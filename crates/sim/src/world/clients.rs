@@ -46,7 +46,8 @@ impl World {
         let asks = self.client(client).asks();
         let attempts = self.client(client).call().map_or(0, |call| call.attempts);
         let was_refused = std::mem::take(&mut self.client_mut(client).was_refused);
-        let gives_up = !was_refused && self.setup.client_attempts.is_some_and(|most| most <= attempts);
+        let gives_up =
+            !was_refused && self.setup.client_attempts.is_some_and(|max_attempts| max_attempts <= attempts);
         // The next operation begins where this one ended. With a single attempt, the client would never leave.
         if !gives_up || attempts == 1 && !self.follow(client, asks, asks) {
             let servers = self.hosts.len();
@@ -162,13 +163,13 @@ impl World {
 
     /// The client, created on its first request.
     fn client_mut(&mut self, client: ClientId) -> &mut Client {
-        let place = match self.clients.binary_search_by_key(&client, Client::id) {
-            Ok(place) => place,
-            Err(place) => {
-                self.clients.insert(place, Client::new(client));
-                place
+        let index = match self.clients.binary_search_by_key(&client, Client::id) {
+            Ok(index) => index,
+            Err(index) => {
+                self.clients.insert(index, Client::new(client));
+                index
             }
         };
-        &mut self.clients[place]
+        &mut self.clients[index]
     }
 }

@@ -25,7 +25,7 @@ impl World {
             return;
         }
         let arrives = now + link.roll_latency(usual);
-        let arrives = if self.setup.in_order { link.behind_the_last(arrives) } else { arrives };
+        let arrives = if self.setup.in_order { link.in_order_arrival(arrives) } else { arrives };
         let doomed = link.happens(link.loss);
         let again = link.happens(link.duplication).then(|| now + link.roll_latency(usual));
         let copy = again.map(|arrives| (packet.clone(), arrives));
@@ -47,7 +47,7 @@ impl World {
             Flight { packet: packet.clone(), sent: self.now, arrives, held: None, waits: false, doomed };
         let id = self.network.send(flight);
         self.schedule_arrival(arrives, id);
-        let how = self.network.rules.judge(&packet);
+        let how = self.network.rules.effect_on(&packet);
         self.record(EventKind::Sent { id, packet, copy_of }, out);
         if let Some(how) = how {
             self.intercept(id, how, out);

@@ -38,13 +38,13 @@ pub(super) struct TraceReplay {
     evidence: Arc<TraceEvidence>,
     next: usize,
     /// The same for what happened around the servers.
-    next_around: usize,
+    next_surrounding: usize,
     /// The servers that were restarted and haven't reported their start yet.
     restarted: ServerSet,
     /// The servers that may have heard from a leader since they last started an election.
-    loyal: ServerSet,
+    may_hear_leader: ServerSet,
     /// Whether the trace tells which replies were handled. Otherwise, a reply may have been handled at any time.
-    tells_replies: bool,
+    logs_replies: bool,
     /// For each server, how our own one decided on the last message.
     decided: Vec<Option<OwnDecision>>,
     /// The first harmless mistake of each kind.
@@ -73,8 +73,8 @@ impl Default for Trace {
 
 impl TraceReplay {
     /// What happens next around the servers.
-    fn around(&self) -> Option<&(Time, EventKind)> {
-        self.trace.surroundings().get(self.next_around)
+    fn peek_surrounding(&self) -> Option<&(Time, EventKind)> {
+        self.trace.surroundings().get(self.next_surrounding)
     }
 }
 
@@ -108,10 +108,10 @@ impl World {
             evidence: Arc::new(TraceEvidence::new(trace.clone(), self.setup.servers)),
             trace,
             next: 0,
-            next_around: 0,
+            next_surrounding: 0,
             restarted: ServerSet::EMPTY,
-            loyal: ServerSet::EMPTY,
-            tells_replies: false,
+            may_hear_leader: ServerSet::EMPTY,
+            logs_replies: false,
             decided: vec![None; self.hosts.len()],
             harmless: Vec::new(),
         });
@@ -126,13 +126,13 @@ impl World {
     fn schedule_report(&mut self) {
         let Some(replay) = &self.replay else { return };
         let report = replay.trace.reports().get(replay.next).map(|report| report.at);
-        if let Some(at) = replay.around().map(|(at, _)| *at).into_iter().chain(report).min() {
+        if let Some(at) = replay.peek_surrounding().map(|(at, _)| *at).into_iter().chain(report).min() {
             self.schedule(at, Scheduled::Report);
         }
     }
 
     /// Replays what happened around the servers next. A fault shows, but only the trace tells what it led to.
-    fn surround(&mut self, kind: EventKind, out: &mut Vec<Event>) {
+    fn replay_surrounding(&mut self, kind: EventKind, out: &mut Vec<Event>) {
         self.record(kind.clone(), out);
         let EventKind::Acted(action) = kind else { return };
         match action {
@@ -161,13 +161,13 @@ impl World {
         let trace = replay.trace.clone();
         let next = trace.reports().get(replay.next);
         // A server that starts was restarted before.
-        if let Some((at, kind)) = replay.around()
+        if let Some((at, kind)) = replay.peek_surrounding()
             && next.is_none_or(|report| *at <= report.at)
         {
             let kind = kind.clone();
-            replay.next_around += 1;
+            replay.next_surrounding += 1;
             self.schedule_report();
-            return self.surround(kind, out);
+            return self.replay_surrounding(kind, out);
         }
         let Some(report) = next else { return };
         replay.next += 1;
@@ -182,11 +182,11 @@ impl World {
         }
         // A server that was down is as it was before.
         if let Some(before) = before.or_else(|| self.before(report)) {
-            self.take_on(&before, report, begun, out);
+            self.adopt_state(&before, report, begun, out);
         }
         // The entries in a message are taken from the log that the report describes.
         if let Told::Send(letter) = &report.told {
-            self.post(report.server, letter, out);
+            self.send_reported(report.server, letter, out);
         }
     }
 
@@ -197,8 +197,9 @@ impl World {
             _ => None,
         };
         let server = self.server(report.server)?;
-        let is_loyal = self.replay.as_ref().is_some_and(|replay| replay.loyal.contains(report.server));
-        Some(BeforeEvent::new(server, request, is_loyal || server.is_leader()))
+        let may_hear_leader =
+            self.replay.as_ref().is_some_and(|replay| replay.may_hear_leader.contains(report.server));
+        Some(BeforeEvent::new(server, request, may_hear_leader || server.is_leader()))
     }
 
     /// Delivers a message, and notes how our own server decided.
@@ -229,9 +230,9 @@ impl World {
         };
         let request = message.body;
         if let Some(replay) = &mut self.replay {
-            replay.tells_replies |= is_reply(&request);
+            replay.logs_replies |= is_reply(&request);
             if reason.is_some_and(hears_leader) {
-                replay.loyal.insert(server);
+                replay.may_hear_leader.insert(server);
             }
             replay.decided[slot(server)] = reason.map(|reason| OwnDecision { reason, request });
         }
@@ -269,8 +270,8 @@ impl World {
         if term.is_some_and(|term| own(self) < term) {
             self.input(server, Input::Campaign, out);
         }
-        let replies_are_told = self.replay.as_ref().is_some_and(|replay| replay.tells_replies);
-        if *role == SeenRole::Leader && !replies_are_told {
+        let logs_replies = self.replay.as_ref().is_some_and(|replay| replay.logs_replies);
+        if *role == SeenRole::Leader && !logs_replies {
             self.count_votes(server, own(self), out);
         }
     }
@@ -304,7 +305,7 @@ impl World {
 
     /// Lets a server take on the reported state, and records the mistake if Raft doesn't allow it. The event began at
     /// this place in `out`.
-    fn take_on(&mut self, before: &BeforeEvent, report: &Report, begun: usize, out: &mut Vec<Event>) {
+    fn adopt_state(&mut self, before: &BeforeEvent, report: &Report, begun: usize, out: &mut Vec<Event>) {
         let server = report.server;
         let Some(raft) = self.server(server) else {
             return;
@@ -335,9 +336,9 @@ impl World {
         if let Some(replay) = &mut self.replay {
             if report.told == Told::Start && Term::ZERO < observed.term {
                 // It may have replied to a leader just before it crashed (thesis 6.4.1).
-                replay.loyal.insert(server);
+                replay.may_hear_leader.insert(server);
             } else if observed.role != ObservedRole::Follower {
-                replay.loyal = replay.loyal.without(server);
+                replay.may_hear_leader = replay.may_hear_leader.without(server);
             }
         }
         self.step_server(server, out, |server, now, out| server.imitate(now, observed, out));
@@ -354,7 +355,7 @@ impl World {
 
     // ── Messages ──
 
-    fn post(&mut self, from: ServerId, letter: &Letter, out: &mut Vec<Event>) {
+    fn send_reported(&mut self, from: ServerId, letter: &Letter, out: &mut Vec<Event>) {
         let body = self.body(from, letter);
         let packet = Packet::Raft(Message { from, to: letter.to, term: letter.term, body });
         let (sent, doomed) = (self.now, letter.arrives.is_none());

@@ -57,8 +57,8 @@ impl World {
             step(running, local, &mut effects);
         }
         let unread = host.disk().corrupt().and_then(|index| Some((index, reads(&effects, index)?)));
-        if let Some((_, place)) = unread {
-            effects.truncate(place);
+        if let Some((_, position)) = unread {
+            effects.truncate(position);
         }
         let mut written = None;
         for effect in effects.drain(..) {
@@ -124,14 +124,14 @@ impl World {
         }
         let host = self.host_mut(server);
         if host.paused {
-            host.unheard = Some(mark);
+            host.unreported_write = Some(mark);
         } else {
-            self.hear_disk(server, mark, out);
+            self.report_writes(server, mark, out);
         }
     }
 
     /// A server learns what became of its writes up to `mark`.
-    pub(super) fn hear_disk(&mut self, server: ServerId, mark: Mark, out: &mut Vec<Event>) {
+    pub(super) fn report_writes(&mut self, server: ServerId, mark: Mark, out: &mut Vec<Event>) {
         let now = self.now;
         if let Some(write) = self.host_mut(server).failed.take() {
             self.host_mut(server).crash(now);

@@ -75,13 +75,13 @@ impl World {
             let allowed = raft.state().commit_index();
             return self.decided(case.report.server).map(|_| Mistake::CommittedTooMuch { index, allowed });
         };
-        let tells_replies = self.replay.as_ref().is_some_and(|replay| replay.tells_replies);
+        let logs_replies = self.replay.as_ref().is_some_and(|replay| replay.logs_replies);
         let entry_term = raft.state().log().term_at(index).unwrap_or(observed.term);
         let mut holders: ServerSet = [raft.state().id()].into_iter().collect();
         for (server, progress) in leader.followers() {
             let stores =
                 || self.host(server).is_some_and(|host| host.log().term_at(index) == Some(entry_term));
-            if index <= progress.match_index || !tells_replies && stores() {
+            if index <= progress.match_index || !logs_replies && stores() {
                 holders.insert(server);
             }
         }

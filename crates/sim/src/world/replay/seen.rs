@@ -44,7 +44,7 @@ impl BeforeEvent {
     /// The term of an entry, if there was one. `raft` is our own log after the event.
     pub(super) fn term_at(&self, index: LogIndex, raft: &Log) -> Option<Term> {
         match index.0.checked_sub(self.tail.0.0 + 1) {
-            Some(place) => self.tail.1.get(place as usize).copied(),
+            Some(offset) => self.tail.1.get(offset as usize).copied(),
             None => raft.term_at(index).filter(|_| index <= self.last_index),
         }
     }

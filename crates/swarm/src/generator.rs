@@ -10,11 +10,11 @@ use sim::{
 };
 
 use crate::operator::{Recovery, next_member, witness};
-use crate::plan::{Aim, FRESH, Kind, Plan, one_in, pick, span};
+use crate::plan::{Kind, PROBE_CLIENT, Plan, Target, one_in, pick, span};
 
 /// Chooses random actions and their times.
 #[derive(Clone, Debug)]
-pub(crate) struct Deeds {
+pub(crate) struct ActionGenerator {
     dice: Dice,
     shares: Vec<(Kind, u64)>,
     /// The sum of all shares.
@@ -37,17 +37,17 @@ pub(crate) struct Deeds {
 const KEYS: [&str; 3] = ["x", "y", "z"];
 
 /// Selects the random numbers for actions.
-const DEEDS: u64 = 101;
+const ACTIONS: u64 = 101;
 
-impl Deeds {
+impl ActionGenerator {
     /// The highest latency of a slow disk.
     pub(crate) const SLOWEST_DISK: Duration = Duration::from_millis(50);
 
-    pub(crate) fn new(plan: &Plan) -> Deeds {
-        let dice = Dice::keyed(plan.setup.seed, &[DEEDS]);
+    pub(crate) fn new(plan: &Plan) -> ActionGenerator {
+        let dice = Dice::keyed(plan.setup.seed, &[ACTIONS]);
         let shares = plan.shares.clone();
         let all = shares.iter().map(|(_, share)| share).sum();
-        Deeds {
+        ActionGenerator {
             dice,
             shares,
             all,
@@ -88,7 +88,7 @@ impl Deeds {
     }
 
     /// The next action that must follow the last one at once, if there is one.
-    pub(crate) fn go_on(&mut self, world: &World) -> Option<Action> {
+    pub(crate) fn follow_up_action(&mut self, world: &World) -> Option<Action> {
         let action = self.recovery.as_mut()?.next(world);
         self.recovery.take_if(|_| action.is_none());
         action
@@ -98,7 +98,7 @@ impl Deeds {
         Some(match kind {
             Kind::DiskLatency => Action::Server(
                 self.victim(world),
-                ServerAction::SetDiskLatency(span(&mut self.dice, Deeds::SLOWEST_DISK)),
+                ServerAction::SetDiskLatency(span(&mut self.dice, ActionGenerator::SLOWEST_DISK)),
             ),
             Kind::Clock => Action::Server(self.victim(world), ServerAction::SetClock(self.rate(world))),
             Kind::SpreadTimers => Action::Cluster(ClusterAction::SpreadTimers),
@@ -139,7 +139,7 @@ impl Deeds {
                 change: self.change(world),
             }),
             Kind::Replace => {
-                let voters = self.servers(ServerSet::first(Deeds::one_more(world)));
+                let voters = self.servers(ServerSet::first(ActionGenerator::one_more(world)));
                 Action::Cluster(ClusterAction::ChangeMembership {
                     via: self.via(world),
                     change: Change::Replace(voters),
@@ -193,9 +193,9 @@ impl Deeds {
                 Action::Server(self.victim(world), ServerAction::BackUp)
             }
             _ => match kind.on_server()? {
-                (action, Aim::Any) => Action::Server(self.any_server(world), action),
-                (action, Aim::Victim) => Action::Server(self.victim(world), action),
-                (action, Aim::Such(such)) => Action::Server(self.host(world, such)?, action),
+                (action, Target::Any) => Action::Server(self.any_server(world), action),
+                (action, Target::Victim) => Action::Server(self.victim(world), action),
+                (action, Target::Matching(predicate)) => Action::Server(self.host(world, predicate)?, action),
             },
         })
     }
@@ -212,8 +212,8 @@ impl Deeds {
         if one_in(&mut self.dice, 2) { world.leader().unwrap_or(any_server) } else { any_server }
     }
 
-    fn host(&mut self, world: &World, such: impl Fn(&Host) -> bool) -> Option<ServerId> {
-        let hosts = || world.hosts().iter().filter(|host| such(host));
+    fn host(&mut self, world: &World, predicate: impl Fn(&Host) -> bool) -> Option<ServerId> {
+        let hosts = || world.hosts().iter().filter(|host| predicate(host));
         hosts().nth(self.dice.below(hosts().count() as u64) as usize).map(Host::id)
     }
 
@@ -257,7 +257,7 @@ impl Deeds {
             (true, true, true) => None,
             (true, false, _) => change(Change::Remove(server)),
             (false, true, true) => change(Change::AddVoter(server)),
-            (false, false, _) if !Deeds::has_left(world, state, server) => None,
+            (false, false, _) if !ActionGenerator::has_left(world, state, server) => None,
             (false, false, true) => does(ServerAction::Crash),
             (false, false, false) => does(ServerAction::WipeDisk),
         }
@@ -309,8 +309,8 @@ impl Deeds {
         }
     }
 
-    fn permille(&mut self, most: u64) -> Permille {
-        Permille::new(self.dice.below(most) as u16).unwrap_or_default()
+    fn permille(&mut self, limit: u64) -> Permille {
+        Permille::new(self.dice.below(limit) as u16).unwrap_or_default()
     }
 
     /// A latency of up to one election timeout.
@@ -350,10 +350,16 @@ impl Deeds {
         acknowledgement.or_else(|| self.message(world, false))
     }
 
-    fn flight(&mut self, world: &World, held: bool, such: impl Fn(&Packet) -> bool) -> Option<MessageId> {
-        let such =
-            || world.flights().filter(|(_, flight)| flight.held.is_some() == held && such(&flight.packet));
-        such().nth(self.dice.below(such().count() as u64) as usize).map(|(id, _)| id)
+    fn flight(
+        &mut self,
+        world: &World,
+        held: bool,
+        predicate: impl Fn(&Packet) -> bool,
+    ) -> Option<MessageId> {
+        let candidates = || {
+            world.flights().filter(|(_, flight)| flight.held.is_some() == held && predicate(&flight.packet))
+        };
+        candidates().nth(self.dice.below(candidates().count() as u64) as usize).map(|(id, _)| id)
     }
 
     // ── Interception rules ──
@@ -392,26 +398,26 @@ impl Deeds {
 
     /// One of the rules, or none to stop all.
     fn rule(&mut self, world: &World) -> Option<MessagePattern> {
-        let place = self.dice.below(world.rules().len() as u64 + 1) as usize;
-        world.rules().get(place).map(|(pattern, _)| *pattern)
+        let position = self.dice.below(world.rules().len() as u64 + 1) as usize;
+        world.rules().get(position).map(|(pattern, _)| *pattern)
     }
 
     // ── The cluster ──
 
     fn request(&mut self, world: &World, read: bool) -> Action {
-        let client = ClientId(1 + self.dice.below(u64::from(FRESH.0) - 1) as u32);
-        let place = self.dice.below(KEYS.len() as u64) as usize;
-        let key = Key::new(KEYS[place]).expect("a letter is a key");
+        let client = ClientId(1 + self.dice.below(u64::from(PROBE_CLIENT.0) - 1) as u32);
+        let position = self.dice.below(KEYS.len() as u64) as usize;
+        let key = Key::new(KEYS[position]).expect("a letter is a key");
         self.value += 1;
         let value = self.value;
         let operation = match self.dice.below(2) {
             _ if read => Operation::Get { key },
             0 if !world.has_guests() => Operation::Add { key, by: value },
-            0 => Operation::Swap { key, expected: self.latest[place], value },
+            0 => Operation::Swap { key, expected: self.latest[position], value },
             _ => Operation::Set { key, value },
         };
         if !read {
-            self.latest[place] = value;
+            self.latest[position] = value;
         }
         Action::Cluster(ClusterAction::Request { client, via: self.asked_first(world), operation })
     }
@@ -447,7 +453,7 @@ impl Deeds {
     }
 
     fn change(&mut self, world: &World) -> Change {
-        let any = ServerId::new(1 + self.dice.below(Deeds::one_more(world).into()) as u8);
+        let any = ServerId::new(1 + self.dice.below(ActionGenerator::one_more(world).into()) as u8);
         match self.dice.below(5) {
             0 => Change::AddLearner(any),
             1 | 2 => Change::AddVoter(any),
@@ -457,8 +463,9 @@ impl Deeds {
 
     /// A client that is waiting for an answer, except the one that tests for progress after the repair.
     fn waiting(&mut self, world: &World) -> Option<ClientId> {
-        let such = || world.clients().iter().filter(|client| client.call().is_some() && client.id() != FRESH);
-        such().nth(self.dice.below(such().count() as u64) as usize).map(sim::Client::id)
+        let candidates =
+            || world.clients().iter().filter(|client| client.call().is_some() && client.id() != PROBE_CLIENT);
+        candidates().nth(self.dice.below(candidates().count() as u64) as usize).map(sim::Client::id)
     }
 
     /// A setting that may differ between servers.

@@ -2,29 +2,33 @@
 
 use raft::Term;
 
+use crate::fingerprints::{entry_key, extend_prefix};
 use crate::host::HostState;
-use crate::prints::{essence, longer};
 
 /// The entries that were committed before the search. It isn't known in which terms, so only later leaders must have them.
 #[derive(Clone, Default)]
-pub(crate) struct Settled {
+pub(crate) struct CommittedPrefix {
     pub(crate) entries: Vec<(Term, u64)>,
     /// The fingerprint of all of them.
     prefix: u64,
     pub(crate) in_term: Term,
 }
 
-impl Settled {
+impl CommittedPrefix {
     /// What the servers know when a search begins.
-    pub(crate) fn of(hosts: &[HostState]) -> Settled {
+    pub(crate) fn of(hosts: &[HostState]) -> CommittedPrefix {
         let furthest = hosts.iter().map(|host| host.server.state()).max_by_key(|state| state.commit_index());
         let entries: Vec<(Term, u64)> = furthest
             .into_iter()
             .flat_map(|state| state.log().iter().take_while(|entry| entry.index <= state.commit_index()))
-            .map(essence)
+            .map(entry_key)
             .collect();
-        let prefix = entries.iter().copied().fold(0, longer);
-        Settled { entries, prefix, in_term: hosts.iter().map(HostState::term).max().unwrap_or_default() }
+        let prefix = entries.iter().copied().fold(0, extend_prefix);
+        CommittedPrefix {
+            entries,
+            prefix,
+            in_term: hosts.iter().map(HostState::term).max().unwrap_or_default(),
+        }
     }
 
     /// Whether a log has all of them.

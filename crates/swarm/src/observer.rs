@@ -5,11 +5,11 @@ use experiment::Watch;
 use raft::{ElectionCause, Reason, Role, ServerId};
 use sim::{Event, EventKind, Host, Observer, World};
 
-use crate::plan::FRESH;
+use crate::plan::PROBE_CLIENT;
 
 /// The judges, and checks for servers that wait forever or count late replies.
 #[derive(Clone)]
-pub(crate) struct Watched {
+pub(crate) struct TrialObserver {
     judges: Judges,
     until_harm: bool,
     has_expired: bool,
@@ -19,9 +19,9 @@ pub(crate) struct Watched {
     late_pre_vote: Option<(ServerId, ServerId)>,
 }
 
-impl Watched {
-    pub(crate) fn new(world: &World, until_harm: bool) -> Watched {
-        Watched {
+impl TrialObserver {
+    pub(crate) fn new(world: &World, until_harm: bool) -> TrialObserver {
+        TrialObserver {
             judges: Judges::new(world),
             until_harm,
             has_expired: false,
@@ -75,11 +75,11 @@ impl Watched {
     }
 }
 
-impl Observer for Watched {
+impl Observer for TrialObserver {
     fn observe(&mut self, world: &World, happened: &[Event]) {
         self.judges.observe(world, happened);
         self.waits_in_vain = waits_in_vain(world);
-        let expired = Reason::ExpiredSession { client: FRESH };
+        let expired = Reason::ExpiredSession { client: PROBE_CLIENT };
         let expires =
             |what: &EventKind| matches!(what, EventKind::Explained { reason, .. } if *reason == expired);
         for event in happened {
@@ -91,7 +91,7 @@ impl Observer for Watched {
     }
 }
 
-impl Watch for Watched {
+impl Watch for TrialObserver {
     fn judges(&self) -> &Judges {
         &self.judges
     }

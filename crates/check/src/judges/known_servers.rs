@@ -37,7 +37,7 @@ impl KnownServers {
     }
 
     /// Rereads a server's state from its host.
-    pub(super) fn look_again(&mut self, server: ServerId, world: &World) {
+    pub(super) fn reload(&mut self, server: ServerId, world: &World) {
         if let Some(host) = world.host(server) {
             *self.server_mut(server) = KnownServer::of(host);
         }
@@ -52,8 +52,8 @@ impl KnownServers {
     }
 
     pub(super) fn leaders(&self) -> impl Iterator<Item = (ServerId, Term)> {
-        let number = |place: usize| ServerId::new(place as u8 + 1);
-        let leads = move |(place, watched): (usize, &KnownServer)| Some((number(place), watched.leads?));
+        let number = |position: usize| ServerId::new(position as u8 + 1);
+        let leads = move |(position, known): (usize, &KnownServer)| Some((number(position), known.leads?));
         self.servers.iter().enumerate().filter_map(leads)
     }
 }
@@ -64,20 +64,20 @@ impl KnownServer {
     }
 
     fn of(host: &Host) -> KnownServer {
-        let mut watched = KnownServer::new();
+        let mut known = KnownServer::new();
         if let Some(running) = host.server() {
             let log = running.state().log();
-            watched.begin_after(log.base_index(), log.term_at(log.base_index()).unwrap_or_default());
-            log.iter().for_each(|entry| watched.log.push_at(entry.index, entry.term));
-            watched.leads = running.is_leader().then(|| running.state().current_term());
+            known.begin_after(log.base_index(), log.term_at(log.base_index()).unwrap_or_default());
+            log.iter().for_each(|entry| known.log.push_at(entry.index, entry.term));
+            known.leads = running.is_leader().then(|| running.state().current_term());
         } else {
             let held = host.disk().held();
             if let Some(snapshot) = &held.snapshot {
-                watched.begin_after(snapshot.index(), snapshot.meta.last_included_term);
+                known.begin_after(snapshot.index(), snapshot.meta.last_included_term);
             }
-            held.entries.iter().for_each(|entry| watched.log.push_at(entry.index, entry.term));
+            held.entries.iter().for_each(|entry| known.log.push_at(entry.index, entry.term));
         }
-        watched
+        known
     }
 
     pub(super) fn last_term(&self) -> Term {

@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 use raft::{Entry, Flaws, Message, Reason};
 
+use crate::committed_prefix::CommittedPrefix;
+use crate::fingerprints::fingerprint;
 use crate::host::{HostInput, HostOutcome, HostState};
-use crate::prints::print;
-use crate::settled::Settled;
 
 /// Identifies a state of a host.
 pub(crate) type HostNumber = u32;
@@ -19,7 +19,7 @@ pub(crate) type MessageNumber = u16;
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Move {
     Campaign,
-    Beat,
+    Heartbeat,
     Propose(u8),
     Receive(MessageNumber),
     Sync,
@@ -35,7 +35,7 @@ impl Move {
             Move::Campaign => 0,
             Move::Sync => 1,
             Move::Restart | Move::Start => 2,
-            Move::Beat => 3,
+            Move::Heartbeat => 3,
             // Every search proposes only a few commands.
             Move::Propose(number) => 4 + usize::from(number),
             Move::Receive(number) => 8 + usize::from(number),
@@ -48,7 +48,7 @@ impl Move {
 pub(crate) struct FirstReached {
     pub(crate) from: u32,
     pub(crate) server: u8,
-    pub(crate) does: Move,
+    pub(crate) action: Move,
 }
 
 /// The effect of a move.
@@ -59,13 +59,13 @@ pub(crate) struct MoveEffect {
     pub(crate) reasons: Vec<Reason>,
 }
 
-pub(crate) struct Atlas {
+pub(crate) struct StateInterner {
     /// Whether the search begins with servers that have never run.
     pub(crate) is_fresh: bool,
     /// The flaws of the servers.
     pub(crate) flaws: Flaws,
     /// The entries that were committed before the search.
-    pub(crate) settled: Settled,
+    pub(crate) committed_prefix: CommittedPrefix,
     hosts: Vec<HostState>,
     messages: Vec<Message>,
     host_numbers: BTreeMap<u64, HostNumber>,
@@ -74,12 +74,12 @@ pub(crate) struct Atlas {
     effects: Vec<Vec<Option<Rc<MoveEffect>>>>,
 }
 
-impl Atlas {
-    pub(crate) fn new(is_fresh: bool, flaws: Flaws, settled: Settled) -> Atlas {
-        Atlas {
+impl StateInterner {
+    pub(crate) fn new(is_fresh: bool, flaws: Flaws, committed_prefix: CommittedPrefix) -> StateInterner {
+        StateInterner {
             is_fresh,
             flaws,
-            settled,
+            committed_prefix,
             hosts: Vec::new(),
             messages: Vec::new(),
             host_numbers: BTreeMap::new(),
@@ -106,15 +106,15 @@ impl Atlas {
         self.effects.iter().flatten().flatten().flat_map(|effect| &effect.reasons)
     }
 
-    /// The effect of `to_do` at `host`. The real server runs only the first time.
-    pub(crate) fn effect(&mut self, host: HostNumber, to_do: Move) -> Rc<MoveEffect> {
-        let slot = to_do.slot();
+    /// The effect of `action` at `host`. The real server runs only the first time.
+    pub(crate) fn effect(&mut self, host: HostNumber, action: Move) -> Rc<MoveEffect> {
+        let slot = action.slot();
         if let Some(Some(known)) = self.effects[host as usize].get(slot) {
             return known.clone();
         }
-        let event = match to_do {
+        let event = match action {
             Move::Campaign => HostInput::Campaign,
-            Move::Beat => HostInput::Beat,
+            Move::Heartbeat => HostInput::Heartbeat,
             Move::Propose(number) => HostInput::Propose(number),
             Move::Receive(number) => HostInput::Receive(self.message(number).clone()),
             Move::Sync => HostInput::Sync,
@@ -131,7 +131,7 @@ impl Atlas {
     }
 
     pub(crate) fn host_number(&mut self, mut host: HostState) -> HostNumber {
-        let Atlas { hosts, effects, host_numbers, .. } = self;
+        let StateInterner { hosts, effects, host_numbers, .. } = self;
         *host_numbers.entry(host.fingerprint()).or_insert_with(|| {
             host.note_prefixes();
             hosts.push(host);
@@ -141,8 +141,8 @@ impl Atlas {
     }
 
     pub(crate) fn message_number(&mut self, message: Message) -> MessageNumber {
-        let Atlas { messages, message_numbers, .. } = self;
-        *message_numbers.entry(print(&message)).or_insert_with(|| {
+        let StateInterner { messages, message_numbers, .. } = self;
+        *message_numbers.entry(fingerprint(&message)).or_insert_with(|| {
             messages.push(message);
             MessageNumber::try_from(messages.len() - 1).expect("message numbers must fit")
         })
