@@ -28,7 +28,7 @@ use monotonic::Monotonic;
 use quorum::Quorum;
 use witness::{Now, Sighting, Verdicts};
 
-/// Checks a world, event by event. The cost of a check does not grow with the history.
+/// The invariant checkers, which check a world event by event. The cost of a check does not grow with the history.
 #[derive(Clone, Debug)]
 pub struct Judges {
     known_servers: KnownServers,
@@ -291,7 +291,7 @@ impl Judges {
         }
     }
 
-    /// A server is not to blame for data that was removed from its disk by hand.
+    /// Exempts a server from the checks for data that was removed from its disk by hand.
     fn forgive(&mut self, server: ServerId, world: &World) {
         self.monotonic.forgive(server);
         self.quorum.forgive(server, latest_term(world));
@@ -306,7 +306,7 @@ impl Judges {
         self.begin_with(world);
     }
 
-    /// Takes the servers as they are.
+    /// Resets all judges to the current state of the servers.
     fn begin_with(&mut self, world: &World) {
         self.clients.give_up();
         self.known_servers = KnownServers::of(world);

@@ -4,8 +4,18 @@
 //! their own copy of every log, built from the disk writes, and look at the disks themselves. They do not
 //! trust any other statement of a server.
 //!
-//! There is one file per judge in `judges/`. The cost of a check and the memory do not grow with the
-//! history: old data is dropped and no longer checked ([`Judges::remembers_from`]).
+//! A *judge* is the checker for one property, or a few related ones. There is one file per judge in `judges/`. The cost of
+//! a check and the memory do not grow with the history: old data is dropped and no longer checked
+//! ([`Judges::remembers_from`]). [`Linearizability`] checks each key while operations complete.
+//!
+//! # Invariants
+//!
+//! - Judges never report a false violation, because a false alarm would mislead learners. Memory is bounded, so they skip
+//!   data that they no longer remember.
+//! - Starting a new cluster doesn't make the judges forget the old one: what this recovery loses must be visible.
+//! - A key isn't checked after a command without a session was sent twice, because the paper guarantees nothing then (§8).
+//! - During the replay of a trace, only violations in client answers are reported until a [`sim::Mistake`] is found, because
+//!   parts of the world are guessed.
 
 mod clash;
 mod from_index;

@@ -150,7 +150,7 @@ impl Property {
     }
 }
 
-/// A broken property.
+/// A violation of a property, with its evidence.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Verdict {
     /// The property that is broken.

@@ -25,7 +25,8 @@ pub struct Bounds {
 }
 
 impl Bounds {
-    /// Bounds for a search from here: how many servers may time out, how many commands there may be, and how many crashes.
+    /// Bounds for a search from `start`: how many servers may time out, how many commands there may be, and how many
+    /// crashes.
     #[must_use]
     pub fn from(start: &Start, timeouts: u8, commands: u8, crashes: u8) -> Bounds {
         let term = start.hosts.iter().map(|host| host.term().0).max().unwrap_or(0);

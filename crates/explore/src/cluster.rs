@@ -1,4 +1,4 @@
-//! A state of the model: three hosts and the network between them.
+//! A state of the model: the hosts and the network between them.
 
 use raft::{Body, Flaw, Message, Role, ServerId, Term};
 
@@ -19,7 +19,7 @@ pub(crate) struct ClusterState {
     pub(crate) history: LawHistory,
 }
 
-/// What the bounds limit.
+/// How much of each bound is used up.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default)]
 struct Spent {
     campaigns: u8,
@@ -81,7 +81,7 @@ impl ClusterState {
         may_be && effect.host == self.hosts[server] && effect.sent.iter().all(is_old)
     }
 
-    /// Makes `next` the state after a move. Its memory is used again, because most moves lead to known states.
+    /// Writes the state after a move into `next`. Its allocations are reused, because most moves lead to known states.
     pub(crate) fn after(
         &self,
         interner: &StateInterner,

@@ -9,7 +9,7 @@ use crate::host::HostState;
 #[derive(Clone, Default)]
 pub(crate) struct CommittedPrefix {
     pub(crate) entries: Vec<(Term, u64)>,
-    /// The fingerprint of all of them.
+    /// The fingerprint of all these entries.
     prefix: u64,
     pub(crate) in_term: Term,
 }
@@ -31,7 +31,7 @@ impl CommittedPrefix {
         }
     }
 
-    /// Whether a log has all of them.
+    /// Whether a log, given by the fingerprints of its prefixes, starts with these entries.
     pub(crate) fn are_in(&self, log: &[u64]) -> bool {
         self.entries.len().checked_sub(1).is_none_or(|last| log.get(last) == Some(&self.prefix))
     }

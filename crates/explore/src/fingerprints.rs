@@ -12,7 +12,7 @@ pub(crate) fn fingerprint(value: &impl Hash) -> u64 {
     digest.value()
 }
 
-/// An entry's term and command.
+/// An entry's term and the fingerprint of its command.
 pub(crate) fn entry_key(entry: &Entry) -> (Term, u64) {
     (entry.term, fingerprint(&entry.command))
 }
@@ -22,9 +22,9 @@ pub(crate) fn extend_prefix(before: u64, entry: (Term, u64)) -> u64 {
     fingerprint(&(before, entry))
 }
 
-/// A set of fingerprints: a table in which each is near its place.
+/// A set of fingerprints: a hash set with open addressing and linear probing.
 pub(crate) struct FingerprintSet {
-    /// Zero marks an empty place. The length is a power of two.
+    /// Zero marks an empty slot. The length is a power of two.
     slots: Vec<u64>,
     count: usize,
 }
@@ -34,7 +34,7 @@ impl FingerprintSet {
         FingerprintSet { slots: vec![0; 1 << 12], count: 0 }
     }
 
-    /// Adds a fingerprint. False if it is known.
+    /// Adds a fingerprint. Returns false if it was already in the set.
     pub(crate) fn insert(&mut self, fingerprint: u64) -> bool {
         if self.slots.len() < 2 * self.count {
             let old = std::mem::take(&mut self.slots);
@@ -52,7 +52,7 @@ impl FingerprintSet {
         is_new
     }
 
-    /// Where it is, or where it belongs.
+    /// The slot that has the fingerprint, or else the empty slot for it.
     fn slot(&self, fingerprint: u64) -> usize {
         let last = self.slots.len() - 1;
         let mut slot = fingerprint as usize & last;

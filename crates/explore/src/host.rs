@@ -162,7 +162,7 @@ impl HostState {
         self.durable = Mark::NONE;
     }
 
-    /// Notes the fingerprints of its log.
+    /// Computes `prefixes` from its log.
     pub(crate) fn note_prefixes(&mut self) {
         let entries = self.server.state().log().iter();
         self.prefixes = entries

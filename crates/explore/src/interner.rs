@@ -1,5 +1,5 @@
-//! Numbers all hosts and messages seen so far. A cluster then consists of a few small numbers, and each step
-//! of a server runs only once.
+//! Interns host states and messages, and caches the effects of moves. A cluster then consists of a few small numbers, and
+//! each step of a server runs only once.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -29,7 +29,7 @@ pub(crate) enum Move {
 }
 
 impl Move {
-    /// The position in the table of effects.
+    /// The move's index in a host's cache of effects.
     fn slot(self) -> usize {
         match self {
             Move::Campaign => 0,
@@ -59,6 +59,7 @@ pub(crate) struct MoveEffect {
     pub(crate) reasons: Vec<Reason>,
 }
 
+/// The host states and messages seen so far, by number, and a cache of the effects of moves.
 pub(crate) struct StateInterner {
     /// Whether the search begins with servers that have never run.
     pub(crate) is_fresh: bool,
@@ -70,7 +71,7 @@ pub(crate) struct StateInterner {
     messages: Vec<Message>,
     host_numbers: BTreeMap<u64, HostNumber>,
     message_numbers: BTreeMap<u64, MessageNumber>,
-    /// The known effects of each host's moves. This is a table because it is read constantly.
+    /// The cached effects of each host's moves. This is a table, not a map, because it is read constantly.
     effects: Vec<Vec<Option<Rc<MoveEffect>>>>,
 }
 

@@ -9,7 +9,7 @@ use crate::fingerprints::entry_key;
 use crate::host::{DiskSpeed, HostState};
 use crate::interner::Move;
 
-/// A property.
+/// A safety property that the search checks in every state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Law {
     /// At most one leader can be elected in a given term (§5.2).
@@ -53,7 +53,7 @@ impl LawHistory {
         LawHistory { leaders, committed: Vec::new() }
     }
 
-    /// Becomes a copy that uses its memory again.
+    /// Like `clone_from`: copies another history and reuses the allocations.
     pub(crate) fn copy(&mut self, LawHistory { leaders, committed }: &LawHistory) {
         self.leaders.clone_from(leaders);
         self.committed.clone_from(committed);

@@ -32,11 +32,11 @@ pub struct Search {
     seen: FingerprintSet,
     /// The states whose moves are still to be tried, with their number and their distance from the beginning.
     frontier: VecDeque<(u32, u32, ClusterState)>,
-    /// Where the next state is made.
+    /// A reused buffer for the next state.
     next: ClusterState,
     depth: u32,
     led: Term,
-    /// Everyone that was elected.
+    /// The servers that were elected in any state.
     elected: ServerSet,
     committed: usize,
     broken: Option<Counterexample>,

@@ -39,7 +39,8 @@ impl Start {
         Start::with_slow_disks(servers, config, ServerSet::EMPTY)
     }
 
-    /// The same. Some disks are slow, so that a crash may come before a write is complete.
+    /// Like [`Start::fresh`], but the servers in `slow` have slow disks, so that a crash may come before a write is
+    /// complete.
     #[must_use]
     pub fn with_slow_disks(servers: u8, config: Config, slow: ServerSet) -> Start {
         let host = |id| {
@@ -50,8 +51,8 @@ impl Start {
         Start { hosts, messages: Vec::new(), flaws: config.flaws, is_fresh: true }
     }
 
-    /// The current state of a world. Pending disk writes complete first, and paused servers go on. Options that depend on
-    /// time are switched off, because a search has no clock: leader stickiness, check-quorum and leases.
+    /// The current state of a world. Pending disk writes complete first, and paused servers are resumed. Options that
+    /// depend on time are switched off, because a search has no clock: leader stickiness, check-quorum and leases.
     ///
     /// # Errors
     ///

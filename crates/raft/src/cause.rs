@@ -67,7 +67,7 @@ pub enum ReadProof {
         /// When the lease expires, on the leader's clock.
         until: Time,
     },
-    /// It does not, because of a flaw.
+    /// No confirmation, because of a flaw.
     Nothing,
 }
 

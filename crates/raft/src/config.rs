@@ -55,7 +55,7 @@ pub struct Config {
     pub preferred: ServerSet,
     /// The servers that vote and store entries without their commands, and so never lead (thesis 11.7.2).
     pub witnesses: ServerSet,
-    /// The state machine takes its time: an entry is only applied with [`Input::Apply`](crate::Input::Apply).
+    /// The state machine is slow: an entry is only applied with [`Input::Apply`](crate::Input::Apply).
     pub slow_apply: bool,
     /// Deliberate bugs.
     pub flaws: Flaws,

@@ -4,7 +4,7 @@
 //! Each has a test that fails if the branch is no longer reached. With the feature `corners`, each thread
 //! records the branches its servers reach. Release builds leave the feature off and record nothing.
 
-/// A branch that emits no reason.
+/// A coverage marker for a code branch that emits no reason.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Corner {
     /// A candidate's term is stale, so a server replies with the current term although it hears from a

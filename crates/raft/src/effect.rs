@@ -40,7 +40,7 @@ pub enum Input {
     Campaign,
     /// Stop leading, without a successor (thesis 3.10). Ignored by any other server.
     Resign,
-    /// With [`Config::slow_apply`](crate::Config::slow_apply): the state machine is through with the next committed entry.
+    /// With [`Config::slow_apply`](crate::Config::slow_apply): the state machine has finished the next committed entry.
     Apply,
 }
 

@@ -19,7 +19,7 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// What a witness keeps of it: all that elections and configurations need, and nothing of the clients.
+    /// The entry as a witness stores it: all that elections and configurations need, and nothing of the clients.
     #[must_use]
     pub fn witnessed(&self) -> Entry {
         let is_data = matches!(self.command, Command::Client(_) | Command::OpenSession(_));
@@ -38,7 +38,7 @@ pub enum Command {
     OpenSession(ClientId),
     /// A new configuration. Each server uses it as soon as it is in its log (thesis 4.1).
     Configure(Membership),
-    /// A command of another implementation whose log doesn't tell more, or one that a witness hasn't kept. It does nothing here.
+    /// A command of another implementation whose log omits it, or one that a witness hasn't kept. It does nothing here.
     Unknown,
 }
 

@@ -27,6 +27,49 @@
 //! Every decision is explained by a [`Reason`] ([`Effect::Explain`]) with the numbers behind it and the
 //! [`Rule`] it follows.
 //!
+//! # Modules
+//!
+//! [`Config::default`] is Figure 2 and nothing more. Every other part of the paper and the thesis is an option.
+//!
+//! | module | content |
+//! | --- | --- |
+//! | `effect` | the inputs and effects, as closed enums |
+//! | `state` | the *State* box of Figure 2, and *All servers 1* |
+//! | `append_entries`, `request_vote`, `install_snapshot` | the receivers of the RPCs, line by line |
+//! | `follower`, `candidate`, `leader` | *Rules for servers* for each role; Pre-Vote and check-quorum |
+//! | `server`, `turn` | *All servers 2*: the term first, then the role; leader stickiness; the context of a step |
+//! | `leader/progress`, `leader/replicate` | one follower's probes, pipelining and snapshots (§5.3, thesis 10.2.2) |
+//! | `membership`, `leader/change` | single-server changes, joint consensus, learners (§6, thesis 4) |
+//! | `snapshot`, `compaction` | log compaction (§7) |
+//! | `session`, `leader/read` | client sessions and linearizable reads (thesis 6.3, 6.4) |
+//! | `leader/transfer` | leadership transfer and preferred leaders (thesis 3.10) |
+//! | `ticks` | election timeouts as etcd counts them |
+//! | `log`, `chunked`, `entry`, `quorum`, `message`, `types`, `dice` | data types |
+//! | `reason`, `cause`, `rule` | the reason for each decision, with its rule and section |
+//! | `corner` | code paths that are easy to get wrong and record no reason, each with a test |
+//! | `flaw` | deliberate bugs, each a single condition at the rule it breaks |
+//!
+//! # Invariants
+//!
+//! - The crate has no dependencies, no `std` and no `unsafe`, so using a clock, a socket or a hash map is a compile error.
+//!   Only tests and their feature `corners` use `std`.
+//! - A server is a value, and in a run of Raft only [`Server::step`] changes it. Its random state ([`Dice`]) is part of
+//!   that value, so that copies and replays draw the same numbers.
+//! - Every decision emits a [`Reason`], because the page, the lessons and the tests rely on them.
+//! - A message is sent only when the writes it depends on are durable (`after` in [`Effect::Send`]): a crash must not undo
+//!   what a server has told others.
+//! - A leader counts its own copy of an entry, and a candidate its own vote, only once it is on disk, because a crash could
+//!   erase what was counted.
+//! - Match and commit indexes never decrease while a server runs, and replies name their request, so that late, duplicated
+//!   and reordered messages do no harm.
+//! - A session's id is the index of the entry that opened it and is never reused, so that an old client can't be mistaken
+//!   for a new one.
+//! - Changing options ([`Server::reconfigure`]) ends leases and restarts timers whose range changed, because a lease is
+//!   only valid under the options it was based on.
+//! - A server bound by a lease doesn't become a candidate, because a second leader could make a lease read stale.
+//! - No message deletes a committed entry, so that a server stays correct even if another has a [`Flaw`].
+//! - No flaw makes a server panic, because the page must keep running to show what the flaw breaks.
+//!
 //! # Example: three servers elect a leader and commit a command
 //!
 //! ```

@@ -57,7 +57,7 @@ pub struct RequestVote {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Asked(pub Time);
 
-/// Left out of hashes, so that the fingerprint of a history is the same as before this field existed.
+/// Left out of hashes, so that it doesn't affect the fingerprint of a history.
 impl Hash for Asked {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }

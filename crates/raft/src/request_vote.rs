@@ -61,9 +61,9 @@ fn refusal(state: &State, candidate: ServerId, term: Term, request: RequestVote)
     None
 }
 
-/// Compared as a pair: "If the logs have last entries with different terms, then the log with the later term
-/// is more up-to-date. If the logs end with the same term, then whichever log is longer is more up-to-date"
-/// (§5.4.1).
+/// The server's last term and index, which are compared as a pair: "If the logs have last entries with different terms,
+/// then the log with the later term is more up-to-date. If the logs end with the same term, then whichever log is longer is
+/// more up-to-date" (§5.4.1).
 fn own_last(state: &State) -> (Term, LogIndex) {
     (state.log.last_term(), state.log.last_index())
 }

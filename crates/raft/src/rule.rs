@@ -393,9 +393,9 @@ mod tests {
 
     #[test]
     fn all_rules_are_listed_once_and_have_different_names() {
-        for (place, rule) in Rule::ALL.into_iter().enumerate() {
-            assert_eq!(rule as usize, place, "{rule:?}");
-            assert!(Rule::ALL[..place].iter().all(|other| other.name() != rule.name()), "{rule:?}");
+        for (index, rule) in Rule::ALL.into_iter().enumerate() {
+            assert_eq!(rule as usize, index, "{rule:?}");
+            assert!(Rule::ALL[..index].iter().all(|other| other.name() != rule.name()), "{rule:?}");
         }
         assert_eq!(Rule::ALL.last(), Some(&Rule::Lease), "the last rule of the enum is the last one here");
     }

@@ -70,7 +70,7 @@ impl Server {
         self.finish(turn);
     }
 
-    /// Draws its future random numbers from another seed. A timer that is already running stays as it is.
+    /// Reseeds its random number generator. A timer that is already running stays as it is.
     pub const fn reroll(&mut self, seed: u64) {
         self.state.dice = crate::Dice::new(seed);
     }

@@ -34,7 +34,7 @@ impl Snapshot {
         self.meta.last_included_index
     }
 
-    /// What a witness keeps of it: no data and no sessions.
+    /// The snapshot as a witness stores it: no data and no sessions.
     #[must_use]
     pub fn witnessed(&self) -> Snapshot {
         let meta = SnapshotMeta { sessions: Sessions::default(), ..*self.meta };

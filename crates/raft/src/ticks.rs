@@ -5,14 +5,14 @@ use crate::{Config, Dice, Duration, Term, Time};
 /// A server's ticks, each as long as a heartbeat interval.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Ticker {
-    /// Servers don't tick together.
+    /// A random offset, so that servers don't tick together.
     phase: u64,
     /// The random number for the timeout, and the term in which it was drawn.
     drawn: (u64, Term),
 }
 
 impl Ticker {
-    /// The ticker for a term: the one before, with a new timeout if the term is new.
+    /// The ticker for a term: `before`, with a new timeout if the term is new.
     pub(crate) fn in_term(before: Option<Ticker>, term: Term, dice: &mut Dice) -> Ticker {
         match before {
             Some(same @ Ticker { drawn: (_, drawn_in), .. }) if drawn_in == term => same,

@@ -205,7 +205,7 @@ impl fmt::Debug for LogIndex {
     }
 }
 
-/// Identifies a disk write. Later writes have higher marks; [`Mark::NONE`] is always durable.
+/// The sequence number of a disk write. Later writes have higher marks; [`Mark::NONE`] is always durable.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Mark(pub u64);
 

@@ -31,17 +31,18 @@ pub struct Call {
     pub attempts: u32,
 }
 
-/// Where a client has been since its last answer, so that it doesn't go in circles for ever.
+/// The servers that a client has tried since its last answer, to detect redirect loops.
 ///
 /// A leader behind a partition doesn't answer, and its followers send the client back to it. With servers chosen at
-/// random (§8), a client would leave this circle sooner or later.
+/// random (§8), a client would leave this loop sooner or later. A client ignores a redirect only after such a loop, because
+/// stored runs without one must not change.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 struct ClientTrail {
     /// When it sent the first request.
     begun: Option<Time>,
     /// The redirects that it followed: from which server to which.
     redirects: Vec<(ServerId, ServerId)>,
-    /// Once it is lost, the servers that it has asked. It asks each of them before it asks one again.
+    /// Once it has detected a loop, the servers that it has asked. It asks each of them before it asks one again.
     asked: Option<ServerSet>,
 }
 
@@ -93,7 +94,7 @@ impl Client {
         self.waiting.len()
     }
 
-    /// The last of them.
+    /// The last operation in the queue.
     #[must_use]
     pub fn last_waiting(&self) -> Option<Operation> {
         self.waiting.last().map(|(_, operation)| *operation)
@@ -152,8 +153,8 @@ impl Client {
     /// "If the client's first choice is not the leader, that server will reject the client's request and supply
     /// information about the most recent leader it has heard from" (§8).
     ///
-    /// Returns false if the client has been there in vain, and should try another server. That is so if it went in a
-    /// circle for longer than `election`, in which the servers elect another leader if they can.
+    /// Returns false if the client should ignore the redirect and try another server: it has been in a redirect loop for
+    /// longer than `election`, the time in which the servers elect another leader if they can.
     pub(crate) fn follow(&mut self, from: ServerId, leader: ServerId, now: Time, election: Duration) -> bool {
         let ClientTrail { begun, redirects, asked } = &mut self.trail;
         // A late answer doesn't mean that the client came back.

@@ -27,12 +27,12 @@ impl Clock {
         self.since + Duration::from_micros(ahead.div_ceil(u64::from(self.rate.get())))
     }
 
-    /// The same clock, which shows another time `now`.
+    /// A copy of the clock that reads `shown` at `now`.
     pub(crate) fn set(self, now: Time, shown: Time) -> Clock {
         Clock { since: now, shown, ..self }
     }
 
-    /// The same clock with a new rate from `now` on.
+    /// A copy of the clock with a new rate from `now` on.
     pub(crate) fn with_rate(self, now: Time, rate: ClockRate) -> Clock {
         Clock { rate, since: now, shown: self.read(now) }
     }

@@ -5,7 +5,7 @@ use raft::Duration;
 use crate::setting::MAX_DURATION;
 use crate::{Setting, Span};
 
-/// What people need to know about a setting.
+/// The metadata of a setting: its name, unit, range and documentation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Description {
     /// Its name in scenarios.
@@ -40,9 +40,9 @@ pub enum SettingUnit {
 /// The value of a setting in its unit. A single value has two equal ends.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct SettingValue {
-    /// The smallest.
+    /// The lower end.
     pub min: u64,
-    /// The largest.
+    /// The upper end.
     pub max: u64,
 }
 
@@ -55,7 +55,7 @@ macro_rules! describe {
         }
 
         impl SettingKind {
-            /// All of them, in the order of the reference.
+            /// All kinds, in the order of the reference.
             pub const ALL: &[SettingKind] = &[$(SettingKind::$kind),*];
 
             /// Its description.
@@ -149,7 +149,7 @@ impl SettingKind {
 }
 
 impl SettingUnit {
-    /// Whether a value can be one of this unit. The world may still refuse it.
+    /// Whether a value is valid for this unit. The world may still refuse it.
     #[must_use]
     pub fn allows(self, SettingValue { min, max }: SettingValue) -> bool {
         let (lower_bound, upper_bound) = match self {

@@ -80,13 +80,13 @@ impl Disk {
         self.corrupt
     }
 
-    /// This index, or else the last one, if the disk has an entry there.
+    /// `index`, or by default the last index, if the disk has an entry there.
     pub(crate) fn entry_at(&self, index: Option<LogIndex>) -> Option<LogIndex> {
         let log = HostLog::OnDisk(&self.held);
         log.entry(index.unwrap_or(log.last_index())).map(|entry| entry.index)
     }
 
-    /// A corrupt entry is no trouble once it is deleted, or a snapshot covers it.
+    /// Clears `corrupt` once that entry is deleted or covered by a snapshot.
     fn recheck_corrupt(&mut self) {
         self.corrupt = self.corrupt.and_then(|index| self.entry_at(Some(index)));
     }

@@ -26,7 +26,7 @@ pub struct Host {
     pub(crate) failed: Option<DiskWrite>,
     pub(crate) clock: Clock,
     key_value: KeyValue,
-    /// How often the server was started. Events scheduled before the last start are void.
+    /// How often the server was started. Events scheduled before the last start are stale.
     pub(crate) boot: u64,
     /// Whether the server is paused.
     pub(crate) paused: bool,
@@ -39,7 +39,7 @@ pub struct Host {
     reads: Vec<(ClientId, u64, Key)>,
     /// When the server will be woken.
     pub(crate) wake_at: Option<Time>,
-    /// When its slow state machine will be through with the next entry.
+    /// When its slow state machine will finish the next entry.
     pub(crate) applies_at: Option<Time>,
     is_preferred: bool,
     is_witness: bool,
@@ -121,7 +121,7 @@ pub enum ServerAction {
     Restore,
     /// Make it a preferred leader (thesis 3.10).
     Prefer,
-    /// Make it a server like any other again.
+    /// Stop treating it as a preferred leader.
     StopPreferring,
     /// Restart it without its data, as a witness: it votes and confirms entries, but never leads (thesis 11.7.2). It stays one
     /// until its disk is replaced.
@@ -141,7 +141,7 @@ pub enum ServerAction {
     Resign,
 }
 
-/// A given state for a server, such as one from the paper's figures.
+/// A server state that is set by hand, such as one from the paper's figures.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct PlacedState {
     /// The term on its disk.
@@ -159,7 +159,7 @@ pub struct PlacedState {
 }
 
 impl ServerAction {
-    /// Whether it reaches into the server, which only works with ours.
+    /// Whether the action needs the server's internals, so that it doesn't work on guests.
     pub(crate) const fn needs_our_raft(&self) -> bool {
         use ServerAction::*;
         matches!(
@@ -193,7 +193,7 @@ impl ServerAction {
 // ── Actions ──
 
 impl Host {
-    /// The actions that give a new host the same conditions. Each has the same place for all hosts.
+    /// The actions that give a new host the same conditions. Each has the same position in the iterator for all hosts.
     pub fn conditions(&self) -> impl Iterator<Item = Option<ServerAction>> + use<> {
         [
             self.is_witness.then_some(ServerAction::MakeWitness),
@@ -270,7 +270,7 @@ impl Host {
         }
     }
 
-    /// Carries out what an action changes on the host. The world does what needs events or the queue.
+    /// Applies an action to the host's own state. The world handles the parts that need events or the queue.
     pub(crate) fn apply(&mut self, action: &ServerAction, now: Time) {
         match *action {
             ServerAction::Crash | ServerAction::ForceNewCluster => self.crash(now),
@@ -319,7 +319,7 @@ impl Host {
         self.crash(now);
     }
 
-    /// A disk writes in order, so nothing follows a failed write, even if there is room again.
+    /// Whether writes fail. A disk writes in order, so nothing follows a failed write, even if there is room again.
     fn refuses_writes(&self) -> bool {
         self.is_disk_full || self.failed.is_some()
     }

@@ -1,4 +1,7 @@
 //! Rules that drop, hold or delay matching messages.
+//!
+//! Rules draw no random numbers, so that they change only the messages that they match. They hold at most `World::MAX_HELD`
+//! messages, so that memory stays bounded.
 
 use raft::{Body, Duration, VotePurpose};
 

@@ -15,6 +15,37 @@
 //! }
 //! assert!(world.now() < raft::Time::from_micros(1_000_000), "an election takes less than a second");
 //! ```
+//!
+//! # Modules
+//!
+//! A world has one event queue, and counts time in virtual microseconds. Start reading with `setup`, `action` and `world`.
+//!
+//! | module | content |
+//! | --- | --- |
+//! | `world/act` | when an action is possible, and what it does |
+//! | `setting`, `description` | the settings, with the name, unit, range and sentence of each |
+//! | `host` | a server with its `disk`, `clock` and state `machine`, and the actions on it |
+//! | `network`, `packet`, `interception`, `client` | links, messages, rules that intercept messages, and clients |
+//! | `record`, `digest` | the events, and their fingerprint |
+//! | `history` | seeking and branches: a [`History`] replays timed actions from keyframes to reach a [`Moment`] |
+//! | `trace`, `mistake`, `world/replay` | replaying the log of another implementation, and proving its mistakes |
+//! | `world/guests` | running the servers of another implementation in a world |
+//! | `world/recovery` | starting a new cluster from a survivor or a backup, which is not Raft |
+//!
+//! # Invariants
+//!
+//! - The same setup and actions give the same record, natively and in wasm (`tests/determinism.rs`), because seeking, links
+//!   and tests depend on replays.
+//! - [`World::digest`] covers only what can be observed, and its encoding is written out by hand. Links contain it, so a
+//!   new reason, field or variant must not change it.
+//! - Each purpose has its own random numbers: each server's timeouts, each disk, each link. So an action on S1 doesn't
+//!   change the numbers that S3 draws.
+//! - Impossible actions are rejected and not recorded, so that the record holds only what happened.
+//! - Disk writes complete in order, and durable entries stay, because Raft relies on both. Only these actions lose them:
+//!   [`ServerAction::CrashLossy`], [`ServerAction::WipeDisk`], [`ServerAction::Truncate`], [`ServerAction::Restore`] and
+//!   [`ServerAction::SetState`]. [`ServerAction::MakeWitness`] keeps the entries without the clients' commands.
+//! - Cloning a world is cheap, because logs and disks share their data ([`raft::Chunked`]). Keyframes, branches and
+//!   searches clone it all the time.
 
 mod action;
 mod client;

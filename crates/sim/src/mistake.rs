@@ -98,9 +98,9 @@ pub enum Mistake {
 pub struct HarmlessMistake {
     /// When it was made.
     pub at: Time,
-    /// Who made it.
+    /// The server that made it.
     pub server: ServerId,
-    /// The line in the trace that tells it.
+    /// The line in the trace that shows it.
     pub line: u32,
     /// What is wrong.
     pub mistake: Mistake,

@@ -1,4 +1,11 @@
 //! The links between servers and clients, and the messages in flight.
+//!
+//! The network never resends a lost message: Raft does that itself.
+//!
+//! Links exist before their servers do, so that a setting for all links includes servers that are added later.
+//!
+//! Faults and latencies have separate random numbers, so losing a message doesn't change when others arrive, and runs with
+//! and without loss can be compared. (Reordering and duplication share the generator of loss.)
 
 use raft::{ClientId, Dice, Duration, ServerId, Time};
 
@@ -54,7 +61,7 @@ impl Network {
         }
     }
 
-    /// Draws all future random numbers from another seed.
+    /// Reseeds all random number generators.
     pub(crate) fn reroll(&mut self, seed: u64) {
         let fresh = Network::new(seed).links;
         for (link, Link { latency_dice, fault_dice, .. }) in self.links.iter_mut().zip(fresh) {
@@ -143,7 +150,7 @@ impl Link {
         travels
     }
 
-    /// When a message arrives that may not overtake an earlier one.
+    /// Delays an arrival time so that the message overtakes no earlier one.
     pub(crate) fn in_order_arrival(&mut self, arrives: Time) -> Time {
         self.last_arrival = self.last_arrival.max(arrives);
         self.last_arrival

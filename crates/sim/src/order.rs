@@ -1,6 +1,6 @@
 //! Sorting.
 
-/// The places of the keys, smallest key first. Equal ones keep their order.
+/// A stable argsort: the indexes of the keys, smallest key first.
 ///
 /// Lists of other types use it, too, because each type that is sorted adds 1 KB to the page.
 pub fn sorted_places(keys: impl Iterator<Item = u64>) -> impl Iterator<Item = usize> {

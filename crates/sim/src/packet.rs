@@ -73,7 +73,7 @@ pub enum Answer {
         /// The result from the state machine, as described in [`KeyValue::apply`](crate::KeyValue::apply).
         value: Option<i64>,
     },
-    /// The command was applied. A guest doesn't tell the result.
+    /// The command was applied. A guest doesn't report the result.
     Accepted,
     /// The command had no effect and never will. Only a guest says so.
     Refused,

@@ -1,4 +1,4 @@
-//! The purposes that have separate random numbers.
+//! The keys of the separate random number streams.
 
 pub(crate) const SERVER: u64 = 1;
 pub(crate) const DISK: u64 = 2;

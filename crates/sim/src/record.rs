@@ -122,7 +122,7 @@ pub enum EventKind {
     /// In a replayed trace, a server decided in a way that Raft doesn't allow.
     Mistook {
         server: ServerId,
-        /// The line in the trace that tells it.
+        /// The line in the trace that shows it.
         line: u32,
         mistake: Mistake,
     },
@@ -135,9 +135,9 @@ pub enum EventKind {
     /// A server became the only voter of a new cluster.
     StartedNewCluster {
         server: ServerId,
-        /// The last entry that it took along.
+        /// The last entry that it kept.
         kept: LogIndex,
-        /// The first and the last entry that it lacks of the most up-to-date log.
+        /// The first and the last entry of the most up-to-date log that it is missing.
         missing: Option<(LogIndex, LogIndex)>,
     },
     /// A leader stopped, as in a crash, because it couldn't read an entry that it had to send.

@@ -71,7 +71,7 @@ pub enum Refused {
     TooLate,
     /// The maximum number of branches is reached.
     TooManyBranches,
-    /// The server isn't fit for this action. The words follow its name, and say what to do.
+    /// The server's state rules out this action. The message follows the server's name, and says what to do.
     Unfit(ServerId, &'static str),
 }
 

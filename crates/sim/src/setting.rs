@@ -89,7 +89,7 @@ impl Setting {
         )
     }
 
-    /// Whether both are the same setting, regardless of the value.
+    /// Whether `self` and `other` are the same setting, regardless of the value.
     pub(crate) fn is_same(self, other: Setting) -> bool {
         match (self, other) {
             (Setting::Flaw(one, _), Setting::Flaw(other, _)) => one == other,

@@ -1,4 +1,16 @@
 //! A run of another implementation of Raft, as it appears in that implementation's log.
+//!
+//! `world/replay` replays a trace and finds where it differs from our own server. A log may lack lines, fields, files or
+//! its beginning, so a difference is a `Mistake` only if no correct Raft could have written these lines:
+//!
+//! - `proof` has the rule for each mistake, and `election_proof` and `commands` find those that the trace alone shows.
+//! - `evidence` answers what is certain: states, votes, durable values, and what a server has later.
+//! - `complete` checks whether the events are numbered and none is missing. Then everything that a server has seen is
+//!   known, and every difference counts.
+//! - `promises` and `interrupted` allow a crash to undo what no other server relies on yet.
+//!
+//! A mistake with the effect of a lost message is only listed (`Mistake::is_harmless`), and the replay continues. A log
+//! can also have faults and the clients' calls (`Trace::surroundings`), which the world shows without ending the replay.
 
 mod commands;
 mod complete;
@@ -27,14 +39,14 @@ pub(crate) use slots::slot;
 pub struct Trace {
     /// A slice instead of the `Vec` would copy all reports once more.
     reports: Arc<Vec<Report>>,
-    /// What happened around the servers.
+    /// The events outside the servers: faults, and the clients' calls and answers.
     surroundings: Arc<[(Time, EventKind)]>,
     commands: Arc<[SeenCommand]>,
     lines: Option<Arc<[LogLine]>>,
     pub(crate) code: &'static TraceCode,
 }
 
-/// The code for traces. It is reached only through a [`Trace`], so a program that makes none doesn't contain it.
+/// The function table for traces. It is reached only through a [`Trace`], so a program that makes none doesn't contain it.
 ///
 /// The first argument of `begin` and `report` is the world, which this module doesn't know.
 #[derive(Debug)]
@@ -58,15 +70,15 @@ pub struct LogLine {
 pub struct Report {
     /// When it happened, counted from the beginning of the run, so that causes come before their effects.
     pub at: Time,
-    /// The same by the clock of the log. It can be earlier, and only if it is later than another one, this certainly
-    /// happened later.
+    /// When it happened by the log's own timestamps, which can be earlier than `at`. An event certainly follows another
+    /// only if this time is greater.
     pub clock: Time,
-    /// Its number, if the program counts its events: for each server, or for all. A missing number shows that something
-    /// is missing.
+    /// Its sequence number, if the program counts its events: for each server, or for all. A missing number shows that
+    /// something is missing.
     pub number: Option<u64>,
     /// The line in the log, starting from 1.
     pub line: u32,
-    /// The line that tells the state after it. Some logs only do so with the server's next event.
+    /// The line that shows the state after it. Some logs only do so with the server's next event.
     pub settled: u32,
     /// The server.
     pub server: ServerId,
@@ -76,7 +88,7 @@ pub struct Report {
     pub after: Seen,
 }
 
-/// What a server reports.
+/// The kind of event that a server reports.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Told {
     /// Only its state changed: after a timeout, an election or a new command.
@@ -94,7 +106,7 @@ pub enum Told {
     },
 }
 
-/// A message between servers.
+/// A message between servers, as it appears in a trace.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Letter {
     /// The receiver. The sender is the reporting server.
@@ -136,13 +148,13 @@ pub enum Says {
 /// The entries in a message.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Sent {
-    /// Their number. They are taken from the sender's log.
+    /// The number of entries. They are taken from the sender's log.
     Count(u32),
-    /// Their terms.
+    /// The terms of the entries.
     Terms(Arc<[Term]>),
 }
 
-/// The state of a server, as far as the log tells it.
+/// The logged state of a server. A field is `None` if the log omits it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Seen {
     /// Its role.
@@ -185,7 +197,7 @@ pub enum SeenLog {
 }
 
 impl Report {
-    /// A report without a number, whose line tells the state as well.
+    /// A report without a number, whose line shows the state as well.
     #[must_use]
     pub fn new(at: Time, line: u32, server: ServerId, told: Told, after: Seen) -> Report {
         Report { at, clock: at, settled: line, number: None, line, server, told, after }
@@ -204,7 +216,8 @@ impl Trace {
         }
     }
 
-    /// Two setups with the same trace usually share it, and comparing a million reports would take long.
+    /// Equality, by pointer first: two setups with the same trace usually share it, and comparing a million reports would
+    /// take long.
     pub(crate) fn is_same(&self, other: &Trace) -> bool {
         (Arc::ptr_eq(&self.reports, &other.reports) || self.reports == other.reports)
             && self.surroundings == other.surroundings
@@ -218,21 +231,20 @@ impl Trace {
         Trace { reports: Arc::new(reports), ..Trace::default() }
     }
 
-    /// The same trace with what happened around the servers, as far as it is known: faults, and the clients' calls and
-    /// answers. It must be in order.
+    /// Sets the known events outside the servers: faults, and the clients' calls and answers. They must be in order.
     #[must_use]
     pub fn with_surroundings(self, surroundings: Vec<(Time, EventKind)>) -> Trace {
         debug_assert!(surroundings.is_sorted_by_key(|(at, _)| *at));
         Trace { surroundings: surroundings.into(), ..self }
     }
 
-    /// What happened around the servers.
+    /// The events outside the servers: faults, and the clients' calls and answers.
     #[must_use]
     pub fn surroundings(&self) -> &[(Time, EventKind)] {
         &self.surroundings
     }
 
-    /// The same trace with the commands of its entries.
+    /// Sets the commands of the trace's entries.
     #[must_use]
     pub fn with_commands(self, commands: Vec<SeenCommand>) -> Trace {
         Trace { commands: commands.into(), ..self }
@@ -244,7 +256,7 @@ impl Trace {
         &self.commands
     }
 
-    /// The same trace with the lines that it was read from.
+    /// Sets the lines that the trace was read from.
     #[must_use]
     pub fn with_lines(self, lines: Vec<LogLine>) -> Trace {
         Trace { lines: Some(lines.into()), ..self }
@@ -256,7 +268,7 @@ impl Trace {
         &self.reports
     }
 
-    /// Whether it tells any decision: a message, a role, a vote, an entry or a commit. Without one, nothing can be wrong.
+    /// Whether it shows any decision: a message, a role, a vote, an entry or a commit. Without one, nothing can be wrong.
     #[must_use]
     pub fn has_decisions(&self) -> bool {
         self.reports.iter().any(|Report { told, after, .. }| {

@@ -53,7 +53,7 @@ pub struct World {
     effects: Vec<Effect>,
 }
 
-/// The events in the queue. An event that is void when its turn comes is skipped.
+/// An event in the queue. It becomes void if its cause goes away, and is then skipped.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Scheduled {
     Arrival(MessageId),
@@ -114,7 +114,7 @@ impl World {
         Ok(world)
     }
 
-    /// Draws all future random numbers from another seed. What is already under way stays as it is: messages in flight,
+    /// Reseeds all random number generators. What is already under way stays as it is: messages in flight,
     /// disk writes and running timers.
     pub fn reroll(&mut self, seed: u64) {
         self.setup.seed = seed;
@@ -220,7 +220,7 @@ impl World {
         self.network.link(from, to)
     }
 
-    /// Completes all disk writes at once, with everything that waits for them. Paused servers go on first.
+    /// Completes all disk writes at once, with everything that waits for them. Paused servers are resumed first.
     pub fn settle(&mut self) {
         let mut out = Vec::new();
         for server in (1..=self.hosts.len() as u8).map(ServerId::new) {
@@ -354,9 +354,10 @@ impl World {
         self.schedule(done, Scheduled::Sync { server, boot, mark });
     }
 
-    /// Lets the writes that have begun take no longer than new ones, so that a disk that hangs can be repaired.
+    /// Shortens pending writes to at most the duration of new ones, so that a disk that hangs can be repaired.
     ///
-    /// A slower disk doesn't delay them, and they draw no random numbers: all other runs stay as they were.
+    /// A slower disk doesn't delay them, and they draw no random numbers, so that stored runs without a faster disk don't
+    /// change.
     fn speed_up_writes(&mut self, server: ServerId, longest: Duration) {
         let started = self.host_mut(server).boot;
         let write = |Reverse((at, order, event)): &Reverse<(Time, u64, Scheduled)>| match *event {
@@ -395,7 +396,8 @@ impl World {
         }
     }
 
-    /// Removes void events until the next one in the queue is valid.
+    /// Removes void events until the next one in the queue is valid. Every change ends with this, so the next event is
+    /// always one that will happen, and callers can step to it.
     fn skip_void_events(&mut self) {
         while let Some(&Reverse((at, _, event))) = self.queue.peek() {
             let void = match event {

@@ -66,12 +66,12 @@ fn everyone_gets_an_answer(world: &mut World, case: &str) {
 fn groups(dice: &mut Dice, servers: u8) -> Vec<ServerSet> {
     loop {
         let mut groups = vec![ServerSet::EMPTY; 2 + dice.below(2) as usize];
-        let mut place = 0;
+        let mut index = 0;
         for server in ServerSet::first(servers).iter() {
             if dice.below(2) == 0 {
-                place = dice.below(groups.len() as u64) as usize;
+                index = dice.below(groups.len() as u64) as usize;
             }
-            groups[place].insert(server);
+            groups[index].insert(server);
         }
         groups.retain(|group| !group.is_empty());
         if 1 < groups.len() && groups.iter().any(|group| u32::from(servers) < 2 * group.len()) {

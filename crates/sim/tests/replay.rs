@@ -6,7 +6,7 @@ use sim::{
     Packet, Report, Says, Seen, SeenLog, SeenRole, Sent, ServerAction, Setting, Setup, Told, Trace, World,
 };
 
-/// Writes down what the servers of a world do, as another implementation would.
+/// Logs what the servers of a world do, as another implementation would.
 #[derive(Default)]
 struct TraceRecorder {
     reports: Vec<Report>,

@@ -1,4 +1,4 @@
-//! Chooses the next action on a world at random when its time has come.
+//! Generates random actions for a world, each when it is due.
 
 use raft::{
     Body, Change, ClientId, Dice, Duration, LogIndex, Message, Server, ServerId, ServerSet, State, Time,
@@ -25,7 +25,7 @@ pub(crate) struct ActionGenerator {
     election_timeout: Span,
     /// The last value written. All values differ, so that a read shows which write it saw.
     value: i64,
-    /// The last one for each key.
+    /// The last value written to each key.
     latest: [i64; KEYS.len()],
     /// The only server that loses its disk. Two servers with empty disks could elect each other.
     returning: Option<ServerId>,
@@ -36,7 +36,7 @@ pub(crate) struct ActionGenerator {
 /// The keys that clients use.
 const KEYS: [&str; 3] = ["x", "y", "z"];
 
-/// Selects the random numbers for actions.
+/// The key of the random number stream for actions.
 const ACTIONS: u64 = 101;
 
 impl ActionGenerator {

@@ -8,7 +8,7 @@ use crate::outcome::Deed;
 use crate::plan::{Kind, Plan, one_in};
 use crate::trial::{Broken, Cluster, ClusterTrial};
 
-/// A run of guests after its faults: over if something went wrong, and else repaired.
+/// A test run of guests after its faults. It has either failed, or all faults are repaired.
 #[derive(Debug)]
 pub struct Visit<C> {
     /// The cluster.
@@ -21,7 +21,7 @@ pub struct Visit<C> {
     pub healed: Option<Time>,
 }
 
-/// Selects the random numbers for a guests' plan.
+/// The key of the random number stream for a guests' plan.
 const GUESTS: u64 = 103;
 
 impl Plan {
@@ -54,7 +54,7 @@ impl Plan {
         plan
     }
 
-    /// Tries the plan on guests.
+    /// Runs the plan on a cluster of guests.
     pub fn visit<C: Cluster>(&self, cluster: C) -> Visit<C> {
         let end = Time::ZERO + self.length;
         let mut trial = ClusterTrial { cluster, deeds: Vec::new() };
@@ -64,7 +64,7 @@ impl Plan {
 }
 
 impl<C: Cluster> Visit<C> {
-    /// Applies the same actions to another cluster, and repairs everything at `heal`, or ends at `end`.
+    /// Replays recorded actions on another cluster, and repairs everything at `heal`, or ends at `end`.
     pub fn again(cluster: C, deeds: &[Deed], heal: Option<Time>, end: Time) -> Visit<C> {
         let mut trial = ClusterTrial { cluster, deeds: Vec::new() };
         let faults = trial.replay(deeds, heal.unwrap_or(end));

@@ -6,7 +6,7 @@ use sim::{Setting, Setup, Span};
 use crate::outcome::TrialOutcome;
 use crate::plan::{Kind, Plan, pick};
 
-/// A search for the harm done by one flaw.
+/// A mutation test: a search for a run that fails because of one flaw.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Hunt {
     /// The flaw.
@@ -39,7 +39,7 @@ impl Hunt {
         plan
     }
 
-    /// The same, for people: the run goes on until a guarantee is broken, not only a rule that it relies on.
+    /// Like [`Hunt::plan`], for demonstrations: the run continues until a guarantee is broken, not only a rule behind it.
     #[must_use]
     pub fn plan_until_harm(self, seed: u64) -> Plan {
         // These rarely do harm, and only after a long time.
@@ -47,7 +47,7 @@ impl Hunt {
         Plan { until_harm: !is_rare, ..self.plan(seed) }
     }
 
-    /// The same plan without the flaw, to confirm that the flaw is the cause.
+    /// The plan for a seed without the flaw, to confirm that the flaw is the cause.
     #[must_use]
     pub fn plan_without(self, seed: u64) -> Plan {
         let mut plan = Plan::new(seed);
@@ -64,7 +64,7 @@ impl Hunt {
     }
 }
 
-/// Selects the random numbers for what a search adds to a plan.
+/// The key of the random number stream for what a search adds to a plan.
 const HUNT: u64 = 102;
 
 /// The conditions under which a flaw is likely to do harm.
@@ -229,7 +229,7 @@ fn adjust_settings(flaw: Flaw, setup: &mut Setup, dice: &mut Dice) {
     }
 }
 
-/// Low latencies, so that actions between two messages are seldom too late.
+/// Sets low latencies, so that actions between two messages are seldom too late.
 fn use_low_latencies(setup: &mut Setup) {
     (setup.latency, setup.disk_latency) = (Span::millis(1, 3), Span::millis(0, 1));
 }

@@ -1,4 +1,4 @@
-//! Cures that are only safe if an operator takes care. The swarm takes it, so every guarantee must hold.
+//! Recovery actions that are only safe with an operator's precautions. The swarm takes those, so every guarantee must hold.
 
 use raft::{Change, ServerId};
 use sim::{Action, ClusterAction, Host, MessageAction, Packet, ServerAction, Setup, World};

@@ -64,16 +64,16 @@ pub enum TrialFailure {
         /// The voter that did not reply to the latest Pre-Vote.
         voter: ServerId,
     },
-    /// Servers of another implementation went wrong.
+    /// Servers of another implementation broke a rule or a guarantee.
     Guests {
-        /// The broken rule or guarantee, by which two failures are the same.
+        /// The broken rule or guarantee, which identifies the failure.
         rule: &'static str,
-        /// What went wrong.
+        /// The error message.
         told: String,
     },
 }
 
-/// An action applied during a run.
+/// An action with its time, as it was applied during a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Deed {
     /// The number of events before it.
@@ -134,7 +134,7 @@ impl Deed {
         Deed { events: world.events(), at: world.now(), action, selector }
     }
 
-    /// The same action in another world, or none if that world has no such message.
+    /// Maps the action to another world. Returns none if that world has no such message.
     pub(crate) fn in_world(&self, world: &World) -> Option<Action> {
         let Some(selector) = self.selector else {
             return Some(self.action.clone());

@@ -111,7 +111,7 @@ pub enum Kind {
     Resign,
     /// Make a server a preferred leader.
     Prefer,
-    /// End that.
+    /// Stop treating a server as a preferred leader.
     StopPreferring,
     /// Make a server the only witness, if the others are a majority.
     Witness,
@@ -119,7 +119,7 @@ pub enum Kind {
     JumpClock,
     /// Make an entry unreadable.
     Corrupt,
-    /// Make it readable again.
+    /// Make a corrupt entry readable again.
     Repair,
     /// Change the speed of a state machine.
     SlowApply,
@@ -292,7 +292,7 @@ impl Plan {
         plan
     }
 
-    /// Adds some of the faults and cures that operators meet.
+    /// Adds some of the faults and recovery actions that operators deal with.
     fn operate(&mut self, dice: &mut Dice) {
         use Kind::*;
         let kinds: [&[(Kind, u64)]; 7] = [
@@ -382,10 +382,10 @@ pub(crate) const PROBE_CLIENT: ClientId = ClientId(World::MAX_CLIENTS);
 
 /// The first seed whose plan may fill disks. Tests and published examples name lower seeds, which keep their runs.
 const FULL_DISKS_FROM: u64 = 500;
-/// The same for the faults and cures of operators.
+/// The first seed whose plan may have operators' faults and recovery actions, so that lower seeds keep their runs.
 const OPERATORS_FROM: u64 = 1_200;
 
-/// Selects the random numbers for a plan.
+/// The key of the random number stream for a plan.
 const PLAN: u64 = 100;
 
 fn setup(seed: u64, dice: &mut Dice) -> Setup {

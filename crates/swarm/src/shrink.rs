@@ -17,7 +17,7 @@ impl TrialOutcome {
         self.shrink_within(TrialOutcome::MAX_REPLAYS)
     }
 
-    /// The same with at most this many runs. The result may be longer.
+    /// Like [`TrialOutcome::shrink`], with at most `replays` runs. The result may be longer.
     #[must_use]
     pub fn shrink_within(&self, replays: u32) -> TrialOutcome {
         let until_harm = self.until_harm;
@@ -26,8 +26,7 @@ impl TrialOutcome {
         })
     }
 
-    /// The same for a run of any cluster. `again` applies actions to a new one, repairs everything at a certain time if
-    /// there is one, and else stops at the last time.
+    /// Shrinks a failing run of any kind of cluster, with at most `replays` calls of [`again`](Again).
     #[must_use]
     pub fn shrink_with(&self, replays: u32, again: &mut Again<'_>) -> TrialOutcome {
         let Some(failure) = &self.failure else {
@@ -46,7 +45,8 @@ impl TrialOutcome {
     }
 }
 
-/// Runs a candidate.
+/// A callback that replays actions on a new cluster with the given setup. It repairs everything at the optional time, or
+/// else stops at the other one.
 pub type Again<'a> = dyn FnMut(&Setup, &[Deed], Option<Time>, Time) -> TrialOutcome + 'a;
 
 struct Shrinker<'a, 'b> {

@@ -6,7 +6,7 @@ use sim::{Action, ClusterAction};
 use crate::{TrialFailure, TrialOutcome};
 
 impl TrialFailure {
-    /// The failure in words.
+    /// The error message for the failure.
     #[must_use]
     pub fn told(&self) -> String {
         match self {

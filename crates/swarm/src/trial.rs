@@ -13,7 +13,7 @@ use crate::observer::TrialObserver;
 use crate::outcome::{Deed, TrialFailure, TrialOutcome};
 use crate::plan::{PROBE_CLIENT, Plan};
 
-/// A cluster that a plan can be tried on.
+/// A system under test, on which a plan can run.
 pub trait Cluster {
     /// The world it is in.
     fn world(&self) -> &World;

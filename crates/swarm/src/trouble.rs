@@ -1,4 +1,4 @@
-//! Faults that keep coming, for a demonstration that runs by itself.
+//! Continuous fault injection, for auto-play.
 
 use raft::{Duration, Time};
 use sim::{Action, World};
@@ -6,7 +6,7 @@ use sim::{Action, World};
 use crate::generator::ActionGenerator;
 use crate::plan::{Kind, Plan};
 
-/// Random faults that anyone can follow: crashes, partitions and cut links, and their repair.
+/// A generator of random faults that are easy to follow: crashes, partitions and cut links, and their repair.
 #[derive(Clone, Debug)]
 pub struct Trouble {
     generator: ActionGenerator,
@@ -24,7 +24,7 @@ impl Trouble {
         (Kind::TimeOut, 1),
     ];
 
-    /// Trouble for a world, from now on.
+    /// Starts generating faults for a world.
     #[must_use]
     pub fn new(world: &World) -> Trouble {
         let pause = Duration::from_micros(world.setup().config.election_timeout_max.as_micros() * 3 / 2);
@@ -33,7 +33,7 @@ impl Trouble {
         Trouble { next: generator.next_after(world.now()), generator }
     }
 
-    /// The next fault, if its time has come. The world may refuse it.
+    /// The next fault, if it is due. The world may refuse it.
     pub fn next(&mut self, world: &World) -> Option<Action> {
         if world.now() < self.next {
             return None;

@@ -124,7 +124,7 @@ impl HighestValues {
         self.followers.truncate(count);
     }
 
-    /// Makes room for a follower.
+    /// Puts a follower at this position, and drops removed followers before it.
     fn insert_follower(&mut self, position: usize, follower: ServerId) {
         while self.followers.get(position).is_some_and(|(known, _)| *known < follower) {
             self.followers.remove(position);

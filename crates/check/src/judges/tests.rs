@@ -524,8 +524,8 @@ fn a_state_set_by_hand_is_not_compared_with_the_history() {
 #[test]
 fn dropped_entries_are_not_checked_but_the_rest_are() {
     let mut story = Story::new();
-    let most = Judges::MAX_INDEXES as u64;
-    for index in 1..=most + 5 {
+    let limit = Judges::MAX_INDEXES as u64;
+    for index in 1..=limit + 5 {
         story = story.writes(S1, &[(index, 1, 0)]);
     }
     assert_eq!(story.judges.remembers_from(), LogIndex(6));

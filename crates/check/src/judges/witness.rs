@@ -11,7 +11,7 @@ pub(super) struct Sighting {
     pub(super) event: u64,
 }
 
-/// A witness with its time.
+/// The current event: its time and its server.
 #[derive(Clone, Copy)]
 pub(super) struct Now {
     pub(super) at: Time,
@@ -29,7 +29,7 @@ impl Verdicts {
         &self.list
     }
 
-    /// Only keeps what the clients prove.
+    /// Drops all verdicts except those about client answers, which don't depend on guessed state.
     pub(super) fn withdraw_guesses(&mut self) {
         self.list.retain(|verdict| verdict.misplaced.is_some());
     }

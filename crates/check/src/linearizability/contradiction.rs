@@ -198,7 +198,7 @@ impl ExchangeHistory<'_> {
         }
     }
 
-    /// Whether the client got this answer.
+    /// Whether the client was told that the operation had no effect.
     fn has_no_effect(&self, index: usize) -> bool {
         matches!(self.exchanges[index].answered, Some((_, Answer::NoSession | Answer::Refused)))
     }

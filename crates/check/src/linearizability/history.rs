@@ -56,7 +56,7 @@ impl KeyHistory {
         }
     }
 
-    /// A client gets its answer, which may not tell the result.
+    /// A client gets its answer, which may omit the result.
     pub(super) fn returned(
         &mut self,
         client: ClientId,
@@ -91,7 +91,7 @@ impl KeyHistory {
         }
     }
 
-    /// An operation is over, and only these possible states are left.
+    /// Completes an operation, after which only the states in `left` are possible.
     fn complete(
         &mut self,
         slot: u8,
@@ -113,7 +113,7 @@ impl KeyHistory {
         None
     }
 
-    /// A read that waits for long can have seen too many values to track.
+    /// Stops tracking the open reads if they can have seen too many values.
     fn give_up_reads(&mut self) {
         if self.possibilities.max_answers() <= Linearizability::MAX_SEEN {
             return;

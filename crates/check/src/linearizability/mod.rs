@@ -4,6 +4,8 @@
 //! A history is linearizable if and only if the history of each key is, so each key is checked alone. The
 //! method is *just-in-time linearization*: it tracks all possible states of the key, and lets an open
 //! operation take effect only when an answer requires it.
+//!
+//! After a violation, `contradiction` removes operations until only a small set of contradictory answers is left.
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod comparison;
@@ -31,7 +33,7 @@ pub struct Linearizability {
     keys: Vec<(Key, KeyHistory)>,
 }
 
-/// An answer that no order of the operations explains.
+/// A linearizability violation: an answer that no order of the operations explains.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Misplaced {
     /// The client.

@@ -37,12 +37,12 @@ impl Possibilities {
         self.0.len()
     }
 
-    /// The maximum number of answers to track.
+    /// The largest number of answers in any state.
     pub(super) fn max_answers(&self) -> usize {
         self.0.iter().map(|possibility| possibility.answers.len()).max().unwrap_or_default()
     }
 
-    /// The possible states after an open operation gets this answer, or one that doesn't tell the result. None if there are
+    /// The possible states after an open operation gets this answer, or one without a result. None if there are
     /// too many.
     pub(super) fn after_answer(
         &self,

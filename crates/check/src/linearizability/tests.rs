@@ -27,12 +27,12 @@ impl Clients {
         let (client, rest) = line.split_once(' ').expect(line);
         let client = client[1..].parse().expect(line);
         if rest == "?" {
-            let place = self.open.iter().position(|(open, _)| *open == client).expect(line);
-            let (_, operation) = self.open.remove(place);
+            let index = self.open.iter().position(|(open, _)| *open == client).expect(line);
+            let (_, operation) = self.open.remove(index);
             self.judge.abandon(ClientId(client), 1, operation);
         } else if let Some(answer) = rest.strip_prefix("= ") {
-            let place = self.open.iter().position(|(open, _)| *open == client).expect(line);
-            let (_, operation) = self.open.remove(place);
+            let index = self.open.iter().position(|(open, _)| *open == client).expect(line);
+            let (_, operation) = self.open.remove(index);
             let answer = answer.parse().ok();
             self.broken.extend(self.judge.returned(ClientId(client), 1, operation, answer, self.event));
         } else {
@@ -47,10 +47,10 @@ impl Clients {
 type Broken = (u32, u64, u64, Option<u64>);
 
 fn check(story: &[&str], expected: Option<Broken>) {
-    let told = Clients::from_lines(story);
+    let clients = Clients::from_lines(story);
     let broken = |m: &Misplaced| (m.client.0, m.called, m.answered, m.against);
-    assert_eq!(told.broken.first().map(broken), expected, "{story:?}");
-    assert_eq!(told.judge.unjudged().count(), usize::from(expected.is_some()));
+    assert_eq!(clients.broken.first().map(broken), expected, "{story:?}");
+    assert_eq!(clients.judge.unjudged().count(), usize::from(expected.is_some()));
 }
 
 #[test]

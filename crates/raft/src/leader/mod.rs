@@ -327,7 +327,7 @@ impl Leader {
         best
     }
 
-    /// The followers whose progress satisfies `is`.
+    /// The followers whose progress satisfies the predicate.
     fn followers_where(&self, is: impl Fn(&Progress) -> bool) -> ServerSet {
         self.followers.iter().filter(|(_, progress)| is(progress)).map(|(server, _)| *server).collect()
     }

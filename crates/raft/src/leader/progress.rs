@@ -47,7 +47,7 @@ pub(super) enum GapResponse {
     Lost,
 }
 
-/// How a leader sends entries to a follower.
+/// The flow control state: how a leader sends entries to a follower.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Pace {
     /// One message at a time, because pipelining is off or the leader does not know yet where the logs match.

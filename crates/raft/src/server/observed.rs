@@ -19,7 +19,7 @@ pub struct Observed {
     pub voted_for: Option<ServerId>,
     /// The last entry that its log shares with the log it had here.
     pub keeps: LogIndex,
-    /// The entries after that one.
+    /// The entries after `keeps`.
     pub entries: Entries,
     /// Its commit index.
     pub commit_index: LogIndex,
@@ -37,7 +37,7 @@ pub enum ObservedRole {
 }
 
 impl Server {
-    /// Takes on an observed state, and appends the writes that lead there.
+    /// Adopts an observed state, and appends the writes that lead there.
     pub fn imitate(&mut self, now: Time, observed: Observed, out: &mut Vec<Effect>) {
         let turn = &mut Turn::new(now, out);
         let Observed { role, term, voted_for, keeps, entries, commit_index } = observed;

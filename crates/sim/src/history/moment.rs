@@ -26,7 +26,7 @@ pub struct TimedAction {
     pub was_wanted: bool,
 }
 
-/// A place in a history to go to.
+/// The target of a seek.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Target {
     /// A moment.
@@ -46,7 +46,7 @@ impl Moment {
 }
 
 impl Target {
-    /// The same target, but no later than `end`.
+    /// The target, clamped to `end`.
     pub(super) fn within(self, end: Moment) -> Target {
         match self {
             Target::Moment(moment) if moment < end => self,

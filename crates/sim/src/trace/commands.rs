@@ -19,11 +19,11 @@ pub struct SeenCommand {
     pub index: LogIndex,
     /// The term of the entry.
     pub term: Term,
-    /// The same number for the same command.
+    /// A hash of the command.
     pub digest: u64,
 }
 
-/// The mistakes, by the place of the report that shows each.
+/// The mistakes, by the position of the report that shows each.
 pub(super) fn other_commands(trace: &Trace, servers: u8) -> BTreeMap<usize, Mistake> {
     let mut mistakes = BTreeMap::new();
     // A server that is alone can lead a term again if it crashes before that term is on its disk.

@@ -1,5 +1,5 @@
-//! Finds out whether a log has everything that a server has seen. That takes numbers, which show that no event is missing,
-//! and a sign that the program logs all kinds of events.
+//! Finds out whether a log has everything that a server has seen. That takes sequence numbers, which show that no event is
+//! missing, and a sign that the program logs all kinds of events.
 
 use raft::{ServerId, ServerSet};
 
@@ -50,7 +50,7 @@ pub(super) fn gapless(reports: &[Report]) -> Vec<bool> {
     reports.iter().map(follows).collect()
 }
 
-/// The numbers of the events.
+/// The sequence numbers of the events.
 struct Numbers {
     sorted: Vec<u64>,
     /// Whether they were counted for all servers together.
@@ -120,7 +120,7 @@ impl Says {
 }
 
 impl Letter {
-    /// Whether the log tells everything about it that matters to its receiver, and how that one has answered.
+    /// Whether the log has all fields of the message that matter to its receiver, and the receiver's reply.
     fn is_whole(&self, handling: &Report) -> bool {
         let is_answered = matches!(handling.told, Told::Handle { grants: Some(_), .. });
         !self.partial
@@ -134,13 +134,13 @@ impl Letter {
 }
 
 impl Seen {
-    /// Whether a server can get from here to there with this message, or without one: with a timeout, a won election or a
-    /// new command. Otherwise, the log lacks another message.
+    /// Whether a server can get from this state to `next` with this message, or without one: with a timeout, a won election
+    /// or a new command. Otherwise, the log lacks another message.
     fn may_become(&self, next: &Seen, message: Option<&Letter>) -> bool {
         let is_same = self.log == next.log && self.commit == next.commit;
         match message.map(|letter| &letter.says) {
             Some(Says::Vote { pre_vote: true, .. }) => is_same,
-            // This line tells a timeout, too.
+            // This line includes a timeout, too.
             Some(_) if next.role == Some(SeenRole::Candidate) && self.term < next.term => false,
             Some(Says::AppendEntries { .. }) => true,
             Some(_) => is_same || next.role == Some(SeenRole::Leader),

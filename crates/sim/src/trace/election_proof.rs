@@ -1,5 +1,5 @@
-//! Mistakes about terms and votes that our own server can't find, because each of these states is one that Raft allows. Only
-//! the way there is wrong.
+//! Mistakes about terms and votes that our own server can't find, because each of these states is one that Raft allows.
+//! Only the transition is wrong.
 
 use raft::{ServerId, Term};
 
@@ -60,8 +60,8 @@ impl TraceEvidence {
         let (old, new) = before.term.zip(report.after.term).filter(|(old, new)| old < new)?;
         let candidate = report.after.voted_for?.filter(|vote| before.voted_for == Some(Some(*vote)))?;
         let may_be_new = if candidate == report.server {
-            // One line can tell both a timeout and the message that ends this election. But that raises the term by one, and
-            // a leader has no such timeout.
+            // One line can cover both a timeout and the message that ends this election. But that raises the term by one,
+            // and a leader has no such timeout.
             !logs_timeouts || before.role != Some(SeenRole::Leader) && new == old.next()
         } else {
             // Some programs take the sender of a higher term for their vote.

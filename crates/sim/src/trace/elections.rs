@@ -1,4 +1,4 @@
-//! Who has asked, stood and voted in which term.
+//! An index of a trace's candidates, voters and followers, by term.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,21 +7,22 @@ use raft::{ServerId, Term};
 use super::complete::gapless;
 use super::{Letter, Report, Says, Seen, SeenRole, Told};
 
-/// What a trace tells about its elections.
+/// What a trace shows about its elections.
 #[derive(Debug, Default)]
 pub(super) struct TraceElections {
-    /// Who asks for votes in which term.
+    /// The servers that request votes, by term.
     pub(super) asking: BTreeSet<(Term, ServerId)>,
-    /// Who says that it is a candidate or leader in which term.
+    /// The servers that report being a candidate or leader, by term.
     pub(super) standing: BTreeSet<(Term, ServerId)>,
-    /// Whom any server has recorded as its vote in which term.
+    /// The candidates that any server has recorded as its vote, by term.
     pub(super) recorded: BTreeSet<(Term, ServerId)>,
-    /// Where a server first is a follower in a term that it has not begun itself.
+    /// The position of a server's first report as a follower in a term that it has not begun itself.
     pub(super) following: BTreeMap<(Term, ServerId), usize>,
     /// For each report, whether no line of its server is missing just before it.
     pub(super) is_gapless: Vec<bool>,
-    /// Whether the program logs that it starts an election, that it is asked for its vote, and that it gets entries.
+    /// Whether the program logs that it starts an election.
     pub(super) logs_timeouts: bool,
+    /// Whether the program logs that it handles RequestVote, and that it handles AppendEntries.
     pub(super) logs_requests: [bool; 2],
 }
 

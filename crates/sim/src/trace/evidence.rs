@@ -1,4 +1,4 @@
-//! What a trace tells about its servers.
+//! The facts that a trace establishes about its servers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,10 +12,10 @@ use super::slots::slot;
 use super::{Letter, Report, Says, Seen, SeenRole, Told, Trace};
 use crate::Mistake;
 
-/// The place of a report that describes a server's state, and what was durable before it.
+/// The position of a report that describes a server's state, and what was durable before it.
 pub(super) type ReportedState = (u32, Durable);
 
-/// What a server can't have forgotten.
+/// The term and vote that a server has certainly saved.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct Durable {
     pub(super) term: Term,
@@ -38,9 +38,9 @@ pub(crate) struct TraceEvidence {
     pub(super) interrupted: BTreeSet<usize>,
     /// The number of servers that the trace names.
     pub(super) servers: u8,
-    /// Where each vote first shows.
+    /// Each vote by term and voter: the candidate, and the first report that shows it.
     pub(super) votes: BTreeMap<(Term, ServerId), (ServerId, u32)>,
-    /// Who led each term, and the last report of that.
+    /// The leader of each term, and its last report as that term's leader.
     pub(super) leaders: BTreeMap<Term, (ServerId, u32)>,
     pub(super) elections: TraceElections,
     /// The reports with an entry that has the wrong command.
@@ -104,7 +104,7 @@ impl TraceEvidence {
             if report.after.role == Some(SeenRole::Leader) {
                 evidence.leaders.insert(term, (id, position));
             }
-            // A vote that a crash has undone before anybody knew of it doesn't count.
+            // A vote that a crash has undone before another server knew of it doesn't count.
             if let Some(vote) = voted_for
                 && (report.told == Told::Start || vote.is_some())
                 && evidence.votes.get(&(term, id)).is_some_and(|(old, _)| Some(*old) != vote)
@@ -122,7 +122,7 @@ impl TraceEvidence {
         evidence
     }
 
-    /// The mistake if the report at this place has an entry with the wrong command.
+    /// The mistake if the report at this position has an entry with the wrong command.
     pub(crate) fn other_command(&self, position: usize) -> Option<Mistake> {
         self.other_commands.get(&position).copied()
     }
@@ -143,7 +143,7 @@ impl TraceEvidence {
         })
     }
 
-    /// The report that the message was sent which a server handles.
+    /// The report of the send that belongs to the message handled in `report`.
     fn sending(&self, report: &Report) -> Option<&Report> {
         let Told::Handle { message, .. } = report.told else { return None };
         let sending = *self.sendings.get(message.0.checked_sub(1)? as usize)?;
@@ -158,7 +158,7 @@ impl TraceEvidence {
         self.sending(report).map(|sending| sending.server)
     }
 
-    /// The reports about a server's state before a place, and those that are certainly after it.
+    /// The reports about a server's state before a position, and those that are certainly after it.
     pub(super) fn states_around(
         &self,
         server: ServerId,
@@ -245,7 +245,7 @@ fn guessed_sendings(reports: &[Report]) -> Vec<bool> {
 }
 
 impl Durable {
-    /// The same with a vote that the server has sent earlier in this term, even if its state doesn't show it.
+    /// Adds a vote that the server has sent earlier in this term, even if its state doesn't show it.
     fn after(self, earlier: Durable) -> Durable {
         Durable {
             voted_for: self.voted_for.or(earlier.voted_for.filter(|_| earlier.term == self.term)),
@@ -253,7 +253,7 @@ impl Durable {
         }
     }
 
-    /// The same after the server has sent this.
+    /// The durable state once `sender` has sent this message.
     fn with(self, letter: &Letter, sender: ServerId) -> Durable {
         let known =
             if self.term < letter.term { Durable { term: letter.term, voted_for: None } } else { self };

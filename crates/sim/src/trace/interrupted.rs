@@ -7,11 +7,11 @@ use raft::ServerId;
 use super::slots::slot;
 use super::{Letter, Report, Told};
 
-/// The places of the events that a crash may have interrupted after they were logged, and of their replies. Such an event is
-/// the last one before a start, and no server has got its reply.
+/// The positions of the events that a crash may have interrupted after they were logged, and of their replies. Such an
+/// event is the last one before a start, and no server has got its reply.
 pub(super) fn interrupted(reports: &[Report]) -> BTreeSet<usize> {
     let mut positions = BTreeSet::new();
-    // For each server, the places of its last event. That can take several lines.
+    // For each server, the positions of its last event. That can take several lines.
     let mut last: Vec<Vec<usize>> = vec![Vec::new(); usize::from(ServerId::MAX)];
     for (position, report) in reports.iter().enumerate() {
         let event = &mut last[slot(report.server)];

@@ -56,7 +56,7 @@ impl TraceEvidence {
             })
     }
 
-    /// Whether a server had to save this entry, which it had before this place.
+    /// Whether a server had to save this entry, which it had before this position.
     pub(super) fn promised_entry(&self, server: ServerId, position: usize, index: LogIndex) -> bool {
         let (before, _) = self.states_around(server, position);
         let report = |(state, _): &ReportedState| &self.trace.reports()[*state as usize];

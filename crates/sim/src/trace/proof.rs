@@ -7,7 +7,7 @@
 //! - The reports of one server are in order. Those of different servers are only if their times differ.
 //! - Terms never decrease, and a vote counts for the whole term. A crash may undo both, but not once the server has sent
 //!   something: "Updated on stable storage before responding to RPCs" (Figure 2).
-//! - A leader only appends to its log (§5.3), and nobody deletes a committed entry (§5.4).
+//! - A leader only appends to its log (§5.3), and no server deletes a committed entry (§5.4).
 
 use std::cmp::Ordering;
 
@@ -19,7 +19,7 @@ use super::{Letter, Report, Says, Seen, SeenRole, Told};
 use crate::Mistake;
 
 impl TraceEvidence {
-    /// Whether no correct Raft could have written the report at this place. The mistake is what our own server found.
+    /// Whether no correct Raft could have written the report at this position. The mistake is what our own server found.
     pub(crate) fn proves(&self, position: usize, mistake: &Mistake) -> bool {
         let report = &self.trace.reports()[position];
         let is_message = matches!(report.told, Told::Handle { .. });
@@ -279,7 +279,7 @@ impl TraceEvidence {
         }
         let Some(next) = self.next(holder, position) else { return true };
         match next.after.slot(index) {
-            // Nobody deletes a committed entry.
+            // No server deletes a committed entry.
             Slot::Empty => false,
             Slot::Entry(own) if own != term => false,
             Slot::Entry(_) | Slot::Unknown => true,

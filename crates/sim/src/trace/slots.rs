@@ -1,10 +1,10 @@
-//! Single entries of a log, as far as the trace tells.
+//! Single entries of a log, as far as the trace shows them.
 
 use raft::{LogIndex, ServerId, Term};
 
 use super::{Letter, Says, Seen, SeenLog, Sent};
 
-/// An entry of a log, as far as the trace tells.
+/// What a trace shows at one index of a log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Slot {
     Entry(Term),
@@ -21,7 +21,7 @@ impl Slot {
 }
 
 impl Letter {
-    /// A server asks for pre-votes before it enters the term.
+    /// Whether this is a Pre-Vote or its reply, which a server sends without entering the term.
     pub(super) fn is_pre_vote(&self) -> bool {
         matches!(self.says, Says::RequestVote { pre_vote: true, .. } | Says::Vote { pre_vote: true, .. })
     }
@@ -114,7 +114,7 @@ impl Seen {
     }
 }
 
-/// Where a list with an item for each server has that of this one.
+/// A server's index in a list with one item per server.
 pub(crate) fn slot(server: ServerId) -> usize {
     usize::from(server.number()) - 1
 }

@@ -1,7 +1,10 @@
-//! Servers of another implementation in this world: the same network, disks, clocks, clients and faults.
+//! Guests: servers of another implementation in this world, with the same network, disks, clocks, clients and faults.
 //!
 //! The world decides when something happens to them, and records it as for its own servers: a message arrives, a disk write
 //! completes, a server crashes. The program that runs them reads these events, and says what the servers do.
+//!
+//! That program is `crates/guests` (see `docs/own-raft.md`), which judges their log as a trace. `swarm::Plan::for_guests`
+//! has the faults for them.
 
 use raft::{Duration, Mark, Server, ServerId, Time};
 
@@ -22,7 +25,7 @@ pub(super) struct Guests {
 }
 
 impl World {
-    /// Creates a world whose servers run outside. Its own ones only stand for them, and do nothing.
+    /// Creates a world for guests: servers that an external program runs. The world's own servers are idle placeholders.
     ///
     /// # Errors
     ///
@@ -35,13 +38,13 @@ impl World {
         Ok(world)
     }
 
-    /// Whether its servers run outside.
+    /// Whether an external program runs its servers.
     #[must_use]
     pub fn has_guests(&self) -> bool {
         self.guests.is_some()
     }
 
-    /// The guest whose time has come in the last step.
+    /// Takes the guest whose timer fired in the last step.
     pub fn woken_guest(&mut self) -> Option<ServerId> {
         self.guests.as_mut()?.woken.take()
     }
@@ -66,7 +69,7 @@ impl World {
         self.skip_void_events();
     }
 
-    /// A guest writes to its disk. The event [`Synced`](crate::EventKind::Synced) tells when that is done.
+    /// A guest writes to its disk. The event [`Synced`](crate::EventKind::Synced) signals completion.
     pub fn write_as_guest(&mut self, server: ServerId) {
         if let Some(guests) = &mut self.guests {
             guests.mark += 1;
@@ -88,7 +91,7 @@ impl World {
 }
 
 impl Guests {
-    /// A guest starts, or its time has come.
+    /// Clears a guest's timer, when it starts or the timer fires.
     pub(super) fn forget_deadline(&mut self, server: ServerId) {
         self.deadlines[usize::from(server.number()) - 1] = None;
     }

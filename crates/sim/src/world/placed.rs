@@ -43,7 +43,7 @@ pub(super) fn placed(state: &PlacedState, usual: Membership, sessions: bool) -> 
     }
 }
 
-/// The content depends only on index and term, so that the same entry is the same on all servers.
+/// An entry of a given log. Its content depends only on index and term, so that the same entry is the same on all servers.
 fn entry(index: LogIndex, term: Term) -> Entry {
     let bytes = operation(index, term).to_bytes();
     let command = ClientCommand { client: PLACER, session: None, serial: index.0, bytes };

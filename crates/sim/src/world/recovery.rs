@@ -54,7 +54,8 @@ impl World {
         self.restart(server, out);
     }
 
-    /// The first and the last entry that a log lacks of the most up-to-date one. Any of them may be committed (§5.4.1).
+    /// The first and the last entry of the most up-to-date log that `own` is missing. Any of them may be committed
+    /// (§5.4.1).
     fn missing_in(&self, own: HostLog<'_>) -> Option<(LogIndex, LogIndex)> {
         let best = self
             .hosts
@@ -62,7 +63,7 @@ impl World {
             .map(Host::log)
             .max_by_key(|log| log.end())
             .filter(|best| own.end() < best.end())?;
-        // A snapshot doesn't tell the terms of its entries, so nothing is claimed about those.
+        // A snapshot doesn't contain the terms of its entries, so nothing is claimed about those.
         let shares =
             |index: &LogIndex| *index < best.base_index() || own.term_at(*index) == best.term_at(*index);
         let shared = (own.base_index().0..=own.last_index().0).rev().map(LogIndex).find(shares);

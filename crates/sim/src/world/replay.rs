@@ -1,8 +1,9 @@
 //! Replaying a trace: a run of another implementation.
 //!
 //! Our own server stands in for each server of the trace. It gets the same messages in the same state and decides for
-//! itself, which gives the run its reasons. Then it takes on the state that the trace reports. If that differs in a way
-//! that Raft doesn't allow, the other implementation made a [`Mistake`].
+//! itself, which gives the run its reasons. Then it adopts the state that the trace reports. If that differs in a way
+//! that Raft doesn't allow, the other implementation made a [`Mistake`], provided that the trace proves it (see the module
+//! `trace`). The first action that isn't part of the trace ends the replay.
 
 mod mistakes;
 mod seen;
@@ -25,10 +26,10 @@ use crate::{
 };
 use seen::{BeforeEvent, entries, observed};
 
-/// How long a message that nobody handles stays in flight.
+/// How long a message that no server handles stays in flight.
 const LOST_AFTER: Duration = Duration::from_millis(20);
 
-/// The longest log that a server takes on. A trace can claim any length.
+/// The longest log that a server adopts. A trace is untrusted input and can claim any length.
 const MAX_LOG: u64 = 200_000;
 
 /// The trace that a world replays.
@@ -37,13 +38,13 @@ pub(super) struct TraceReplay {
     trace: Trace,
     evidence: Arc<TraceEvidence>,
     next: usize,
-    /// The same for what happened around the servers.
+    /// The index of the next event in [`Trace::surroundings()`].
     next_surrounding: usize,
     /// The servers that were restarted and haven't reported their start yet.
     restarted: ServerSet,
     /// The servers that may have heard from a leader since they last started an election.
     may_hear_leader: ServerSet,
-    /// Whether the trace tells which replies were handled. Otherwise, a reply may have been handled at any time.
+    /// Whether the trace shows which replies were handled. Otherwise, a reply may have been handled at any time.
     logs_replies: bool,
     /// For each server, how our own one decided on the last message.
     decided: Vec<Option<OwnDecision>>,
@@ -72,7 +73,7 @@ impl Default for Trace {
 }
 
 impl TraceReplay {
-    /// What happens next around the servers.
+    /// The next event in [`Trace::surroundings()`].
     fn peek_surrounding(&self) -> Option<&(Time, EventKind)> {
         self.trace.surroundings().get(self.next_surrounding)
     }
@@ -131,7 +132,7 @@ impl World {
         }
     }
 
-    /// Replays what happened around the servers next. A fault shows, but only the trace tells what it led to.
+    /// Replays an event outside the servers. A fault is shown, but its consequences come only from the trace.
     fn replay_surrounding(&mut self, kind: EventKind, out: &mut Vec<Event>) {
         self.record(kind.clone(), out);
         let EventKind::Acted(action) = kind else { return };
@@ -276,7 +277,7 @@ impl World {
         }
     }
 
-    /// Counts all votes given to a candidate, since the trace doesn't tell when it heard of them.
+    /// Counts all votes given to a candidate, since the trace doesn't show when it received them.
     fn count_votes(&mut self, candidate: ServerId, term: Term, out: &mut Vec<Event>) {
         let has_vote =
             |host: &&Host| host.id() != candidate && host.term() == term && host.vote() == Some(candidate);
@@ -303,8 +304,8 @@ impl World {
         self.restart(report.server, out);
     }
 
-    /// Lets a server take on the reported state, and records the mistake if Raft doesn't allow it. The event began at
-    /// this place in `out`.
+    /// Lets a server adopt the reported state, and records the mistake if Raft doesn't allow it. The event began at
+    /// `out[begun]`.
     fn adopt_state(&mut self, before: &BeforeEvent, report: &Report, begun: usize, out: &mut Vec<Event>) {
         let server = report.server;
         let Some(raft) = self.server(server) else {

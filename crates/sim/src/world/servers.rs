@@ -130,7 +130,7 @@ impl World {
         }
     }
 
-    /// A server learns what became of its writes up to `mark`.
+    /// Reports the result of the writes up to `mark` to a server. It stops if they failed.
     pub(super) fn report_writes(&mut self, server: ServerId, mark: Mark, out: &mut Vec<Event>) {
         let now = self.now;
         if let Some(write) = self.host_mut(server).failed.take() {

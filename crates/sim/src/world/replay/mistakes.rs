@@ -10,7 +10,7 @@ use super::{OwnDecision, TraceReplay, World};
 use crate::trace::slot;
 use crate::{Mistake, Report, SeenRole, Told};
 
-/// A report beside what our own server made of the same event.
+/// A report, together with how our own server handled the same event.
 struct Case<'a> {
     /// The server before the event.
     before: &'a BeforeEvent,
@@ -115,7 +115,7 @@ impl Case<'_> {
         ]
     }
 
-    /// The reply to a request is not ours.
+    /// The mistake if the reported reply differs from our own server's.
     fn reply(&self) -> Option<Mistake> {
         let Told::Handle { grants: Some(grants), .. } = self.report.told else {
             return None;

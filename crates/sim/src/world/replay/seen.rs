@@ -1,4 +1,4 @@
-//! What a report says about a server's state, beside our own server.
+//! Merges a reported state with that of our own server.
 
 use raft::{
     Body, Command, Entries, Entry, Log, LogIndex, Observed, ObservedRole, Reason, Role, Server, ServerId,
@@ -50,7 +50,7 @@ impl BeforeEvent {
     }
 }
 
-/// The state that a report describes. What it leaves out is as our own server has it.
+/// The state that a report describes. Missing fields come from our own server.
 pub(super) fn observed(
     before: &BeforeEvent,
     raft: &Server,
@@ -62,7 +62,7 @@ pub(super) fn observed(
     let known_vote = state.voted_for().filter(|_| term == state.current_term());
     let (keeps, entries) = seen_log(before, state.log(), decided, seen, term);
     let role = match (seen.role, raft.role()) {
-        // The log may tell a bit later that an election is won.
+        // The log may show a bit later that an election is won.
         (Some(SeenRole::Candidate), Role::Leader(_)) if term == state.current_term() => voters(raft),
         (Some(SeenRole::Leader), _) | (None, Role::Leader(_)) => voters(raft),
         (Some(SeenRole::Candidate), _) | (None, Role::Candidate(_)) => ObservedRole::Candidate,
@@ -124,7 +124,7 @@ fn seen_log(
                 let keeps = LogIndex(after.0 + same as u64);
                 return (keeps, entries(keeps, &terms[same..]));
             }
-            // The log doesn't tell the terms of the entries in the snapshot.
+            // The log doesn't show the terms of the entries in the snapshot.
             let guess = terms.first().copied().unwrap_or(term);
             let missing = vec![guess; (after.0 - last.0) as usize];
             (last, entries(last, &[&missing, &terms[..]].concat()))
