@@ -3,7 +3,7 @@
 
 use sim::{Setup, World};
 
-use crate::parse::{self, Wish, ends_word, is_sign, length};
+use crate::parse::{self, Expected, ends_word, is_operator_char, plain_word_length};
 use crate::print::ClientName;
 
 /// The completions at a position in a line.
@@ -25,7 +25,7 @@ const MAX_MESSAGES: usize = 16;
 /// The number of clients that a scenario can name.
 const CLIENTS: u32 = 9;
 /// Statements that make no sense outside of a scenario.
-const NOT_ALONE: [&str; 15] = [
+const SCENARIO_ONLY: [&str; 15] = [
     "title", "servers", "seed", "start", "trace", "never", "goal", "hint", "solution", "ask", "choice",
     "reply", "decide", "repeat", "end",
 ];
@@ -37,19 +37,19 @@ const NOT_ALONE: [&str; 15] = [
 /// the setup or later.
 #[must_use]
 pub fn complete(line: &str, cursor: usize, world: Option<&World>) -> Completion {
-    let cursor = floor(line, cursor);
-    let from = begins(&line[..cursor]);
-    let to = cursor + length(&line[cursor..]);
+    let cursor = char_boundary(line, cursor);
+    let from = last_word_start(&line[..cursor]);
+    let to = cursor + plain_word_length(&line[cursor..]);
     let (beginning, typed) = (&line[..from], &line[from..cursor]);
     let mut completion = Completion { from, to, ..Completion::default() };
     let parts: &[bool] = if world.is_some() { &[false] } else { &[true, false] };
     for &in_setup in parts {
-        let found = parse::wishes(beginning, in_setup);
+        let found = parse::continuations(beginning, in_setup);
         let fits = |word: &String| {
             let is_begun = word.get(..typed.len()).is_some_and(|start| start.eq_ignore_ascii_case(typed));
-            is_begun && leads_on(beginning, word, in_setup)
+            is_begun && is_accepted(beginning, word, in_setup)
         };
-        for word in named(&found.wishes, world).filter(fits) {
+        for word in suggestions(&found.expectations, world).filter(fits) {
             if !completion.words.contains(&word) {
                 completion.words.push(word);
             }
@@ -63,42 +63,46 @@ pub fn complete(line: &str, cursor: usize, world: Option<&World>) -> Completion 
 }
 
 /// Whether the parser accepts a word after the text before it.
-fn leads_on(beginning: &str, word: &str, in_setup: bool) -> bool {
+fn is_accepted(beginning: &str, word: &str, in_setup: bool) -> bool {
     let longer = format!("{beginning}{word} ");
     let after = 1 + longer.chars().count() as u32;
-    parse::wishes(&longer, in_setup).error.is_none_or(|error| error.column == after)
+    parse::continuations(&longer, in_setup).error.is_none_or(|error| error.column == after)
 }
 
 /// The expected words: servers, keywords, clients, messages.
-fn named(wishes: &[Wish], world: Option<&World>) -> impl Iterator<Item = String> {
+fn suggestions(expectations: &[Expected], world: Option<&World>) -> impl Iterator<Item = String> {
     let servers = || {
         let known = world.map_or(Setup::MAX_SERVERS, |world| world.hosts().len() as u8);
-        let can_come = wishes.contains(&Wish::AnyServer) && known < Setup::MAX_SERVERS;
+        let can_come = expectations.contains(&Expected::AnyServer) && known < Setup::MAX_SERVERS;
         (1..=known + u8::from(can_come)).map(|number| format!("S{number}"))
     };
-    let takes_server = wishes.contains(&Wish::Server) || wishes.contains(&Wish::AnyServer);
+    let takes_server =
+        expectations.contains(&Expected::Server) || expectations.contains(&Expected::AnyServer);
     let servers = takes_server.then(servers).into_iter().flatten();
-    let is_here = move |word: &&str| world.is_none() || !NOT_ALONE.contains(word);
-    let words = wishes.iter().filter_map(|wish| wish.word()).filter(is_here).map(str::to_owned);
-    let clients =
-        wishes.contains(&Wish::Client).then(|| (1..=CLIENTS).map(|n| ClientName(raft::ClientId(n))));
+    let is_here = move |word: &&str| world.is_none() || !SCENARIO_ONLY.contains(word);
+    let words =
+        expectations.iter().filter_map(|expectation| expectation.word()).filter(is_here).map(str::to_owned);
+    let clients = expectations
+        .contains(&Expected::Client)
+        .then(|| (1..=CLIENTS).map(|n| ClientName(raft::ClientId(n))));
     let clients = clients.into_iter().flatten().map(|client| client.to_string());
-    let flights = world.filter(|_| wishes.contains(&Wish::Message)).into_iter().flat_map(World::flights);
+    let flights =
+        world.filter(|_| expectations.contains(&Expected::Message)).into_iter().flat_map(World::flights);
     let messages = flights.take(MAX_MESSAGES).map(|(id, _)| format!("#{}", id.0));
     servers.chain(words).chain(clients).chain(messages)
 }
 
-/// Where the last word of a text starts: after a space, or after a sign that is its own word.
-fn begins(text: &str) -> usize {
+/// Where the last word of a text starts: after a space, or after an operator that is its own word.
+fn last_word_start(text: &str) -> usize {
     if text.ends_with("->") || text.ends_with(['|', ':']) {
         return text.len();
     }
-    // Some other signs are prefixes of longer ones.
-    let after_sign = text.ends_with(is_sign);
-    text.trim_end_matches(|c: char| if after_sign { is_sign(c) } else { !ends_word(c) }).len()
+    // Some other operators are prefixes of longer ones.
+    let after_operator = text.ends_with(is_operator_char);
+    text.trim_end_matches(|c: char| if after_operator { is_operator_char(c) } else { !ends_word(c) }).len()
 }
 
 /// The closest character boundary at or before a position.
-fn floor(line: &str, at: usize) -> usize {
+fn char_boundary(line: &str, at: usize) -> usize {
     (0..=at.min(line.len())).rev().find(|at| line.is_char_boundary(*at)).unwrap_or_default()
 }

@@ -11,19 +11,19 @@ use crate::{
     ServerRole, Servers, Who,
 };
 
-/// Everything that a condition can refer to.
+/// The context for evaluating conditions: everything that they can refer to.
 #[derive(Clone, Copy)]
 pub(crate) struct View<'a> {
     pub(crate) world: &'a World,
     pub(crate) judges: &'a Judges,
-    pub(crate) heard: &'a RecordExcerpt,
+    pub(crate) excerpt: &'a RecordExcerpt,
 }
 
 /// The parts of the record that conditions refer to.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RecordExcerpt {
     /// The reasons that each server gave since the last instruction started, as a bit set of kinds.
-    said: Vec<(ServerId, u64)>,
+    reasons: Vec<(ServerId, u64)>,
     /// Each client's last answer since its last `request`.
     answers: Vec<(ClientId, Answer)>,
     /// The clients that gave up since their last `request`.
@@ -35,18 +35,18 @@ pub(crate) struct RecordExcerpt {
 const _: () = assert!(ReasonKind::ALL.len() <= 64, "each kind of reason has a bit");
 
 impl RecordExcerpt {
-    /// A new instruction starts.
+    /// Clears the reasons and refusals when a new instruction starts.
     pub(crate) fn forget_reasons(&mut self) {
-        self.said.clear();
+        self.reasons.clear();
         self.refusals.clear();
     }
 
-    /// Takes in new events.
-    pub(crate) fn listen(&mut self, record: &[Event]) {
+    /// Records new events.
+    pub(crate) fn observe(&mut self, record: &[Event]) {
         for Event { kind, .. } in record {
             match kind {
                 EventKind::Explained { server, reason } => {
-                    self.hear(*server, ReasonKind::of(reason));
+                    self.note_reason(*server, ReasonKind::of(reason));
                     if is_denial(reason) {
                         self.note_refusal(*server, *reason);
                     }
@@ -67,11 +67,11 @@ impl RecordExcerpt {
         }
     }
 
-    fn hear(&mut self, server: ServerId, kind: ReasonKind) {
+    fn note_reason(&mut self, server: ServerId, kind: ReasonKind) {
         let bit = 1 << kind as u64;
-        match self.said.iter_mut().find(|(id, _)| *id == server) {
-            Some((_, said)) => *said |= bit,
-            None => self.said.push((server, bit)),
+        match self.reasons.iter_mut().find(|(id, _)| *id == server) {
+            Some((_, kinds)) => *kinds |= bit,
+            None => self.reasons.push((server, bit)),
         }
     }
 
@@ -85,13 +85,17 @@ impl RecordExcerpt {
 
     /// A sentence about refusals since the last instruction started, or an empty text.
     pub(crate) fn refused_meanwhile(&self) -> String {
-        let told: Vec<String> =
-            self.refusals.iter().map(|(server, reason)| tell_refusal(*server, reason)).collect();
-        if told.is_empty() { String::new() } else { format!(". Refused in the meantime: {}", told.join(" ")) }
+        let sentences: Vec<String> =
+            self.refusals.iter().map(|(server, reason)| describe_refusal(*server, reason)).collect();
+        if sentences.is_empty() {
+            String::new()
+        } else {
+            format!(". Refused in the meantime: {}", sentences.join(" "))
+        }
     }
 
-    fn has_said(&self, server: ServerId, kind: ReasonKind) -> bool {
-        self.said.iter().any(|(id, said)| *id == server && said & (1 << kind as u64) != 0)
+    fn has_reason(&self, server: ServerId, kind: ReasonKind) -> bool {
+        self.reasons.iter().any(|(id, kinds)| *id == server && kinds & (1 << kind as u64) != 0)
     }
 
     fn answer(&self, client: ClientId) -> Option<Answer> {
@@ -122,8 +126,8 @@ fn is_denial(reason: &Reason) -> bool {
         )
 }
 
-/// *S1 refuses to add S4 as a voter: As far as it knows, the previous change is not committed yet.*
-pub(crate) fn tell_refusal(server: ServerId, reason: &Reason) -> String {
+/// Describes a refusal: *S1 refuses to add S4 as a voter: As far as it knows, the previous change is not committed yet.*
+pub(crate) fn describe_refusal(server: ServerId, reason: &Reason) -> String {
     let Sentence { headline, detail, .. } = narrate_reason(server, reason);
     format!("{headline}: {detail}")
 }
@@ -157,7 +161,7 @@ impl<'a> View<'a> {
         condition.0.iter().all(|claim| self.is_true(*claim))
     }
 
-    /// What is the case instead of the first claim that is not true.
+    /// Describes the actual state behind the first false claim.
     pub(crate) fn found(self, condition: &Condition) -> String {
         let wrong = condition.0.iter().find(|claim| !self.is_true(**claim));
         wrong.map_or_else(String::new, |claim| self.describe(claim.fact))
@@ -275,7 +279,7 @@ impl<'a> View<'a> {
 
     /// The value that a client got since its last `request`.
     pub(crate) fn answered(self, client: ClientId) -> Option<i64> {
-        if let Some(Answer::Done { value }) = self.heard.answer(client) { value } else { None }
+        if let Some(Answer::Done { value }) = self.excerpt.answer(client) { value } else { None }
     }
 
     /// The servers that a condition names.
@@ -311,7 +315,7 @@ impl<'a> View<'a> {
                 progress.is_some_and(|progress| how.holds(progress_number(progress, fact), n))
             }
             ServerFact::Reaches(how, n) => how.holds(self.reached_by(host), n),
-            ServerFact::Said(kind) => self.heard.has_said(host.id(), kind),
+            ServerFact::Said(kind) => self.excerpt.has_reason(host.id(), kind),
             ServerFact::Term(how, n)
             | ServerFact::Log(how, n)
             | ServerFact::LastTerm(how, n)
@@ -359,11 +363,11 @@ impl<'a> View<'a> {
     }
 
     fn is_client_fact(self, client: ClientId, fact: ClientFact) -> bool {
-        let answer = self.heard.answer(client);
+        let answer = self.excerpt.answer(client);
         match fact {
             ClientFact::Waits => self.waits(client),
             ClientFact::Idle => !self.waits(client),
-            ClientFact::GaveUp => self.heard.gave_up.contains(&client),
+            ClientFact::GaveUp => self.excerpt.gave_up.contains(&client),
             ClientFact::Answered => answer.is_some(),
             ClientFact::AnsweredValue(value) => answer == Some(Answer::Done { value: Some(value) }),
             ClientFact::AnsweredNone => answer == Some(Answer::Done { value: None }),
@@ -487,9 +491,12 @@ impl<'a> View<'a> {
             ServerFact::InFlight(to, ..) => self.describe_progress(host, to, fact, "in-flight count"),
             ServerFact::Reaches(..) => format!("{id} reaches {}, itself included", self.reached_by(host)),
             ServerFact::Said(_) => {
-                let said = ReasonKind::ALL.iter().filter(|kind| self.heard.has_said(id, **kind));
-                let said: Vec<_> = said.map(|kind| kind.name()).collect();
-                format!("{id} said {}", if said.is_empty() { "nothing".to_owned() } else { said.join(", ") })
+                let kinds = ReasonKind::ALL.iter().filter(|kind| self.excerpt.has_reason(id, **kind));
+                let kinds: Vec<_> = kinds.map(|kind| kind.name()).collect();
+                format!(
+                    "{id} said {}",
+                    if kinds.is_empty() { "nothing".to_owned() } else { kinds.join(", ") }
+                )
             }
         }
     }
@@ -514,9 +521,9 @@ impl<'a> View<'a> {
 
     fn describe_client(self, client: ClientId) -> String {
         let client_name = ClientName(client);
-        match self.heard.answer(client) {
+        match self.excerpt.answer(client) {
             _ if self.waits(client) => format!("{client_name} is waiting"),
-            None if self.heard.gave_up.contains(&client) => format!("{client_name} gave up"),
+            None if self.excerpt.gave_up.contains(&client) => format!("{client_name} gave up"),
             None => format!("{client_name} got no answer"),
             Some(Answer::Done { value: Some(value) }) => format!("{client_name} got the answer {value}"),
             Some(Answer::Done { value: None }) => format!("{client_name} got the answer none"),
@@ -579,7 +586,7 @@ impl Compare {
     }
 }
 
-/// What a server holds; if it is crashed, what its disk does.
+/// The number that a fact compares. For a crashed server, it comes from the disk.
 fn number(host: &Host, fact: ServerFact) -> Option<u64> {
     let (log, state) = (host.log(), host.server().map(Server::state));
     let snapshot = host.snapshot().map_or(LogIndex::ZERO, raft::Snapshot::index);

@@ -6,35 +6,35 @@ use sim::{
     World,
 };
 
-/// Tries things in copies of a world, up to a number of events in total.
+/// Simulates ahead in copies of a world, within a total budget of events.
 #[derive(Clone, Debug)]
-pub(crate) struct Trials {
+pub(crate) struct Lookahead {
     left: u32,
 }
 
-/// The trials of a scenario need too many events.
+/// The lookahead of a scenario has used up its budget of events.
 #[derive(Debug)]
-pub(crate) struct TooMany;
+pub(crate) struct OutOfEvents;
 
 /// Whether a server could win an election from here, if its rivals didn't stand. `None` if that takes too long to find
 /// out.
 #[must_use]
 pub fn could_win(world: &World, server: ServerId) -> Option<bool> {
-    Trials::new().could_win(world, server).ok()
+    Lookahead::new().could_win(world, server).ok()
 }
 
-impl Trials {
+impl Lookahead {
     /// The maximum number of events in all copies.
     pub(crate) const MAX_EVENTS: u32 = 200_000;
     /// How many of its election timeouts a server has to win.
-    const PATIENCE: u64 = 10;
+    const MAX_TIMEOUTS: u64 = 10;
 
-    pub(crate) fn new() -> Trials {
-        Trials { left: Trials::MAX_EVENTS }
+    pub(crate) fn new() -> Lookahead {
+        Lookahead { left: Lookahead::MAX_EVENTS }
     }
 
     /// The servers that could win an election, each tried in its own copy.
-    pub(crate) fn winners(&mut self, world: &World) -> Result<ServerSet, TooMany> {
+    pub(crate) fn winners(&mut self, world: &World) -> Result<ServerSet, OutOfEvents> {
         let mut winners = ServerSet::EMPTY;
         for server in world.hosts().iter().map(Host::id) {
             if self.could_win(world, server)? {
@@ -46,7 +46,7 @@ impl Trials {
 
     /// How many voters could crash, one after another and the leader first, so that one of the others could
     /// still win.
-    pub(crate) fn losses(&mut self, world: &World) -> Result<u8, TooMany> {
+    pub(crate) fn losses(&mut self, world: &World) -> Result<u8, OutOfEvents> {
         let (mut world, mut lost) = (world.clone(), 0);
         let mut winners = self.winners(&world)?;
         loop {
@@ -67,7 +67,7 @@ impl Trials {
 
     /// Whether a server could win an election. Its rivals' vote requests are dropped, and it stands again
     /// whenever it learns of a higher term.
-    fn could_win(&mut self, world: &World, server: ServerId) -> Result<bool, TooMany> {
+    fn could_win(&mut self, world: &World, server: ServerId) -> Result<bool, OutOfEvents> {
         let (mut world, mut record) = (world.clone(), Vec::new());
         let Some(host) = world.host(server).filter(|host| !host.is_paused()) else {
             return Ok(false);
@@ -95,7 +95,7 @@ impl Trials {
             self.step(&mut world, &mut record)?;
         }
         let timeout = world.setup().of(server).config.election_timeout_max;
-        let deadline = world.now() + Duration::from_micros(timeout.as_micros() * Trials::PATIENCE);
+        let deadline = world.now() + Duration::from_micros(timeout.as_micros() * Lookahead::MAX_TIMEOUTS);
         while let Some(running) = world.server(server) {
             if running.is_leader() {
                 return Ok(true);
@@ -118,8 +118,8 @@ impl Trials {
         Ok(false)
     }
 
-    fn step(&mut self, world: &mut World, record: &mut Vec<Event>) -> Result<(), TooMany> {
-        self.left = self.left.checked_sub(1).ok_or(TooMany)?;
+    fn step(&mut self, world: &mut World, record: &mut Vec<Event>) -> Result<(), OutOfEvents> {
+        self.left = self.left.checked_sub(1).ok_or(OutOfEvents)?;
         record.clear();
         world.step(record);
         Ok(())

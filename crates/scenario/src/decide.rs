@@ -4,13 +4,13 @@ use raft::{LogIndex, ServerSet};
 use sim::Host;
 
 use crate::conditions::View;
-use crate::could::{TooMany, Trials};
+use crate::could::{Lookahead, OutOfEvents};
 use crate::print::List;
 use crate::{Decision, Quantity, QuizAnswer, QuizQuestion, Servers, Traits, Who};
 
-impl From<TooMany> for String {
-    fn from(TooMany: TooMany) -> String {
-        format!("the questions of this scenario take more than {} events to answer", Trials::MAX_EVENTS)
+impl From<OutOfEvents> for String {
+    fn from(OutOfEvents: OutOfEvents) -> String {
+        format!("the questions of this scenario take more than {} events to answer", Lookahead::MAX_EVENTS)
     }
 }
 
@@ -20,16 +20,20 @@ impl View<'_> {
     /// # Errors
     ///
     /// If not exactly one of the choices is true, or several servers are, where one is expected.
-    pub(crate) fn answer(self, question: &QuizQuestion, trials: &mut Trials) -> Result<QuizAnswer, String> {
+    pub(crate) fn answer(
+        self,
+        question: &QuizQuestion,
+        lookahead: &mut Lookahead,
+    ) -> Result<QuizAnswer, String> {
         Ok(match &question.decision.1 {
             Decision::Choice => self.choice(question)?,
             Decision::Condition(condition) if self.holds(condition) => QuizAnswer::Yes,
             Decision::Condition(_) => QuizAnswer::No,
             Decision::Number(quantity) => {
-                self.quantity(quantity, trials)?.map_or(QuizAnswer::None, QuizAnswer::Number)
+                self.quantity(quantity, lookahead)?.map_or(QuizAnswer::None, QuizAnswer::Number)
             }
             Decision::Server(traits) | Decision::Servers(traits) => {
-                match self.with_traits(traits, trials)? {
+                match self.with_traits(traits, lookahead)? {
                     ServerSet::EMPTY => QuizAnswer::None,
                     servers if question.accepts(QuizAnswer::Servers(servers)) => QuizAnswer::Servers(servers),
                     several => return Err(format!("expected one server, but found {}", List(several))),
@@ -41,7 +45,7 @@ impl View<'_> {
     fn choice(self, question: &QuizQuestion) -> Result<QuizAnswer, String> {
         let mut right = (0..).zip(&question.choices).filter(|(_, (condition, _))| self.holds(condition));
         match (right.next(), right.next()) {
-            (Some((place, _)), None) => Ok(QuizAnswer::Choice(place)),
+            (Some((index, _)), None) => Ok(QuizAnswer::Choice(index)),
             (None, _) => Err("expected one of the choices to be true, but none is".to_owned()),
             (Some((_, (one, _))), Some((_, (other, _)))) => {
                 Err(format!("expected only one of the choices to be true, but both are: {one}; {other}"))
@@ -49,7 +53,7 @@ impl View<'_> {
         }
     }
 
-    fn quantity(self, quantity: &Quantity, trials: &mut Trials) -> Result<Option<i64>, TooMany> {
+    fn quantity(self, quantity: &Quantity, lookahead: &mut Lookahead) -> Result<Option<i64>, OutOfEvents> {
         let host = |who: Who| who.find(self.world).ok().and_then(|id| self.world.host(id));
         let whole = |n: u64| i64::try_from(n).ok();
         Ok(match quantity {
@@ -59,14 +63,14 @@ impl View<'_> {
             Quantity::Value(who, key) => host(*who).and_then(|host| host.key_value().get(*key)),
             Quantity::Answer(client) => self.answered(*client),
             Quantity::Shared(servers) => self.shared(*servers).and_then(whole),
-            Quantity::HowMany(traits) => Some(self.with_traits(traits, trials)?.len().into()),
-            Quantity::CouldCrash => Some(trials.losses(self.world)?.into()),
+            Quantity::HowMany(traits) => Some(self.with_traits(traits, lookahead)?.len().into()),
+            Quantity::CouldCrash => Some(lookahead.losses(self.world)?.into()),
         })
     }
 
-    fn with_traits(self, traits: &Traits, trials: &mut Trials) -> Result<ServerSet, TooMany> {
+    fn with_traits(self, traits: &Traits, lookahead: &mut Lookahead) -> Result<ServerSet, OutOfEvents> {
         let Traits::Are(facts) = traits else {
-            return trials.winners(self.world);
+            return lookahead.winners(self.world);
         };
         let fits = |host: &&Host| facts.iter().all(|(not, fact)| self.is_true_of(host, *fact) != *not);
         Ok(self.world.hosts().iter().filter(fits).map(Host::id).collect())

@@ -7,8 +7,8 @@ use check::{Clash, Judges, Property, Unreachable};
 use raft::{Body, Role, ServerId, ServerSet, Term, Time, VotePurpose};
 use sim::{Action, Event, EventKind, MessageAction, MessageId, Packet, Refused, ServerAction, World};
 
-use crate::conditions::{RecordExcerpt, View, is_refusal, tell_refusal};
-use crate::could::Trials;
+use crate::conditions::{RecordExcerpt, View, describe_refusal, is_refusal};
+use crate::could::Lookahead;
 use crate::narrate::{narrate_clash, narrate_refusal, narrate_unreachable};
 use crate::print::{Length, List};
 use crate::{
@@ -16,7 +16,7 @@ use crate::{
     QuizQuestion, Scenario, Sentence, Statement, why_not_after,
 };
 
-/// Steps through a scenario. It owns no world, so that it also works with one that keeps its history.
+/// The interpreter of a scenario. It owns no world, so that it also works with one that keeps its history.
 ///
 /// Call [`Director::next`] repeatedly and do what it returns. After each action or event, call
 /// [`Director::saw`] with the world, its judges and the new events in the record.
@@ -24,31 +24,31 @@ use crate::{
 pub struct Director {
     /// Shared with its clones: there is one for each keyframe of a history.
     scenario: Arc<Scenario>,
-    /// The position of the next line.
+    /// The index of the next line.
     next: usize,
-    /// The position of the current line.
+    /// The index of the current line.
     line: Option<usize>,
-    /// The open `repeat` blocks: the position where each starts, and how many repetitions are left.
+    /// The open `repeat` blocks: the index where each starts, and how many repetitions are left.
     blocks: Vec<(usize, u32)>,
     task: DirectorTask,
-    heard: RecordExcerpt,
+    excerpt: RecordExcerpt,
     nevers: Vec<(u32, Condition)>,
     goals: Vec<Goal>,
-    /// The position of each question's line, and the answer once it is decided.
+    /// The index of each question's line, and the answer once it is decided.
     questions: Vec<(usize, Option<QuizAnswer>)>,
-    trials: Trials,
+    lookahead: Lookahead,
     failure: Option<Failure>,
-    /// Each with the time it was given.
+    /// The warnings, each with its time.
     warnings: Vec<(Time, Failure)>,
     begun: u32,
     /// The last action returned, until it is done, and what its refusal would mean.
     asked: Option<(Action, OnRefusal)>,
     /// The event count at which to check the number of messages in flight again.
-    look: u64,
-    does_parts: bool,
+    next_flight_check: u64,
+    allows_partial: bool,
 }
 
-/// What to do next.
+/// The director's request to its caller: what to do next.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Next {
     /// A line begins. There is nothing to do.
@@ -87,12 +87,12 @@ enum DirectorTask {
 /// What it means if the world or a server refuses an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum OnRefusal {
-    /// Nothing.
-    IsNoMatter,
+    /// The line continues.
+    Ignored,
     /// The line fails.
     Fails,
     /// The line fails if the action is *not* refused.
-    IsExpected,
+    Required,
 }
 
 /// An `elect` line in progress.
@@ -103,7 +103,7 @@ struct Election {
     with: Option<ServerSet>,
     deadline: Time,
     /// Whether the server was already told to start an election in its current term.
-    stands: bool,
+    has_campaigned: bool,
     /// Vote requests to drop.
     unwanted: Vec<MessageId>,
 }
@@ -127,17 +127,17 @@ impl Director {
             line: None,
             blocks: Vec::new(),
             task: DirectorTask::Ready,
-            heard: RecordExcerpt::default(),
+            excerpt: RecordExcerpt::default(),
             nevers: Vec::new(),
             goals: Vec::new(),
             questions: Vec::new(),
-            trials: Trials::new(),
+            lookahead: Lookahead::new(),
             failure: None,
             warnings: Vec::new(),
             begun: 0,
             asked: None,
-            look: 0,
-            does_parts: false,
+            next_flight_check: 0,
+            allows_partial: false,
         }
     }
 
@@ -145,7 +145,7 @@ impl Director {
     /// rely on it.
     #[must_use]
     pub fn in_parts(self) -> Director {
-        Director { does_parts: true, ..self }
+        Director { allows_partial: true, ..self }
     }
 
     /// The scenario.
@@ -174,12 +174,12 @@ impl Director {
     /// The question that an `ask` or `decide` line belongs to, if it was asked.
     #[must_use]
     pub fn question_of(&self, line: u32) -> Option<QuizQuestion> {
-        let is_before = |(place, _): &&(usize, _)| self.scenario.lines[*place].number <= line;
+        let is_before = |(index, _): &&(usize, _)| self.scenario.lines[*index].number <= line;
         self.question(*self.questions.iter().rfind(is_before)?)
     }
 
-    fn question(&self, (place, answer): (usize, Option<QuizAnswer>)) -> Option<QuizQuestion> {
-        Some(QuizQuestion { answer, ..QuizQuestion::at(&self.scenario.lines, place)? })
+    fn question(&self, (index, answer): (usize, Option<QuizAnswer>)) -> Option<QuizQuestion> {
+        Some(QuizQuestion { answer, ..QuizQuestion::at(&self.scenario.lines, index)? })
     }
 
     /// The failure, if there is one.
@@ -199,7 +199,7 @@ impl Director {
         let failed = self.failure.as_ref()?.line;
         let question = match &self.line().filter(|line| line.number == failed)?.statement {
             Statement::Until { condition, .. } | Statement::Expect(condition) => {
-                View { world, judges, heard: &self.heard }.question(condition)?
+                View { world, judges, excerpt: &self.excerpt }.question(condition)?
             }
             Statement::Elect { server, .. } => Question::Leads(*server),
             _ => return None,
@@ -221,7 +221,7 @@ impl Director {
             (Decision::Choice, QuizAnswer::Choice(choice)) => &asked.choices.get(usize::from(choice))?.0,
             _ => return None,
         };
-        let question = View { world, judges, heard: &self.heard }.question(condition)?;
+        let question = View { world, judges, excerpt: &self.excerpt }.question(condition)?;
         Some((question, why_not_after(world, judges, question)))
     }
 
@@ -264,10 +264,10 @@ impl Director {
         expected
     }
 
-    /// Whether a condition holds, given what it has seen.
+    /// Whether a condition holds, given the events that the director has observed.
     #[must_use]
     pub fn holds(&self, condition: &Condition, world: &World, judges: &Judges) -> bool {
-        View { world, judges, heard: &self.heard }.holds(condition)
+        View { world, judges, excerpt: &self.excerpt }.holds(condition)
     }
 
     /// What to do next.
@@ -283,10 +283,10 @@ impl Director {
             }
             let next = match std::mem::replace(&mut self.task, DirectorTask::Ready) {
                 DirectorTask::Ready => self.begin(),
-                DirectorTask::Begun(statement) => self.carry_out(statement, world, judges),
+                DirectorTask::Begun(statement) => self.execute(statement, world, judges),
                 DirectorTask::Act(mut actions, refusal) => actions.next().map(|action| {
                     self.task = DirectorTask::Act(actions, refusal);
-                    self.hand_out(action, refusal)
+                    self.request_action(action, refusal)
                 }),
                 DirectorTask::Wait(until) => self.wait(until, world),
                 DirectorTask::Until(condition, deadline) => self.wait_for(condition, deadline, world, judges),
@@ -303,14 +303,14 @@ impl Director {
         }
     }
 
-    /// Takes in the new events of an action or event.
+    /// Observes the new events of an action or step.
     pub fn saw(&mut self, world: &World, judges: &Judges, record: &[Event]) {
-        self.heard.listen(record);
+        self.excerpt.observe(record);
         self.judge_outcome(world, record);
         if let DirectorTask::Elect(election) = &mut self.task {
             election.watch(record);
         }
-        let view = View { world, judges, heard: &self.heard };
+        let view = View { world, judges, excerpt: &self.excerpt };
         // A `never` is a rule of the task: breaking it reaches no goal, and it ends with the task.
         let is_solved =
             self.has_ended() && !self.goals.is_empty() && self.goals.iter().all(|goal| goal.reached);
@@ -326,13 +326,13 @@ impl Director {
         for goal in self.goals.iter_mut().filter(|goal| !goal.reached) {
             goal.reached = self.failure.is_none() && view.holds(&goal.condition);
         }
-        if self.look <= world.events() {
-            self.look = world.events() + 1_000;
+        if self.next_flight_check <= world.events() {
+            self.next_flight_check = world.events() + 1_000;
             self.bound_flights(world);
         }
     }
 
-    /// Takes in whether the world refused an action.
+    /// Reports to the director whether the world refused an action.
     pub fn acted(&mut self, result: Result<(), Refused>) {
         if let (Err(refused), Some((_, OnRefusal::Fails))) = (result, self.asked.take()) {
             self.fail(narrate_refusal(refused));
@@ -358,7 +358,7 @@ impl Director {
     }
 
     /// Starts a statement. One that takes no time is also finished.
-    fn carry_out(&mut self, statement: Statement, world: &World, judges: &Judges) -> Option<Next> {
+    fn execute(&mut self, statement: Statement, world: &World, judges: &Judges) -> Option<Next> {
         let now = world.now();
         match statement {
             Statement::Do(instruction) => {
@@ -371,14 +371,20 @@ impl Director {
             Statement::Try(instruction) => {
                 self.start(world);
                 let actions = instruction.actions(world).unwrap_or_default();
-                self.task = DirectorTask::Act(actions.into_iter(), OnRefusal::IsNoMatter);
+                self.task = DirectorTask::Act(actions.into_iter(), OnRefusal::Ignored);
             }
             Statement::Elect { server, term, with } => {
-                self.heard.forget_reasons();
+                self.excerpt.forget_reasons();
                 let deadline = now + world.setup().of(server).config.election_timeout_max;
                 let unwanted = Vec::new();
-                self.task =
-                    DirectorTask::Elect(Election { server, term, with, deadline, stands: false, unwanted });
+                self.task = DirectorTask::Elect(Election {
+                    server,
+                    term,
+                    with,
+                    deadline,
+                    has_campaigned: false,
+                    unwanted,
+                });
             }
             Statement::Wait(length) => self.task = DirectorTask::Wait(now + length),
             Statement::Until { condition, within } => {
@@ -387,7 +393,7 @@ impl Director {
             Statement::At { time, event } => self.task = DirectorTask::At(time, event),
             Statement::Say(_) | Statement::Hint(_) | Statement::Solution => {}
             Statement::Expect(condition) => {
-                let view = View { world, judges, heard: &self.heard };
+                let view = View { world, judges, excerpt: &self.excerpt };
                 if !view.holds(&condition) {
                     let found = view.found(&condition);
                     self.fail(format!("expected {condition}, but {found}"));
@@ -396,10 +402,10 @@ impl Director {
             Statement::ExpectRefused(instruction) => self.expect_refused(&instruction, world),
             Statement::Never(condition) => self.begin_never(condition, world, judges),
             Statement::Goal(condition) => {
-                let reached = View { world, judges, heard: &self.heard }.holds(&condition);
+                let reached = View { world, judges, excerpt: &self.excerpt }.holds(&condition);
                 self.begin_goal(condition, reached);
             }
-            Statement::Quiz(QuizLine::Ask(_)) => self.questions.extend(self.line.map(|place| (place, None))),
+            Statement::Quiz(QuizLine::Ask(_)) => self.questions.extend(self.line.map(|index| (index, None))),
             Statement::Quiz(QuizLine::Choice(..) | QuizLine::Reply(..)) => {}
             Statement::Quiz(QuizLine::Decide(_)) => self.decide(world, judges),
             Statement::Repeat(times) => self.blocks.push((self.next, times.saturating_sub(1))),
@@ -409,12 +415,12 @@ impl Director {
     }
 
     fn start(&mut self, world: &World) {
-        self.heard.forget_reasons();
+        self.excerpt.forget_reasons();
         self.bound_flights(world);
     }
 
     fn actions(&self, instruction: &Instruction, world: &World) -> Result<Vec<Action>, String> {
-        if self.does_parts { instruction.actions(world) } else { instruction.whole(world) }
+        if self.allows_partial { instruction.actions(world) } else { instruction.whole(world) }
     }
 
     /// Asks the world in advance, without acting. A server can only refuse an actual request.
@@ -427,14 +433,14 @@ impl Director {
             return;
         }
         if let Instruction::Change { .. } | Instruction::Transfer { .. } = instruction {
-            self.heard.forget_reasons();
-            self.task = DirectorTask::Act(actions.into_iter(), OnRefusal::IsExpected);
+            self.excerpt.forget_reasons();
+            self.task = DirectorTask::Act(actions.into_iter(), OnRefusal::Required);
         } else {
             self.fail(format!("expected “{instruction}” to be refused, but it is possible"));
         }
     }
 
-    fn hand_out(&mut self, action: Action, refusal: OnRefusal) -> Next {
+    fn request_action(&mut self, action: Action, refusal: OnRefusal) -> Next {
         self.asked = Some((action.clone(), refusal));
         Next::Act(action)
     }
@@ -450,26 +456,26 @@ impl Director {
             return;
         };
         if let Action::Server(_, ServerAction::SetState(_)) = action {
-            self.look_for_clash(world);
+            self.warn_of_clash(world);
         }
         let refusal = record.iter().find_map(|event| match &event.kind {
             EventKind::Explained { server, reason } if is_refusal(reason) => {
-                Some(tell_refusal(*server, reason))
+                Some(describe_refusal(*server, reason))
             }
             _ => None,
         });
         match (meaning, refusal) {
             (OnRefusal::Fails, Some(refusal)) => self.fail(refusal),
-            (OnRefusal::IsExpected, None) => {
+            (OnRefusal::Required, None) => {
                 self.fail("expected the server to refuse this, but it accepted".to_owned());
             }
             _ => {}
         }
     }
 
-    /// `state` lines at the same moment describe one cluster, so a later line can resolve the contradiction
-    /// of an earlier one.
-    fn look_for_clash(&mut self, world: &World) {
+    /// Warns if a state that was set is impossible. `state` lines at the same moment describe one cluster, so a later
+    /// line can resolve the contradiction of an earlier one.
+    fn warn_of_clash(&mut self, world: &World) {
         let now = world.now();
         let earlier = self.warnings.pop_if(|(at, _)| *at == now);
         let clash = Clash::all(world).next();
@@ -489,7 +495,7 @@ impl Director {
     }
 
     fn begin_never(&mut self, condition: Condition, world: &World, judges: &Judges) {
-        if (View { world, judges, heard: &self.heard }).holds(&condition) {
+        if (View { world, judges, excerpt: &self.excerpt }).holds(&condition) {
             self.fail(format!("this must never happen, but it is already the case: {condition}"));
         }
         let line = self.line_number();
@@ -507,9 +513,9 @@ impl Director {
     }
 
     fn decide(&mut self, world: &World, judges: &Judges) {
-        let view = View { world, judges, heard: &self.heard };
+        let view = View { world, judges, excerpt: &self.excerpt };
         let question = self.questions.last().and_then(|question| self.question(*question));
-        match question.map(|question| view.answer(&question, &mut self.trials)) {
+        match question.map(|question| view.answer(&question, &mut self.lookahead)) {
             Some(Ok(right)) => self.questions.last_mut().expect("it was asked").1 = Some(right),
             Some(Err(problem)) => self.fail(problem),
             None => self.fail("this “decide” has no “ask”".to_owned()),
@@ -533,7 +539,7 @@ impl Director {
 
     /// The next event, or [`Next::Rest`], until a moment. None once it has come.
     fn wait(&mut self, until: Time, world: &World) -> Option<Next> {
-        let next = pass(until, world)?;
+        let next = advance_until(until, world)?;
         self.task = DirectorTask::Wait(until);
         Some(next)
     }
@@ -545,14 +551,14 @@ impl Director {
         world: &World,
         judges: &Judges,
     ) -> Option<Next> {
-        let view = View { world, judges, heard: &self.heard };
+        let view = View { world, judges, excerpt: &self.excerpt };
         if view.holds(&condition) {
             return None;
         }
-        let next = pass(deadline, world);
+        let next = advance_until(deadline, world);
         if next.is_none() {
             let found = view.found(&condition);
-            let refused = self.heard.refused_meanwhile();
+            let refused = self.excerpt.refused_meanwhile();
             self.fail(format!("timed out waiting until {condition}: {found}{refused}"));
         }
         self.task = DirectorTask::Until(condition, deadline);
@@ -566,7 +572,7 @@ impl Director {
             return None;
         }
         let next = match event {
-            None => pass(time, world),
+            None => advance_until(time, world),
             Some(event) if event < events => {
                 self.fail(format!("{events} events have already happened"));
                 return None;
@@ -596,7 +602,7 @@ impl Director {
         while let Some(id) = election.unwanted.pop() {
             if world.flight(id).is_some() {
                 self.task = DirectorTask::Elect(election);
-                return Some(self.hand_out(Action::Message(id, MessageAction::Drop), OnRefusal::Fails));
+                return Some(self.request_action(Action::Message(id, MessageAction::Drop), OnRefusal::Fails));
             }
         }
         let server = election.server;
@@ -627,10 +633,12 @@ impl Director {
         // A candidate of an earlier term starts another election.
         let too_early = matches!(running.role(), Role::Candidate(candidate) if !candidate.is_pre_vote())
             && election.term.is_some_and(|wanted| term < wanted);
-        if !election.stands || too_early {
-            election.stands = true;
+        if !election.has_campaigned || too_early {
+            election.has_campaigned = true;
             self.task = DirectorTask::Elect(election);
-            return Some(self.hand_out(Action::Server(server, ServerAction::Campaign), OnRefusal::Fails));
+            return Some(
+                self.request_action(Action::Server(server, ServerAction::Campaign), OnRefusal::Fails),
+            );
         }
         if world.next_event_at().is_none_or(|due| election.deadline < due) {
             self.fail(election.why_not(running));
@@ -640,7 +648,7 @@ impl Director {
         Some(Next::Step)
     }
 
-    // ── Small things ──
+    // ── Helpers ──
 
     fn line_number(&self) -> u32 {
         self.line().map_or(0, |line| line.number)
@@ -651,7 +659,7 @@ impl Director {
         self.failure.get_or_insert(Failure { line, message });
     }
 
-    /// Duplicates of duplicates could exhaust the memory.
+    /// Fails if too many messages are in flight: duplicates of duplicates could exhaust the memory.
     fn bound_flights(&mut self, world: &World) {
         if Director::MAX_FLIGHTS < world.flights().count() {
             self.fail(format!("there are more than {} messages in flight", Director::MAX_FLIGHTS));
@@ -660,7 +668,7 @@ impl Director {
 }
 
 /// The next event up to a moment, or [`Next::Rest`]. None once the moment has come.
-fn pass(until: Time, world: &World) -> Option<Next> {
+fn advance_until(until: Time, world: &World) -> Option<Next> {
     if world.next_event_at().is_some_and(|due| due <= until) {
         return Some(Next::Step);
     }
@@ -672,17 +680,17 @@ fn moment(time: Time) -> Length {
 }
 
 impl Election {
-    /// Notes which of the server's vote requests to drop.
+    /// Records which of the server's vote requests to drop.
     fn watch(&mut self, record: &[Event]) {
         for Event { kind, .. } in record {
             if let EventKind::Sent { id, packet: Packet::Raft(message), .. } = kind
                 && message.from == self.server
                 && let Body::RequestVote(request) = &message.body
             {
-                let stranger = self.with.is_some_and(|with| !with.contains(message.to));
+                let is_excluded = self.with.is_some_and(|with| !with.contains(message.to));
                 let too_early = request.purpose != VotePurpose::PreVote
                     && self.term.is_some_and(|wanted| message.term < wanted);
-                if stranger || too_early {
+                if is_excluded || too_early {
                     self.unwanted.push(*id);
                 }
             }

@@ -32,8 +32,8 @@ impl ScenarioErrors {
 impl fmt::Display for ScenarioErrors {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let ScenarioErrors(errors) = self;
-        for (place, error) in errors.iter().enumerate() {
-            let separator = if place == 0 { "" } else { "\n" };
+        for (index, error) in errors.iter().enumerate() {
+            let separator = if index == 0 { "" } else { "\n" };
             write!(f, "{separator}{error}")?;
         }
         Ok(())

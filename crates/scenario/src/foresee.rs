@@ -21,7 +21,7 @@ pub fn foresee(world: &World, message: MessageId) -> Option<Sentence> {
     if let Err(refused) = after.act(deliver, &mut happened) {
         return Some(refusal(refused));
     }
-    settle(&mut after, packet.to(), &mut happened);
+    finish_writes(&mut after, packet.to(), &mut happened);
     let sentence = match packet.to() {
         Endpoint::Server(server) => at_server(world, &after, server, packet, &happened),
         Endpoint::Client(_) => at_client(&after, packet, &happened),
@@ -55,7 +55,7 @@ fn refusal(refused: Refused) -> Sentence {
 }
 
 /// Handles disk writes of the receiver that complete at once.
-fn settle(world: &mut World, receiver: Endpoint, happened: &mut Vec<Event>) {
+fn finish_writes(world: &mut World, receiver: Endpoint, happened: &mut Vec<Event>) {
     while world.next_event_at() == Some(world.now()) {
         let (mut next, mut events) = (world.clone(), Vec::new());
         next.step(&mut events);
@@ -77,17 +77,17 @@ fn at_server(before: &World, after: &World, s: ServerId, packet: &Packet, happen
         EventKind::Explained { server, reason } if *server == s => Some(reason),
         _ => None,
     });
-    let mut told: Vec<Sentence> = Vec::new();
+    let mut sentences: Vec<Sentence> = Vec::new();
     let mut count = None;
     for reason in reasons {
         if let Some(counted) = counted(after, s, reason) {
             count = Some(counted);
         } else if !matches!(reason, Reason::CountedVote { .. }) {
-            told.push(narrate_reason(s, reason));
+            sentences.push(narrate_reason(s, reason));
         }
     }
-    let place = (0..told.len()).max_by_key(|place| told[*place].weight);
-    let main = count.or_else(|| place.map(|place| told.remove(place)));
+    let index = (0..sentences.len()).max_by_key(|index| sentences[*index].weight);
+    let main = count.or_else(|| index.map(|index| sentences.remove(index)));
     // Sending entries is routine; that the leader took the request matters more.
     let says_nothing = |main: &Sentence| main.is_routine() && matches!(packet, Packet::Request { .. });
     let Some(main) = main.filter(|main| !says_nothing(main)) else {
@@ -100,8 +100,8 @@ fn at_server(before: &World, after: &World, s: ServerId, packet: &Packet, happen
         details.push(format!("{s} is no longer the leader."));
     }
     details.push(main.detail);
-    told.retain(|other| !other.is_routine());
-    details.extend(told.iter().take(3).map(|other| format!("{}.", other.headline)));
+    sentences.retain(|other| !other.is_routine());
+    details.extend(sentences.iter().take(3).map(|other| format!("{}.", other.headline)));
     if was.map(Server::timer_set) != is.map(Server::timer_set) && !leads {
         details.push("Its election timer restarts.".to_owned());
     }
@@ -144,14 +144,14 @@ fn waits_for_disk(s: ServerId, packet: &Packet, happened: &[Event]) -> bool {
 fn counted(after: &World, s: ServerId, reason: &Reason) -> Option<Sentence> {
     let server = after.server(s)?;
     let (state, membership) = (server.state(), server.state().membership());
-    let told = narrate_reason(s, reason);
+    let narrated = narrate_reason(s, reason);
     let (headline, detail) = match (reason, server.role()) {
         (Reason::Committed { index, holders, .. }, _) => {
-            (format!("{s} counts {} and commits entry {index}", tally(membership, *holders)), told.detail)
+            (format!("{s} counts {} and commits entry {index}", tally(membership, *holders)), narrated.detail)
         }
         (Reason::BecameLeader { term, voters, .. }, _) => {
             let votes = in_votes(membership, *voters);
-            (format!("{s} has {votes} and becomes leader of term {term}"), told.detail)
+            (format!("{s} has {votes} and becomes leader of term {term}"), narrated.detail)
         }
         (
             Reason::CountedVote { pre_vote, .. } | Reason::WasRefusedVote { pre_vote, .. },
@@ -161,7 +161,7 @@ fn counted(after: &World, s: ServerId, reason: &Reason) -> Option<Sentence> {
             let has = if candidate.is_pre_vote() { "would have" } else { "has" };
             let needed = still_needed(membership, votes);
             let refused =
-                if matches!(reason, Reason::WasRefusedVote { .. }) { told.detail } else { String::new() };
+                if matches!(reason, Reason::WasRefusedVote { .. }) { narrated.detail } else { String::new() };
             (
                 format!("{s} {has} {}: {needed}", in_votes(membership, votes)),
                 format!("{refused} It {has} the votes of {}.", list(votes)).trim_start().to_owned(),
@@ -183,11 +183,13 @@ fn counted(after: &World, s: ServerId, reason: &Reason) -> Option<Sentence> {
         }
         _ => return None,
     };
-    Some(Sentence { headline, detail, ..told })
+    Some(Sentence { headline, detail, ..narrated })
 }
 
 fn at_client(after: &World, packet: &Packet, happened: &[Event]) -> Sentence {
-    if let Some(sentence) = happened.iter().skip(1).rev().filter_map(narrate).max_by_key(|told| told.weight) {
+    if let Some(sentence) =
+        happened.iter().skip(1).rev().filter_map(narrate).max_by_key(|sentence| sentence.weight)
+    {
         return sentence;
     }
     let Packet::Answer { client, answer, .. } = packet else {

@@ -14,16 +14,17 @@ pub fn scenario_of(setup: &Setup, actions: &[(u64, Time, Action)], end: (u64, Ti
     // An action is also an event.
     let mut now = (0, Time::ZERO);
     for (events, time, action) in actions {
-        statements.extend(come_to((*events, *time), now));
-        statements.push(again(action));
+        statements.extend(advance_to((*events, *time), now));
+        statements.push(statement_of(action));
         now = (events + 1, *time);
     }
-    statements.extend(come_to(end, now));
+    statements.extend(advance_to(end, now));
     Scenario::new(None, setup.clone(), statements)
 }
 
-/// Requests that a server may have refused become `try` lines, so that a refusal repeats, too.
-fn again(action: &Action) -> Statement {
+/// The statement that repeats an action. Requests that a server may have refused become `try` lines, so that a refusal
+/// repeats, too.
+fn statement_of(action: &Action) -> Statement {
     let instruction = Instruction::from(action);
     match instruction {
         Instruction::Change { .. } | Instruction::Transfer { .. } => Statement::Try(instruction),
@@ -31,7 +32,7 @@ fn again(action: &Action) -> Statement {
     }
 }
 
-fn come_to((event, time): (u64, Time), now: (u64, Time)) -> Option<Statement> {
+fn advance_to((event, time): (u64, Time), now: (u64, Time)) -> Option<Statement> {
     ((event, time) != now).then_some(Statement::At { time, event: Some(event) })
 }
 

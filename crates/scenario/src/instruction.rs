@@ -24,7 +24,7 @@ impl Instruction {
             match first_refused {
                 Some(_) if is_group => actions.retain(can),
                 // Let the world say why.
-                Some(place) => actions = vec![actions.swap_remove(place)],
+                Some(index) => actions = vec![actions.swap_remove(index)],
                 None => {}
             }
         }
@@ -131,10 +131,10 @@ fn is_follower(world: &World, id: ServerId) -> bool {
 /// The leader and the first of the other voters, so that the rest is a majority.
 fn minority(world: &World) -> ServerSet {
     let voters = membership(world).voters;
-    let most = (voters.len() as usize).saturating_sub(1) / 2;
+    let limit = (voters.len() as usize).saturating_sub(1) / 2;
     let leader = world.leader().filter(|leader| voters.contains(*leader));
     let others = voters.iter().filter(|voter| Some(*voter) != leader);
-    leader.into_iter().chain(others).take(most).collect()
+    leader.into_iter().chain(others).take(limit).collect()
 }
 
 impl MemberChange {
@@ -164,7 +164,7 @@ impl Route {
 impl Pick {
     /// The actions on the selected messages that are possible: a held message is not held again.
     fn find(self, action: MessageAction, world: &World) -> Result<Vec<Action>, String> {
-        let (selection, most) = match self {
+        let (selection, limit) = match self {
             Pick::Exactly(id) => return Ok(vec![Action::Message(id, action)]),
             Pick::Oldest(selection) => (selection, 1),
             Pick::All(selection) => (selection, usize::MAX),
@@ -174,7 +174,7 @@ impl Pick {
             return Err(format!("no matching message is in flight: {selection}"));
         };
         let sensible = matching.into_iter().filter(|action| world.check(action).is_ok());
-        let picked: Vec<Action> = sensible.take(most).collect();
+        let picked: Vec<Action> = sensible.take(limit).collect();
         // If no action is possible, let the world say why.
         Ok(if picked.is_empty() { vec![first] } else { picked })
     }

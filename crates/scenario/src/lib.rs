@@ -4,6 +4,28 @@
 //! [`scenario_of`] turns recorded actions into a scenario. [`narrate`] describes an event, [`why_not`]
 //! answers questions, and [`foresee`] says what a message in flight will do.
 //! `docs/scenario-language.md` is the reference.
+//!
+//! # Modules
+//!
+//! * `syntax` defines the statements, and `parse` and `print` convert them from and to text. The parser records which words
+//!   it expected, for error messages and for completion (`complete`).
+//! * `instruction` turns a line into actions, and `conditions` evaluates conditions. `director` runs a scenario: it returns
+//!   the next action and is given the result.
+//! * `crates/trace` reads the `trace` lines. A [`sim::Trace`] keeps its lines, so that links and sessions contain them.
+//! * `narrate` turns events into sentences. [`weigh`] rates how important an event is, and [`Topic`] groups events.
+//! * `why_not` explains why something hasn't happened, with the deciding reason first. `why_not/facts.rs` knows which
+//!   servers reach each other, and `could` which could still win.
+//! * `foresee` predicts what a message would do, by delivering it in a copy of the world.
+//!
+//! # Invariants
+//!
+//! * The page, the terminal and screen readers use the same sentences, so that each fact is worded once.
+//! * A sentence of [`why_not()`] has a [`Prediction`] for what it says about the future, because a false reason is worse
+//!   than none. `crates/experiment/tests/law.rs` continues the run and tries to refute it.
+//! * A line fails if the server refuses its request, except after `try` or `expect refused`, because a scenario must not
+//!   continue on a wrong assumption.
+//! * No input can cause a panic, a hang, or memory use beyond the limits of [`Scenario`] and [`Director`], because scenarios
+//!   are untrusted input: they arrive in links.
 
 mod syntax;
 

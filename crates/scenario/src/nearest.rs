@@ -1,7 +1,7 @@
 //! The word that was probably meant.
 
-/// The most similar word. At most a third of the letters, or one, may be wrong, missing, extra or swapped
-/// with a neighbour, and at least one must be right. Case does not matter.
+/// The most similar word. At most a third of the characters, or one, may be wrong, missing, extra or swapped
+/// with a neighbor, and at least one must be right. Case does not matter.
 #[must_use]
 pub fn nearest(found: &str, words: &[&'static str]) -> Option<&'static str> {
     let found: Vec<char> = found.chars().map(|c| c.to_ascii_lowercase()).collect();
@@ -12,17 +12,17 @@ pub fn nearest(found: &str, words: &[&'static str]) -> Option<&'static str> {
         .map(|(_, word)| word)
 }
 
-/// The number of letters to change, add, remove or swap with a neighbour.
+/// The edit distance: the number of characters to change, add, remove or swap with a neighbor.
 fn distance(found: &[char], word: &str) -> usize {
     let word: Vec<char> = word.chars().map(|c| c.to_ascii_lowercase()).collect();
     let mut before: Vec<usize> = Vec::new();
     let mut row: Vec<usize> = (0..=word.len()).collect();
-    for (i, &letter) in found.iter().enumerate() {
+    for (i, &c) in found.iter().enumerate() {
         let mut next = vec![i + 1];
         for (j, &wanted) in word.iter().enumerate() {
-            let changed = row[j] + usize::from(letter != wanted);
+            let changed = row[j] + usize::from(c != wanted);
             let mut best = changed.min(row[j + 1] + 1).min(next[j] + 1);
-            if 0 < i && 0 < j && letter == word[j - 1] && found[i - 1] == wanted {
+            if 0 < i && 0 < j && c == word[j - 1] && found[i - 1] == wanted {
                 best = best.min(before[j - 1] + 1);
             }
             next.push(best);

@@ -9,7 +9,7 @@ use sim::{
 };
 
 use crate::names::{ANSWERS, COMPARISONS, KINDS, ROLES, SERVERS, name_of};
-use crate::parse::PATIENCE;
+use crate::parse::DEFAULT_TIMEOUT;
 use crate::servers::{OperandValue, Verb};
 use crate::{
     Claim, ClientFact, Compare, Condition, Decision, Fact, Instruction, Line, Measure, MemberChange, Party,
@@ -139,7 +139,7 @@ impl Display for Statement {
             Statement::Wait(length) => write!(f, "wait     {}", Length(*length)),
             Statement::Until { condition, within } => {
                 write!(f, "until    {condition}")?;
-                if *within == PATIENCE { Ok(()) } else { write!(f, " within {}", Length(*within)) }
+                if *within == DEFAULT_TIMEOUT { Ok(()) } else { write!(f, " within {}", Length(*within)) }
             }
             Statement::At { time, event } => {
                 write!(f, "at       {}", Length(Duration::from_micros(time.as_micros())))?;
@@ -204,8 +204,8 @@ impl Display for Instruction {
             },
             Instruction::Partition(groups) => {
                 f.write_str("partition")?;
-                for (place, group) in groups.iter().enumerate() {
-                    write!(f, "{} {group}", if place == 0 { "" } else { " |" })?;
+                for (index, group) in groups.iter().enumerate() {
+                    write!(f, "{} {group}", if index == 0 { "" } else { " |" })?;
                 }
                 Ok(())
             }
@@ -366,8 +366,8 @@ impl Display for Party {
 impl Display for Condition {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let Condition(claims) = self;
-        for (place, claim) in claims.iter().enumerate() {
-            write!(f, "{}{claim}", if place == 0 { "" } else { " and " })?;
+        for (index, claim) in claims.iter().enumerate() {
+            write!(f, "{}{claim}", if index == 0 { "" } else { " and " })?;
         }
         Ok(())
     }
@@ -445,7 +445,7 @@ impl Display for ClientFact {
     }
 }
 
-/// Nothing for `=`. Otherwise, the sign and a space.
+/// Nothing for `=`. Otherwise, the operator and a space.
 impl Display for Compare {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         if *self == Compare::Equal { Ok(()) } else { write!(f, "{} ", name_of(&COMPARISONS, *self)) }
@@ -506,8 +506,8 @@ impl Display for Traits {
         let Traits::Are(facts) = self else {
             return f.write_str("could win");
         };
-        for (place, (not, fact)) in facts.iter().enumerate() {
-            write!(f, "{}{}{fact}", if place == 0 { "" } else { " and " }, if *not { "not " } else { "" })?;
+        for (index, (not, fact)) in facts.iter().enumerate() {
+            write!(f, "{}{}{fact}", if index == 0 { "" } else { " and " }, if *not { "not " } else { "" })?;
         }
         Ok(())
     }
@@ -572,9 +572,9 @@ impl Display for List {
         if self.0.is_empty() {
             return f.write_str("none");
         }
-        for (place, server) in self.0.iter().enumerate() {
+        for (index, server) in self.0.iter().enumerate() {
             let server: ServerId = server;
-            write!(f, "{}{server}", if place == 0 { "" } else { " " })?;
+            write!(f, "{}{server}", if index == 0 { "" } else { " " })?;
         }
         Ok(())
     }

@@ -43,12 +43,12 @@ pub enum AnswerKind {
 
 impl QuizQuestion {
     /// The question that a line asks, if it is an `ask` line with a `decide` line.
-    pub(crate) fn at(lines: &[Line], place: usize) -> Option<QuizQuestion> {
-        let Line { number: line, statement: Statement::Quiz(QuizLine::Ask(text)) } = lines.get(place)? else {
+    pub(crate) fn at(lines: &[Line], index: usize) -> Option<QuizQuestion> {
+        let Line { number: line, statement: Statement::Quiz(QuizLine::Ask(text)) } = lines.get(index)? else {
             return None;
         };
         let (mut choices, mut replies) = (Vec::new(), Vec::new());
-        for Line { number, statement } in &lines[place + 1..] {
+        for Line { number, statement } in &lines[index + 1..] {
             match statement {
                 Statement::Quiz(QuizLine::Choice(condition, text)) => {
                     choices.push((condition.clone(), text.clone()))
@@ -59,7 +59,7 @@ impl QuizQuestion {
                 _ => break,
             }
         }
-        let mut until_next = lines[place + 1..]
+        let mut until_next = lines[index + 1..]
             .iter()
             .take_while(|line| !matches!(line.statement, Statement::Quiz(QuizLine::Ask(_))));
         let decision = until_next.find_map(|line| match &line.statement {
@@ -88,8 +88,8 @@ impl QuizQuestion {
     /// The reply to a wrong answer, if there is one.
     #[must_use]
     pub fn reply_to(&self, answer: QuizAnswer) -> Option<&Text> {
-        let is_meant = |(_, to, _): &&(u32, _, _)| *to == answer && self.answer != Some(answer);
-        self.replies.iter().find(is_meant).map(|(.., text)| text)
+        let is_reply = |(_, to, _): &&(u32, _, _)| *to == answer && self.answer != Some(answer);
+        self.replies.iter().find(is_reply).map(|(.., text)| text)
     }
 
     /// Whether the answer depends on which entries the servers know to be committed. A picture of the cluster

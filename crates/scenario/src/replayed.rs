@@ -19,8 +19,8 @@ pub fn replayed(run: &Run) -> Setup {
     for (at, text) in &run.faults {
         let Ok(Some(Statement::Do(instruction))) = Statement::parse(text) else { continue };
         for action in instruction.actions(&world).unwrap_or_default() {
-            let place = around.partition_point(|(other, _)| other <= at);
-            around.insert(place, (*at, EventKind::Acted(action)));
+            let index = around.partition_point(|(other, _)| other <= at);
+            around.insert(index, (*at, EventKind::Acted(action)));
         }
     }
     Setup { trace: Some(Trace::with_surroundings(trace.clone(), around)), ..setup }

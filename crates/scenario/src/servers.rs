@@ -12,7 +12,7 @@ pub(crate) struct Verb {
     pub(crate) sentence: [&'static str; 2],
 }
 
-/// The value that an action needs, with the way to the action.
+/// The value that an action needs, with the action's constructor.
 pub(crate) enum Operand {
     None(ServerAction),
     Duration(fn(Duration) -> ServerAction),
@@ -53,7 +53,7 @@ macro_rules! verbs {
     (@value $value:ident $kind:ident) => { OperandValue::$kind(*$value) };
 }
 
-/// The danger of a new cluster.
+/// The warning about a cluster that is started by force.
 const NO_MAJORITY: &str = "No majority has agreed to this, so Raft guarantees nothing. If the other servers return, there are two clusters.";
 
 verbs! {
@@ -94,7 +94,7 @@ verbs! {
 }
 
 /// What a fault leads to: the server, the headline and the detail. None for other events.
-pub(crate) fn tell_fault(event: &EventKind) -> Option<(ServerId, String, String)> {
+pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, String)> {
     match *event {
         EventKind::CutOff { server, ref torn } => Some((
             server,

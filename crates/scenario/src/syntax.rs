@@ -278,7 +278,7 @@ pub enum Party {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Condition(pub Vec<Claim>);
 
-/// A fact, or its opposite.
+/// A fact, or its negation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Claim {
     /// Whether it starts with `not`.
@@ -490,7 +490,7 @@ pub enum Quantity {
     CouldCrash,
 }
 
-/// What a server must be like to count.
+/// A predicate that selects servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Traits {
     /// `is running and not leads`: facts that must be true, or false after `not`.
@@ -499,7 +499,7 @@ pub enum Traits {
     CouldWin,
 }
 
-/// A number that a server has.
+/// A numeric property of a server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Measure {
     /// `term`.

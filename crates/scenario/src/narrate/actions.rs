@@ -3,12 +3,12 @@
 use raft::ServerSet;
 use sim::{Action, ClusterAction, LinkAction, Links, MessageAction, MessageId, ServerAction, Setting};
 
-use super::words::{client_name, list, millis, to_do};
+use super::words::{client_name, list, millis, operation_phrase};
 use super::{Sentence, interception, membership, plain};
 use crate::Instruction;
 use crate::servers::{OperandValue, Verb};
 
-pub(super) fn tell(action: &Action) -> Sentence {
+pub(super) fn describe(action: &Action) -> Sentence {
     let (server, headline, detail) = match action {
         Action::Cluster(ClusterAction::Intercept(pattern, how)) => {
             return interception::begins(*pattern, *how);
@@ -27,8 +27,11 @@ pub(super) fn tell(action: &Action) -> Sentence {
         }
         Action::Cluster(ClusterAction::Request { client, via, operation }) => {
             let via_server = via.map_or(String::new(), |server| format!(", via {server}"));
-            let headline =
-                format!("New request for {}: {}{via_server}", client_name(*client), to_do(*operation));
+            let headline = format!(
+                "New request for {}: {}{via_server}",
+                client_name(*client),
+                operation_phrase(*operation)
+            );
             return Sentence { server: *via, ..plain(headline, "") };
         }
         Action::Server(server, ServerAction::SetState(_)) => (
@@ -54,7 +57,7 @@ pub(super) fn tell(action: &Action) -> Sentence {
         }
         Action::Cluster(ClusterAction::Partition(groups)) => (None, partition(groups), ""),
         Action::Cluster(ClusterAction::ChangeMembership { change, .. }) => {
-            (None, format!("Membership change requested: {}", membership::wish(*change)), "")
+            (None, format!("Membership change requested: {}", membership::requested_change(*change)), "")
         }
         Action::Cluster(ClusterAction::TransferLeadership { to, .. }) => {
             (Some(*to), format!("Leadership transfer to {to} requested"), "")
@@ -76,7 +79,7 @@ pub(super) fn tell(action: &Action) -> Sentence {
     Sentence { server, ..plain(headline, detail) }
 }
 
-/// *The link from S1 to S2 is cut*.
+/// The headline for an action on links: *The link from S1 to S2 is cut*.
 fn links_are(Links { from, to, both_ways }: Links, what: &str) -> String {
     let whom = if to == Links::ALL.to { "the others".to_owned() } else { list(to) };
     let (link, is) = if from.len() == 1 && to.len() == 1 { ("link", "is") } else { ("links", "are") };
@@ -102,7 +105,8 @@ fn fate(action: MessageAction) -> (String, &'static str) {
     (becomes.to_owned(), detail)
 }
 
-/// *The network is partitioned: S1 and S2 | the others*. Several groups usually include all servers.
+/// The headline for a partition: *The network is partitioned: S1 and S2 | the others*. Several groups usually include
+/// all servers.
 fn partition(groups: &[ServerSet]) -> String {
     let mut groups: Vec<String> = groups.iter().map(|group| list(*group)).collect();
     if groups.len() == 1 {
@@ -119,7 +123,7 @@ mod tests {
     #[test]
     fn actions_are_narrated() {
         let set = |numbers: &[u8]| numbers.iter().map(|number| ServerId::new(*number)).collect::<ServerSet>();
-        let check = |action: Action, expected: &str| assert_eq!(tell(&action).headline, expected);
+        let check = |action: Action, expected: &str| assert_eq!(describe(&action).headline, expected);
         let links = |from: &[u8], to: ServerSet, both_ways| Links { from: set(from), to, both_ways };
         let cut = |links| Action::Links(links, LinkAction::Cut);
         check(cut(links(&[3], set(&[4]), true)), "The link between S3 and S4 is cut");

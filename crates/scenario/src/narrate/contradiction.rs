@@ -3,7 +3,7 @@
 use check::Exchange;
 use sim::{Answer, Operation};
 
-use super::words::to_do;
+use super::words::operation_phrase;
 use super::{Sentence, Source, Weight, client_name, client_subject, plain};
 
 /// Why a few answers contradict each other. `exchanges` is a smallest set that does, in the order of the
@@ -39,9 +39,14 @@ pub fn narrate_exchange(exchange: &Exchange) -> String {
     let Exchange { client, operation, .. } = *exchange;
     let (name, key) = (client_subject(client), operation.key());
     let value = match exchange.answered {
-        None => return format!("{name} asked to {} and got no answer", to_do(operation)),
+        None => return format!("{name} asked to {} and got no answer", operation_phrase(operation)),
         Some((_, Answer::Done { value })) => value,
-        Some(_) => return format!("{name} asked to {} and was told that it had no effect", to_do(operation)),
+        Some(_) => {
+            return format!(
+                "{name} asked to {} and was told that it had no effect",
+                operation_phrase(operation)
+            );
+        }
     };
     match operation {
         Operation::Get { .. } => match value {
@@ -52,7 +57,7 @@ pub fn narrate_exchange(exchange: &Exchange) -> String {
             format!("{name} set {key} to {new} and learned that {}", before(value))
         }
         Operation::Swap { .. } => {
-            format!("{name} asked to {} and learned that {}", to_do(operation), before(value))
+            format!("{name} asked to {} and learned that {}", operation_phrase(operation), before(value))
         }
         Operation::Add { by, .. } => {
             format!("{name} added {by} to {key} and learned that this made it {}", or_none(value))
@@ -60,7 +65,7 @@ pub fn narrate_exchange(exchange: &Exchange) -> String {
     }
 }
 
-/// *client 2 had set x to 2*.
+/// A finished operation, as a clause: *client 2 had set x to 2*.
 fn over(Exchange { client, operation, answered, .. }: &Exchange) -> String {
     let name = client_name(*client);
     match (answered, operation) {
@@ -75,7 +80,7 @@ fn over(Exchange { client, operation, answered, .. }: &Exchange) -> String {
             format!("{name} had added {by} to {key}")
         }
         (Some((_, Answer::Done { .. })), Operation::Swap { .. }) => {
-            format!("{name} had asked to {}", to_do(*operation))
+            format!("{name} had asked to {}", operation_phrase(*operation))
         }
         _ => format!("{name} was told that its request had no effect"),
     }
@@ -97,7 +102,7 @@ fn becomes(value: Option<i64>) -> String {
     value.map_or("lose its value".to_owned(), |value| value.to_string())
 }
 
-/// *it was 5 before*.
+/// A key's previous value, as a clause: *it was 5 before*.
 fn before(value: Option<i64>) -> String {
     value.map_or("it had no value before".to_owned(), |value| format!("it was {value} before"))
 }

@@ -39,7 +39,7 @@ pub(super) fn why(cause: ElectionCause) -> String {
     }
 }
 
-/// A pre-vote is about the next term, which no server has entered yet.
+/// The term that the server is in. A pre-vote is about the next term, which no server has entered yet.
 pub(super) fn own_term(term: Term, pre_vote: bool) -> Term {
     if pre_vote { term.previous() } else { term }
 }

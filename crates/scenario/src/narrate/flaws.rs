@@ -74,10 +74,10 @@ mod tests {
 
     #[test]
     fn no_two_flaws_have_the_same_text() {
-        for (place, flaw) in Flaw::ALL.into_iter().enumerate() {
+        for (index, flaw) in Flaw::ALL.into_iter().enumerate() {
             for words in [flaw_does, rule_broken_by] {
                 let is_new = |other: &Flaw| words(*other) != words(flaw);
-                assert!(Flaw::ALL[..place].iter().all(is_new), "{}", flaw.name());
+                assert!(Flaw::ALL[..index].iter().all(is_new), "{}", flaw.name());
             }
         }
     }

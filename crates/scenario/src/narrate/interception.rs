@@ -6,7 +6,7 @@ use super::words::millis;
 use super::{Sentence, client_name, plain};
 use crate::Selection;
 
-/// A rule starts to apply.
+/// The sentence for a new rule.
 pub(super) fn begins(pattern: MessagePattern, how: Interception) -> Sentence {
     let which = Selection::from(pattern);
     let what = match how {
@@ -17,7 +17,7 @@ pub(super) fn begins(pattern: MessagePattern, how: Interception) -> Sentence {
     plain(format!("New messages will be {what}: {which}"), "Messages already in flight are not affected.")
 }
 
-/// One rule ends, or all rules do.
+/// The sentence for the end of one rule, or of all.
 pub(super) fn ends(pattern: Option<MessagePattern>) -> Sentence {
     let headline = match pattern {
         None => "Messages are no longer intercepted".to_owned(),
@@ -26,8 +26,8 @@ pub(super) fn ends(pattern: Option<MessagePattern>) -> Sentence {
     plain(headline, "Held messages stay held until they are released.")
 }
 
-/// A rule has intercepted a message.
-pub(super) fn tell(MessageId(id): MessageId, packet: &Packet, how: Interception) -> Sentence {
+/// The sentence for an intercepted message.
+pub(super) fn describe(MessageId(id): MessageId, packet: &Packet, how: Interception) -> Sentence {
     let (server, to) = match packet.to() {
         Endpoint::Server(server) => (Some(server), server.to_string()),
         Endpoint::Client(client) => (None, client_name(client)),
@@ -73,6 +73,6 @@ mod tests {
             serial: 0,
             ask: Ask::Session,
         };
-        assert_eq!(headline(tell(MessageId(7), &packet, Interception::Hold)), "Message 7 for S3 is held");
+        assert_eq!(headline(describe(MessageId(7), &packet, Interception::Hold)), "Message 7 for S3 is held");
     }
 }

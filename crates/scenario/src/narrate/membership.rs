@@ -2,10 +2,10 @@
 
 use raft::{Change, ChangeRefusal, LogIndex, Membership, ServerId, TransferEnd, TransferRefusal};
 
-use super::words::{learning, list};
+use super::words::{learner_list, list};
 
 /// When a configuration applies, and until when.
-pub(super) fn takes_force(index: LogIndex, membership: Membership, leaves_joint: bool) -> String {
+pub(super) fn when_effective(index: LogIndex, membership: Membership, leaves_joint: bool) -> String {
     if membership.is_joint() {
         format!(
             "From entry {index} on, decisions need a majority of the old voters and a majority of the new ones, until the next configuration is in the log."
@@ -20,7 +20,7 @@ pub(super) fn takes_force(index: LogIndex, membership: Membership, leaves_joint:
 }
 
 /// The requested change, as a verb.
-pub(super) fn wish(change: Change) -> String {
+pub(super) fn requested_change(change: Change) -> String {
     match change {
         Change::AddLearner(server) => format!("add {server} as a learner"),
         Change::AddVoter(server) => format!("add {server} as a voter"),
@@ -28,12 +28,12 @@ pub(super) fn wish(change: Change) -> String {
         Change::Demote(server) => format!("make {server} a learner"),
         Change::Replace(voters) => format!("change the voters to {}", list(voters)),
         Change::Reconfigure { voters, learners } => {
-            format!("change the cluster to {} with {}", list(voters), learning(learners))
+            format!("change the cluster to {} with {}", list(voters), learner_list(learners))
         }
     }
 }
 
-pub(super) fn why_unchanged(because: ChangeRefusal) -> &'static str {
+pub(super) fn why_change_refused(because: ChangeRefusal) -> &'static str {
     match because {
         ChangeRefusal::ChangeUnderWay => "As far as it knows, the previous change is not committed yet.",
         ChangeRefusal::NoCommitInTerm => {
@@ -47,7 +47,7 @@ pub(super) fn why_unchanged(because: ChangeRefusal) -> &'static str {
 }
 
 /// How much of the log the next leader has, as far as the current one knows.
-pub(super) fn lacks(to: ServerId, match_index: LogIndex, last_index: LogIndex) -> String {
+pub(super) fn log_progress(to: ServerId, match_index: LogIndex, last_index: LogIndex) -> String {
     match match_index {
         _ if match_index == last_index => format!("{to} already has the whole log."),
         LogIndex::ZERO => {
@@ -62,7 +62,7 @@ pub(super) fn lacks(to: ServerId, match_index: LogIndex, last_index: LogIndex) -
 }
 
 /// Why a leader refuses a transfer.
-pub(super) fn why_kept(to: ServerId, because: TransferRefusal) -> String {
+pub(super) fn why_transfer_refused(to: ServerId, because: TransferRefusal) -> String {
     match because {
         TransferRefusal::LeadsAlready => "It is already the leader.".to_owned(),
         TransferRefusal::NotVoter => format!("{to} is not a voter, so it can't lead."),

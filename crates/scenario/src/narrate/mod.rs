@@ -25,7 +25,7 @@ use raft::{ClientId, ServerId, Term};
 use sim::{Answer, Endpoint, Event, EventKind, LossCause, MessageId, Operation, Packet};
 
 use crate::Prediction;
-use crate::servers::tell_fault;
+use crate::servers::describe_fault;
 pub use contradiction::{narrate_contradiction, narrate_exchange};
 pub use flaws::{flaw_does, rule_broken_by};
 pub use lines::{narrate_failure, narrate_line};
@@ -37,9 +37,9 @@ pub use verdicts::narrate_verdict;
 pub(crate) use verdicts::{narrate_clash, narrate_unreachable};
 pub use weight::{Weight, weigh};
 pub use words::client_name;
-use words::{client_subject, to_do};
+use words::{client_subject, operation_phrase};
 
-/// An event in words.
+/// The description of an event: a headline, a detail, and the rule behind them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Sentence {
     /// What happened, in a few words: *S3 refuses to vote for S5 in term 4*.
@@ -90,11 +90,11 @@ pub fn narrate(event: &Event) -> Option<Sentence> {
     let weight = weigh(event)?;
     let sentence = match &event.kind {
         EventKind::Explained { server, reason } => narrate_reason(*server, reason),
-        EventKind::Acted(action) => actions::tell(action),
+        EventKind::Acted(action) => actions::describe(action),
         EventKind::Lost { packet, cause, id } => narrate_loss(*id, packet, *cause)?,
-        EventKind::Intercepted { id, packet, how } => interception::tell(*id, packet, *how),
+        EventKind::Intercepted { id, packet, how } => interception::describe(*id, packet, *how),
         EventKind::Called { client, serial, operation } => plain(
-            format!("{} asks to {}", client_subject(*client), to_do(*operation)),
+            format!("{} asks to {}", client_subject(*client), operation_phrase(*operation)),
             format!("This is request {serial}."),
         ),
         EventKind::Mistook { server, line, mistake } => {
@@ -118,7 +118,7 @@ pub fn narrate(event: &Event) -> Option<Sentence> {
             format!("This answers request {serial}."),
         ),
         other => {
-            let (server, headline, detail) = tell_fault(other)?;
+            let (server, headline, detail) = describe_fault(other)?;
             Sentence { server: Some(server), ..plain(headline, detail) }
         }
     };
@@ -151,16 +151,16 @@ fn narrate_answer(client: ClientId, serial: u64, operation: Operation, value: Op
         };
         return plain(headline, format!("This answers request {serial}."));
     }
-    let said = match (operation, value) {
+    let change = match (operation, value) {
         (Operation::Add { .. }, Some(value)) => format!("It changed {key} to {value}."),
         (_, Some(value)) => format!("Before, {key} was {value}."),
         (_, None) => format!("Before, {key} had no value."),
     };
-    let (told, had) = match operation {
+    let (outcome, had) = match operation {
         Operation::Swap { expected, .. } if value != Some(expected) => ("nothing has changed", "had no"),
         _ => ("done", "took"),
     };
-    plain(format!("{name} gets its answer: {told}"), format!("Request {serial} {had} effect. {said}"))
+    plain(format!("{name} gets its answer: {outcome}"), format!("Request {serial} {had} effect. {change}"))
 }
 
 fn narrate_giving_up(client: ClientId, serial: u64, operation: Operation) -> Sentence {
@@ -169,7 +169,7 @@ fn narrate_giving_up(client: ClientId, serial: u64, operation: Operation) -> Sen
     } else {
         format!("Request {serial} got no answer, but may still take effect.")
     };
-    plain(format!("{} gives up trying to {}", client_subject(client), to_do(operation)), detail)
+    plain(format!("{} gives up trying to {}", client_subject(client), operation_phrase(operation)), detail)
 }
 
 /// A sentence without source, server or term.

@@ -3,7 +3,7 @@
 use raft::{ReadProof, Round};
 
 /// What the leader does before it answers.
-pub(super) fn proof_to_come(proof: ReadProof) -> String {
+pub(super) fn pending_proof(proof: ReadProof) -> String {
     match proof {
         ReadProof::Round(Round(round)) => format!(
             "Before it answers, a majority must confirm that it is still the leader, by answering heartbeat round {round}."
@@ -17,7 +17,7 @@ pub(super) fn proof_to_come(proof: ReadProof) -> String {
 }
 
 /// What the leader knew when it answered.
-pub(super) fn proof_that_came(proof: ReadProof) -> String {
+pub(super) fn obtained_proof(proof: ReadProof) -> String {
     match proof {
         ReadProof::Round(Round(round)) => {
             format!("A majority has answered heartbeat round {round}, so it was still the leader")

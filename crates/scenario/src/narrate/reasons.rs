@@ -8,7 +8,7 @@ use super::{Sentence, Source, elections, membership, reads, replication, snapsho
 
 /// A server's decision, in words.
 pub(crate) fn narrate_reason(server: ServerId, reason: &Reason) -> Sentence {
-    let ReasonText { term, headline, detail } = tell(server, reason);
+    let ReasonText { term, headline, detail } = reason_text(server, reason);
     Sentence {
         headline,
         detail,
@@ -33,11 +33,11 @@ fn in_term(term: Term, headline: String, detail: impl Into<String>) -> ReasonTex
 }
 
 /// Text that needs no term.
-fn told(headline: String, detail: impl Into<String>) -> ReasonText {
+fn without_term(headline: String, detail: impl Into<String>) -> ReasonText {
     ReasonText { term: None, headline, detail: detail.into() }
 }
 
-fn tell(s: ServerId, reason: &Reason) -> ReasonText {
+fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
     match *reason {
         // ── All servers ──
         Reason::Started { term, voted_for, last_index } => {
@@ -142,11 +142,11 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
         ),
 
         // ── Replication ──
-        Reason::SentHeartbeat { to } => told(
+        Reason::SentHeartbeat { to } => without_term(
             format!("{s} sends a heartbeat to {to}"),
             "A heartbeat is an AppendEntries message without entries. It shows that the leader is still there.",
         ),
-        Reason::SentEntries { to, first, last } => told(
+        Reason::SentEntries { to, first, last } => without_term(
             format!("{s} sends {} to {to}", range(first, last)),
             format!("As far as {s} knows, {to} does not have this part of the log yet."),
         ),
@@ -165,7 +165,7 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
             format!("{s} rejects a message from {leader}"),
             format!("{leader} sent it as leader of term {leader_term}, but {s} is already in term {term}."),
         ),
-        Reason::RefusedMismatch { leader, prev_log_index, prev_log_term, own_term } => told(
+        Reason::RefusedMismatch { leader, prev_log_index, prev_log_term, own_term } => without_term(
             format!("{s} rejects a message from {leader}: the logs don't match"),
             replication::mismatch(s, leader, prev_log_index, prev_log_term, own_term),
         ),
@@ -183,7 +183,7 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
                 "Its entry {from} is from term {own_term}, the leader's from term {leader_term}. The leader's log wins, so {s} deletes this entry and everything after it."
             ),
         ),
-        Reason::AppendedEntries { leader, first, last } => told(
+        Reason::AppendedEntries { leader, first, last } => without_term(
             format!("{s} stores {} from {leader}", range(first, last)),
             if first == LogIndex(1) {
                 "The log starts here, so there is no earlier entry to compare.".to_owned()
@@ -194,7 +194,7 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
                 )
             },
         ),
-        Reason::MatchedLeader { leader, match_index } => told(
+        Reason::MatchedLeader { leader, match_index } => without_term(
             format!("{s} hears from {leader}"),
             if match_index == LogIndex::ZERO {
                 "There are no entries to compare or store yet.".to_owned()
@@ -204,15 +204,15 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
                 )
             },
         ),
-        Reason::FollowerMatched { follower, match_index } => told(
+        Reason::FollowerMatched { follower, match_index } => without_term(
             format!("{s} receives {follower}'s confirmation up to entry {match_index}"),
             format!("{follower} answered that the logs match up to there."),
         ),
-        Reason::SteppedBack { follower, next_index } => told(
+        Reason::SteppedBack { follower, next_index } => without_term(
             format!("{s} retries {follower} from entry {next_index}"),
             format!("{follower}'s log did not match, so {s} tries again from an earlier entry."),
         ),
-        Reason::DoubtedMismatch { follower, match_index } => told(
+        Reason::DoubtedMismatch { follower, match_index } => without_term(
             format!("{s} does not retry {follower} from an earlier entry"),
             format!(
                 "{follower} has already acknowledged the log up to entry {match_index}. Either this answer is old, or {follower} has lost entries. The next heartbeat will show which."
@@ -233,13 +233,15 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
                 replication::held_by(holders, membership)
             ),
         ),
-        Reason::LearnedCommit { commit_index, leader_commit, last_new } if last_new < commit_index => told(
-            format!("{s} treats entry {commit_index} as committed"),
-            format!(
-                "The leader has committed up to entry {leader_commit}. {s}'s log is only known to match up to entry {last_new}, but it ignores that."
-            ),
-        ),
-        Reason::LearnedCommit { commit_index, leader_commit, last_new } => told(
+        Reason::LearnedCommit { commit_index, leader_commit, last_new } if last_new < commit_index => {
+            without_term(
+                format!("{s} treats entry {commit_index} as committed"),
+                format!(
+                    "The leader has committed up to entry {leader_commit}. {s}'s log is only known to match up to entry {last_new}, but it ignores that."
+                ),
+            )
+        }
+        Reason::LearnedCommit { commit_index, leader_commit, last_new } => without_term(
             format!("{s} learns that entry {commit_index} is committed"),
             format!(
                 "The leader has committed up to entry {leader_commit}, and this message shows that {s}'s log matches up to entry {last_new}."
@@ -247,7 +249,7 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
         ),
 
         // ── Snapshots ──
-        Reason::TookSnapshot { index, dropped } => told(
+        Reason::TookSnapshot { index, dropped } => without_term(
             format!("{s} takes a snapshot up to entry {index}"),
             if dropped == 1 {
                 "The snapshot replaces one entry in its log.".to_owned()
@@ -255,7 +257,7 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
                 format!("The snapshot replaces {dropped} entries in its log.")
             },
         ),
-        Reason::SkippedSnapshot { index } => told(
+        Reason::SkippedSnapshot { index } => without_term(
             format!("{s} takes no snapshot"),
             if index == LogIndex::ZERO {
                 "It has not applied any entries yet.".to_owned()
@@ -263,17 +265,17 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
                 format!("Its latest snapshot covers every applied entry, up to entry {index}.")
             },
         ),
-        Reason::SentSnapshot { to, index, offset, done } => told(
+        Reason::SentSnapshot { to, index, offset, done } => without_term(
             format!("{s} sends {} of its snapshot to {to}", snapshots::piece(offset, done)),
             format!(
                 "As far as {s} knows, {to} needs entries that {s} has already compacted. The snapshot covers the log up to entry {index}. This part starts at byte {offset}."
             ),
         ),
-        Reason::StoredSnapshotPart { leader, index, bytes } => told(
+        Reason::StoredSnapshotPart { leader, index, bytes } => without_term(
             snapshots::stored(s, leader, bytes),
             format!("The snapshot covers the log up to entry {index}. {s} waits for the rest."),
         ),
-        Reason::InstalledSnapshot { leader, index, keeps_suffix } => told(
+        Reason::InstalledSnapshot { leader, index, keeps_suffix } => without_term(
             format!("{s} installs {leader}'s snapshot up to entry {index}"),
             if keeps_suffix {
                 "Its own entry there is the same, so it keeps the entries after it."
@@ -281,7 +283,7 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
                 "Its own log does not have the same entry there, so the snapshot replaces the whole log."
             },
         ),
-        Reason::IgnoredOldSnapshot { leader, index, commit_index } => told(
+        Reason::IgnoredOldSnapshot { leader, index, commit_index } => without_term(
             format!("{s} ignores {leader}'s snapshot"),
             format!(
                 "The snapshot covers the log up to entry {index}, but {s} has already committed up to entry {commit_index}."
@@ -289,40 +291,40 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
         ),
 
         // ── Clients ──
-        Reason::RefusedRequest { leader } => told(
+        Reason::RefusedRequest { leader } => without_term(
             format!("{s} is not the leader, so it rejects the request"),
             match leader {
                 Some(leader) => format!("As far as it knows, {leader} is the leader."),
                 None => "It doesn't know of any leader.".to_owned(),
             },
         ),
-        Reason::RefusedCommand { client, leader: Some(leader) } => told(
+        Reason::RefusedCommand { client, leader: Some(leader) } => without_term(
             format!("{s} is not the leader, so it redirects {}", client_name(client)),
             format!("As far as it knows, {leader} is the leader."),
         ),
-        Reason::RefusedCommand { client, leader: None } => told(
+        Reason::RefusedCommand { client, leader: None } => without_term(
             format!("{s} is not the leader, so it turns {} away", client_name(client)),
             "It doesn't know of any leader.",
         ),
-        Reason::RefusedInTransfer { client, to } => told(
+        Reason::RefusedInTransfer { client, to } => without_term(
             format!("{s} rejects a request from {}", client_name(client)),
             format!("It is transferring leadership to {to}, and doesn't accept requests until that is done."),
         ),
-        Reason::OpenedSession { client, index } => told(
+        Reason::OpenedSession { client, index } => without_term(
             format!("{s} opens a session for {}", client_name(client)),
             format!(
                 "Entry {index} requests it. Servers need the session to tell whether a command has already taken effect."
             ),
         ),
-        Reason::ExpiredSession { client } => told(
+        Reason::ExpiredSession { client } => without_term(
             format!("{s} drops the session of {}", client_name(client)),
             "There are too many sessions, and this one was unused the longest.",
         ),
-        Reason::SkippedDuplicate { client, serial, index } => told(
+        Reason::SkippedDuplicate { client, serial, index } => without_term(
             format!("{s} skips entry {index}, a duplicate"),
             format!("Request {serial} of {}, or a later one, has already taken effect.", client_name(client)),
         ),
-        Reason::RefusedWithoutSession { client, session, serial, index } => told(
+        Reason::RefusedWithoutSession { client, session, serial, index } => without_term(
             format!("{s} skips entry {index}"),
             format!(
                 "It can't tell whether request {serial} of {} has already taken effect, because the client {}.",
@@ -337,46 +339,47 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
                 "It has not committed an entry in term {term} yet, so it may not know every committed entry."
             ),
         ),
-        Reason::BeganRead { client, serial, read_index, proof } => told(
+        Reason::BeganRead { client, serial, read_index, proof } => without_term(
             format!("{s} starts read {serial} of {} at index {read_index}", client_name(client)),
-            reads::proof_to_come(proof),
+            reads::pending_proof(proof),
         ),
-        Reason::ServedRead { client, serial, read_index, proof } => told(
+        Reason::ServedRead { client, serial, read_index, proof } => without_term(
             format!("{s} answers read {serial} of {}", client_name(client)),
             format!(
                 "{} when the read arrived. Its state machine has reached index {read_index}.",
-                reads::proof_that_came(proof)
+                reads::obtained_proof(proof)
             ),
         ),
 
         // ── Membership ──
-        Reason::ChangedMembership { index, membership, leaves_joint } => told(
+        Reason::ChangedMembership { index, membership, leaves_joint } => without_term(
             format!("{s} changes the configuration to {}", configuration(membership)),
-            membership::takes_force(index, membership, leaves_joint),
+            membership::when_effective(index, membership, leaves_joint),
         ),
-        Reason::RefusedChange { change, because } => {
-            told(format!("{s} refuses to {}", membership::wish(change)), membership::why_unchanged(because))
-        }
-        Reason::AdoptedMembership { index, membership, .. } => told(
+        Reason::RefusedChange { change, because } => without_term(
+            format!("{s} refuses to {}", membership::requested_change(change)),
+            membership::why_change_refused(because),
+        ),
+        Reason::AdoptedMembership { index, membership, .. } => without_term(
             format!("{s} switches to the configuration {}", configuration(membership)),
             format!(
                 "A server uses the latest configuration in its log, committed or not. Here, that is entry {index}."
             ),
         ),
-        Reason::RolledBackMembership { index, membership } => told(
+        Reason::RolledBackMembership { index, membership } => without_term(
             format!("{s} goes back to the configuration {}", configuration(membership)),
             format!("Entry {index}, which held a different configuration, is no longer in its log."),
         ),
 
         // ── Leadership transfer ──
-        Reason::StartedTransfer { to, match_index, last_index } => told(
+        Reason::StartedTransfer { to, match_index, last_index } => without_term(
             format!("{s} starts transferring leadership to {to}"),
             format!(
                 "It doesn't accept requests until that is done. {}",
-                membership::lacks(to, match_index, last_index)
+                membership::log_progress(to, match_index, last_index)
             ),
         ),
-        Reason::PrefersLeader { to } => told(
+        Reason::PrefersLeader { to } => without_term(
             format!("{s} sees that {to} should lead"),
             format!("{to} is a preferred leader, and has confirmed all committed entries."),
         ),
@@ -385,15 +388,16 @@ fn tell(s: ServerId, reason: &Reason) -> ReasonText {
             format!("{s} resigns as leader of term {term}"),
             "It names no successor. The others don't know, so there is no leader until an election timer runs out.",
         ),
-        Reason::RefusedTransfer { to, because } => {
-            told(format!("{s} refuses to transfer leadership to {to}"), membership::why_kept(to, because))
-        }
-        Reason::ToldToTakeOver { to } => told(
+        Reason::RefusedTransfer { to, because } => without_term(
+            format!("{s} refuses to transfer leadership to {to}"),
+            membership::why_transfer_refused(to, because),
+        ),
+        Reason::ToldToTakeOver { to } => without_term(
             format!("{s} tells {to} to start an election now"),
             format!("{to} has the whole log, which the next leader needs."),
         ),
         Reason::AbortedTransfer { to, because } => {
-            told(format!("{s} accepts requests again"), membership::why_aborted(to, because))
+            without_term(format!("{s} accepts requests again"), membership::why_aborted(to, because))
         }
     }
 }

@@ -92,7 +92,7 @@ pub fn narrate_change_refusal(because: ChangeRefusal) -> String {
         ChangeRefusal::NotCaughtUp => "Wait until it has them.",
         ChangeRefusal::TransferUnderWay => "Wait until that is done.",
     };
-    format!("{} {remedy}", membership::why_unchanged(because))
+    format!("{} {remedy}", membership::why_change_refused(because))
 }
 
 /// Why a leader refuses a leadership transfer, and what to do about it. *It* is the leader.
@@ -104,7 +104,7 @@ pub fn narrate_transfer_refusal(to: ServerId, because: TransferRefusal) -> Strin
         TransferRefusal::NotVoter => "Choose a voter.",
         TransferRefusal::UnderWay { .. } => "Wait until that is done.",
     };
-    format!("{} {remedy}", membership::why_kept(to, because))
+    format!("{} {remedy}", membership::why_transfer_refused(to, because))
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use check::{Clash, Misplaced, Property, Unreachable, Verdict};
 use raft::LogIndex;
 use sim::Answer;
 
-use super::words::{list, to_do};
+use super::words::{list, operation_phrase};
 use super::{Sentence, Source, Weight, client_subject};
 
 /// The sentence for a broken property.
@@ -163,15 +163,15 @@ fn executed_twice(first: &str, last: &str, index: LogIndex, again: LogIndex) -> 
 fn misplacement(misplaced: &Misplaced) -> String {
     let Misplaced { client, serial, operation, answer, against, .. } = misplaced;
     let client = client_subject(*client);
-    let told = match answer {
+    let answer_text = match answer {
         Answer::Done { value: Some(value) } => value.to_string(),
         Answer::Done { value: None } => "no value".to_owned(),
         _ => "no effect".to_owned(),
     };
     let against = if against.is_some() { ", given the earlier answers" } else { "" };
     format!(
-        "{client} asked to {} (request {serial}) and got the answer “{told}”. No order of the operations on {} allows that{against}.",
-        to_do(*operation),
+        "{client} asked to {} (request {serial}) and got the answer “{answer_text}”. No order of the operations on {} allows that{against}.",
+        operation_phrase(*operation),
         operation.key()
     )
 }
@@ -203,8 +203,8 @@ mod tests {
         check(Property::ElectionSafety, &[1, 2], &[], "S1 and S2 were both elected in term 3.");
         let log = "S1 has committed up to entry 5, but its log ends at entry 4.";
         check(Property::CommittedStays, &[1], &[5, 4], log);
-        let wish = "S2, the leader of term 3, told S1 to delete entry 5, which S1 knows to be committed.";
-        check(Property::CommittedStays, &[1, 2], &[5], wish);
+        let deletion = "S2, the leader of term 3, told S1 to delete entry 5, which S1 knows to be committed.";
+        check(Property::CommittedStays, &[1, 2], &[5], deletion);
         check(Property::Monotonicity, &[1, 1], &[], "S1 went back from term 3 to an earlier one.");
         check(Property::Monotonicity, &[1, 1], &[5, 4], "S1's commit index went back from 5 to 4.");
         check(

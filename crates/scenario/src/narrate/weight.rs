@@ -3,7 +3,7 @@
 use raft::Reason;
 use sim::{Action, Answer, ClusterAction, Event, EventKind, LossCause, ServerAction};
 
-/// How important a sentence is to a visitor who sees Raft for the first time, in ascending order.
+/// The priority of a sentence: how important it is to a visitor who sees Raft for the first time, in ascending order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Weight {
     /// It happens all the time, like a heartbeat, or a later sentence says more. A list may hide it.

@@ -16,7 +16,7 @@ pub(crate) fn client_subject(client: ClientId) -> String {
 }
 
 /// What a client asks for, as a verb: *set x to 1*.
-pub(crate) fn to_do(operation: Operation) -> String {
+pub(crate) fn operation_phrase(operation: Operation) -> String {
     match operation {
         Operation::Set { key, value } => format!("set {key} to {value}"),
         Operation::Add { key, by } => format!("add {by} to {key}"),
@@ -25,7 +25,7 @@ pub(crate) fn to_do(operation: Operation) -> String {
     }
 }
 
-/// *S2 and S3 have it*.
+/// Which servers have an entry: *S2 and S3 have it*.
 pub(crate) fn held_by(holders: ServerSet) -> String {
     match holders.len() {
         0 => "no server has it".to_owned(),
@@ -65,19 +65,19 @@ pub(crate) fn millis(duration: Duration) -> String {
     format!("{} ms", duration.as_millis())
 }
 
-/// *entry 3* or *entries 3–5*.
+/// A range of entries: *entry 3* or *entries 3–5*.
 pub(super) fn range(first: LogIndex, last: LogIndex) -> String {
     if first == last { format!("entry {first}") } else { format!("entries {first}–{last}") }
 }
 
-/// *S1, S2 and S4*.
+/// A list of servers: *S1, S2 and S4*.
 pub(crate) fn list(servers: ServerSet) -> String {
     let names: Vec<String> = servers.iter().map(|server| server.to_string()).collect();
     if names.is_empty() { "no server".to_owned() } else { formats::list(&names) }
 }
 
-/// *3 of 5, a majority*. A joint configuration needs a majority of each half (§6). Servers with a flaw accept less, and so do
-/// those of other implementations.
+/// A tally, and whether it is a quorum: *3 of 5, a majority*. A joint configuration needs a majority of each half (§6).
+/// Servers with a flaw accept less, and so do those of other implementations.
 pub(super) fn share(membership: Membership, servers: ServerSet) -> String {
     let what = if membership.is_joint() { "a majority of each" } else { "a majority" };
     let tally = tally(membership, servers);
@@ -88,8 +88,8 @@ pub(super) fn share(membership: Membership, servers: ServerSet) -> String {
     }
 }
 
-/// *learner S6* or *learners S6 and S7*.
-pub(crate) fn learning(learners: ServerSet) -> String {
+/// A list of learners: *learner S6* or *learners S6 and S7*.
+pub(crate) fn learner_list(learners: ServerSet) -> String {
     format!("{} {}", if learners.len() == 1 { "learner" } else { "learners" }, list(learners))
 }
 
@@ -100,7 +100,7 @@ pub(crate) fn configuration(membership: Membership) -> String {
         text = format!("{} jointly with {text}", list(outgoing));
     }
     if !learners.is_empty() {
-        text = format!("{text} with {}", learning(learners));
+        text = format!("{text} with {}", learner_list(learners));
     }
     text
 }

@@ -3,7 +3,7 @@
 use check::Property;
 
 use super::values;
-use super::words::{Parsed, Wish, Words};
+use super::words::{Expected, Parsed, Words};
 use crate::names::{self, value_of, words_of};
 use crate::{Claim, ClientFact, Compare, Condition, Fact, Measure, ReasonKind, ServerFact, ServerRole};
 
@@ -43,7 +43,7 @@ impl Words<'_> {
             claims.push(self.claim()?);
         }
         if self.peek().text == "or" {
-            return Err(self.wrong("conditions have no “or”, only “and” and “not”"));
+            return Err(self.error("conditions have no “or”, only “and” and “not”"));
         }
         Ok(Condition(claims))
     }
@@ -77,8 +77,8 @@ impl Words<'_> {
         if !words.contains(&first.text) {
             let all: Vec<_> = words.into_iter().chain(["not"]).chain(words_of(&names::SERVERS)).collect();
             let problem = "expected a condition, such as S1 leads, a leader, all commit >= 3, C1 answered 5";
-            self.wish(Wish::Server);
-            return Err(self.wrong(problem).with_words(&all));
+            self.note_expected(Expected::Server);
+            return Err(self.error(problem).with_words(&all));
         }
         self.next();
         Ok(match first.text {
@@ -206,6 +206,6 @@ impl Words<'_> {
     fn reason(&mut self) -> Parsed<ReasonKind> {
         let named = |text: &str| ReasonKind::ALL.iter().copied().find(|kind| kind.name() == text);
         let words: Vec<_> = ReasonKind::ALL.iter().map(|kind| kind.name()).collect();
-        self.take_if(named).ok_or_else(|| self.wrong("unknown reason").with_words(&words))
+        self.take_if(named).ok_or_else(|| self.error("unknown reason").with_words(&words))
     }
 }

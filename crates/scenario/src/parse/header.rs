@@ -5,7 +5,7 @@ use sim::{Description, Setting, SettingKind, SettingUnit, Setup, SetupError};
 
 use super::log::{self, LogParser};
 use super::values;
-use super::words::{Wish, Words};
+use super::words::{Expected, Words};
 use crate::names::{self, value_of};
 use crate::{ScenarioError, Text};
 
@@ -18,7 +18,7 @@ pub(super) struct Header {
     pub(super) title: Option<Text>,
     pub(super) setup: Setup,
     /// The lines that are allowed only once and have occurred.
-    said: Vec<&'static str>,
+    seen: Vec<&'static str>,
     closed: bool,
     log: Option<Box<dyn LogParser>>,
     /// The line that made the setup invalid.
@@ -39,28 +39,28 @@ impl Header {
             _ => return Ok(false),
         };
         if self.closed {
-            return Err(words.wrong("this belongs in the setup, before the first statement"));
+            return Err(words.error("this belongs in the setup, before the first statement"));
         }
-        if self.said.contains(&only_here) {
-            return Err(words.wrong("this is already set"));
+        if self.seen.contains(&only_here) {
+            return Err(words.error("this is already set"));
         }
         words.next();
         match only_here {
             "trace" => {
                 self.log = self.log.take().or_else(log::parser);
                 let log =
-                    self.log.as_mut().ok_or_else(|| words.wrong("the reader for logs hasn't loaded yet"))?;
+                    self.log.as_mut().ok_or_else(|| words.error("the reader for logs hasn't loaded yet"))?;
                 return log.read(words).map(|()| true);
             }
             "title" => self.title = Some(words.text()?),
             "servers" => {
-                let most = Setup::MAX_SERVERS.into();
-                self.setup.servers = words.number_from(1, most, "the number of servers")? as u8;
+                let max = Setup::MAX_SERVERS.into();
+                self.setup.servers = words.number_from(1, max, "the number of servers")? as u8;
             }
             "seed" => self.setup.seed = words.number()?,
             _ => self.close(),
         }
-        self.said.push(only_here);
+        self.seen.push(only_here);
         Ok(true)
     }
 
@@ -71,13 +71,13 @@ impl Header {
 
     /// Adds the trace to the setup, if there is one. Returns the error if that doesn't work.
     pub(super) fn finish_log(&mut self) -> Option<ScenarioError> {
-        self.log.take()?.finish(&mut self.setup, self.said.contains(&"servers"))
+        self.log.take()?.finish(&mut self.setup, self.seen.contains(&"servers"))
     }
 
     /// The error if the setup is invalid.
     pub(super) fn check(&self) -> Option<ScenarioError> {
         let (line, error) = self.broken?;
-        Some(Words::new(line, "").wrong(error.to_string()))
+        Some(Words::new(line, "").error(error.to_string()))
     }
 
     fn read_setting(&mut self, words: &mut Words<'_>) -> Result<bool, ScenarioError> {
@@ -92,7 +92,7 @@ impl Header {
         }
         words.next();
         if matches!(verb, "option" | "flaw") {
-            words.wish(Wish::AnyServer);
+            words.note_expected(Expected::AnyServer);
         }
         match verb {
             "latency" => self.setup.latency = words.span()?,
@@ -104,11 +104,11 @@ impl Header {
             "option" => self.setup.set(words.option()?),
             _ => self.setup.set(words.flaw()?),
         }
-        self.look_whether_it_works(line);
+        self.revalidate(line);
         Ok(true)
     }
 
-    /// In the setup, servers only have numbers: there is no leader or follower yet.
+    /// Parses a setting for some servers. In the setup, they only have numbers: there is no leader or follower yet.
     fn read_own_setting(&mut self, words: &mut Words<'_>) -> Result<bool, ScenarioError> {
         if !values::looks_like_server(words.second()) {
             return Ok(false);
@@ -120,12 +120,13 @@ impl Header {
         for server in servers.iter() {
             self.setup.set_own(server, setting);
         }
-        self.look_whether_it_works(line);
+        self.revalidate(line);
         Ok(true)
     }
 
-    /// A later line can make the setup valid again, as with election-timeout and heartbeat-interval.
-    fn look_whether_it_works(&mut self, line: u32) {
+    /// Validates the setup after a line. A later line can make the setup valid again, as with election-timeout and
+    /// heartbeat-interval.
+    fn revalidate(&mut self, line: u32) {
         self.broken = match self.setup.validate() {
             Ok(()) => None,
             Err(error) => self.broken.filter(|(_, known)| *known == error).or(Some((line, error))),
@@ -140,10 +141,10 @@ impl Words<'_> {
         let Some(kind) = self.take_if(|word| SettingKind::ALL.iter().find(|kind| name(kind) == word)) else {
             if PRESETS.contains(&self.peek().text) {
                 let word = self.next();
-                return Err(self.wrong_at(word, "this belongs in the setup, before the first statement"));
+                return Err(self.error_at(word, "this belongs in the setup, before the first statement"));
             }
             let names: Vec<_> = PRESETS.into_iter().chain(SettingKind::ALL.iter().map(name)).collect();
-            return Err(self.wrong("unknown option").with_words(&names));
+            return Err(self.error("unknown option").with_words(&names));
         };
         let Description { unit, can_be_off, .. } = *kind.description();
         let value = match unit {
@@ -160,7 +161,7 @@ impl Words<'_> {
     /// A flaw's name, and whether it is on.
     pub(super) fn flaw(&mut self) -> Result<Setting, ScenarioError> {
         let flaw = self.take_if(Flaw::named);
-        let flaw = flaw.ok_or_else(|| self.wrong("unknown flaw").with_words(&Flaw::ALL.map(Flaw::name)))?;
+        let flaw = flaw.ok_or_else(|| self.error("unknown flaw").with_words(&Flaw::ALL.map(Flaw::name)))?;
         let on = self.at_end() || self.on_or_off()?;
         Ok(Setting::Flaw(flaw, on))
     }

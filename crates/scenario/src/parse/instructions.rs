@@ -7,7 +7,7 @@ use sim::{
 };
 
 use super::values;
-use super::words::{Parsed, Wish, Words};
+use super::words::{Expected, Parsed, Words};
 use crate::servers::{Operand, VERBS, Verb};
 use crate::{Instruction, MemberChange, Party, Pick, Route, Selection, Servers, names};
 
@@ -138,8 +138,8 @@ impl Words<'_> {
     /// A setting for some servers, if any are named, or for all.
     fn setting(&mut self, read: impl FnOnce(&mut Self) -> Parsed<Setting>) -> Parsed<Instruction> {
         if !self.begins_servers() {
-            self.wish_words(names::words_of(&names::SERVERS));
-            self.wish(Wish::Server);
+            self.note_expected_words(names::words_of(&names::SERVERS));
+            self.note_expected(Expected::Server);
             return read(self).map(Instruction::Set);
         }
         let servers = self.servers()?;
@@ -153,7 +153,7 @@ impl Words<'_> {
         if setting.may_differ() {
             Ok(setting)
         } else {
-            Err(self.wrong_at(name, SetupError::MustBeSame.to_string()))
+            Err(self.error_at(name, SetupError::MustBeSame.to_string()))
         }
     }
 
@@ -196,7 +196,7 @@ impl Words<'_> {
         if let Some(id) = self.take_if(|text| values::digits(text.strip_prefix('#')?)) {
             return Ok(Pick::Exactly(MessageId(id)));
         }
-        self.wish(Wish::Message);
+        self.note_expected(Expected::Message);
         if self.take("all") {
             return Ok(Pick::All(self.selection()?.unwrap_or_default()));
         }
@@ -212,7 +212,7 @@ impl Words<'_> {
         if how == "off" && (self.at_end() || self.take("all") && self.at_end()) {
             return Ok(Instruction::StopIntercepting(None));
         }
-        let selection = self.selection_to_come()?;
+        let selection = self.intercept_selection()?;
         Ok(match how {
             "drop" => Instruction::Intercept(selection, Interception::Drop),
             "hold" => Instruction::Intercept(selection, Interception::Hold),
@@ -221,13 +221,13 @@ impl Words<'_> {
         })
     }
 
-    /// Rules always apply to all matching messages, so `all` is optional.
-    fn selection_to_come(&mut self) -> Parsed<Selection> {
+    /// The pattern of an `intercept` rule. Rules always apply to all matching messages, so `all` is optional.
+    fn intercept_selection(&mut self) -> Parsed<Selection> {
         if self.take("all") {
             return Ok(self.selection()?.unwrap_or_default());
         }
         if self.peek().text.starts_with('#') {
-            return Err(self.wrong("expected the messages to intercept, such as S1->S3 AppendEntries"));
+            return Err(self.error("expected the messages to intercept, such as S1->S3 AppendEntries"));
         }
         self.selection_or_any()
     }
@@ -239,7 +239,7 @@ impl Words<'_> {
         }
         let selection = self.selection()?;
         selection
-            .ok_or_else(|| self.wrong("expected a message, such as S1->S3 AppendEntries, from S2, or #17"))
+            .ok_or_else(|| self.error("expected a message, such as S1->S3 AppendEntries, from S2, or #17"))
     }
 
     /// A message pattern, if there is one.
@@ -257,14 +257,14 @@ impl Words<'_> {
         }
         selection.kind = self.take_named(&names::KINDS);
         if selection.kind.is_none() && self.peek().text.starts_with(|c: char| c.is_ascii_uppercase()) {
-            return Err(self.wrong("unknown message type"));
+            return Err(self.error("unknown message type"));
         }
         Ok((selection != Selection::default()).then_some(selection))
     }
 
     fn party(&mut self) -> Parsed<Party> {
         let party = self.take_party();
-        party.ok_or_else(|| self.wrong("expected a server, such as S1, leader, or a client, such as C1"))
+        party.ok_or_else(|| self.error("expected a server, such as S1, leader, or a client, such as C1"))
     }
 
     fn take_party(&mut self) -> Option<Party> {
@@ -297,7 +297,7 @@ impl Words<'_> {
     }
 
     fn give_up(&mut self) -> Parsed<Instruction> {
-        self.take_client().map(Instruction::GiveUp).ok_or_else(|| self.wrong("expected a client, such as C1"))
+        self.take_client().map(Instruction::GiveUp).ok_or_else(|| self.error("expected a client, such as C1"))
     }
 
     fn change(&mut self, read: fn(&mut Self) -> Parsed<MemberChange>) -> Parsed<Instruction> {

@@ -54,7 +54,7 @@ impl LogParser for TraceLines {
         self.begins.get_or_insert(words.line());
         let number = match values::digits(words.peek().text) {
             Some(number) if number <= self.last => {
-                return Err(words.wrong(format!("expected a line number above {}", self.last)));
+                return Err(words.error(format!("expected a line number above {}", self.last)));
             }
             Some(number) => {
                 words.next();
@@ -65,23 +65,23 @@ impl LogParser for TraceLines {
         self.last = number;
         let event = words.clone();
         let text = words.prose().trim_end();
-        let wrong = |LineProblem { at, problem }| event.after(text.floor_char_boundary(at)).wrong(problem);
-        self.reader.push_line(number, text).map_err(wrong)
+        let report = |LineProblem { at, problem }| event.after(text.floor_char_boundary(at)).error(problem);
+        self.reader.push_line(number, text).map_err(report)
     }
 
     fn finish(mut self: Box<Self>, setup: &mut Setup, has_size: bool) -> Option<ScenarioError> {
-        let wrong = |problem: String| Some(Words::new(self.begins?, "").wrong(problem));
+        let report = |problem: String| Some(Words::new(self.begins?, "").error(problem));
         if has_size {
             self.reader.expect_servers(setup.servers);
         }
         let run = match self.reader.finish() {
             Ok(file) => file.runs.into_iter().next()?,
-            Err(problem) => return wrong(problem.to_string()),
+            Err(problem) => return report(problem.to_string()),
         };
         let count = run.servers.len() as u8;
         if has_size && setup.servers != count {
             let names = run.servers.join(", ");
-            return wrong(format!("the trace has {count} servers, not {}: {names}", setup.servers));
+            return report(format!("the trace has {count} servers, not {}: {names}", setup.servers));
         }
         (setup.servers, setup.trace) = (count, replayed(&run).trace);
         None

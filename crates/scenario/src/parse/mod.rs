@@ -14,7 +14,7 @@ use raft::Duration;
 
 use self::header::Header;
 use self::words::Words;
-pub(crate) use self::words::{Wish, ends_word, is_sign, length};
+pub(crate) use self::words::{Expected, ends_word, is_operator_char, plain_word_length};
 use crate::file::with_newlines;
 use crate::nearest::nearest;
 use crate::{
@@ -22,7 +22,7 @@ use crate::{
 };
 
 /// The default time limit of `until`.
-pub(crate) const PATIENCE: Duration = Duration::from_millis(10_000);
+pub(crate) const DEFAULT_TIMEOUT: Duration = Duration::from_millis(10_000);
 
 /// All words that can start a statement.
 fn statements() -> Vec<&'static str> {
@@ -54,7 +54,7 @@ impl Scenario {
         if Scenario::MAX_BYTES < text.len() {
             let words = Words::new(1, "");
             let problem = format!("a scenario can have at most {} bytes", Scenario::MAX_BYTES);
-            return Err(ScenarioErrors(vec![words.wrong(problem)]));
+            return Err(ScenarioErrors(vec![words.error(problem)]));
         }
         let text = with_newlines(text.strip_prefix('\u{feff}').unwrap_or(text));
         for (number, line) in (1..).zip(text.split('\n')) {
@@ -68,7 +68,7 @@ impl Scenario {
         reader.finish()
     }
 
-    /// Whether a text is meant as a scenario, even if it has errors: at least half of its first lines begin with a
+    /// Whether a text looks like a scenario, even if it has errors: at least half of its first lines begin with a
     /// statement, or nearly.
     #[must_use]
     pub fn is_meant(text: &str) -> bool {
@@ -105,7 +105,7 @@ impl Condition {
     pub fn parse(text: &str) -> Result<Condition, ScenarioError> {
         let mut words = Words::new(1, text);
         if Scenario::MAX_LINE < text.len() {
-            return Err(words.wrong(format!("a line can have at most {} bytes", Scenario::MAX_LINE)));
+            return Err(words.error(format!("a line can have at most {} bytes", Scenario::MAX_LINE)));
         }
         let condition = words.condition()?;
         words.finish().map(|()| condition)
@@ -121,15 +121,15 @@ impl FromStr for Scenario {
 }
 
 /// What can follow a partial line.
-pub(crate) struct Wishes {
+pub(crate) struct Continuations {
     /// The error if something else follows. None if anything is allowed.
     pub(crate) error: Option<ScenarioError>,
-    /// The expected words.
-    pub(crate) wishes: Vec<Wish>,
+    /// What the parser would accept next.
+    pub(crate) expectations: Vec<Expected>,
 }
 
 /// What can follow a partial line, in the setup or later. Parses the line with an invalid word at its end.
-pub(crate) fn wishes(beginning: &str, in_setup: bool) -> Wishes {
+pub(crate) fn continuations(beginning: &str, in_setup: bool) -> Continuations {
     let line = format!("{beginning}{}", char::REPLACEMENT_CHARACTER);
     let mut reader = Parser::default();
     if !in_setup {
@@ -138,10 +138,13 @@ pub(crate) fn wishes(beginning: &str, in_setup: bool) -> Wishes {
     let mut words = Words::new(1, &line);
     let end = 1 + beginning.chars().count() as u32;
     let error = reader.read_words(1, &mut words).err();
-    let wishes = if words.peek().column() == end { words.wishes().to_vec() } else { Vec::new() };
+    let expectations = if words.peek().column() == end { words.expectations().to_vec() } else { Vec::new() };
     let named = error.iter().filter(|error| error.column == end).flat_map(|error| &error.words);
-    let wishes = wishes.into_iter().filter(|wish| wish.word().is_none());
-    Wishes { wishes: named.map(|word| Wish::Word(word)).chain(wishes).collect(), error }
+    let expectations = expectations.into_iter().filter(|expectation| expectation.word().is_none());
+    Continuations {
+        expectations: named.map(|word| Expected::Word(word)).chain(expectations).collect(),
+        error,
+    }
 }
 
 /// The parser's state.
@@ -161,11 +164,11 @@ impl Parser {
             return Ok(());
         }
         if Scenario::MAX_LINE < line.len() {
-            return Err(words.wrong(format!("a line can have at most {} bytes", Scenario::MAX_LINE)));
+            return Err(words.error(format!("a line can have at most {} bytes", Scenario::MAX_LINE)));
         }
         if self.lines.len() == Scenario::MAX_STATEMENTS {
             return Err(
-                words.wrong(format!("a scenario can have at most {} statements", Scenario::MAX_STATEMENTS))
+                words.error(format!("a scenario can have at most {} statements", Scenario::MAX_STATEMENTS))
             );
         }
         self.read_words(number, &mut words)
@@ -182,14 +185,14 @@ impl Parser {
         match statement {
             Statement::Repeat(_) if self.open.len() == Scenario::MAX_DEPTH => {
                 return Err(words
-                    .wrong_at(first, format!("blocks can be at most {} levels deep", Scenario::MAX_DEPTH)));
+                    .error_at(first, format!("blocks can be at most {} levels deep", Scenario::MAX_DEPTH)));
             }
             Statement::Repeat(_) => self.open.push(number),
             Statement::Solution if !self.open.is_empty() => {
-                return Err(words.wrong_at(first, "a solution can't begin inside a “repeat” block"));
+                return Err(words.error_at(first, "a solution can't begin inside a “repeat” block"));
             }
             Statement::End if self.open.pop().is_none() => {
-                return Err(words.wrong_at(first, "this “end” has no “repeat”"));
+                return Err(words.error_at(first, "this “end” has no “repeat”"));
             }
             _ => {}
         }
@@ -204,7 +207,7 @@ impl Parser {
 
     fn finish(mut self) -> Result<Scenario, ScenarioErrors> {
         let unclosed =
-            |line: u32| Words::new(line, "repeat").wrong("this block has no end: add a line “end”");
+            |line: u32| Words::new(line, "repeat").error("this block has no end: add a line “end”");
         let mut late: Vec<_> = self.open.into_iter().map(unclosed).chain(self.header.check()).collect();
         if self.errors.is_empty() && late.is_empty() {
             late = questions::check(&self.lines);
@@ -212,8 +215,8 @@ impl Parser {
         }
         // Sorting would add 3 KB to the page.
         for error in late {
-            let place = self.errors.partition_point(|known| known.line <= error.line);
-            self.errors.insert(place, error);
+            let index = self.errors.partition_point(|known| known.line <= error.line);
+            self.errors.insert(index, error);
         }
         self.errors.truncate(ScenarioErrors::MAX);
         if !self.errors.is_empty() {
@@ -236,7 +239,7 @@ impl Words<'_> {
             "wait" => Statement::Wait(self.duration()?),
             "until" => {
                 let condition = self.condition()?;
-                let within = if self.take("within") { self.duration()? } else { PATIENCE };
+                let within = if self.take("within") { self.duration()? } else { DEFAULT_TIMEOUT };
                 Statement::Until { condition, within }
             }
             "at" => {
@@ -261,16 +264,16 @@ impl Words<'_> {
                 Statement::Repeat(self.number_from(1, Scenario::MAX_REPEATS, "the number of repetitions")?)
             }
             "end" => Statement::End,
-            "" => return Err(self.wrong("expected a statement")),
+            "" => return Err(self.error("expected a statement")),
             _ => {
-                let error = self.wrong_at(verb, "unknown statement");
+                let error = self.error_at(verb, "unknown statement");
                 return Err(error.with_words(&statements()));
             }
         })
     }
 
     fn tried(&mut self, or_else: &str) -> Result<Instruction, ScenarioError> {
-        self.instruction()?.ok_or_else(|| self.wrong(or_else).with_words(&instructions::verbs()))
+        self.instruction()?.ok_or_else(|| self.error(or_else).with_words(&instructions::verbs()))
     }
 
     fn elect(&mut self) -> Result<Statement, ScenarioError> {
@@ -281,11 +284,11 @@ impl Words<'_> {
     }
 
     fn text(&mut self) -> Result<Text, ScenarioError> {
-        Text::new(self.prose()).ok_or_else(|| self.wrong("expected some text"))
+        Text::new(self.prose()).ok_or_else(|| self.error("expected some text"))
     }
 
     /// Expects the end of the line.
     fn finish(&self) -> Result<(), ScenarioError> {
-        if self.at_end() { Ok(()) } else { Err(self.wrong("expected the end of the line")) }
+        if self.at_end() { Ok(()) } else { Err(self.error("expected the end of the line")) }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use super::words::{Parsed, Wish, Words};
+use super::words::{Expected, Parsed, Words};
 use super::{conditions, values};
 use crate::names::{ANSWERS, words_of};
 use crate::{
@@ -11,14 +11,14 @@ use crate::{
 };
 
 impl Words<'_> {
-    /// `S1 leads: some text`.
+    /// The rest of a `choice` line: `S1 leads: some text`.
     pub(super) fn choice(&mut self) -> Parsed<QuizLine> {
         let condition = self.condition()?;
         self.expect(":")?;
         Ok(QuizLine::Choice(condition, self.text()?))
     }
 
-    /// `no: some text`.
+    /// The rest of a `reply` line: `no: some text`.
     pub(super) fn reply(&mut self) -> Parsed<QuizLine> {
         let answer = self.answer()?;
         self.expect(":")?;
@@ -33,10 +33,10 @@ impl Words<'_> {
         if values::looks_like_server(self.peek().text) {
             return self.server_list().map(QuizAnswer::Servers);
         }
-        self.wish(Wish::Server);
+        self.note_expected(Expected::Server);
         let number = self.take_if(values::value).map(QuizAnswer::Number);
         let expected = "expected an answer, such as yes, 3, none, S1 or A";
-        number.ok_or_else(|| self.wrong(expected).with_words(&words_of(&ANSWERS)))
+        number.ok_or_else(|| self.error(expected).with_words(&words_of(&ANSWERS)))
     }
 
     /// How the run answers: the part after `decide`.
@@ -134,24 +134,24 @@ impl QuizQuestion {
 /// The errors in how the lines of questions belong together.
 pub(super) fn check(lines: &[Line]) -> Vec<ScenarioError> {
     let mut errors = Vec::new();
-    let mut wrong = |line: u32, problem: String| errors.push(Words::new(line, "").wrong(problem));
+    let mut report = |line: u32, problem: String| errors.push(Words::new(line, "").error(problem));
     let (mut depth, mut is_open, mut is_asking) = (0, false, false);
-    for (place, Line { number, statement }) in lines.iter().enumerate() {
+    for (index, Line { number, statement }) in lines.iter().enumerate() {
         match statement {
             Statement::Repeat(_) => depth += 1,
             Statement::End => depth -= 1,
             Statement::Quiz(_) if 0 < depth => {
-                wrong(*number, "a question can't be in a “repeat” block".to_owned());
+                report(*number, "a question can't be in a “repeat” block".to_owned());
             }
-            Statement::Quiz(QuizLine::Ask(_)) => match QuizQuestion::at(lines, place) {
-                Some(question) => problems(&question).for_each(|(line, problem)| wrong(line, problem)),
-                None => wrong(*number, "this question has no answer: add a “decide” line".to_owned()),
+            Statement::Quiz(QuizLine::Ask(_)) => match QuizQuestion::at(lines, index) {
+                Some(question) => problems(&question).for_each(|(line, problem)| report(line, problem)),
+                None => report(*number, "this question has no answer: add a “decide” line".to_owned()),
             },
             Statement::Quiz(QuizLine::Choice(..) | QuizLine::Reply(..)) if !is_asking => {
-                wrong(*number, "this belongs directly after a question".to_owned());
+                report(*number, "this belongs directly after a question".to_owned());
             }
             Statement::Quiz(QuizLine::Decide(_)) if !is_open => {
-                wrong(*number, "this “decide” has no “ask”".to_owned());
+                report(*number, "this “decide” has no “ask”".to_owned());
             }
             _ => {}
         }

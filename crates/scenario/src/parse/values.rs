@@ -3,7 +3,7 @@
 use raft::{ClientId, Duration, ServerId, ServerSet, Term};
 use sim::{ClockRate, Key, Permille, Span};
 
-use super::words::{Parsed, Wish, Words};
+use super::words::{Expected, Parsed, Words};
 use crate::{ScenarioError, Servers, Who, names};
 
 /// The maximum time in a scenario: a day.
@@ -22,27 +22,27 @@ impl Words<'_> {
 
     pub(super) fn term(&mut self) -> Parsed<Term> {
         let term = self.take_if(term);
-        term.ok_or_else(|| self.wrong("expected a term: a whole number of at most 18 digits, such as 3"))
+        term.ok_or_else(|| self.error("expected a term: a whole number of at most 18 digits, such as 3"))
     }
 
     fn whole<T: std::str::FromStr>(&mut self, what: &str) -> Parsed<T> {
-        self.take_if(digits).ok_or_else(|| self.wrong(format!("expected {what}")))
+        self.take_if(digits).ok_or_else(|| self.error(format!("expected {what}")))
     }
 
     /// A whole number within a range.
-    pub(super) fn number_from(&mut self, least: u32, most: u32, what: &str) -> Parsed<u32> {
-        let fits = |text: &str| digits(text).filter(|number| (least..=most).contains(number));
-        self.take_if(fits).ok_or_else(|| self.wrong(format!("expected {what}, from {least} to {most}")))
+    pub(super) fn number_from(&mut self, min: u32, max: u32, what: &str) -> Parsed<u32> {
+        let fits = |text: &str| digits(text).filter(|number| (min..=max).contains(number));
+        self.take_if(fits).ok_or_else(|| self.error(format!("expected {what}, from {min} to {max}")))
     }
 
     /// A value of a key: a whole number, possibly negative.
     pub(super) fn value(&mut self) -> Parsed<i64> {
-        self.take_if(value).ok_or_else(|| self.wrong("expected a value: a whole number of at most 18 digits"))
+        self.take_if(value).ok_or_else(|| self.error("expected a value: a whole number of at most 18 digits"))
     }
 
     pub(super) fn key(&mut self) -> Parsed<Key> {
         let key = self.take_if(|text| Key::new(text).ok());
-        key.ok_or_else(|| self.wrong("expected a key: 1 to 8 letters or digits, such as x"))
+        key.ok_or_else(|| self.error("expected a key: 1 to 8 letters or digits, such as x"))
     }
 
     pub(super) fn on_or_off(&mut self) -> Parsed<bool> {
@@ -52,14 +52,14 @@ impl Words<'_> {
 
     /// A duration.
     pub(super) fn duration(&mut self) -> Parsed<Duration> {
-        let length = duration(self.peek().text).map_err(|problem| self.wrong(problem))?;
+        let length = duration(self.peek().text).map_err(|problem| self.error(problem))?;
         self.next();
         Ok(length)
     }
 
     /// A range of durations: `5ms..9ms`, or `5ms` for a fixed one.
     pub(super) fn span(&mut self) -> Parsed<Span> {
-        let span = span(self.peek().text).map_err(|problem| self.wrong(problem))?;
+        let span = span(self.peek().text).map_err(|problem| self.error(problem))?;
         self.next();
         Ok(span)
     }
@@ -67,57 +67,57 @@ impl Words<'_> {
     /// A probability.
     pub(super) fn permille(&mut self) -> Parsed<Permille> {
         let fits = |text: &str| thousandths(text).and_then(|n| Permille::new(u16::try_from(n).ok()?));
-        self.take_if(fits).ok_or_else(|| self.wrong("expected a percentage from 0% to 100%, such as 12.5%"))
+        self.take_if(fits).ok_or_else(|| self.error("expected a percentage from 0% to 100%, such as 12.5%"))
     }
 
     /// The rate of a clock.
     pub(super) fn clock_rate(&mut self) -> Parsed<ClockRate> {
         let fits = |text: &str| thousandths(text).and_then(|n| ClockRate::new(u16::try_from(n).ok()?));
         self.take_if(fits).ok_or_else(|| {
-            self.wrong("expected a percentage from 10% to 1000%, such as 110%, or a jump, such as back 1s")
+            self.error("expected a percentage from 10% to 1000%, such as 110%, or a jump, such as back 1s")
         })
     }
 
     /// A percentage, in thousandths.
     pub(super) fn thousandths(&mut self) -> Parsed<u32> {
-        self.take_if(thousandths).ok_or_else(|| self.wrong("expected a percentage, such as 12.5%"))
+        self.take_if(thousandths).ok_or_else(|| self.error("expected a percentage, such as 12.5%"))
     }
 
     /// A server by its number.
     pub(super) fn server(&mut self) -> Parsed<ServerId> {
-        self.server_as(Wish::Server)
+        self.server_as(Expected::Server)
     }
 
     /// A server that may not exist yet.
     pub(super) fn any_server(&mut self) -> Parsed<ServerId> {
-        self.server_as(Wish::AnyServer)
+        self.server_as(Expected::AnyServer)
     }
 
-    fn server_as(&mut self, wish: Wish) -> Parsed<ServerId> {
-        self.wish(wish);
+    fn server_as(&mut self, expectation: Expected) -> Parsed<ServerId> {
+        self.note_expected(expectation);
         self.take_if(server).ok_or_else(|| self.no_server("a server, such as S1"))
     }
 
     /// Servers by their numbers, or `none`.
     pub(super) fn server_list(&mut self) -> Parsed<ServerSet> {
-        self.server_list_of(Wish::Server)
+        self.server_list_of(Expected::Server)
     }
 
-    /// The same for servers that may not exist yet.
+    /// Servers by their numbers, or `none`. They may not exist yet.
     pub(super) fn any_server_list(&mut self) -> Parsed<ServerSet> {
-        self.server_list_of(Wish::AnyServer)
+        self.server_list_of(Expected::AnyServer)
     }
 
-    fn server_list_of(&mut self, wish: Wish) -> Parsed<ServerSet> {
+    fn server_list_of(&mut self, expectation: Expected) -> Parsed<ServerSet> {
         if self.take("none") {
             return Ok(ServerSet::EMPTY);
         }
         let mut servers = ServerSet::EMPTY;
-        servers.insert(self.server_as(wish)?);
+        servers.insert(self.server_as(expectation)?);
         while looks_like_server(self.peek().text) {
-            servers.insert(self.server_as(wish)?);
+            servers.insert(self.server_as(expectation)?);
         }
-        self.wish(wish);
+        self.note_expected(expectation);
         Ok(servers)
     }
 
@@ -130,8 +130,8 @@ impl Words<'_> {
     pub(super) fn take_who(&mut self) -> Option<Who> {
         let found = self.take_if(who);
         if found.is_none() {
-            self.wish(Wish::Server);
-            self.wish_words(["leader"]);
+            self.note_expected(Expected::Server);
+            self.note_expected_words(["leader"]);
         }
         found
     }
@@ -140,39 +140,39 @@ impl Words<'_> {
     pub(super) fn take_client(&mut self) -> Option<ClientId> {
         let found = self.take_if(client);
         if found.is_none() {
-            self.wish(Wish::Client);
+            self.note_expected(Expected::Client);
         }
         found
     }
 
     /// Some servers by number or role.
     pub(super) fn servers(&mut self) -> Parsed<Servers> {
-        self.servers_of(Wish::Server)
+        self.servers_of(Expected::Server)
     }
 
-    /// The same for servers that may not exist yet.
+    /// Some servers by number or role. They may not exist yet.
     pub(super) fn any_servers(&mut self) -> Parsed<Servers> {
-        self.servers_of(Wish::AnyServer)
+        self.servers_of(Expected::AnyServer)
     }
 
-    fn servers_of(&mut self, wish: Wish) -> Parsed<Servers> {
+    fn servers_of(&mut self, expectation: Expected) -> Parsed<Servers> {
         if let Some(named) = self.take_named(&names::SERVERS) {
             return Ok(named);
         }
-        self.wish(wish);
+        self.note_expected(expectation);
         let text = self.peek().text;
         if text == "none" || looks_like_server(text) {
-            return self.server_list_of(wish).map(Servers::These);
+            return self.server_list_of(expectation).map(Servers::These);
         }
         Err(self
-            .wrong("expected servers, such as S1 S2, leader, followers, majority, minority, members or all"))
+            .error("expected servers, such as S1 S2, leader, followers, majority, minority, members or all"))
     }
 
     fn no_server(&self, what: &str) -> ScenarioError {
         if looks_like_server(self.peek().text) {
-            self.wrong(format!("servers are S1 to S{}", ServerId::MAX))
+            self.error(format!("servers are S1 to S{}", ServerId::MAX))
         } else {
-            self.wrong(format!("expected {what}"))
+            self.error(format!("expected {what}"))
         }
     }
 }
@@ -209,7 +209,7 @@ pub(super) fn digits<T: std::str::FromStr>(text: &str) -> Option<T> {
     if all_digits(text) { text.parse().ok() } else { None }
 }
 
-/// `parse` would also accept a sign.
+/// Whether a text has only digits. `parse` would also accept a sign.
 fn all_digits(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit())
 }

@@ -5,26 +5,26 @@ use crate::names::value_of;
 use crate::nearest::nearest;
 
 /// The maximum length of a word in an error.
-const SHOWN: usize = 40;
+const MAX_SHOWN_CHARS: usize = 40;
 /// The maximum number of expected words that an error lists.
-const LISTED: usize = 12;
+const MAX_LISTED_WORDS: usize = 12;
 
 pub(super) type Parsed<T> = Result<T, ScenarioError>;
 
-/// The rest of a line.
+/// A cursor over the words of a line.
 #[derive(Clone)]
 pub(super) struct Words<'a> {
     line: u32,
     rest: &'a str,
     /// The column where the rest starts.
     column: u32,
-    /// What the parser tried to match there.
-    wishes: Vec<Wish>,
+    /// What the parser tried to match at this position.
+    expectations: Vec<Expected>,
 }
 
 /// Something that the parser expected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Wish {
+pub(crate) enum Expected {
     /// This word.
     Word(&'static str),
     /// An existing server.
@@ -44,12 +44,12 @@ pub(super) struct Word<'a> {
     column: u32,
 }
 
-/// Signs that end a word without a space. Longer ones come first.
-const SIGNS: [&str; 9] = ["<->", "->", "<=", ">=", "<", ">", "=", "|", ":"];
+/// Operators that end a word without a space. Longer ones come first.
+const OPERATORS: [&str; 9] = ["<->", "->", "<=", ">=", "<", ">", "=", "|", ":"];
 
 impl<'a> Words<'a> {
     pub(super) fn new(line: u32, text: &'a str) -> Words<'a> {
-        let mut words = Words { line, rest: text, column: 1, wishes: Vec::new() };
+        let mut words = Words { line, rest: text, column: 1, expectations: Vec::new() };
         words.skip_spaces();
         words
     }
@@ -85,7 +85,7 @@ impl<'a> Words<'a> {
         if there {
             self.next();
         } else {
-            self.wish(Wish::Word(word));
+            self.note_expected(Expected::Word(word));
         }
         there
     }
@@ -94,31 +94,31 @@ impl<'a> Words<'a> {
     pub(super) fn take_named<T: Clone>(&mut self, table: &[(&'static str, T)]) -> Option<T> {
         let found = self.take_if(|text| value_of(table, text));
         if found.is_none() {
-            self.wish_words(table.iter().map(|(word, _)| *word));
+            self.note_expected_words(table.iter().map(|(word, _)| *word));
         }
         found
     }
 
-    /// Notes something that would have been allowed here.
-    pub(super) fn wish(&mut self, wish: Wish) {
-        if !self.wishes.contains(&wish) {
-            self.wishes.push(wish);
+    /// Records something that would have been allowed here.
+    pub(super) fn note_expected(&mut self, expectation: Expected) {
+        if !self.expectations.contains(&expectation) {
+            self.expectations.push(expectation);
         }
     }
 
-    /// Notes words that would have been allowed here.
-    pub(super) fn wish_words(&mut self, words: impl IntoIterator<Item = &'static str>) {
-        words.into_iter().for_each(|word| self.wish(Wish::Word(word)));
+    /// Records words that would have been allowed here.
+    pub(super) fn note_expected_words(&mut self, words: impl IntoIterator<Item = &'static str>) {
+        words.into_iter().for_each(|word| self.note_expected(Expected::Word(word)));
     }
 
-    /// Everything noted as allowed at the current position.
-    pub(super) fn wishes(&self) -> &[Wish] {
-        &self.wishes
+    /// Everything recorded as allowed at the current position.
+    pub(super) fn expectations(&self) -> &[Expected] {
+        &self.expectations
     }
 
     /// Consumes the next word if it can be converted, and returns the result.
-    pub(super) fn take_if<T>(&mut self, meaning: impl FnOnce(&str) -> Option<T>) -> Option<T> {
-        let found = meaning(self.peek().text);
+    pub(super) fn take_if<T>(&mut self, convert: impl FnOnce(&str) -> Option<T>) -> Option<T> {
+        let found = convert(self.peek().text);
         if found.is_some() {
             self.next();
         }
@@ -137,7 +137,7 @@ impl<'a> Words<'a> {
         prose
     }
 
-    /// The same line from a later byte on.
+    /// Skips this many bytes of the line.
     pub(super) fn after(mut self, bytes: usize) -> Words<'a> {
         self.skip(bytes);
         self
@@ -153,12 +153,12 @@ impl<'a> Words<'a> {
     }
 
     /// An error at the next word.
-    pub(super) fn wrong(&self, problem: impl Into<String>) -> ScenarioError {
-        self.wrong_at(self.peek(), problem)
+    pub(super) fn error(&self, problem: impl Into<String>) -> ScenarioError {
+        self.error_at(self.peek(), problem)
     }
 
     /// An error at a word.
-    pub(super) fn wrong_at(&self, word: Word<'_>, problem: impl Into<String>) -> ScenarioError {
+    pub(super) fn error_at(&self, word: Word<'_>, problem: impl Into<String>) -> ScenarioError {
         let Word { text, column } = word;
         let error = ScenarioError {
             line: self.line,
@@ -168,8 +168,8 @@ impl<'a> Words<'a> {
             words: Vec::new(),
             nearest: None,
         };
-        let here = self.wishes.iter().filter(|_| column == self.column);
-        let words: Vec<_> = here.filter_map(|wish| wish.word()).collect();
+        let here = self.expectations.iter().filter(|_| column == self.column);
+        let words: Vec<_> = here.filter_map(|expectation| expectation.word()).collect();
         error.with_words(&words)
     }
 
@@ -177,10 +177,14 @@ impl<'a> Words<'a> {
     pub(super) fn expected(&self, words: &[&'static str]) -> ScenarioError {
         let problem = match words {
             [word] => format!("expected “{word}”"),
-            _ if words.len() <= LISTED => format!("expected one of {}", words.join(", ")),
-            _ => format!("expected one of {} and {} more", words[..LISTED].join(", "), words.len() - LISTED),
+            _ if words.len() <= MAX_LISTED_WORDS => format!("expected one of {}", words.join(", ")),
+            _ => format!(
+                "expected one of {} and {} more",
+                words[..MAX_LISTED_WORDS].join(", "),
+                words.len() - MAX_LISTED_WORDS
+            ),
         };
-        self.wrong(problem).with_words(words)
+        self.error(problem).with_words(words)
     }
 
     fn skip_spaces(&mut self) {
@@ -191,7 +195,7 @@ impl<'a> Words<'a> {
     fn skip(&mut self, bytes: usize) {
         let (skipped, rest) = self.rest.split_at(bytes);
         if !skipped.is_empty() {
-            self.wishes.clear();
+            self.expectations.clear();
         }
         self.column += skipped.chars().count() as u32;
         self.rest = rest;
@@ -217,48 +221,48 @@ impl Word<'_> {
     }
 }
 
-impl Wish {
+impl Expected {
     pub(crate) fn word(self) -> Option<&'static str> {
-        if let Wish::Word(word) = self { Some(word) } else { None }
+        if let Expected::Word(word) = self { Some(word) } else { None }
     }
 }
 
-/// `#17` is a message, but `# 17` is a comment.
+/// Whether a comment starts here. `#17` is a message, but `# 17` is a comment.
 fn begins_comment(rest: &str) -> bool {
     rest.strip_prefix('#').is_some_and(|after| !after.starts_with(|c: char| c.is_ascii_digit()))
 }
 
-/// The length of the next word. A word ends at a space or a sign, and a sign is its own word.
+/// The length of the next word. A word ends at a space or an operator, and an operator is its own word.
 fn word_length(rest: &str) -> usize {
     if begins_comment(rest) {
         return 0;
     }
-    if let Some(sign) = SIGNS.iter().find(|sign| rest.starts_with(**sign)) {
-        return sign.len();
+    if let Some(operator) = OPERATORS.iter().find(|operator| rest.starts_with(**operator)) {
+        return operator.len();
     }
-    length(rest)
+    plain_word_length(rest)
 }
 
-/// The length of the part before the first space or sign.
-pub(crate) fn length(text: &str) -> usize {
+/// The length of the part before the first space or operator.
+pub(crate) fn plain_word_length(text: &str) -> usize {
     let ends = |(at, c): &(usize, char)| ends_word(*c) || text[*at..].starts_with("->");
     text.char_indices().find(ends).map_or(text.len(), |(at, _)| at)
 }
 
-/// Whether a character ends a word. All signs but `->` start with one that does.
+/// Whether a character ends a word. All operators but `->` start with one that does.
 pub(crate) fn ends_word(c: char) -> bool {
-    c.is_whitespace() || is_sign(c)
+    c.is_whitespace() || is_operator_char(c)
 }
 
-pub(crate) fn is_sign(c: char) -> bool {
+pub(crate) fn is_operator_char(c: char) -> bool {
     matches!(c, '<' | '>' | '=' | '|' | ':')
 }
 
 /// A word, shortened for an error.
 fn shown(text: &str) -> String {
     let visible = |c: char| if c.is_control() { char::REPLACEMENT_CHARACTER } else { c };
-    let mut shown: String = text.chars().take(SHOWN).map(visible).collect();
-    if text.chars().nth(SHOWN).is_some() {
+    let mut shown: String = text.chars().take(MAX_SHOWN_CHARS).map(visible).collect();
+    if text.chars().nth(MAX_SHOWN_CHARS).is_some() {
         shown.push('…');
     }
     shown

@@ -8,7 +8,7 @@ use super::Prediction;
 use super::because;
 use super::commits::{committed, why_not_committed};
 use super::facts::{Fate, fate, until};
-use crate::narrate::words::{client_name, client_subject, to_do};
+use crate::narrate::words::{client_name, client_subject, operation_phrase};
 use crate::narrate::{Sentence, plain};
 
 pub(super) fn why_not_answered(world: &World, judges: Option<&Judges>, id: ClientId) -> Vec<Sentence> {
@@ -18,29 +18,29 @@ pub(super) fn why_not_answered(world: &World, judges: Option<&Judges>, id: Clien
         let sentence = plain(format!("{} is not waiting for an answer", client_subject(id)), "");
         return vec![sentence.predicting([Prediction::AsksNothing(id)])];
     };
-    let mut told: Vec<Sentence> = under_way(world, client).into_iter().collect();
+    let mut sentences: Vec<Sentence> = message_in_flight(world, client).into_iter().collect();
     let servers = world.hosts().iter().filter_map(|host| host.server());
-    let places = servers.filter_map(|server| Some((server, entry_of(server.state(), client, call)?)));
+    let entries = servers.filter_map(|server| Some((server, entry_of(server.state(), client, call)?)));
     // Prefer the newest leader's log, then the log with the highest term.
-    match places.max_by_key(|(server, _)| (server.is_leader(), server.state().current_term())) {
+    match entries.max_by_key(|(server, _)| (server.is_leader(), server.state().current_term())) {
         // Its answer is on its way.
-        Some((server, index)) if index <= server.state().last_applied() && !told.is_empty() => {}
-        Some((server, index)) => told.extend(stands_in_log(world, judges, server.state(), id, index)),
-        None if told.is_empty() => told.push(at_the_server(world, client, call)),
+        Some((server, index)) if index <= server.state().last_applied() && !sentences.is_empty() => {}
+        Some((server, index)) => sentences.extend(explain_entry(world, judges, server.state(), id, index)),
+        None if sentences.is_empty() => sentences.push(at_the_server(world, client, call)),
         None => {}
     }
-    told.push(patience(world, client, call));
-    told
+    sentences.push(next_retry(world, client, call));
+    sentences
 }
 
 /// The client's request in flight, or the answer to it.
-fn under_way(world: &World, client: &Client) -> Option<Sentence> {
+fn message_in_flight(world: &World, client: &Client) -> Option<Sentence> {
     let end = Endpoint::Client(client.id());
     let mine = |packet: &Packet| packet.from() == end || packet.to() == end;
     // Earlier ones may be answers that arrive too late, so take the last.
     let (MessageId(id), flight) = world.flights().filter(|(_, flight)| mine(&flight.packet)).last()?;
     let fate = fate(world, flight);
-    let way = match fate {
+    let status = match fate {
         Fate::Held => "held".to_owned(),
         Fate::Waits => "waiting because the server is paused".to_owned(),
         Fate::Lost | Fate::Arrives(_) => format!("arriving {}", until(world, flight.arrives)),
@@ -56,7 +56,7 @@ fn under_way(world: &World, client: &Client) -> Option<Sentence> {
             };
             because(
                 Rule::ClientRedirect,
-                format!("Its {what} is in flight to {to}: message {id}, {way}"),
+                format!("Its {what} is in flight to {to}: message {id}, {status}"),
                 detail,
             )
         }
@@ -70,7 +70,7 @@ fn under_way(world: &World, client: &Client) -> Option<Sentence> {
             };
             because(
                 Rule::ClientRedirect,
-                format!("An answer from {from} is in flight: message {id}, {way}"),
+                format!("An answer from {from} is in flight: message {id}, {status}"),
                 what,
             )
         }
@@ -89,11 +89,11 @@ fn entry_of(state: &State, client: &Client, call: Call) -> Option<LogIndex> {
         Command::Noop | Command::Unknown | Command::Configure(_) => false,
     };
     // Each attempt can add an entry. The client gets its answer from the next one that is applied.
-    let places = || state.log().iter().rev().filter(|entry| wanted(&entry.command)).map(|entry| entry.index);
-    places().take_while(|index| state.last_applied() < *index).last().or_else(|| places().next())
+    let entries = || state.log().iter().rev().filter(|entry| wanted(&entry.command)).map(|entry| entry.index);
+    entries().take_while(|index| state.last_applied() < *index).last().or_else(|| entries().next())
 }
 
-fn stands_in_log(
+fn explain_entry(
     world: &World,
     judges: Option<&Judges>,
     state: &State,
@@ -114,9 +114,9 @@ fn stands_in_log(
     }
     let headline = format!("Its request is entry {index} of {l}, which is not committed yet");
     let detail = "The leader answers once it has applied the entry.";
-    let mut told = vec![because(Rule::Leaders2, headline, detail).predicting([answers])];
-    told.extend(why_not_committed(world, judges, l, index));
-    told
+    let mut sentences = vec![because(Rule::Leaders2, headline, detail).predicting([answers])];
+    sentences.extend(why_not_committed(world, judges, l, index));
+    sentences
 }
 
 fn is_slow(state: &State) -> String {
@@ -193,10 +193,10 @@ fn at_the_server(world: &World, client: &Client, call: Call) -> Sentence {
 }
 
 /// When the client retries.
-fn patience(world: &World, client: &Client, call: Call) -> Sentence {
+fn next_retry(world: &World, client: &Client, call: Call) -> Sentence {
     let attempts = call.attempts;
     let sent = if attempts == 1 { "once".to_owned() } else { format!("{attempts} times") };
-    let gives_up = world.setup().client_attempts.is_some_and(|most| most <= attempts);
+    let gives_up = world.setup().client_attempts.is_some_and(|max_attempts| max_attempts <= attempts);
     let next = if gives_up { "gives up" } else { "asks another server" };
     let asks_again = world.asks_again_at(client.id());
     let prediction = asks_again.map(|at| match (client.id(), gives_up) {
@@ -207,6 +207,6 @@ fn patience(world: &World, client: &Client, call: Call) -> Sentence {
         Some(at) => format!("Without an answer, {} {next} {}", client_name(client.id()), until(world, at)),
         None => format!("{} waits without a time limit", client_subject(client.id())),
     };
-    let detail = format!("It has asked {sent} so far, to {}.", to_do(call.operation));
+    let detail = format!("It has asked {sent} so far, to {}.", operation_phrase(call.operation));
     because(Rule::ClientRedirect, headline, detail).predicting(prediction)
 }

@@ -10,7 +10,9 @@ use sim::{Flight, Host, HostLog, Packet, World};
 use super::Prediction;
 use super::because;
 use super::elections::could_lead;
-use super::facts::{Part, Talk, awaited, each, on_its_way, predictions, reach, row, silence};
+use super::facts::{
+    Clause, Rpc, awaited, first_in_flight, join_clauses, per_server, predictions, reach, silence,
+};
 use crate::narrate::Sentence;
 use crate::narrate::words::{held_by, list, still_needed, tally};
 
@@ -91,15 +93,15 @@ pub(super) fn why_not_committed(
     if !is_other && let Some(known) = known(world, host, index, term) {
         return vec![known];
     }
-    let told = undecided(world, host, index, term);
+    let sentences = undecided(world, host, index, term);
     match judges {
-        Some(judges) if judges.is_committed(index, term) => remembered(world, index, term, told),
-        _ => told,
+        Some(judges) if judges.is_committed(index, term) => remembered(world, index, term, sentences),
+        _ => sentences,
     }
 }
 
-/// Another entry with this index is committed, but the newest leader doesn't show which one: there is none, or its snapshot
-/// covers it. The judges remember every entry that is still in a log.
+/// The explanation if another entry with this index is committed, but the newest leader doesn't show which one: there
+/// is none, or its snapshot covers it. The judges remember every entry that is still in a log.
 fn other_is_committed(
     world: &World,
     judges: &Judges,
@@ -152,28 +154,28 @@ fn newest_leader(world: &World) -> Option<(&Host, &State, &Leader)> {
     Some((host, state, leader))
 }
 
-/// The server doesn't have the entry.
+/// The explanation if the server doesn't have the entry.
 fn missing(world: &World, host: &Host, index: LogIndex) -> Vec<Sentence> {
     let s = host.id();
     let headline = match host.log().last_index() {
         LogIndex::ZERO => format!("{s} has no entry {index}: its log is empty"),
         last => format!("{s} has no entry {index}: its log ends at entry {last}"),
     };
-    let mut told = Vec::new();
+    let mut sentences = Vec::new();
     match newest_leader(world)
         .filter(|(leader, state, _)| leader.id() != s && index <= state.log().last_index())
     {
         Some((leader, state, knows)) => {
             let detail = format!("{}, the leader, has it.", leader.id());
-            told.push(because(Rule::Leaders3, headline, detail));
-            told.push(lacking(world, state, knows, index, [s].into_iter().collect()));
+            sentences.push(because(Rule::Leaders3, headline, detail));
+            sentences.push(not_counted(world, state, knows, index, [s].into_iter().collect()));
         }
-        _ => told.push(because(Rule::Leaders2, headline, "No leader has it either.")),
+        _ => sentences.push(because(Rule::Leaders2, headline, "No leader has it either.")),
     }
-    told
+    sentences
 }
 
-/// Another server knows that it is committed.
+/// The explanation if another server knows that the entry is committed.
 fn known(world: &World, host: &Host, index: LogIndex, term: Term) -> Option<Sentence> {
     let s = host.id();
     let knows = |other: &&Host| {
@@ -211,7 +213,7 @@ fn known(world: &World, host: &Host, index: LogIndex, term: Term) -> Option<Sent
             predictions.push(Prediction::Learns { server: s, from, index });
             let appends = |body: &Body| matches!(body, Body::AppendEntries(_));
             // A message that overtakes another one is rejected.
-            let which = match on_its_way(world, [from, s], "", &appends) {
+            let which = match first_in_flight(world, [from, s], "", &appends) {
                 Some(_) => "one of its next messages",
                 None => "its next message",
             };
@@ -244,14 +246,15 @@ fn counts_on_lost(world: &World, leader: ServerId, follower: ServerId) -> bool {
     })
 }
 
-/// Whether a leader knows that a follower has an entry, and the follower's log goes on where the leader thinks that it does. It
-/// accepts the leader's next message only then (§5.3).
+/// Whether a leader knows that a follower has an entry, and the follower's log goes on where the leader thinks that it
+/// does. It accepts the leader's next message only then (§5.3).
 fn is_matched(world: &World, leader: ServerId, follower: ServerId, index: LogIndex) -> bool {
     let last = world.host(follower).map(|host| host.log().last_index());
     let has_entries = |body: &Body| matches!(body, Body::AppendEntries(append) if !append.entries.is_empty());
     // If some of them are lost, the leader must hear of that.
-    let (reached, _) = reach(world, leader, [follower].into_iter().collect(), Talk::ENTRIES);
-    let gets_more = !reached.is_empty() && on_its_way(world, [leader, follower], "", &has_entries).is_some();
+    let (reached, _) = reach(world, leader, [follower].into_iter().collect(), Rpc::ENTRIES);
+    let gets_more =
+        !reached.is_empty() && first_in_flight(world, [leader, follower], "", &has_entries).is_some();
     let mut known =
         world.host(leader).and_then(Host::leading).into_iter().flat_map(|(_, leader)| leader.followers());
     known.any(|(id, progress)| {
@@ -261,13 +264,13 @@ fn is_matched(world: &World, leader: ServerId, follower: ServerId, index: LogInd
     })
 }
 
-/// Adds that an entry is committed, although only servers knew it that have crashed since.
-fn remembered(world: &World, index: LogIndex, term: Term, told: Vec<Sentence>) -> Vec<Sentence> {
+/// Adds that an entry is committed, although all servers that knew it have crashed since.
+fn remembered(world: &World, index: LogIndex, term: Term, sentences: Vec<Sentence>) -> Vec<Sentence> {
     let headline = format!("Entry {index} is committed, but every server that knew it has crashed");
     let detail = "A leader that has it commits it again with its first own entry.";
     let forgotten = committed(world, index, Some(term), because(Rule::Leaders4, headline, detail));
     // Without a leader, there is nothing more to say.
-    let rest = told.into_iter().filter(|_| newest_leader(world).is_some());
+    let rest = sentences.into_iter().filter(|_| newest_leader(world).is_some());
     [forgotten].into_iter().chain(rest).collect()
 }
 
@@ -278,10 +281,10 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
         let membership = host.membership();
         let voters = membership.voters.union(membership.outgoing);
         let held = tally(membership, on_disk.union(in_memory).intersection(voters));
-        let lacks = |other: &&Host| !holds(other, index, term) && could_lead(world, other);
+        let could_lead_without = |other: &&Host| !holds(other, index, term) && could_lead(world, other);
         let (future, prediction) = if stays(world, host, index, term) {
             ("No server without it can win an election, so it stays.", Prediction::Stays { index, term })
-        } else if world.hosts().iter().any(|other| lacks(&other)) {
+        } else if world.hosts().iter().any(|other| could_lead_without(&other)) {
             ("Whether it stays depends on the log of the next leader.", Prediction::CanBeLost { index, term })
         } else {
             ("The next leader has it, but a later one may not.", Prediction::NextLeaderHas { index, term })
@@ -291,19 +294,19 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
         return vec![because(Rule::Leaders4, headline, detail).predicting([prediction])];
     };
     let (l, leads) = (leading.id(), state.current_term());
-    let mut told = Vec::new();
+    let mut sentences = Vec::new();
     if leading.is_paused() {
         let headline = format!("{l}, the leader, is paused");
         let paused = because(Rule::Leaders4, headline, "It can't commit anything until it resumes.");
-        told.push(paused.predicting([Prediction::Rests(l)]));
+        sentences.push(paused.predicting([Prediction::Rests(l)]));
     }
     if !holds(leading, index, term) {
         // A leader that doesn't know of the new one still counts.
         let replaced = host.leading().filter(|(state, _)| state.current_term() == term);
-        told.extend(replaced.map(|(state, leader)| counted(state, leader, index, &s.to_string())));
+        sentences.extend(replaced.map(|(state, leader)| counted(state, leader, index, &s.to_string())));
         let lost = counts_on_lost(world, l, s);
-        told.push(not_the_leaders(host, leading, index, term, lost));
-        return told;
+        sentences.push(not_the_leaders(host, leading, index, term, lost));
+        return sentences;
     }
     let needed = if term == leads { index } else { first_of_term(state, index) };
     let membership = state.membership();
@@ -321,16 +324,16 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
             tally(membership, old)
         );
         let with = [Prediction::CommitsWith { leader: l, index, with: needed }];
-        told.push(because(Rule::Leaders4, headline, detail).predicting(with));
+        sentences.push(because(Rule::Leaders4, headline, detail).predicting(with));
         if state.log().last_index() < needed {
-            return told;
+            return sentences;
         }
     }
-    told.push(counted(state, leader, needed, &format!("{l}, the leader,")));
+    sentences.push(counted(state, leader, needed, &format!("{l}, the leader,")));
     let voters = membership.voters.union(membership.outgoing);
     let without = voters.difference(counted_holders(state, leader, needed));
     if !without.is_empty() {
-        told.push(lacking(world, state, leader, needed, without));
+        sentences.push(not_counted(world, state, leader, needed, without));
     }
     if s != l
         && !without.contains(s)
@@ -338,16 +341,17 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
     {
         let why = vec![silence];
         let headline = format!("{s} would not learn that it is committed");
-        told.push(because(Rule::AppendEntries5, headline, row(&why)).predicting(predictions(why)));
+        sentences
+            .push(because(Rule::AppendEntries5, headline, join_clauses(&why)).predicting(predictions(why)));
     }
-    told
+    sentences
 }
 
 /// Whether every future leader has an entry, as long as no disk loses data.
 ///
 /// The others don't have a majority of their own, and none of their logs ends in a later term. So they need the vote of a
-/// server that has the entry, and lose against its log (§5.4.1). Only a leader could give them entries of later terms, and it
-/// has the entry, as have all logs that it extends.
+/// server that has the entry, and lose against its log (§5.4.1). Only a leader could give them entries of later terms,
+/// and it has the entry, as have all logs that it extends.
 fn stays(world: &World, host: &Host, index: LogIndex, term: Term) -> bool {
     let on_disk = holders(world, index, term).on_disk;
     let others = || world.hosts().iter().filter(|other| !on_disk.contains(other.id()));
@@ -396,7 +400,7 @@ fn first_of_term(state: &State, after: LogIndex) -> LogIndex {
     own.map_or(state.log().last_index().next(), |entry| entry.index)
 }
 
-/// The leader's log doesn't have the entry.
+/// The explanation if the leader's log doesn't have the entry.
 fn not_the_leaders(host: &Host, leading: &Host, index: LogIndex, term: Term, lost: bool) -> Sentence {
     let (s, l, log): (_, _, HostLog<'_>) = (host.id(), leading.id(), leading.log());
     let leads = leading.term();
@@ -421,39 +425,39 @@ fn not_the_leaders(host: &Host, leading: &Host, index: LogIndex, term: Term, los
 }
 
 /// Why the leader doesn't count some servers yet.
-fn lacking(world: &World, state: &State, leader: &Leader, index: LogIndex, of: ServerSet) -> Sentence {
-    let (reached, mut why) = awaited(world, state.id(), of, Talk::ENTRIES);
-    why.extend(each(reached, &|server| why_lacking(world, state, leader, index, server)));
-    let sentence = because(Rule::Leaders3, format!("Not counted yet: {}", list(of)), row(&why));
+fn not_counted(world: &World, state: &State, leader: &Leader, index: LogIndex, of: ServerSet) -> Sentence {
+    let (reached, mut why) = awaited(world, state.id(), of, Rpc::ENTRIES);
+    why.extend(per_server(reached, &|server| why_not_counted(world, state, leader, index, server)));
+    let sentence = because(Rule::Leaders3, format!("Not counted yet: {}", list(of)), join_clauses(&why));
     sentence.predicting(predictions(why))
 }
 
-fn why_lacking(world: &World, state: &State, leader: &Leader, index: LogIndex, of: ServerId) -> Part {
+fn why_not_counted(world: &World, state: &State, leader: &Leader, index: LogIndex, of: ServerId) -> Clause {
     let l = state.id();
     let disk = Prediction::AwaitsDisk { server: of, index };
     if of == l && world.host(l).is_some_and(Host::is_paused) {
         return "it is paused, so it counts nothing".into();
     }
     if of == l {
-        return Part::new("its own disk is still writing it", [disk]);
+        return Clause::new("its own disk is still writing it", [disk]);
     }
     let Some(host) = world.host(of) else { return "it is not started".into() };
     if state.log().term_at(index).is_some_and(|term| holds(host, index, term)) {
         if host.server().is_some_and(|server| server.state().log().durable_index() < index) {
-            return Part::new("the disk is still writing it", [disk]);
+            return Clause::new("the disk is still writing it", [disk]);
         }
-        return on_its_way(world, [of, l], "its acknowledgement", &|body| acknowledges(body, index))
+        return first_in_flight(world, [of, l], "its acknowledgement", &|body| acknowledges(body, index))
             .unwrap_or_else(|| {
                 format!("it has the entry, and {l} will learn that with the next heartbeat").into()
             });
     }
-    if let Some(way) = on_its_way(world, [l, of], "the entry", &|body| carries(body, index)) {
-        return way;
+    if let Some(clause) = first_in_flight(world, [l, of], "the entry", &|body| carries(body, index)) {
+        return clause;
     }
     let Some((_, Progress { next_index, pace, .. })) =
         leader.followers().find(|(follower, _)| *follower == of)
     else {
-        return Part::new(
+        return Clause::new(
             format!("{l} sends nothing to it"),
             [Prediction::HearsNothing { server: of, from: l }],
         );
@@ -468,15 +472,15 @@ fn why_lacking(world: &World, state: &State, leader: &Leader, index: LogIndex, o
     }
     if 0 < host.disk().writing() {
         let text = format!("the disk is still writing, and {l} waits for the answer before it sends more");
-        return Part::new(text, [disk]);
+        return Clause::new(text, [disk]);
     }
     let answers = |body: &Body| matches!(body, Body::AppendEntriesReply(_));
     let answer = format!("the answer that {l} waits for");
-    if let Some(way) = on_its_way(world, [of, l], &answer, &answers) {
-        return way;
+    if let Some(clause) = first_in_flight(world, [of, l], &answer, &answers) {
+        return clause;
     }
     let text = format!("{l} is waiting for an answer before it sends entry {index}");
-    Part::new(text, [Prediction::AwaitsAnswer { leader: l, from: of, index }])
+    Clause::new(text, [Prediction::AwaitsAnswer { leader: l, from: of, index }])
 }
 
 fn carries(body: &Body, index: LogIndex) -> bool {

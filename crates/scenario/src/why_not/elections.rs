@@ -8,8 +8,8 @@ use sim::{Host, World};
 use super::Prediction;
 use super::because;
 use super::facts::{
-    Part, Talk, awaited, each, last, left, on_its_way, predictions, reach, row, silence, times_out,
-    unfit_disk,
+    Clause, Rpc, awaited, first_in_flight, join_clauses, last, left, per_server, predictions, reach, silence,
+    times_out, unfit_disk,
 };
 use crate::narrate::words::{configuration, in_votes, list, millis, still_needed, tally};
 use crate::narrate::{Sentence, Source, plain};
@@ -23,38 +23,38 @@ pub(super) fn why_no_leader(world: &World, s: ServerId) -> Vec<Sentence> {
                 |index| format!("It can't restart, because entry {index} on its disk is corrupt."),
             );
         let crashed = because(Rule::PersistentState, format!("{s} has crashed"), detail);
-        let mut told = vec![crashed.predicting([Prediction::Rests(s)])];
-        told.extend(not_electable(world, host));
-        return about(s, told);
+        let mut sentences = vec![crashed.predicting([Prediction::Rests(s)])];
+        sentences.extend(not_electable(world, host));
+        return about(s, sentences);
     };
     if server.is_leader() {
         return about(s, vec![it_leads(world, server)]);
     }
-    let mut told = Vec::new();
-    told.extend(paused(host));
+    let mut sentences = Vec::new();
+    sentences.extend(paused(host));
     if let Some(no_vote) = no_voter(world, host, server) {
-        told.push(no_vote);
+        sentences.push(no_vote);
         if server.deadline().is_none() {
-            return about(s, told);
+            return about(s, sentences);
         }
     }
     match server.role() {
         Role::Candidate(candidate) => {
-            told.extend(missing_votes(world, host, candidate));
-            told.extend(log_behind(world, host));
+            sentences.extend(missing_votes(world, host, candidate));
+            sentences.extend(log_behind(world, host));
         }
         _ => match server.leader() {
             Some(leader) => {
-                told.push(follows(world, host, server, leader));
-                told.extend(not_electable(world, host));
+                sentences.push(follows(world, host, server, leader));
+                sentences.extend(not_electable(world, host));
             }
             None => {
-                told.extend(not_electable(world, host));
-                told.push(waits(world, host, server));
+                sentences.extend(not_electable(world, host));
+                sentences.push(waits(world, host, server));
             }
         },
     }
-    about(s, told)
+    about(s, sentences)
 }
 
 pub(super) fn why_no_candidate(world: &World, s: ServerId) -> Vec<Sentence> {
@@ -64,7 +64,7 @@ pub(super) fn why_no_candidate(world: &World, s: ServerId) -> Vec<Sentence> {
         let crashed = because(Rule::Followers2, format!("{s} has crashed"), detail);
         return about(s, vec![crashed.predicting([Prediction::Rests(s)])]);
     };
-    let mut told = Vec::new();
+    let mut sentences = Vec::new();
     match server.role() {
         Role::Leader(_) => {
             let term = server.state().current_term();
@@ -79,27 +79,27 @@ pub(super) fn why_no_candidate(world: &World, s: ServerId) -> Vec<Sentence> {
             return about(s, vec![sentence.predicting(times_out(world, host, server))]);
         }
         Role::Candidate(candidate) => {
-            told.extend(paused(host));
-            told.extend(missing_votes(world, host, candidate));
+            sentences.extend(paused(host));
+            sentences.extend(missing_votes(world, host, candidate));
         }
         Role::Follower(_) => {
-            told.extend(paused(host));
+            sentences.extend(paused(host));
             match no_voter(world, host, server) {
-                Some(no_vote) if server.deadline().is_none() => told.push(no_vote),
+                Some(no_vote) if server.deadline().is_none() => sentences.push(no_vote),
                 _ => {
-                    told.push(waits(world, host, server));
-                    told.extend(bound_by_lease(host, world));
-                    told.extend(ignored(world, host));
+                    sentences.push(waits(world, host, server));
+                    sentences.extend(bound_by_lease(host, world));
+                    sentences.extend(ignored(world, host));
                 }
             }
         }
     }
-    about(s, told)
+    about(s, sentences)
 }
 
-fn about(s: ServerId, mut told: Vec<Sentence>) -> Vec<Sentence> {
-    told.iter_mut().for_each(|sentence| sentence.server = Some(s));
-    told
+fn about(s: ServerId, mut sentences: Vec<Sentence>) -> Vec<Sentence> {
+    sentences.iter_mut().for_each(|sentence| sentence.server = Some(s));
+    sentences
 }
 
 fn it_leads(world: &World, server: &Server) -> Sentence {
@@ -154,7 +154,7 @@ fn follows(world: &World, host: &Host, server: &Server, leader: ServerId) -> Sen
         .map_or(String::new(), |heard| format!("It heard from {leader} {} ago. ", millis(now.since(heard))));
     let headline = format!("{s} follows {leader}, the leader of term {}", server.state().current_term());
     let (end, predictions) = match silence(world, leader, s) {
-        Some(Part { text, mut predictions }) => {
+        Some(Clause { text, mut predictions }) => {
             predictions.extend(times_out(world, host, server));
             (format!("But {text}: {}.", timer(world, host, server)), predictions)
         }
@@ -171,7 +171,7 @@ fn follows(world: &World, host: &Host, server: &Server, leader: ServerId) -> Sen
     because(Rule::Followers2, headline, format!("{heard}{end}")).predicting(predictions)
 }
 
-/// *its election timer has 140 ms left*.
+/// The state of a server's timer: *its election timer has 140 ms left*.
 fn timer(world: &World, host: &Host, server: &Server) -> String {
     match server.deadline() {
         Some(deadline) => format!("its election timer has {} left", millis(left(world, host, deadline))),
@@ -202,10 +202,10 @@ fn waits(world: &World, host: &Host, server: &Server) -> Sentence {
         }
     };
     if let Some(leader) = server.leader()
-        && let Some(way) = on_its_way(world, [leader, s], "The next one", &is_from_leader)
+        && let Some(clause) = first_in_flight(world, [leader, s], "The next one", &is_from_leader)
     {
-        detail = format!("{detail} {}.", way.text);
-        predictions.extend(way.predictions);
+        detail = format!("{detail} {}.", clause.text);
+        predictions.extend(clause.predictions);
     } else if let Some(other) = server.state().voted_for().filter(|other| *other != s)
         && server.leader().is_none()
     {
@@ -235,27 +235,28 @@ fn missing_votes(world: &World, host: &Host, candidate: &Candidate) -> Vec<Sente
     });
     let detail = format!("Votes so far: {}.{again}", list(granted));
     let again = host.server().and_then(|server| times_out(world, host, server));
-    let mut told = vec![because(rule, headline, detail).predicting(again)];
+    let mut sentences = vec![because(rule, headline, detail).predicting(again)];
     let refused = voters.intersection(refused);
     if !refused.is_empty() {
-        let why = each(refused, &|voter| {
+        let why = per_server(refused, &|voter| {
             why_refused(world, host, voter)
                 .unwrap_or_else(|| "the reason no longer applies".to_owned())
                 .into()
         });
-        let sentence = because(Rule::RequestVote2, format!("Refused by {}", list(refused)), row(&why));
+        let sentence =
+            because(Rule::RequestVote2, format!("Refused by {}", list(refused)), join_clauses(&why));
         let refuses = |voter| Prediction::Refuses { voter, candidate: s, term };
         let stays = |voter: &ServerId| !candidate.is_pre_vote() && why_refused(world, host, *voter).is_some();
-        told.push(sentence.predicting(refused.iter().filter(stays).map(refuses)));
+        sentences.push(sentence.predicting(refused.iter().filter(stays).map(refuses)));
     }
     let silent = voters.difference(granted).difference(refused);
     if !silent.is_empty() {
-        let (reached, mut why) = awaited(world, s, silent, Talk::of_candidate(host));
-        why.extend(each(reached, &|voter| why_silent(world, host, voter)));
-        let sentence = because(rule, format!("No answer yet from {}", list(silent)), row(&why));
-        told.push(sentence.predicting(predictions(why)));
+        let (reached, mut why) = awaited(world, s, silent, Rpc::of_candidate(host));
+        why.extend(per_server(reached, &|voter| why_silent(world, host, voter)));
+        let sentence = because(rule, format!("No answer yet from {}", list(silent)), join_clauses(&why));
+        sentences.push(sentence.predicting(predictions(why)));
     }
-    told
+    sentences
 }
 
 /// Why a voter refused, if its current state still shows it.
@@ -273,22 +274,24 @@ fn why_refused(world: &World, host: &Host, voter: ServerId) -> Option<String> {
 }
 
 /// Why a reachable voter has not answered.
-fn why_silent(world: &World, host: &Host, voter: ServerId) -> Part {
+fn why_silent(world: &World, host: &Host, voter: ServerId) -> Clause {
     let s = host.id();
     if voter == s {
         return "its own vote counts once it is on disk".into();
     }
-    let asks = on_its_way(world, [s, voter], "the request", &|body| matches!(body, Body::RequestVote(_)));
-    let answers =
-        || on_its_way(world, [voter, s], "its answer", &|body| matches!(body, Body::RequestVoteReply(_)));
-    if let Some(way) = asks.or_else(answers) {
-        return way;
+    let asks =
+        first_in_flight(world, [s, voter], "the request", &|body| matches!(body, Body::RequestVote(_)));
+    let answers = || {
+        first_in_flight(world, [voter, s], "its answer", &|body| matches!(body, Body::RequestVoteReply(_)))
+    };
+    if let Some(clause) = asks.or_else(answers) {
+        return clause;
     }
     let Some(asked) = world.host(voter) else { return "it no longer exists".into() };
     if 0 < asked.disk().writing() {
         return "it answers once its disk has finished writing".into();
     }
-    match hears(world, asked).filter(|_| sticks(host, asked)) {
+    match recent_leader(world, asked).filter(|_| is_sticky(host, asked)) {
         Some(leader) => format!("it hears from {leader}, so it ignores candidates").into(),
         None => "no message is in flight".into(),
     }
@@ -299,7 +302,7 @@ fn is_from_leader(body: &Body) -> bool {
 }
 
 /// The leader that a server heard from less than an election timeout ago.
-fn hears(world: &World, host: &Host) -> Option<ServerId> {
+fn recent_leader(world: &World, host: &Host) -> Option<ServerId> {
     let server = host.server()?;
     let heard = server.state().leader_heard()?;
     let since = host.local_time(world.now()).since(heard);
@@ -313,21 +316,22 @@ fn not_electable(world: &World, host: &Host) -> Vec<Sentence> {
     let voters = membership.voters.union(membership.outgoing);
     let refusing = refusing(world, host);
     let willing = voters.difference(refusing);
-    let (reached, apart) = reach(world, s, voters, Talk::of_candidate(host));
-    let mut told = Vec::new();
+    let (reached, apart) = reach(world, s, voters, Rpc::of_candidate(host));
+    let mut sentences = Vec::new();
     if voters.is_empty() {
-        return told;
+        return sentences;
     }
-    told.extend(log_behind(world, host));
+    sentences.extend(log_behind(world, host));
     if let Some((is, detail)) = unfit_disk(world, host) {
         let headline = format!("{s} can't win an election, because its disk is {is}");
-        told.push(because(Rule::PersistentState, headline, detail).predicting([Prediction::CannotWin(s)]));
+        sentences
+            .push(because(Rule::PersistentState, headline, detail).predicting([Prediction::CannotWin(s)]));
     }
     if !membership.is_quorum(reached) {
         let itself = if voters.contains(s) { ", including itself" } else { "" };
         let headline = format!("{s} can't reach a majority, only {}{itself}", tally(membership, reached));
-        let sentence = because(Rule::Candidates2, headline, row(&apart));
-        told.push(sentence.predicting([Prediction::CannotWin(s)]));
+        let sentence = because(Rule::Candidates2, headline, join_clauses(&apart));
+        sentences.push(sentence.predicting([Prediction::CannotWin(s)]));
     } else if membership.is_quorum(willing) && !membership.is_quorum(willing.intersection(reached)) {
         let headline = format!("Too few of the servers that {s} can reach would vote for it");
         let both = willing.intersection(reached);
@@ -337,9 +341,9 @@ fn not_electable(world: &World, host: &Host) -> Vec<Sentence> {
             list(refusing.intersection(reached)),
             in_votes(membership, both),
         );
-        told.push(up_to_date(headline, detail).predicting([Prediction::CannotWin(s)]));
+        sentences.push(up_to_date(headline, detail).predicting([Prediction::CannotWin(s)]));
     }
-    told
+    sentences
 }
 
 /// Whether a voter's log is more up-to-date than a candidate's (§5.4.1).
@@ -382,17 +386,17 @@ fn log_behind(world: &World, host: &Host) -> Option<Sentence> {
         None | Some((_, LogIndex::ZERO)) => "no entries".into(),
         Some((term, index)) => format!("index {index} of term {term}").into(),
     };
-    let mut ends = each([host.id()].into_iter().collect(), &end);
-    ends.extend(each(refusing, &end));
+    let mut ends = per_server([host.id()].into_iter().collect(), &end);
+    ends.extend(per_server(refusing, &end));
     let detail = format!(
         "Last entries: {} A leader must have every committed entry, so servers with a more up-to-date log refuse.",
-        row(&ends)
+        join_clauses(&ends)
     );
     let headline = format!("{}'s log is less up-to-date than those of {}", host.id(), list(refusing));
     Some(up_to_date(headline, detail).predicting([Prediction::CannotWin(host.id())]))
 }
 
-/// The election restriction is a RequestVote rule with its own section.
+/// A sentence that cites the election restriction, a RequestVote rule with its own section.
 fn up_to_date(headline: String, detail: String) -> Sentence {
     let source = Source { section: "§5.4.1", rule: Rule::RequestVote2.name() };
     Sentence { source: Some(source), ..because(Rule::RequestVote2, headline, detail) }
@@ -401,7 +405,7 @@ fn up_to_date(headline: String, detail: String) -> Sentence {
 // ── What would stop it if its timer ran out now ──
 
 fn bound_by_lease(host: &Host, world: &World) -> Option<Sentence> {
-    let leader = host.server()?.state().config().lease_reads.then(|| hears(world, host))??;
+    let leader = host.server()?.state().config().lease_reads.then(|| recent_leader(world, host))??;
     let s = host.id();
     let headline = format!("{leader}'s lease stops {s} from starting an election");
     let detail =
@@ -410,16 +414,16 @@ fn bound_by_lease(host: &Host, world: &World) -> Option<Sentence> {
 }
 
 /// Whether a voter ignores a candidate while it hears from a leader.
-fn sticks(candidate: &Host, voter: &Host) -> bool {
+fn is_sticky(candidate: &Host, voter: &Host) -> bool {
     let config = |host: &Host| host.server().map(|server| *server.state().config());
     let asks_first = config(candidate).is_some_and(|config| config.pre_vote);
-    let sticks = |config: Config| config.leader_stickiness && !config.flaws.has(Flaw::NoLeaderStickiness);
-    asks_first || config(voter).is_some_and(sticks)
+    let is_sticky = |config: Config| config.leader_stickiness && !config.flaws.has(Flaw::NoLeaderStickiness);
+    asks_first || config(voter).is_some_and(is_sticky)
 }
 
 fn ignored(world: &World, host: &Host) -> Option<Sentence> {
     let s = host.id();
-    let ignores = |other: &Host| sticks(host, other) && hears(world, other).is_some();
+    let ignores = |other: &Host| is_sticky(host, other) && recent_leader(world, other).is_some();
     let voters = host.membership().voters.without(s);
     let ignoring: ServerSet = voters.iter().filter(|voter| world.host(*voter).is_some_and(ignores)).collect();
     let headline = format!("If {s} started an election now, {} would ignore it", list(ignoring));

@@ -13,107 +13,115 @@ use crate::narrate::words::{list, millis};
 
 /// A part of a sentence, with what it predicts.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Part {
+pub(super) struct Clause {
     pub(super) text: String,
     pub(super) predictions: Vec<Prediction>,
 }
 
-impl Part {
-    pub(super) fn new(text: impl Into<String>, predictions: impl IntoIterator<Item = Prediction>) -> Part {
-        Part { text: text.into(), predictions: predictions.into_iter().collect() }
+impl Clause {
+    pub(super) fn new(text: impl Into<String>, predictions: impl IntoIterator<Item = Prediction>) -> Clause {
+        Clause { text: text.into(), predictions: predictions.into_iter().collect() }
     }
 }
 
-impl<T: Into<String>> From<T> for Part {
-    fn from(text: T) -> Part {
-        Part::new(text, [])
+impl<T: Into<String>> From<T> for Clause {
+    fn from(text: T) -> Clause {
+        Clause::new(text, [])
     }
 }
 
 /// What keeps two servers from talking as long as nothing changes. Each direction counts by itself.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Gap {
+enum Obstacle {
     Crashed,
     Paused,
     /// Its vote wouldn't be on disk before the candidate tries again.
     SlowDisk,
     /// It stops instead of storing a vote or entries.
     FullDisk,
-    Cut(Way),
-    Lossy(Way),
-    Dropped(Way),
-    Held(Way),
+    Cut(Direction),
+    Lossy(Direction),
+    Dropped(Direction),
+    Held(Direction),
 }
 
 /// The direction of a message, as seen from the server that asks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Way {
-    There,
-    Back,
+enum Direction {
+    Outbound,
+    Inbound,
 }
 
-impl Gap {
-    /// In the order in which they are told.
-    const ALL: [Gap; 12] = [
-        Gap::Crashed,
-        Gap::Paused,
-        Gap::SlowDisk,
-        Gap::FullDisk,
-        Gap::Cut(Way::There),
-        Gap::Cut(Way::Back),
-        Gap::Lossy(Way::There),
-        Gap::Lossy(Way::Back),
-        Gap::Dropped(Way::There),
-        Gap::Dropped(Way::Back),
-        Gap::Held(Way::There),
-        Gap::Held(Way::Back),
+impl Obstacle {
+    /// All obstacles, in the order in which a sentence lists them.
+    const ALL: [Obstacle; 12] = [
+        Obstacle::Crashed,
+        Obstacle::Paused,
+        Obstacle::SlowDisk,
+        Obstacle::FullDisk,
+        Obstacle::Cut(Direction::Outbound),
+        Obstacle::Cut(Direction::Inbound),
+        Obstacle::Lossy(Direction::Outbound),
+        Obstacle::Lossy(Direction::Inbound),
+        Obstacle::Dropped(Direction::Outbound),
+        Obstacle::Dropped(Direction::Inbound),
+        Obstacle::Held(Direction::Outbound),
+        Obstacle::Held(Direction::Inbound),
     ];
 
-    fn tell(self, from: ServerId, others: ServerSet, [asked, answered]: [&str; 2]) -> String {
+    fn describe(self, from: ServerId, others: ServerSet, [asked, answered]: [&str; 2]) -> String {
         let is_one = others.len() == 1;
         let several = |one: &'static str, more: &'static str| if is_one { one } else { more };
-        let ends = |way| match way {
-            Way::There => format!("from {from} to {}", list(others)),
-            Way::Back => format!("from {} to {from}", list(others)),
+        let ends = |direction| match direction {
+            Direction::Outbound => format!("from {from} to {}", list(others)),
+            Direction::Inbound => format!("from {} to {from}", list(others)),
         };
-        let what = |way| match way {
-            Way::There => asked,
-            Way::Back => answered,
+        let what = |direction| match direction {
+            Direction::Outbound => asked,
+            Direction::Inbound => answered,
         };
         match self {
-            Gap::Crashed => format!("{} {} crashed", list(others), several("has", "have")),
-            Gap::Paused => format!("{} {} paused", list(others), several("is", "are")),
-            Gap::SlowDisk => format!(
+            Obstacle::Crashed => format!("{} {} crashed", list(others), several("has", "have")),
+            Obstacle::Paused => format!("{} {} paused", list(others), several("is", "are")),
+            Obstacle::SlowDisk => format!(
                 "the {} of {} {} longer than an election timeout",
                 several("disk", "disks"),
                 list(others),
                 several("takes", "take")
             ),
-            Gap::FullDisk => {
+            Obstacle::FullDisk => {
                 format!("the {} of {} {} full", several("disk", "disks"), list(others), several("is", "are"))
             }
-            Gap::Cut(way) => {
-                format!("the {} {}", several("link", "links"), ends(way)) + several(" is cut", " are cut")
+            Obstacle::Cut(direction) => {
+                format!("the {} {}", several("link", "links"), ends(direction))
+                    + several(" is cut", " are cut")
             }
-            Gap::Lossy(way) => {
-                format!("the {} {}", several("link", "links"), ends(way))
+            Obstacle::Lossy(direction) => {
+                format!("the {} {}", several("link", "links"), ends(direction))
                     + several(" loses", " lose")
                     + " every message"
             }
-            Gap::Dropped(way) => format!("a rule drops the {} {}", what(way), ends(way)),
-            Gap::Held(way) => format!("a rule holds the {} {}", what(way), ends(way)),
+            Obstacle::Dropped(direction) => {
+                format!("a rule drops the {} {}", what(direction), ends(direction))
+            }
+            Obstacle::Held(direction) => format!("a rule holds the {} {}", what(direction), ends(direction)),
         }
     }
 }
 
 /// What the link from one server to another, and the rules, do to all messages of a kind.
-fn stopped(world: &World, [from, to]: [ServerId; 2], kind: MessageKind, way: Way) -> Option<Gap> {
+fn stopped(
+    world: &World,
+    [from, to]: [ServerId; 2],
+    kind: MessageKind,
+    direction: Direction,
+) -> Option<Obstacle> {
     let link = world.link(from, to);
     if link.cut {
-        return Some(Gap::Cut(way));
+        return Some(Obstacle::Cut(direction));
     }
     if link.loss.get() == 1_000 {
-        return Some(Gap::Lossy(way));
+        return Some(Obstacle::Lossy(direction));
     }
     let is = |end: Option<Endpoint>, server| end.is_none_or(|end| end == Endpoint::Server(server));
     let appends = matches!(kind, MessageKind::Heartbeat | MessageKind::Entries);
@@ -123,81 +131,83 @@ fn stopped(world: &World, [from, to]: [ServerId; 2], kind: MessageKind, way: Way
     };
     let does = |what| world.rules().iter().any(|(pattern, how)| *how == what && fits(pattern));
     if does(Interception::Drop) {
-        Some(Gap::Dropped(way))
+        Some(Obstacle::Dropped(direction))
     } else {
-        does(Interception::Hold).then_some(Gap::Held(way))
+        does(Interception::Hold).then_some(Obstacle::Held(direction))
     }
 }
 
-/// The messages of a conversation: the requests, the replies to them, and what both are called.
+/// The message kinds of an RPC: the requests, the replies to them, and what both are called.
 #[derive(Clone, Copy)]
-pub(super) struct Talk(&'static [MessageKind], &'static [MessageKind], [&'static str; 2]);
+pub(super) struct Rpc(&'static [MessageKind], &'static [MessageKind], [&'static str; 2]);
 
-impl Talk {
-    pub(super) const ENTRIES: Talk =
-        Talk(&[MessageKind::Entries], &[MessageKind::AppendEntriesReply], ["entries", "acknowledgements"]);
-    const VOTES: Talk =
-        Talk(&[MessageKind::RequestVote], &[MessageKind::RequestVoteReply], ["vote requests", "votes"]);
-    const BOTH_VOTES: Talk = Talk(
+impl Rpc {
+    pub(super) const ENTRIES: Rpc =
+        Rpc(&[MessageKind::Entries], &[MessageKind::AppendEntriesReply], ["entries", "acknowledgements"]);
+    const VOTES: Rpc =
+        Rpc(&[MessageKind::RequestVote], &[MessageKind::RequestVoteReply], ["vote requests", "votes"]);
+    const BOTH_VOTES: Rpc = Rpc(
         &[MessageKind::PreVote, MessageKind::RequestVote],
         &[MessageKind::PreVoteReply, MessageKind::RequestVoteReply],
         ["vote requests", "votes"],
     );
 
     /// What a candidate needs to win.
-    pub(super) fn of_candidate(host: &Host) -> Talk {
+    pub(super) fn of_candidate(host: &Host) -> Rpc {
         let asks_first = host.server().is_some_and(|server| server.state().config().pre_vote);
-        if asks_first { Talk::BOTH_VOTES } else { Talk::VOTES }
+        if asks_first { Rpc::BOTH_VOTES } else { Rpc::VOTES }
     }
 }
 
 /// The servers that would answer if `from` asked now, itself included, and what separates it from the others.
-pub(super) fn reach(world: &World, from: ServerId, servers: ServerSet, talk: Talk) -> (ServerSet, Vec<Part>) {
-    separated(world, from, servers, talk, &|_| false)
+pub(super) fn reach(world: &World, from: ServerId, servers: ServerSet, rpc: Rpc) -> (ServerSet, Vec<Clause>) {
+    separated(world, from, servers, rpc, &|_| false)
 }
 
-/// The same for servers that it has asked. What is on its way between them has a sentence of its own.
+/// Like [`reach`], for servers that `from` has already asked. Messages in flight between them have their own sentence.
 pub(super) fn awaited(
     world: &World,
     from: ServerId,
     servers: ServerSet,
-    talk: Talk,
-) -> (ServerSet, Vec<Part>) {
-    separated(world, from, servers, talk, &|to| talks(world, [from, to], talk))
+    rpc: Rpc,
+) -> (ServerSet, Vec<Clause>) {
+    separated(world, from, servers, rpc, &|to| has_in_flight(world, [from, to], rpc))
 }
 
 fn separated(
     world: &World,
     from: ServerId,
     servers: ServerSet,
-    Talk(asks, answers, names): Talk,
-    talks: &dyn Fn(ServerId) -> bool,
-) -> (ServerSet, Vec<Part>) {
-    let gap = |to: ServerId| match world.host(to) {
+    Rpc(asks, answers, names): Rpc,
+    has_in_flight: &dyn Fn(ServerId) -> bool,
+) -> (ServerSet, Vec<Clause>) {
+    let obstacle = |to: ServerId| match world.host(to) {
         _ if to == from => None,
-        Some(host) if host.server().is_none() => Some(Gap::Crashed),
-        Some(host) if host.is_paused() => Some(Gap::Paused),
+        Some(host) if host.server().is_none() => Some(Obstacle::Crashed),
+        Some(host) if host.is_paused() => Some(Obstacle::Paused),
         Some(host) if asks.contains(&MessageKind::RequestVote) && is_slow(world, from, host) => {
-            Some(Gap::SlowDisk)
+            Some(Obstacle::SlowDisk)
         }
         _ => {
-            let gap = |ends, kinds: &[MessageKind], way| {
-                kinds.iter().find_map(|kind| stopped(world, ends, *kind, way))
+            let obstacle = |ends, kinds: &[MessageKind], direction| {
+                kinds.iter().find_map(|kind| stopped(world, ends, *kind, direction))
             };
-            let gap = gap([from, to], asks, Way::There).or_else(|| gap([to, from], answers, Way::Back));
+            let obstacle = obstacle([from, to], asks, Direction::Outbound)
+                .or_else(|| obstacle([to, from], answers, Direction::Inbound));
             let is_full =
                 world.host(to).is_some_and(|host| host.is_disk_full() && must_write(world, from, host, asks));
-            let gap = gap.or(is_full.then_some(Gap::FullDisk));
+            let obstacle = obstacle.or(is_full.then_some(Obstacle::FullDisk));
             // Only a cut stops messages that are already on their way.
-            gap.filter(|gap| matches!(gap, Gap::Cut(_)) || !talks(to))
+            obstacle.filter(|obstacle| matches!(obstacle, Obstacle::Cut(_)) || !has_in_flight(to))
         }
     };
-    let with = |wanted: Option<Gap>| servers.iter().filter(|to| gap(*to) == wanted).collect::<ServerSet>();
-    let gaps = Gap::ALL.into_iter().map(|gap| (gap, with(Some(gap))));
-    let gaps = gaps
+    let with =
+        |wanted: Option<Obstacle>| servers.iter().filter(|to| obstacle(*to) == wanted).collect::<ServerSet>();
+    let obstacles = Obstacle::ALL.into_iter().map(|obstacle| (obstacle, with(Some(obstacle))));
+    let obstacles = obstacles
         .filter(|(_, others)| !others.is_empty())
-        .map(|(gap, others)| gap.tell(from, others, names).into());
-    (with(None), gaps.collect())
+        .map(|(obstacle, others)| obstacle.describe(from, others, names).into());
+    (with(None), obstacles.collect())
 }
 
 /// What is wrong with a server's disk if that keeps it from winning an election, and why it does.
@@ -217,7 +227,8 @@ fn must_write(world: &World, from: ServerId, asked: &Host, asks: &[MessageKind])
     HostLog::OnDisk(held).term_at(asking.log().last_index()) != Some(asking.log().last_term())
 }
 
-/// When a full disk or a corrupt entry stops a server, if it does soon. That depends on what it is sent, so a copy of the world finds out.
+/// When a full disk or a corrupt entry stops a server, if it does soon. That depends on what it is sent, so a copy of
+/// the world finds out.
 fn stops_at(world: &World, server: ServerId) -> Option<Time> {
     const MAX_EVENTS: u32 = 500;
     world
@@ -228,7 +239,7 @@ fn stops_at(world: &World, server: ServerId) -> Option<Time> {
         .find_map(|_| (world.step(&mut record) && world.server(server).is_none()).then(|| world.now()))
 }
 
-/// Whether a server's disk is too slow for an election: a vote must be durable before it is told (Figure 2), and by then the
+/// Whether a server's disk is too slow for an election: a vote must be durable before it is sent (Figure 2), and by then the
 /// candidate has started the next election.
 fn is_slow(world: &World, candidate: ServerId, voter: &Host) -> bool {
     let Some(candidate) = world.host(candidate) else { return false };
@@ -251,7 +262,7 @@ pub(super) fn last(host: &Host) -> (Term, LogIndex) {
 }
 
 /// Whether a request or reply is in flight between two servers.
-fn talks(world: &World, [from, to]: [ServerId; 2], Talk(asks, answers, _): Talk) -> bool {
+fn has_in_flight(world: &World, [from, to]: [ServerId; 2], Rpc(asks, answers, _): Rpc) -> bool {
     let is = |packet: &Packet, [from, to]: [ServerId; 2], kinds: &[MessageKind]| {
         let ends = (Endpoint::Server(from), Endpoint::Server(to));
         (packet.from(), packet.to()) == ends && kinds.iter().any(|kind| packet.is(*kind))
@@ -262,11 +273,11 @@ fn talks(world: &World, [from, to]: [ServerId; 2], Talk(asks, answers, _): Talk)
 }
 
 /// Why a server hears nothing more from the leader that it follows. Only the way from the leader counts.
-pub(super) fn silence(world: &World, leader: ServerId, to: ServerId) -> Option<Part> {
+pub(super) fn silence(world: &World, leader: ServerId, to: ServerId) -> Option<Clause> {
     let host = world.host(leader)?;
     let nothing = Prediction::HearsNothing { server: to, from: leader };
-    let part = |text: String| Some(Part::new(text, [nothing]));
-    let stops = |kind| stopped(world, [leader, to], kind, Way::There);
+    let part = |text: String| Some(Clause::new(text, [nothing]));
+    let stops = |kind| stopped(world, [leader, to], kind, Direction::Outbound);
     match host.leading() {
         _ if world.host(to).is_some_and(Host::is_paused) => part(format!("{to} is paused")),
         _ if host.server().is_none() => part(format!("{leader} has crashed")),
@@ -294,8 +305,12 @@ pub(super) fn silence(world: &World, leader: ServerId, to: ServerId) -> Option<P
             stops(MessageKind::Entries),
             stops(MessageKind::InstallSnapshot),
         ) {
-            (gap, Some(_), Some(_)) => part(gap.tell(leader, [to].into_iter().collect(), ["messages"; 2])),
-            (Gap::Held(_), ..) => Some(format!("a rule holds the heartbeats from {leader} to {to}").into()),
+            (obstacle, Some(_), Some(_)) => {
+                part(obstacle.describe(leader, [to].into_iter().collect(), ["messages"; 2]))
+            }
+            (Obstacle::Held(_), ..) => {
+                Some(format!("a rule holds the heartbeats from {leader} to {to}").into())
+            }
             _ => Some(format!("a rule drops the heartbeats from {leader} to {to}").into()),
         },
     }
@@ -309,23 +324,23 @@ fn late_heartbeat(world: &World, leader: &Host) -> Option<Duration> {
 }
 
 /// A text about each of some servers. Servers with the same text share one: *S2, S3: in term 4*.
-pub(super) fn each(servers: ServerSet, say: &dyn Fn(ServerId) -> Part) -> Vec<Part> {
-    let mut said: Vec<(ServerSet, Part)> = Vec::new();
+pub(super) fn per_server(servers: ServerSet, clause_of: &dyn Fn(ServerId) -> Clause) -> Vec<Clause> {
+    let mut groups: Vec<(ServerSet, Clause)> = Vec::new();
     for server in servers.iter() {
-        let Part { text, predictions } = say(server);
-        match said.iter_mut().find(|(_, known)| known.text == text) {
+        let Clause { text, predictions } = clause_of(server);
+        match groups.iter_mut().find(|(_, known)| known.text == text) {
             Some((others, known)) => {
                 others.insert(server);
                 known.predictions.extend(predictions);
             }
-            None => said.push(([server].into_iter().collect(), Part { text, predictions })),
+            None => groups.push(([server].into_iter().collect(), Clause { text, predictions })),
         }
     }
-    let name = |(servers, part): (ServerSet, Part)| Part {
+    let name = |(servers, part): (ServerSet, Clause)| Clause {
         text: format!("{}: {}", list(servers), part.text),
         ..part
     };
-    said.into_iter().map(name).collect()
+    groups.into_iter().map(name).collect()
 }
 
 /// What will happen to a message in flight.
@@ -371,12 +386,12 @@ impl Fate {
 
 /// The first message of some kind in flight between two servers: *its answer, message 17, arrives in
 /// 4 ms*.
-pub(super) fn on_its_way(
+pub(super) fn first_in_flight(
     world: &World,
     [from, to]: [ServerId; 2],
     what: &str,
     is: &dyn Fn(&Body) -> bool,
-) -> Option<Part> {
+) -> Option<Clause> {
     let fits = |flight: &Flight| match &flight.packet {
         Packet::Raft(message) => (message.from, message.to) == (from, to) && is(&message.body),
         _ => false,
@@ -389,10 +404,10 @@ pub(super) fn on_its_way(
         Fate::Lost => "will be lost".to_owned(),
         Fate::Arrives(at) => format!("arrives {}", until(world, at)),
     };
-    Some(Part::new(format!("{what}, message {id}, {how}"), [fate.prediction(MessageId(id))]))
+    Some(Clause::new(format!("{what}, message {id}, {how}"), [fate.prediction(MessageId(id))]))
 }
 
-/// *in 12 ms*, or *now*.
+/// The time from now: *in 12 ms*, or *now*.
 pub(super) fn until(world: &World, time: Time) -> String {
     match time.since(world.now()) {
         left if left.as_millis() == 0 => "now".to_owned(),
@@ -420,16 +435,16 @@ fn when(world: &World, host: &Host, deadline: Time) -> Time {
 }
 
 /// Joins reasons: *The link from S1 to S3 is cut; S2 has crashed.*
-pub(super) fn row(reasons: &[Part]) -> String {
-    let mut row = reasons.iter().map(|part| &part.text[..]).collect::<Vec<_>>().join("; ");
-    if let Some(first) = row.get_mut(..1) {
+pub(super) fn join_clauses(reasons: &[Clause]) -> String {
+    let mut join_clauses = reasons.iter().map(|part| &part.text[..]).collect::<Vec<_>>().join("; ");
+    if let Some(first) = join_clauses.get_mut(..1) {
         first.make_ascii_uppercase();
-        row.push('.');
+        join_clauses.push('.');
     }
-    row
+    join_clauses
 }
 
 /// What some reasons predict.
-pub(super) fn predictions(reasons: Vec<Part>) -> impl Iterator<Item = Prediction> {
+pub(super) fn predictions(reasons: Vec<Clause>) -> impl Iterator<Item = Prediction> {
     reasons.into_iter().flat_map(|part| part.predictions)
 }

@@ -43,7 +43,8 @@ pub fn why_not(world: &World, question: Question) -> Vec<Sentence> {
     answer(world, None, question)
 }
 
-/// The same, knowing what has happened before: an entry stays committed even if all servers that knew it have crashed.
+/// Answers a question like [`why_not`], but with the history that the judges know: an entry stays committed even if all
+/// servers that knew it have crashed.
 #[must_use]
 pub fn why_not_after(world: &World, judges: &Judges, question: Question) -> Vec<Sentence> {
     answer(world, Some(judges), question)
@@ -60,24 +61,24 @@ fn answer(world: &World, judges: Option<&Judges>, question: Question) -> Vec<Sen
     if let Some(server) = server.filter(|server| world.host(*server).is_none()) {
         return vec![plain(format!("There is no {server} in this cluster"), "")];
     }
-    let mut told = match question {
+    let mut sentences = match question {
         Question::Leads(server) => elections::why_no_leader(world, server),
         Question::Stands(server) => elections::why_no_candidate(world, server),
         Question::Commits(server, index) => commits::why_not_committed(world, judges, server, index),
         Question::Answers(client) => answers::why_not_answered(world, judges, client),
     };
-    told.truncate(MAX_SENTENCES);
+    sentences.truncate(MAX_SENTENCES);
     if world.has_new_cluster() {
-        warn_of_two_clusters(&mut told);
+        warn_of_two_clusters(&mut sentences);
     }
-    told
+    sentences
 }
 
-/// What follows from Raft's guarantees is no longer certain.
-fn warn_of_two_clusters(told: &mut Vec<Sentence>) {
+/// Drops the predictions that rely on Raft's guarantees, and adds a warning.
+fn warn_of_two_clusters(sentences: &mut Vec<Sentence>) {
     use Prediction::*;
-    told.truncate(MAX_SENTENCES - 1);
-    for sentence in told.iter_mut() {
+    sentences.truncate(MAX_SENTENCES - 1);
+    for sentence in sentences.iter_mut() {
         sentence.predictions.retain(|prediction| {
             !matches!(
                 prediction,
@@ -94,7 +95,7 @@ fn warn_of_two_clusters(told: &mut Vec<Sentence>) {
     }
     let detail = "If servers of the old one still run, they can use the same terms and entry numbers. Then Raft's guarantees don't \
                   hold, and these reasons may not either.";
-    told.push(plain("A new cluster was started without a majority", detail));
+    sentences.push(plain("A new cluster was started without a majority", detail));
 }
 
 impl fmt::Display for Question {

@@ -135,7 +135,8 @@ pub enum Prediction {
         /// How many more servers it needs.
         more: u32,
     },
-    /// The same in a joint configuration, where the leader needs a majority of the old and of the new voters.
+    /// While its term and its joint configuration stay the same, the leader commits the entry as soon as a majority of
+    /// the old and of the new voters have acknowledged it, and not before.
     NeedsBoth {
         /// The leader.
         leader: ServerId,
