@@ -22,8 +22,8 @@ pub struct Connection {
 pub(crate) struct Causes {
     steps: Chunked<CausalStep>,
     /// The number of earlier steps that were dropped.
-    forgotten: u64,
-    /// The number of messages so far.
+    dropped: u64,
+    /// The number of messages sent so far.
     sent: u64,
     /// Messages that were in flight when their steps were dropped.
     origins: Vec<(MessageId, Moment, Endpoint)>,
@@ -36,9 +36,9 @@ struct CausalStep {
     at: Time,
     /// The number of messages sent before it.
     sent: u64,
-    by: Trigger,
+    trigger: Trigger,
     /// The server or client.
-    place: Option<Endpoint>,
+    endpoint: Option<Endpoint>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -53,9 +53,9 @@ enum Trigger {
 impl Causes {
     /// Old steps are dropped each time this many steps have been added. Keyframes have the same spacing,
     /// which keeps them small.
-    const SPAN: u64 = 4_096;
+    const PRUNE_INTERVAL: u64 = 4_096;
     /// The number of steps to keep.
-    const KEPT: usize = 256;
+    const KEPT_STEPS: usize = 256;
     /// The maximum length of a chain of causes.
     pub(crate) const MAX_CHAIN_LENGTH: usize = 8;
 
@@ -65,19 +65,20 @@ impl Causes {
         if number == self.end() {
             return;
         }
-        let mut step = CausalStep { at: world.now(), sent: self.sent, by: Trigger::Nothing, place: None };
+        let mut step =
+            CausalStep { at: world.now(), sent: self.sent, trigger: Trigger::Nothing, endpoint: None };
         for event in happened {
-            let place = match &event.kind {
+            let endpoint = match &event.kind {
                 EventKind::Sent { id, packet, .. } => {
                     self.sent = id.0;
                     Some(packet.from())
                 }
                 EventKind::Arrived { id, packet } => {
-                    step.by = Trigger::Message(*id);
+                    step.trigger = Trigger::Message(*id);
                     Some(packet.to())
                 }
                 EventKind::Synced { server, mark } => {
-                    step.by = self.synced(*server, *mark);
+                    step.trigger = self.synced(*server, *mark);
                     Some(Endpoint::Server(*server))
                 }
                 EventKind::Wrote { server, .. } => {
@@ -87,11 +88,11 @@ impl Causes {
                 EventKind::Explained { server, .. } => Some(Endpoint::Server(*server)),
                 _ => None,
             };
-            step.place = step.place.or(place);
+            step.endpoint = step.endpoint.or(endpoint);
         }
         self.steps.push(step);
-        if number.is_multiple_of(Causes::SPAN) {
-            self.forget(world);
+        if number.is_multiple_of(Causes::PRUNE_INTERVAL) {
+            self.prune(world);
         }
     }
 
@@ -100,32 +101,32 @@ impl Causes {
             return;
         };
         // Write marks restart with the server.
-        self.writes.retain(|(whose, known, of)| *whose != server || *known < mark && *of < step);
+        self.writes.retain(|(writer, known, of)| *writer != server || *known < mark && *of < step);
         self.writes.push((server, mark, step));
     }
 
     fn synced(&mut self, server: ServerId, mark: Mark) -> Trigger {
-        let is_held = |(whose, known, _): &(ServerId, Mark, u64)| *whose == server && mark <= *known;
+        let is_held = |(writer, known, _): &(ServerId, Mark, u64)| *writer == server && mark <= *known;
         let step = self.writes.iter().find(|write| is_held(write)).map(|(.., step)| *step);
-        self.writes.retain(|(whose, known, _)| *whose != server || mark < *known);
+        self.writes.retain(|(writer, known, _)| *writer != server || mark < *known);
         step.map_or(Trigger::Nothing, Trigger::Write)
     }
 
-    fn forget(&mut self, world: &World) {
-        let kept = self.steps.len().saturating_sub(Causes::KEPT);
+    fn prune(&mut self, world: &World) {
+        let kept = self.steps.len().saturating_sub(Causes::KEPT_STEPS);
         let first_kept = self.steps.get(kept).map_or(self.sent, |step| step.sent);
         let old = world.flights().map(|(id, _)| id).take_while(|id| id.0 <= first_kept);
         let origin = |id| self.sent_at(id).map(|(moment, from)| (id, moment, from));
         self.origins = old.filter_map(origin).collect();
         self.steps.drop_front(kept);
-        self.forgotten += kept as u64;
+        self.dropped += kept as u64;
     }
 
     /// The cause of a step.
     pub(crate) fn cause(&self, moment: Moment) -> Option<Connection> {
         let step = self.step(moment.events)?;
-        let to = step.place?;
-        let ((moment, from), message) = match step.by {
+        let to = step.endpoint?;
+        let ((moment, from), message) = match step.trigger {
             Trigger::Nothing => return None,
             Trigger::Message(id) => (self.sent_at(id)?, Some(id)),
             Trigger::Write(number) => ((self.moment(number)?, to), None),
@@ -135,7 +136,7 @@ impl Causes {
 
     /// The messages of a step: where they arrived, or that they are in flight.
     pub(crate) fn consequences(&self, moment: Moment, world: &World) -> Vec<Connection> {
-        let Some(CausalStep { sent: before, place: Some(from), .. }) = self.step(moment.events).copied()
+        let Some(CausalStep { sent: before, endpoint: Some(from), .. }) = self.step(moment.events).copied()
         else {
             return Vec::new();
         };
@@ -143,8 +144,8 @@ impl Causes {
         let mut links = Vec::new();
         for number in moment.events + 1..=self.end() {
             let Some(step) = self.step(number) else { continue };
-            let (message, to) = match step.by {
-                Trigger::Message(id) if before < id.0 && id.0 <= after => (Some(id), step.place),
+            let (message, to) = match step.trigger {
+                Trigger::Message(id) if before < id.0 && id.0 <= after => (Some(id), step.endpoint),
                 Trigger::Write(of) if of == moment.events => (None, Some(from)),
                 _ => continue,
             };
@@ -152,8 +153,8 @@ impl Causes {
                 links.push(Connection { moment: self.moment(number), message, from, to });
             }
         }
-        let on_its_way = |id: u64| Some((MessageId(id), world.flight(MessageId(id))?.packet.to()));
-        let flying = (before + 1..=after).filter_map(on_its_way);
+        let in_flight = |id: u64| Some((MessageId(id), world.flight(MessageId(id))?.packet.to()));
+        let flying = (before + 1..=after).filter_map(in_flight);
         links.extend(flying.map(|(id, to)| Connection { moment: None, message: Some(id), from, to }));
         links
     }
@@ -172,20 +173,20 @@ impl Causes {
         chain
     }
 
-    /// The step that sent a message, with its place.
+    /// The step that sent a message, and the sender.
     fn sent_at(&self, id: MessageId) -> Option<(Moment, Endpoint)> {
         // It is the last step with fewer messages before it.
-        let (mut place, mut end) = (0, self.steps.len());
-        while place < end {
-            let middle = place.midpoint(end);
-            if self.steps.get(middle)?.sent < id.0 { place = middle + 1 } else { end = middle }
+        let (mut index, mut end) = (0, self.steps.len());
+        while index < end {
+            let middle = index.midpoint(end);
+            if self.steps.get(middle)?.sent < id.0 { index = middle + 1 } else { end = middle }
         }
-        if place == 0 {
+        if index == 0 {
             let origin = self.origins.iter().find(|(known, ..)| *known == id);
             return origin.map(|(_, moment, from)| (*moment, *from));
         }
-        let number = self.forgotten + place as u64;
-        self.moment(number).zip(self.step(number)?.place)
+        let number = self.dropped + index as u64;
+        self.moment(number).zip(self.step(number)?.endpoint)
     }
 
     fn moment(&self, number: u64) -> Option<Moment> {
@@ -194,12 +195,12 @@ impl Causes {
 
     /// A step by its number, from 1 on.
     fn step(&self, number: u64) -> Option<&CausalStep> {
-        let place = number.checked_sub(self.forgotten + 1)?;
-        self.steps.get(place as usize)
+        let index = number.checked_sub(self.dropped + 1)?;
+        self.steps.get(index as usize)
     }
 
     /// The number of the last step.
     fn end(&self) -> u64 {
-        self.forgotten + self.steps.len() as u64
+        self.dropped + self.steps.len() as u64
     }
 }

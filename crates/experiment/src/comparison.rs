@@ -5,9 +5,9 @@ use std::fmt;
 use scenario::{Sentence, Weight, narrate, weigh};
 use sim::{BranchError, BranchId, Difference, Event, Moment};
 
+use crate::destination::Seek;
 use crate::experiment::Experiment;
 use crate::feed::{Item, moment_of};
-use crate::journey::Journey;
 
 /// The differences between two branches since they split. `Display` names the first one.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -29,7 +29,7 @@ pub struct Comparison {
     pub actions_differ: bool,
 }
 
-/// An event with its moment and sentence.
+/// A narrated event: its moment and its sentence.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Told {
     /// The moment after it.
@@ -39,17 +39,19 @@ pub struct Told {
 }
 
 impl Experiment {
-    /// Compares two branches. Replays at most `most` events to find the first difference.
+    /// Compares two branches. Replays at most `max_steps` events to find the first difference.
     ///
     /// # Errors
     ///
     /// If there is no such branch.
-    pub fn compare(&self, one: BranchId, other: BranchId, most: u64) -> Result<Comparison, BranchError> {
+    pub fn compare(&self, one: BranchId, other: BranchId, max_steps: u64) -> Result<Comparison, BranchError> {
         let counts = |event: &Event| weigh(event).is_some_and(|weight| weight != Weight::Routine);
-        let found = self.history.compare(one, other, most, &counts)?;
-        let told = |event: &Event| Some(Told { moment: moment_of(event), sentence: narrate(event)? });
+        let found = self.history.compare(one, other, max_steps, &counts)?;
+        let narrated = |event: &Event| Some(Told { moment: moment_of(event), sentence: narrate(event)? });
         let difference = match &found.difference {
-            Difference::Found(events) => Some(events.each_ref().map(|event| event.as_ref().and_then(told))),
+            Difference::Found(events) => {
+                Some(events.each_ref().map(|event| event.as_ref().and_then(narrated)))
+            }
             Difference::None | Difference::GaveUp => None,
         };
         let end = found.sides[0].end.at.min(found.sides[1].end.at);
@@ -70,9 +72,8 @@ impl Experiment {
         })
     }
 
-    /// A second experiment with a cursor on another branch, to show both side by side. It starts to go to
-    /// the time of this cursor, or to the branch's end. Both share the history up to now, but not later
-    /// changes.
+    /// A second experiment with a cursor on another branch, to show both side by side. It starts a seek to the time of
+    /// this cursor, or to the branch's end. Both share the history up to now, but not later changes.
     ///
     /// # Errors
     ///
@@ -81,11 +82,11 @@ impl Experiment {
         let mut second = self.clone();
         second.leave();
         second.history.switch_begin(branch, sim::Target::Time(self.world().now()))?;
-        second.journey = Some(Journey::Known(crate::Arrival::There));
+        second.pending_seek = Some(Seek::Known(crate::Arrival::There));
         Ok(second)
     }
 
-    /// The items since a moment, newest first, without routine ones, as far as the feed goes back.
+    /// The feed's items since a moment, newest first, without routine ones, as far as the feed goes back.
     pub fn told_since(&self, moment: Moment) -> impl Iterator<Item = &Item> {
         self.feed().latest(false).take_while(move |item| moment.events < item.moment().events)
     }
@@ -98,7 +99,7 @@ impl fmt::Display for Comparison {
         let [one, other] = &self.names;
         match &self.difference {
             Some([first, second]) => {
-                let at = |told: &Option<Told>| match told {
+                let at = |narrated: &Option<Told>| match narrated {
                     Some(Told { moment, sentence }) => {
                         let millis = moment.at.as_micros() / 1_000;
                         format!("{} (at {}.{:03} s)", sentence.headline, millis / 1_000, millis % 1_000)

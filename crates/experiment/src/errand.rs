@@ -6,7 +6,7 @@ use sim::{Action, Event, EventKind, Refused};
 use crate::feed::News;
 use crate::{Experiment, feed};
 
-/// A line that the visitor runs, independent of the experiment's scenario.
+/// A running command: a line that the visitor enters, independent of the experiment's scenario.
 ///
 /// Its director is not part of the experiment's keyframes. Its actions are recorded as manual ones, so
 /// replays and saved branches contain them without the line itself.
@@ -32,12 +32,12 @@ impl Errand {
 }
 
 impl Experiment {
-    /// Starts a line at the cursor. Its conditions can refer to earlier events in the feed: reasons since
+    /// Starts a command, one line, at the cursor. Its conditions can refer to earlier events in the feed: reasons since
     /// the last action, and answers to clients.
     #[must_use]
     pub fn errand(&self, statement: Statement) -> Errand {
         let mut director = self.director_of(vec![statement]);
-        director.saw(self.world(), self.judges(), &self.told_here());
+        director.saw(self.world(), self.judges(), &self.events_so_far());
         Errand { director, acted: false, refused: None }
     }
 
@@ -47,7 +47,7 @@ impl Experiment {
         let mut director = self.director_of(Vec::new());
         // Repeated checks rarely need this, and it is slow.
         if condition.asks_what_was_said() {
-            director.saw(self.world(), self.judges(), &self.told_here());
+            director.saw(self.world(), self.judges(), &self.events_so_far());
         }
         director.holds(condition, self.world(), self.judges())
     }
@@ -56,18 +56,18 @@ impl Experiment {
         Director::new(Scenario::new(None, self.history().setup().clone(), statements))
     }
 
-    /// Continues a line by at most `most` steps. Calls `before` with each action before it is done. None
-    /// while the line is running.
+    /// Continues a command by at most `max_steps` steps. Calls the callback `before` with each action before it is
+    /// done. None while the line is running.
     ///
     /// In the past, the history is replayed up to the first action of the line, which opens a branch.
     pub fn carry_out(
         &mut self,
         errand: &mut Errand,
-        most: u64,
+        max_steps: u64,
         mut before: impl FnMut(&Experiment, &Action),
     ) -> Option<Result<(), Failure>> {
-        self.journey = None;
-        for _ in 0..most {
+        self.pending_seek = None;
+        for _ in 0..max_steps {
             match errand.director.next(self.world(), self.judges()) {
                 Next::Begin(_) => {}
                 Next::Act(action) => {
@@ -96,22 +96,22 @@ impl Experiment {
     }
 
     /// The feed up to the cursor, oldest first, without reasons from before the last action.
-    fn told_here(&self) -> Vec<Event> {
-        let mut told: Vec<Event> = Vec::new();
+    fn events_so_far(&self) -> Vec<Event> {
+        let mut events: Vec<Event> = Vec::new();
         for item in self.feed().since(0, true) {
             match &item.news {
                 News::Explained(moment, server, reason) => {
-                    told.push(feed::explained(*moment, *server, *reason));
+                    events.push(feed::explained(*moment, *server, *reason));
                 }
                 News::Happened(event) => {
                     if matches!(event.kind, EventKind::Acted(_)) {
-                        told.retain(|event| !matches!(event.kind, EventKind::Explained { .. }));
+                        events.retain(|event| !matches!(event.kind, EventKind::Explained { .. }));
                     }
-                    told.push((**event).clone());
+                    events.push((**event).clone());
                 }
                 News::Line(..) | News::Violated(..) | News::Failed(..) => {}
             }
         }
-        told
+        events
     }
 }

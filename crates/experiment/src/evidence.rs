@@ -46,22 +46,22 @@ impl Evidence {
 }
 
 /// How many steps before the election win to search for votes.
-const ELECTION: u64 = 1_000;
+const ELECTION_LOOKBACK: u64 = 1_000;
 
 impl Experiment {
     /// The evidence for a verdict of the cursor's judges. A second cursor visits the steps that the verdict
-    /// names, in at most `most` steps.
+    /// names, in at most `max_steps` steps.
     #[must_use]
-    pub fn evidence(&self, verdict: &Verdict, most: u64) -> Evidence {
-        let mut replay = LimitedCursor { second: self.clone(), left: most };
+    pub fn evidence(&self, verdict: &Verdict, max_steps: u64) -> Evidence {
+        let mut replay = LimitedCursor { second: self.clone(), left: max_steps };
         let mut evidence = Evidence {
             verdict: verdict.clone(),
             witnesses: Vec::new(),
             majorities: Vec::new(),
             gave_up: false,
         };
-        for (place, &step) in verdict.events.iter().enumerate() {
-            let server = verdict.servers.get(place).copied();
+        for (position, &step) in verdict.events.iter().enumerate() {
+            let server = verdict.servers.get(position).copied();
             match replay.step(step) {
                 Some(happened) => {
                     evidence.majorities.extend(majority(server, &happened));
@@ -84,8 +84,8 @@ impl Experiment {
 impl Evidence {
     fn add(&mut self, witness: Option<Witness>) {
         if let Some(witness) = witness {
-            let place = self.witnesses.partition_point(|other| other.moment <= witness.moment);
-            self.witnesses.insert(place, witness);
+            let position = self.witnesses.partition_point(|other| other.moment <= witness.moment);
+            self.witnesses.insert(position, witness);
         }
     }
 }
@@ -107,8 +107,8 @@ impl LimitedCursor {
         let events = number.checked_sub(1)?;
         self.second.leave();
         self.second.history.seek_begin(Target::Moment(Moment { events, at: Time::ZERO }));
-        let way = events.saturating_sub(self.second.moment().events);
-        self.left = self.left.checked_sub(way)?;
+        let distance = events.saturating_sub(self.second.moment().events);
+        self.left = self.left.checked_sub(distance)?;
         self.second.history.seek_on(u64::MAX);
         (self.second.moment().events == events).then_some(())
     }
@@ -121,7 +121,7 @@ impl LimitedCursor {
         Some(happened)
     }
 
-    /// What the voters of both leaders did in between: they voted for one, restarted after a crash, and
+    /// The witnesses for the servers that voted for both leaders: they voted for one, restarted after a crash, and
     /// voted for the other.
     fn votes(&mut self, first: &Experiment, evidence: &Evidence) -> Vec<Witness> {
         let (term, shared) = (evidence.verdict.term, evidence.shared());
@@ -129,8 +129,8 @@ impl LimitedCursor {
         else {
             return Vec::new();
         };
-        let begin = begin.saturating_sub(ELECTION).max(first.history.begins_at().events + 1);
-        let mut told: Vec<(ServerId, Witness, bool)> = Vec::new();
+        let begin = begin.saturating_sub(ELECTION_LOOKBACK).max(first.history.begins_at().events + 1);
+        let mut candidates: Vec<(ServerId, Witness, bool)> = Vec::new();
         if self.go_before(begin).is_none() {
             return Vec::new();
         }
@@ -144,19 +144,22 @@ impl LimitedCursor {
                 }
                 let is_vote = is_vote(reason, term);
                 if is_vote || matches!(reason, Reason::Started { .. }) {
-                    told.extend(tell(event, *server).map(|witness| (*server, witness, is_vote)));
+                    candidates.extend(witness_of(event, *server).map(|witness| (*server, witness, is_vote)));
                 }
             }
         }
         // A restart only matters between two votes.
         let voted = |server: ServerId, range: &[(ServerId, Witness, bool)]| {
-            range.iter().any(|(whose, _, is_vote)| *whose == server && *is_vote)
+            range.iter().any(|(owner, _, is_vote)| *owner == server && *is_vote)
         };
-        let matters = |place: usize| {
-            let (server, _, is_vote) = &told[place];
-            *is_vote || voted(*server, &told[..place]) && voted(*server, &told[place + 1..])
+        let matters = |position: usize| {
+            let (server, _, is_vote) = &candidates[position];
+            *is_vote || voted(*server, &candidates[..position]) && voted(*server, &candidates[position + 1..])
         };
-        (0..told.len()).filter(|place| matters(*place)).map(|place| told[place].1.clone()).collect()
+        (0..candidates.len())
+            .filter(|position| matters(*position))
+            .map(|position| candidates[position].1.clone())
+            .collect()
     }
 }
 
@@ -185,22 +188,22 @@ fn majority(server: Option<ServerId>, happened: &[Event]) -> Option<(ServerId, S
 /// The witness of a step: the event that matches the violation, or else the most important sentence.
 fn witness(verdict: &Verdict, server: Option<ServerId>, happened: &[Event]) -> Option<Witness> {
     let moment = moment_of(happened.first()?);
-    let index = |place: usize| verdict.indexes.get(place).or(verdict.indexes.last()).copied();
+    let index = |position: usize| verdict.indexes.get(position).or(verdict.indexes.last()).copied();
     let own = happened.iter().find_map(|event| match &event.kind {
-        EventKind::Applied { server: whose, entry, .. } if Some(*whose) == server => {
+        EventKind::Applied { server: owner, entry, .. } if Some(*owner) == server => {
             let is_it = match verdict.property {
                 Property::StateMachineSafety => index(0) == Some(entry.index),
                 Property::ExactlyOnce => verdict.indexes.contains(&entry.index),
                 _ => false,
             };
-            is_it.then(|| applied(*whose, entry))
+            is_it.then(|| applied(*owner, entry))
         }
-        EventKind::Wrote { server: whose, write: DiskWrite::Entries(entries) }
-            if Some(*whose) == server && verdict.property == Property::LogMatching =>
+        EventKind::Wrote { server: owner, write: DiskWrite::Entries(entries) }
+            if Some(*owner) == server && verdict.property == Property::LogMatching =>
         {
             let entry = entries.iter().find(|entry| Some(entry.index) == index(0))?;
             Some(format!(
-                "{whose} writes entry {} of term {}: {}",
+                "{owner} writes entry {} of term {}: {}",
                 entry.index,
                 entry.term,
                 command(&entry.command)
@@ -212,7 +215,7 @@ fn witness(verdict: &Verdict, server: Option<ServerId>, happened: &[Event]) -> O
         return Some(Witness { moment, server, headline, detail: String::new() });
     }
     let is_own = |event: &&Event| match &event.kind {
-        EventKind::Explained { server: whose, .. } => server == Some(*whose),
+        EventKind::Explained { server: owner, .. } => server == Some(*owner),
         // For clients, only their requests and answers count, not the actions that caused them.
         EventKind::Called { .. } | EventKind::Returned { .. } => true,
         _ => server.is_some(),
@@ -227,7 +230,7 @@ fn witness(verdict: &Verdict, server: Option<ServerId>, happened: &[Event]) -> O
     Some(Witness { moment, server, headline: sentence.headline, detail: sentence.detail })
 }
 
-fn tell(event: &Event, server: ServerId) -> Option<Witness> {
+fn witness_of(event: &Event, server: ServerId) -> Option<Witness> {
     let sentence = narrate(event)?;
     let (headline, detail) = (sentence.headline, sentence.detail);
     Some(Witness { moment: moment_of(event), server: Some(server), headline, detail })

@@ -5,7 +5,7 @@ use raft::Time;
 use scenario::{Director, Failure, Instruction, Scenario, scenario_of};
 use sim::{Action, Branch, BranchError, BranchId, Event, History, Moment, Refused, Setup, SetupError, World};
 
-use crate::journey::Journey;
+use crate::destination::Seek;
 use crate::outcome::failures;
 use crate::{Connection, Feed, Firings, Landmark, Operations, Outcome, Timeline, Watch, Watchers};
 
@@ -18,12 +18,12 @@ pub struct Experiment<W = Watchers> {
     pub(crate) history: History<W>,
     /// The new records of the last step.
     pub(crate) happened: Vec<Event>,
-    pub(crate) journey: Option<Journey>,
+    pub(crate) pending_seek: Option<Seek>,
     /// The timelines of other branches, up to their ends.
     timelines: Vec<(BranchId, Timeline)>,
 }
 
-/// Why a run ended.
+/// The result of [`Experiment::run`]: why it returned.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ran {
     /// It reached the given time.
@@ -66,7 +66,7 @@ impl Experiment {
     /// The name of the first branch.
     pub const FIRST_BRANCH: &str = "the first run";
 
-    // ── What is seen from here ──
+    // ── Queries at the cursor ──
 
     /// The scenario.
     #[must_use]
@@ -226,9 +226,9 @@ impl Experiment {
         Ok(())
     }
 
-    /// Keeps what the cursor knows about the branch's end before it leaves.
+    /// Prepares a jump: cancels a seek, and caches the timeline if the cursor is at the branch's end.
     pub(crate) fn leave(&mut self) {
-        self.journey = None;
+        self.pending_seek = None;
         self.happened.clear();
         if !self.is_at_end() {
             return;
@@ -251,7 +251,7 @@ impl<W: Watch> Experiment<W> {
     }
 
     fn of(history: History<W>) -> Experiment<W> {
-        Experiment { history, happened: Vec::new(), journey: None, timelines: Vec::new() }
+        Experiment { history, happened: Vec::new(), pending_seek: None, timelines: Vec::new() }
     }
 
     // ── Here ──
@@ -324,7 +324,7 @@ impl<W: Watch> Experiment<W> {
     /// Takes one step: an event, an action of the scenario, or the time just before a scenario line starts.
     /// Continues past the branch's end. False if nothing will ever happen.
     pub fn step(&mut self) -> bool {
-        self.journey = None;
+        self.pending_seek = None;
         self.advance()
     }
 
@@ -341,19 +341,19 @@ impl<W: Watch> Experiment<W> {
     }
 
     /// Takes all steps up to and including `until`, and advances the time to it. Stops early after a step
-    /// for which `stop` returns true, and after `most` steps. Call it again to continue.
-    pub fn run(&mut self, until: Time, most: u64, stop: impl FnMut(&Experiment<W>) -> bool) -> Ran {
-        self.journey = None;
-        self.run_on(until, most, stop)
+    /// for which `stop` returns true, and after `max_steps` steps. Call it again to continue.
+    pub fn run(&mut self, until: Time, max_steps: u64, stop: impl FnMut(&Experiment<W>) -> bool) -> Ran {
+        self.pending_seek = None;
+        self.run_steps(until, max_steps, stop)
     }
 
-    pub(crate) fn run_on(
+    pub(crate) fn run_steps(
         &mut self,
         until: Time,
-        most: u64,
+        max_steps: u64,
         mut stop: impl FnMut(&Experiment<W>) -> bool,
     ) -> Ran {
-        for _ in 0..most {
+        for _ in 0..max_steps {
             if !self.has_next_by(until) {
                 break;
             }
@@ -370,14 +370,14 @@ impl<W: Watch> Experiment<W> {
     }
 
     /// Like [`Experiment::run`] without `stop`. True once `until` is reached.
-    pub fn run_until(&mut self, until: Time, most: u64) -> bool {
-        self.run(until, most, |_| false) == Ran::Through
+    pub fn run_until(&mut self, until: Time, max_steps: u64) -> bool {
+        self.run(until, max_steps, |_| false) == Ran::Through
     }
 
     /// Advances the time, at most until the next step is due.
     pub fn rest_until(&mut self, until: Time) {
         let until = self.next_at().map_or(until, |at| at.min(until));
-        self.journey = None;
+        self.pending_seek = None;
         self.history.rest_until(until);
     }
 
@@ -392,7 +392,7 @@ impl<W: Watch> Experiment<W> {
         let before = self.happened.len();
         self.history.act(action, &mut self.happened)?;
         self.happened.drain(..before);
-        self.journey = None;
+        self.pending_seek = None;
         let new = self.branch().id();
         if new != branch {
             self.history.rename(new, &format!("{name} instead")).expect("the cursor is on it");
@@ -402,8 +402,8 @@ impl<W: Watch> Experiment<W> {
 
     /// The director's next action, unless it is already in the history.
     fn wanted(&self) -> Option<&Action> {
-        let is_news = |_: &&Action| self.moment().events == self.end().events;
-        self.history.observer().wants().filter(is_news)
+        let is_unrecorded = |_: &&Action| self.moment().events == self.end().events;
+        self.history.observer().wants().filter(is_unrecorded)
     }
 
     pub(crate) fn has_next_by(&self, until: Time) -> bool {

@@ -8,10 +8,10 @@ use raft::{Reason, Rule, ServerId};
 use scenario::{Failure, Line, Sentence, Topic};
 use sim::{Action, Endpoint, Event, EventKind, Moment};
 
-/// The latest items. The feed at a moment is the same no matter how the cursor got there.
+/// The event log: the latest items. The feed at a moment is the same no matter how the cursor got there.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Feed {
-    plain: VecDeque<Item>,
+    notable: VecDeque<Item>,
     /// Routine items, kept separately. Otherwise an hour of heartbeats would push out everything else.
     routine: VecDeque<Item>,
     count: u64,
@@ -26,11 +26,11 @@ pub struct Item {
     pub number: u64,
     /// The content.
     pub news: News,
-    /// Whether it comes from a log, so that nobody here did it.
+    /// Whether it comes from a log, and not from the visitor or the simulation.
     pub is_of_log: bool,
 }
 
-/// The content of an item.
+/// The payload of a feed item.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum News {
     /// A line of the scenario started.
@@ -133,7 +133,7 @@ impl Feed {
     /// The maximum number of items to keep, in addition to those of the last step.
     pub const KEPT: usize = 192;
 
-    /// The same for routine items.
+    /// The maximum number of routine items to keep, in addition to those of the last step.
     pub const KEPT_ROUTINE: usize = 64;
 
     /// The number of items so far. It changes with every new item.
@@ -144,12 +144,12 @@ impl Feed {
 
     /// The kept items, newest first, with or without routine ones.
     pub fn latest(&self, routine: bool) -> impl Iterator<Item = &Item> {
-        let mut plain = self.plain.iter().rev().peekable();
+        let mut notable = self.notable.iter().rev().peekable();
         let mut all = self.routine.iter().rev().take_while(move |_| routine).peekable();
-        std::iter::from_fn(move || match (plain.peek(), all.peek()) {
+        std::iter::from_fn(move || match (notable.peek(), all.peek()) {
             (Some(item), Some(other)) if item.number < other.number => all.next(),
             (None, _) => all.next(),
-            _ => plain.next(),
+            _ => notable.next(),
         })
     }
 
@@ -160,15 +160,15 @@ impl Feed {
         items
     }
 
-    pub(crate) fn tell(&mut self, news: News, routine: bool) {
+    pub(crate) fn push(&mut self, news: News, routine: bool) {
         self.count += 1;
-        let list = if routine { &mut self.routine } else { &mut self.plain };
+        let list = if routine { &mut self.routine } else { &mut self.notable };
         list.push_back(Item { number: self.count, news, is_of_log: self.is_of_log });
     }
 
     /// Drops old items. Runs before a step, so that all items of the step are available after it.
-    pub(crate) fn forget(&mut self) {
-        for (list, kept) in [(&mut self.plain, Feed::KEPT), (&mut self.routine, Feed::KEPT_ROUTINE)] {
+    pub(crate) fn prune(&mut self) {
+        for (list, kept) in [(&mut self.notable, Feed::KEPT), (&mut self.routine, Feed::KEPT_ROUTINE)] {
             while kept < list.len() {
                 list.pop_front();
             }

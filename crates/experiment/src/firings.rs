@@ -22,7 +22,7 @@ impl Firings {
     /// When a server last followed a rule. None if it hasn't yet.
     #[must_use]
     pub fn last(&self, server: ServerId, rule: Rule) -> Option<&Firing> {
-        self.find(server, rule).ok().map(|place| &self.0[place])
+        self.find(server, rule).ok().map(|index| &self.0[index])
     }
 
     /// Whether any server has followed a rule.
@@ -34,12 +34,12 @@ impl Firings {
     pub(crate) fn note(&mut self, server: ServerId, rule: Rule, moment: Moment, number: u64) {
         let firing = Firing { server, rule, moment, number };
         match self.find(server, rule) {
-            Ok(place) => self.0[place] = firing,
-            Err(place) => self.0.insert(place, firing),
+            Ok(index) => self.0[index] = firing,
+            Err(index) => self.0.insert(index, firing),
         }
     }
 
-    /// They are sorted by server and rule: a lookup runs for every decision.
+    /// A binary search by server and rule, because a lookup runs for every decision.
     fn find(&self, server: ServerId, rule: Rule) -> Result<usize, usize> {
         self.0.binary_search_by_key(&(server, rule), |firing| (firing.server, firing.rule))
     }
@@ -54,7 +54,7 @@ mod tests {
     const S1: ServerId = ServerId::new(1);
 
     /// The latest moment of a decision in the feed, which remembers all of a short run.
-    fn told(experiment: &Experiment, server: ServerId, rule: Rule) -> Option<(Moment, u64)> {
+    fn last_in_feed(experiment: &Experiment, server: ServerId, rule: Rule) -> Option<(Moment, u64)> {
         experiment.feed().latest(true).find_map(|item| match item.news {
             News::Explained(moment, by, _) if by == server && item.follows(rule) => {
                 Some((moment, item.number))
@@ -72,7 +72,7 @@ mod tests {
                     let last = experiment.firings().last(server, rule);
                     assert_eq!(
                         last.map(|firing| (firing.moment, firing.number)),
-                        told(experiment, server, rule),
+                        last_in_feed(experiment, server, rule),
                         "{server} {rule:?}"
                     );
                 }

@@ -5,21 +5,21 @@ use raft::Time;
 use scenario::{Director, Scenario};
 use sim::{Action, Event, EventKind, Observer, SetupError, World};
 
-use crate::lead::Lead;
+use crate::driver::Driver;
 use crate::{Experiment, Watch};
 
-/// Runs a scenario and nothing else. The judges don't judge, so conditions on violations never hold.
+/// A minimal observer that only runs a scenario. The judges don't judge, so conditions on violations never hold.
 #[derive(Clone, Debug)]
 pub struct Guide {
     judges: Judges,
-    lead: Lead,
+    driver: Driver,
 }
 
 impl Guide {
     /// The scenario's director.
     #[must_use]
     pub fn director(&self) -> &Director {
-        self.lead.director()
+        self.driver.director()
     }
 }
 
@@ -32,8 +32,9 @@ impl Experiment<Guide> {
     pub fn guided(scenario: Scenario) -> Result<Experiment<Guide>, SetupError> {
         let setup = scenario.setup.clone();
         Experiment::watched(setup, |world| {
-            let mut guide = Guide { judges: Judges::new(world), lead: Lead::new(Director::new(scenario)) };
-            guide.lead.go_on(world, &guide.judges);
+            let mut guide =
+                Guide { judges: Judges::new(world), driver: Driver::new(Director::new(scenario)) };
+            guide.driver.advance(world, &guide.judges);
             guide
         })
     }
@@ -52,18 +53,18 @@ impl Experiment<Guide> {
 impl Observer for Guide {
     fn observe(&mut self, world: &World, happened: &[Event]) {
         if let Some(Event { kind: EventKind::Acted(action), .. }) = happened.first() {
-            self.lead.acted(action);
+            self.driver.acted(action);
         }
-        self.lead.saw(world, &self.judges, happened);
-        self.lead.go_on(world, &self.judges);
+        self.driver.saw(world, &self.judges, happened);
+        self.driver.advance(world, &self.judges);
     }
 
     fn looks_at(&self) -> Option<Time> {
-        self.lead.looks_at()
+        self.driver.looks_at()
     }
 
     fn wants(&self) -> Option<&Action> {
-        self.lead.wants()
+        self.driver.wants()
     }
 }
 

@@ -63,7 +63,7 @@ impl Landmarks {
 }
 
 /// Whether an event changes something visible.
-pub(crate) fn is_seen(event: &Event) -> bool {
+pub(crate) fn is_visible(event: &Event) -> bool {
     match &event.kind {
         EventKind::Explained { reason, .. } => !matches!(
             reason,

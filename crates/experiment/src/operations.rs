@@ -12,7 +12,7 @@ use crate::feed::moment_of;
 #[derive(Clone, Default, Debug)]
 pub struct Operations {
     /// Finished operations, in the order in which they ended.
-    over: Chunked<Arc<Asked>>,
+    finished: Chunked<Arc<Asked>>,
     /// Open operations, and those given up that can still take effect.
     open: Vec<Arc<Asked>>,
     called: u64,
@@ -22,7 +22,7 @@ pub struct Operations {
     contradictions: Vec<Arc<Contradiction>>,
 }
 
-/// A client's operation.
+/// The record of a client's operation, from its call to its answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Asked {
     /// Its number among all operations, from 1.
@@ -100,7 +100,7 @@ impl Operations {
     /// The kept operations: first the finished ones, in the order in which they ended, then the open and
     /// given-up ones, in the order in which they were sent.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Arc<Asked>> + Clone {
-        self.over.iter().chain(&self.open)
+        self.finished.iter().chain(&self.open)
     }
 
     /// The number of operations, including dropped ones.
@@ -185,39 +185,39 @@ impl Operations {
     }
 
     fn take_effect(&mut self, client: ClientId, serial: u64, effect: Execution) {
-        let Some(place) = self.place(client, serial) else { return };
-        let known = &self.open[place].effects;
+        let Some(position) = self.open_position(client, serial) else { return };
+        let known = &self.open[position].effects;
         // The other servers execute the same entry, which doesn't count again.
         let is_known = effect.index.is_some() && known.iter().any(|known| known.index == effect.index);
         if !is_known && known.len() < Operations::MAX_ATTEMPTS {
-            let asked = Arc::make_mut(&mut self.open[place]);
+            let asked = Arc::make_mut(&mut self.open[position]);
             asked.effects.push(effect);
             if asked.end.is_some() {
-                self.close(place);
+                self.close(position);
             }
         }
     }
 
     fn end(&mut self, client: ClientId, serial: u64, moment: Moment, end: End) {
-        let Some(place) = self.place(client, serial) else { return };
-        let asked = Arc::make_mut(&mut self.open[place]);
+        let Some(position) = self.open_position(client, serial) else { return };
+        let asked = Arc::make_mut(&mut self.open[position]);
         asked.end = Some((moment, end));
         if end != End::GaveUp || asked.operation.is_read() || !asked.effects.is_empty() {
-            self.close(place);
+            self.close(position);
         }
     }
 
-    fn place(&self, client: ClientId, serial: u64) -> Option<usize> {
+    fn open_position(&self, client: ClientId, serial: u64) -> Option<usize> {
         self.open.iter().position(|asked| (asked.client, asked.serial) == (client, serial))
     }
 
-    fn close(&mut self, place: usize) {
-        let asked = self.open.remove(place);
-        self.over.push(asked);
-        if Operations::KEPT < self.over.len()
-            && let Some(oldest) = self.over.first().cloned()
+    fn close(&mut self, position: usize) {
+        let asked = self.open.remove(position);
+        self.finished.push(asked);
+        if Operations::KEPT < self.finished.len()
+            && let Some(oldest) = self.finished.first().cloned()
         {
-            self.over.drop_front(1);
+            self.finished.drop_front(1);
             self.forget(&oldest);
         }
     }
@@ -242,7 +242,7 @@ impl Operations {
         let exchanges: Vec<Exchange> = of_key.iter().map(|asked| asked.exchange()).collect();
         let forgotten = self.forgotten.iter().find(|(known, _)| *known == key).map(|(_, until)| *until);
         let found = contradiction(&exchanges, forgotten).unwrap_or_default();
-        let operations = found.into_iter().map(|place| of_key[place].clone()).collect();
+        let operations = found.into_iter().map(|position| of_key[position].clone()).collect();
         let found = Contradiction { misplaced: *misplaced, moment, operations };
         self.contradictions.push(Arc::new(found));
     }

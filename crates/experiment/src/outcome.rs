@@ -73,11 +73,11 @@ pub(crate) fn failures(director: &Director, judges: &Judges) -> Vec<Failure> {
 
 /// The first violation of each property that no line expects to be broken.
 fn unexpected(violations: &[Verdict], expected: &[Property]) -> Vec<Failure> {
-    let mut told = expected.to_vec();
+    let mut reported = expected.to_vec();
     let mut failures = Vec::new();
     for verdict in violations {
-        if !told.contains(&verdict.property) {
-            told.push(verdict.property);
+        if !reported.contains(&verdict.property) {
+            reported.push(verdict.property);
             let sentence = narrate_verdict(verdict);
             let message = format!("{}: {}", sentence.headline, sentence.detail);
             failures.push(Failure { line: 0, message });

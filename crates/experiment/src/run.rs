@@ -13,10 +13,10 @@ use crate::{Experiment, Item, Outcome};
 /// If the setup is invalid. A parsed scenario always has a valid one.
 pub fn run(scenario: &Scenario, watch: &mut dyn FnMut(&Experiment, &Item)) -> Result<Outcome, SetupError> {
     let mut experiment = Experiment::new(scenario.clone())?;
-    let mut told = 0;
+    let mut reported = 0;
     let mut has_ended = |now: &Experiment| {
-        now.feed().since(told, true).into_iter().for_each(|item| watch(now, item));
-        told = now.feed().count();
+        now.feed().since(reported, true).into_iter().for_each(|item| watch(now, item));
+        reported = now.feed().count();
         now.director().has_ended()
     };
     if !has_ended(&experiment) {

@@ -21,7 +21,7 @@ pub struct Session {
     pub view: Vec<String>,
     /// The branches, in the order in which they were created.
     branches: Vec<SavedBranch>,
-    /// The position of the cursor's branch, and the cursor's moment.
+    /// The index of the cursor's branch, and the cursor's moment.
     shown: (usize, Moment),
     /// The digest of the world at the cursor.
     digest: u64,
@@ -30,14 +30,14 @@ pub struct Session {
     is_observed: bool,
 }
 
-/// A branch.
+/// A branch as a session stores it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct SavedBranch {
     name: String,
-    /// The position of its parent branch.
+    /// The index of its parent branch.
     parent: Option<usize>,
     /// The actions, except those of the scenario, with their lines in the text.
-    deeds: Vec<(u32, Moment, Instruction)>,
+    actions: Vec<(u32, Moment, Instruction)>,
     end: Moment,
 }
 
@@ -97,31 +97,31 @@ impl Session {
             return Err(SessionError::LogTooLong);
         }
         let all = history.branches();
-        let place = |id: BranchId| all.iter().position(|branch| branch.id() == id);
-        let way = |branch: &Branch| SavedBranch {
+        let index = |id: BranchId| all.iter().position(|branch| branch.id() == id);
+        let saved = |branch: &Branch| SavedBranch {
             name: branch.name().replace(char::is_control, " "),
-            parent: branch.parent().and_then(place),
-            deeds: deeds(branch),
+            parent: branch.parent().and_then(index),
+            actions: manual_actions(branch),
             end: branch.end(),
         };
-        let branches: Vec<SavedBranch> = all.iter().map(way).collect();
-        if branches.iter().any(|way| Session::MAX_DEEDS < way.deeds.len()) {
+        let branches: Vec<SavedBranch> = all.iter().map(saved).collect();
+        if branches.iter().any(|saved| Session::MAX_DEEDS < saved.actions.len()) {
             return Err(SessionError::TooMuchDone);
         }
         Ok(Session {
             scenario: experiment.scenario().clone(),
             view,
             branches,
-            shown: (place(experiment.branch().id()).unwrap_or_default(), experiment.moment()),
+            shown: (index(experiment.branch().id()).unwrap_or_default(), experiment.moment()),
             digest: experiment.world().digest(),
             is_observed: true,
         })
     }
 
-    /// The number of manual actions on all branches.
+    /// The manual actions on all branches.
     pub fn instructions(&self) -> impl Iterator<Item = &Instruction> {
-        let deeds = self.branches.iter().flat_map(|way| &way.deeds);
-        deeds.map(|(_, _, instruction)| instruction)
+        let actions = self.branches.iter().flat_map(|saved| &saved.actions);
+        actions.map(|(_, _, instruction)| instruction)
     }
 
     /// The text after the first two lines.
@@ -133,10 +133,10 @@ impl Session {
         lines.extend_from_slice(&self.view);
         lines.push("[scenario]".to_owned());
         lines.push(self.scenario.to_string());
-        for (place, SavedBranch { name, parent, deeds, end }) in self.branches.iter().enumerate() {
+        for (index, SavedBranch { name, parent, actions, end }) in self.branches.iter().enumerate() {
             let parted = parent.map_or(String::new(), |parent| format!(" of {}", parent + 1));
-            lines.push(format!("[branch {}{parted}] {name}", place + 1));
-            for (_, moment, instruction) in deeds {
+            lines.push(format!("[branch {}{parted}] {name}", index + 1));
+            for (_, moment, instruction) in actions {
                 lines.push(at(*moment));
                 lines.push(Statement::Do(instruction.clone()).to_string());
             }
@@ -146,11 +146,11 @@ impl Session {
     }
 }
 
-/// The actions on a branch, except those that the director repeats by itself. It would not create the
-/// branch by itself.
-fn deeds(branch: &Branch) -> Vec<(u32, Moment, Instruction)> {
-    let actions = branch.actions().iter().enumerate();
-    let own = actions.filter(|(place, timed)| !timed.was_wanted || *place == 0 && branch.parent().is_some());
+/// The actions on a branch, except those that the director repeats by itself. The action that opens a branch is always
+/// kept, because the director would not create the branch.
+fn manual_actions(branch: &Branch) -> Vec<(u32, Moment, Instruction)> {
+    let recorded = branch.actions().iter().enumerate();
+    let own = recorded.filter(|(index, timed)| !timed.was_wanted || *index == 0 && branch.parent().is_some());
     own.map(|(_, timed)| (0, timed.moment, Instruction::from(&timed.action))).collect()
 }
 
@@ -161,13 +161,14 @@ fn at(moment: Moment) -> String {
 impl Display for Session {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let body = self.body();
-        write!(f, "{FIRST} {}\n{SUM} {:08x}\n{body}", Session::FORMAT, crc32(&body))
+        write!(f, "{MAGIC} {}\n{CHECKSUM} {:08x}\n{body}", Session::FORMAT, crc32(&body))
     }
 }
 
-/// The start of the text, and of the checksum line.
-const FIRST: &str = "raft-session";
-const SUM: &str = "sum";
+/// The first word of a session.
+const MAGIC: &str = "raft-session";
+/// The first word of the checksum line.
+const CHECKSUM: &str = "sum";
 /// The suffix of a digest that only covers observable state.
 const OBSERVED: &str = " observed";
 
@@ -177,7 +178,7 @@ fn crc32(text: &str) -> u32 {
     !text.bytes().fold(!0, |sum, byte| (0..8).fold(sum ^ u32::from(byte), step))
 }
 
-const ANOTHER: &str = "it is from a different version of Raft Playground";
+const OTHER_VERSION: &str = "it is from a different version of Raft Playground";
 
 impl Display for SessionError {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
@@ -185,13 +186,13 @@ impl Display for SessionError {
             SessionError::NotASession => {
                 write!(
                     f,
-                    "it is not a Raft Playground session: the first line must be “{FIRST} {}”",
+                    "it is not a Raft Playground session: the first line must be “{MAGIC} {}”",
                     Session::FORMAT
                 )
             }
             SessionError::OtherFormat(number) => write!(
                 f,
-                "{ANOTHER}: its format is {number}, but this page reads format {}. Open it where it was created",
+                "{OTHER_VERSION}: its format is {number}, but this page reads format {}. Open it where it was created",
                 Session::FORMAT
             ),
             SessionError::TooLong => {
@@ -201,14 +202,14 @@ impl Display for SessionError {
                 "it is damaged: a part is missing or was changed. Get a new copy, if possible as a file",
             ),
             SessionError::Unknown(errors) => match errors.0.first() {
-                Some(first) => write!(f, "{ANOTHER}, and a part of it is unknown here: {first}"),
-                None => f.write_str(ANOTHER),
+                Some(first) => write!(f, "{OTHER_VERSION}, and a part of it is unknown here: {first}"),
+                None => f.write_str(OTHER_VERSION),
             },
             SessionError::UnknownLine(line) => {
-                write!(f, "{ANOTHER}, and a part of it is unknown here: line {line}")
+                write!(f, "{OTHER_VERSION}, and a part of it is unknown here: line {line}")
             }
             SessionError::CannotDo(line) => {
-                write!(f, "{ANOTHER}: line {line} is not possible here. Open it where it was created")
+                write!(f, "{OTHER_VERSION}: line {line} is not possible here. Open it where it was created")
             }
             SessionError::LeadsElsewhere => {
                 f.write_str("it can't be replayed: the run has far more events than the session says")

@@ -13,13 +13,13 @@ use sim::{
     World,
 };
 
-use crate::journey::Destination;
+use crate::destination::Destination;
 use crate::{Arrival, Experiment, Landmark, Ran};
 
-/// A range of time on a branch.
+/// The data of a space–time diagram, for a range of time on a branch.
 ///
 /// A second cursor replays the history to build it ([`SpaceTime::cover`]). While the experiment continues from
-/// its end, it takes in new steps ([`SpaceTime::note`]). Both give the same result. Its size is bounded: data
+/// its end, it appends new steps ([`SpaceTime::note`]). Both give the same result. Its size is bounded: data
 /// outside the range is dropped, and if the range has too much data, the diagram ends early
 /// ([`SpaceTime::is_full`]).
 #[derive(Debug)]
@@ -40,7 +40,7 @@ pub struct SpaceTime {
 /// A server's states, each with the time it started.
 pub type Lane = Vec<Stretch>;
 
-/// A period in which a server's state stayed the same.
+/// An interval in which a server's state stayed the same.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Stretch {
     /// When it started. It lasts until the next one.
@@ -53,7 +53,7 @@ pub struct Stretch {
     pub term: Term,
 }
 
-/// A message with its times and its fate.
+/// A message in the diagram, with its times and its outcome.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Passage {
     /// Its id.
@@ -66,7 +66,7 @@ pub struct Passage {
     pub sent: Time,
     /// When it was due to arrive, as far as known. It may have been delayed later.
     pub due: Time,
-    /// Its fate. None if it was still in flight at the end of the diagram.
+    /// Its outcome. None if it was still in flight at the end of the diagram.
     pub end: Option<Ending>,
     /// Its content.
     pub what: What,
@@ -76,7 +76,7 @@ pub struct Passage {
     pub term: Term,
 }
 
-/// The fate of a message.
+/// The outcome of a message: it arrived or was lost.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Ending {
     /// The moment after it.
@@ -112,7 +112,7 @@ pub enum What {
     Answer(bool),
 }
 
-/// A mark.
+/// A marker for an event in the diagram.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SpaceTimeMark {
     /// The moment after it.
@@ -152,7 +152,7 @@ impl SpaceTime {
     pub fn new(experiment: &Experiment, from: Time, until: Time) -> SpaceTime {
         let branch = experiment.branch().id();
         let mut second = experiment.beside(branch).expect("the cursor is on it");
-        second.set_out_within(from);
+        second.jump_near(from);
         let world = second.world();
         let lane = |host: &Host| vec![Stretch::of(host, world.now())];
         SpaceTime {
@@ -169,7 +169,7 @@ impl SpaceTime {
         }
     }
 
-    // ── What is in it ──
+    // ── Accessors ──
 
     /// Its branch.
     #[must_use]
@@ -220,7 +220,7 @@ impl SpaceTime {
     /// A message by its id.
     #[must_use]
     pub fn message(&self, id: MessageId) -> Option<&Passage> {
-        self.messages.get(self.place(id)?)
+        self.messages.get(self.index_of(id)?)
     }
 
     /// When a message arrived at its paused receiver, if it had to wait there.
@@ -240,11 +240,11 @@ impl SpaceTime {
         self.marks.iter()
     }
 
-    // ── How it grows ──
+    // ── Updates ──
 
     /// Extends the diagram to a range of time on the cursor's branch, as far as the branch goes, in at most
-    /// `most` steps. True once it is complete.
-    pub fn cover(&mut self, experiment: &Experiment, from: Time, until: Time, most: u64) -> bool {
+    /// `max_steps` steps. True once it is complete.
+    pub fn cover(&mut self, experiment: &Experiment, from: Time, until: Time, max_steps: u64) -> bool {
         let end = experiment.end();
         let from = from.min(end.at).max(experiment.history().begins_at().at);
         if self.until.events == end.events {
@@ -263,28 +263,28 @@ impl SpaceTime {
         if self.until == end || until < self.until.at || (self.is_full && !self.make_room()) {
             return true;
         }
-        self.go_on(experiment, until, most)
+        self.replay(experiment, until, max_steps)
     }
 
-    /// Takes in the experiment's latest step, if it directly follows the end of the diagram.
+    /// Appends the experiment's latest step, if it directly follows the end of the diagram.
     pub fn note(&mut self, experiment: &Experiment) {
         let is_next = experiment.moment().events == self.until.events + 1;
         if is_next && experiment.branch().id() == self.branch && !self.is_full {
             self.second = None;
-            self.take(experiment);
+            self.add_step(experiment);
         }
     }
 
-    fn go_on(&mut self, experiment: &Experiment, until: Time, most: u64) -> bool {
+    fn replay(&mut self, experiment: &Experiment, until: Time, max_steps: u64) -> bool {
         let mut second = match self.second.take() {
-            Some(second) if second.knows(self.until, until) => second,
+            Some(second) if second.can_replay(self.until, until) => second,
             _ => {
                 let mut second = experiment.beside(self.branch).expect("the cursor is on it");
                 second.set_out(Destination::Moment(self.until)).expect("a moment is on the same branch");
                 Box::new(second)
             }
         };
-        if second.go_on(most) == Arrival::Underway {
+        if second.go_on(max_steps) == Arrival::Underway {
             self.second = Some(second);
             return false;
         }
@@ -293,8 +293,8 @@ impl SpaceTime {
         let ran = if is_over(&second) {
             Ran::Stopped
         } else {
-            second.run(until, most, |at| {
-                self.take(at);
+            second.run(until, max_steps, |at| {
+                self.add_step(at);
                 self.is_full || is_over(at)
             })
         };
@@ -308,7 +308,7 @@ impl SpaceTime {
     }
 
     /// Adds a step.
-    fn take(&mut self, experiment: &Experiment) {
+    fn add_step(&mut self, experiment: &Experiment) {
         let (world, moment) = (experiment.world(), experiment.moment());
         if moment.events == self.until.events {
             return;
@@ -318,16 +318,16 @@ impl SpaceTime {
         let happened = experiment.happened();
         let answers_routine = happened.first().is_some_and(|event| self.is_routine(event));
         for event in happened {
-            self.take_event(event, moment, world, answers_routine);
+            self.add_event(event, moment, world, answers_routine);
         }
-        self.take_deed(experiment, happened.first(), moment);
-        self.take_lanes(world);
+        self.add_action_and_violation(experiment, happened.first(), moment);
+        self.update_lanes(world);
         if Self::MOST_MESSAGES <= self.messages.len() || Self::MOST_MARKS <= self.marks.len() {
             self.is_full = !self.make_room();
         }
     }
 
-    fn take_event(&mut self, event: &Event, moment: Moment, world: &World, answers_routine: bool) {
+    fn add_event(&mut self, event: &Event, moment: Moment, world: &World, answers_routine: bool) {
         match &event.kind {
             EventKind::Sent { id, packet, .. } => {
                 let due = world.flight(*id).map_or(event.at, |flight| flight.arrives);
@@ -336,7 +336,7 @@ impl SpaceTime {
                 self.messages.push_back(message);
             }
             EventKind::Acted(Action::Message(id, _)) | EventKind::Intercepted { id, .. } => {
-                self.put_off(*id, world);
+                self.update_due(*id, world);
             }
             EventKind::Arrived { id, .. } => self.end(*id, Ending { moment, lost: None }),
             EventKind::Lost { id, cause, .. } => self.end(*id, Ending { moment, lost: Some(*cause) }),
@@ -361,7 +361,7 @@ impl SpaceTime {
         self.message(id).is_some_and(|message| message.is_routine)
     }
 
-    fn take_deed(&mut self, experiment: &Experiment, first: Option<&Event>, moment: Moment) {
+    fn add_action_and_violation(&mut self, experiment: &Experiment, first: Option<&Event>, moment: Moment) {
         let landmarks = experiment.watch().landmarks();
         if let Some(Event { kind: EventKind::Acted(action), .. }) = first {
             let by_scenario = landmarks.last(Landmark::Action) != Some(moment);
@@ -377,10 +377,10 @@ impl SpaceTime {
         }
     }
 
-    fn take_lanes(&mut self, world: &World) {
-        for (place, host) in world.hosts().iter().enumerate() {
+    fn update_lanes(&mut self, world: &World) {
+        for (index, host) in world.hosts().iter().enumerate() {
             let now = Stretch::of(host, world.now());
-            match self.lanes.get_mut(place) {
+            match self.lanes.get_mut(index) {
                 Some(lane) if lane.last().is_some_and(|last| now.is_like(last)) => {}
                 Some(lane) => lane.push(now),
                 None => self.lanes.push(vec![now]),
@@ -388,21 +388,21 @@ impl SpaceTime {
         }
     }
 
-    /// An action has delayed, held or hurried a message.
-    fn put_off(&mut self, id: MessageId, world: &World) {
+    /// Updates a message's due time after an action has delayed, held or hurried it.
+    fn update_due(&mut self, id: MessageId, world: &World) {
         let due = world.flight(id).map(|flight| flight.arrives);
-        if let (Some(due), Some(place)) = (due, self.place(id)) {
-            self.messages[place].due = due;
+        if let (Some(due), Some(index)) = (due, self.index_of(id)) {
+            self.messages[index].due = due;
         }
     }
 
     fn end(&mut self, id: MessageId, ending: Ending) {
-        if let Some(message) = self.place(id).and_then(|place| self.messages.get_mut(place)) {
+        if let Some(message) = self.index_of(id).and_then(|index| self.messages.get_mut(index)) {
             message.end = Some(ending);
         }
     }
 
-    fn place(&self, id: MessageId) -> Option<usize> {
+    fn index_of(&self, id: MessageId) -> Option<usize> {
         self.messages.binary_search_by_key(&id, |message| message.id).ok()
     }
 
@@ -428,14 +428,14 @@ impl SpaceTime {
 
 impl Experiment {
     /// Goes to a nearby moment at or before a time.
-    fn set_out_within(&mut self, time: Time) {
+    fn jump_near(&mut self, time: Time) {
         self.set_out(Destination::Time(time)).expect("a time is on the same branch");
-        self.journey = None;
+        self.pending_seek = None;
     }
 
     /// Whether the second cursor is at a moment, or on its way there, with the data up to a time.
-    fn knows(&self, moment: Moment, until: Time) -> bool {
-        let is_there = self.journey.is_some() || self.moment().events == moment.events;
+    fn can_replay(&self, moment: Moment, until: Time) -> bool {
+        let is_there = self.pending_seek.is_some() || self.moment().events == moment.events;
         is_there && until <= self.end().at && self.moment().events < self.end().events
     }
 }

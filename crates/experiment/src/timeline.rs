@@ -39,13 +39,13 @@ pub enum MarkKind {
     Action,
     /// A property was broken.
     Violation(Property),
-    /// A server of a replayed trace decided in a way that Raft doesn't allow, as a line of the trace tells.
+    /// A server of a replayed trace decided in a way that Raft doesn't allow, with the line of the trace that shows it.
     Mistake(ServerId, u32, Mistake),
     /// A line of the scenario, by its number.
     Line(u32),
 }
 
-/// The position of the list of leaders.
+/// The index of the list of leaders.
 const LEADERS: usize = 1;
 
 impl MarkKind {
@@ -87,7 +87,7 @@ impl Timeline {
     }
 
     /// Sets the leader and its term, or none.
-    pub(crate) fn lead(&mut self, leader: Option<(ServerId, Term)>, moment: Moment) {
+    pub(crate) fn set_leader(&mut self, leader: Option<(ServerId, Term)>, moment: Moment) {
         let leader = leader.map(|(server, term)| MarkKind::Leader(server, term));
         let list = &mut self.lists[LEADERS];
         let open = list.marks.last().filter(|mark| mark.until.is_none()).copied();
@@ -113,7 +113,7 @@ impl Timeline {
 struct MarksOfKind {
     marks: Chunked<TimelineMark>,
     /// The distance below which older marks are merged.
-    grain: Duration,
+    resolution: Duration,
 }
 
 impl MarksOfKind {
@@ -135,21 +135,21 @@ impl MarksOfKind {
             let copy = |range| self.marks.range(range).copied().collect::<Vec<TimelineMark>>();
             (copy(0..newest), copy(newest..self.marks.len()))
         };
-        older = merged(&older, self.grain);
+        older = merged(&older, self.resolution);
         while MarksOfKind::LEFT < older.len() + newest.len() {
-            self.grain = Duration::from_micros((2 * self.grain.as_micros()).max(1_000));
-            older = merged(&older, self.grain);
+            self.resolution = Duration::from_micros((2 * self.resolution.as_micros()).max(1_000));
+            older = merged(&older, self.resolution);
         }
         self.marks = older.into_iter().chain(newest).collect();
     }
 }
 
 /// Merges marks that start close together.
-fn merged(marks: &[TimelineMark], grain: Duration) -> Vec<TimelineMark> {
+fn merged(marks: &[TimelineMark], resolution: Duration) -> Vec<TimelineMark> {
     let mut merged: Vec<TimelineMark> = Vec::new();
     for &mark in marks {
         match merged.last_mut() {
-            Some(last) if mark.from.at <= last.from.at + grain => {
+            Some(last) if mark.from.at <= last.from.at + resolution => {
                 *last =
                     TimelineMark { from: last.from, count: last.count.saturating_add(mark.count), ..mark };
             }
@@ -186,7 +186,7 @@ mod tests {
         let moment = |at: u64| Moment { events: at, at: Time::from_micros(at) };
         let [one, other] = [1, 2].map(|number| Some((ServerId::new(number), Term(number.into()))));
         for (at, leader) in [None, None, one, one, None, other, one].into_iter().enumerate() {
-            timeline.lead(leader, moment(at as u64));
+            timeline.set_leader(leader, moment(at as u64));
         }
         let spans: Vec<_> = timeline.marks().map(|mark| (mark.kind, mark.from.events, mark.until)).collect();
         let [one, other] = [1, 2].map(|number| MarkKind::Leader(ServerId::new(number), Term(number.into())));

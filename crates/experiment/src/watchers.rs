@@ -8,25 +8,25 @@ use scenario::{Director, Weight};
 use sim::{Action, Event, EventKind, Moment, Observer, World};
 
 use crate::causes::Causes;
+use crate::driver::Driver;
 use crate::feed::{Feed, News};
 use crate::firings::Firings;
-use crate::landmarks::{Landmark, Landmarks, is_seen};
-use crate::lead::Lead;
+use crate::landmarks::{Landmark, Landmarks, is_visible};
 use crate::operations::Operations;
 use crate::timeline::{MarkKind, Timeline};
 
-/// The watchers of an [`Experiment`](crate::Experiment). They include at least the judges.
+/// An observer of an [`Experiment`](crate::Experiment) that includes at least the judges.
 pub trait Watch: Observer {
     /// The judges.
     fn judges(&self) -> &Judges;
 }
 
-/// The state of all watchers at one moment: judges, director, feed, rules, timeline, landmarks, causes and
+/// The default observers, at one moment: judges, director, feed, rules, timeline, landmarks, causes and
 /// client operations.
 #[derive(Clone, Debug)]
 pub struct Watchers {
     judges: Judges,
-    lead: Lead,
+    driver: Driver,
     feed: Feed,
     firings: Firings,
     timeline: Timeline,
@@ -41,7 +41,7 @@ impl Watchers {
     pub(crate) fn new(world: &World, director: Director) -> Watchers {
         let mut watchers = Watchers {
             judges: Judges::new(world),
-            lead: Lead::new(director),
+            driver: Driver::new(director),
             feed: Feed::default(),
             firings: Firings::default(),
             timeline: Timeline::default(),
@@ -51,12 +51,12 @@ impl Watchers {
             term: Term::ZERO,
         };
         watchers.direct(world);
-        watchers.tell_failure(world);
+        watchers.report_failure(world);
         watchers
     }
 
     pub(crate) fn director(&self) -> &Director {
-        self.lead.director()
+        self.driver.director()
     }
 
     pub(crate) fn feed(&self) -> &Feed {
@@ -89,9 +89,9 @@ impl Watchers {
         let moment = Moment::of(world);
         let (mut leader_may_change, mut is_change) = (false, false);
         for event in happened {
-            is_change = is_change || is_seen(event);
+            is_change = is_change || is_visible(event);
             if let Some(weight) = scenario::weigh(event) {
-                self.feed.tell(event.into(), weight == Weight::Routine);
+                self.feed.push(event.into(), weight == Weight::Routine);
             }
             match &event.kind {
                 EventKind::Explained { server, reason } => {
@@ -114,7 +114,7 @@ impl Watchers {
         }
         if leader_may_change {
             let leads = |server| Some((server, world.server(server)?.state().current_term()));
-            self.timeline.lead(world.leader().and_then(leads), moment);
+            self.timeline.set_leader(world.leader().and_then(leads), moment);
         }
     }
 
@@ -122,11 +122,11 @@ impl Watchers {
     fn on_reason(&mut self, reason: &Reason, moment: Moment) -> bool {
         match *reason {
             Reason::Started { term, .. } | Reason::HigherTerm { new: term, .. } => {
-                self.come_to(term, moment);
+                self.on_term(term, moment);
                 true
             }
             Reason::StartedElection { term, .. } => {
-                self.come_to(term, moment);
+                self.on_term(term, moment);
                 self.landmarks.note(Landmark::Election, moment);
                 true
             }
@@ -144,7 +144,7 @@ impl Watchers {
         }
     }
 
-    fn come_to(&mut self, term: Term, moment: Moment) {
+    fn on_term(&mut self, term: Term, moment: Moment) {
         if self.term < term {
             self.term = term;
             self.timeline.mark(MarkKind::Term(term), moment);
@@ -160,7 +160,7 @@ impl Watchers {
             if let Some(misplaced) = &verdict.misplaced {
                 self.operations.contradict(misplaced, moment);
             }
-            self.feed.tell(News::Violated(moment, Arc::new(verdict.clone())), false);
+            self.feed.push(News::Violated(moment, Arc::new(verdict.clone())), false);
             self.timeline.mark(MarkKind::Violation(verdict.property), moment);
             self.landmarks.note(Landmark::Violation, moment);
         }
@@ -169,7 +169,7 @@ impl Watchers {
     // ── The scenario ──
 
     fn on_action(&mut self, action: &Action, moment: Moment) {
-        if !self.lead.acted(action) {
+        if !self.driver.acted(action) {
             self.timeline.mark(MarkKind::Action, moment);
             self.landmarks.note(Landmark::Action, moment);
         }
@@ -180,7 +180,7 @@ impl Watchers {
         if self.director().has_ended() {
             return;
         }
-        for line in self.lead.go_on(world, &self.judges) {
+        for line in self.driver.advance(world, &self.judges) {
             self.begin(Arc::new(line), Moment::of(world));
         }
         if self.director().has_ended() {
@@ -188,9 +188,9 @@ impl Watchers {
         }
     }
 
-    fn tell_failure(&mut self, world: &World) {
+    fn report_failure(&mut self, world: &World) {
         if let Some(failure) = self.director().failure() {
-            self.feed.tell(News::Failed(Moment::of(world), Arc::new(failure.clone())), false);
+            self.feed.push(News::Failed(Moment::of(world), Arc::new(failure.clone())), false);
         }
     }
 
@@ -200,14 +200,14 @@ impl Watchers {
         if line.statement.is_step() {
             self.landmarks.note(Landmark::Sentence, moment);
         }
-        self.feed.tell(News::Line(moment, line), false);
+        self.feed.push(News::Line(moment, line), false);
     }
 }
 
 impl Observer for Watchers {
     fn observe(&mut self, world: &World, happened: &[Event]) {
         let had_failed = self.director().failure().is_some();
-        self.feed.forget();
+        self.feed.prune();
         self.feed.is_of_log = world.is_replaying();
         if let Some(Event { kind: EventKind::Acted(action), .. }) = happened.first() {
             self.on_action(action, Moment::of(world));
@@ -216,19 +216,19 @@ impl Observer for Watchers {
         self.operations.note(happened);
         self.note(happened, world);
         self.judge(happened, world);
-        self.lead.saw(world, &self.judges, happened);
+        self.driver.saw(world, &self.judges, happened);
         self.direct(world);
         if !had_failed {
-            self.tell_failure(world);
+            self.report_failure(world);
         }
     }
 
     fn looks_at(&self) -> Option<Time> {
-        self.lead.looks_at()
+        self.driver.looks_at()
     }
 
     fn wants(&self) -> Option<&Action> {
-        self.lead.wants()
+        self.driver.wants()
     }
 }
 

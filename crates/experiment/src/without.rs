@@ -6,8 +6,8 @@ use sim::{
     TimedAction,
 };
 
+use crate::destination::Seek;
 use crate::experiment::Experiment;
-use crate::journey::Journey;
 use crate::{Arrival, Destination};
 
 /// A rerun without flaws on a new branch. [`Experiment::redo`] continues it.
@@ -16,7 +16,7 @@ pub struct Redo {
     stage: RerunStage,
     /// The original branch, and the cursor's moment on it.
     of: BranchId,
-    was: Moment,
+    cursor: Moment,
     /// The end of the original branch.
     until: Time,
     /// The flaws to leave out.
@@ -28,19 +28,19 @@ pub struct Redo {
     done: usize,
     skipped: usize,
     /// The difference in the event count, as long as both runs are otherwise the same.
-    more: u64,
+    event_offset: u64,
 }
 
 /// The stage of a rerun.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum RerunStage {
     /// Going to where the flaws were switched on.
-    There,
+    SeekStart,
     /// Repeating the actions.
-    Again,
+    Replay,
     /// Going back to the time of the cursor.
-    Back,
-    Over,
+    SeekBack,
+    Done,
 }
 
 /// Why a rerun is impossible.
@@ -144,9 +144,9 @@ impl Experiment {
         };
         let (there, off) = match first.checked_sub(1) {
             // It was switched on and off at the same moment.
-            Some(place) => {
-                let Moment { events, at } = actions[place].moment;
-                (Moment { events: events + 1, at }, vec![without(&actions[place].action)])
+            Some(index) => {
+                let Moment { events, at } = actions[index].moment;
+                (Moment { events: events + 1, at }, vec![without(&actions[index].action)])
             }
             None if self.has_surroundings() => {
                 (self.history.begins_at(), vec![Action::Cluster(ClusterAction::FollowRaft)])
@@ -161,60 +161,60 @@ impl Experiment {
         }
         actions.drain(..first);
         actions.retain(|timed| flaw_setting(&timed.action).is_none());
-        let was = self.moment();
+        let cursor = self.moment();
         self.set_out(Destination::Moment(there)).map_err(WithoutError::Branch)?;
-        let (done, skipped, more) = (0, 0, off.len() as u64);
+        let (done, skipped, event_offset) = (0, 0, off.len() as u64);
         Ok(Redo {
-            stage: RerunStage::There,
+            stage: RerunStage::SeekStart,
             of,
-            was,
+            cursor,
             until: end.at,
             flaws,
             off,
             actions,
             done,
             skipped,
-            more,
+            event_offset,
         })
     }
 
-    /// Continues a rerun by at most `most` steps. True once it is done, with the cursor on the new branch
+    /// Continues a rerun by at most `max_steps` steps. True once it is done, with the cursor on the new branch
     /// at the original time.
     ///
     /// # Errors
     ///
     /// If there are too many branches. Then the cursor is where the flaw was switched on.
-    pub fn redo(&mut self, redo: &mut Redo, most: u64) -> Result<bool, WithoutError> {
+    pub fn redo(&mut self, redo: &mut Redo, max_steps: u64) -> Result<bool, WithoutError> {
         let is_through = match redo.stage {
-            RerunStage::There | RerunStage::Back => self.go_on(most) != Arrival::Underway,
-            RerunStage::Again => self.again(redo, most),
-            RerunStage::Over => true,
+            RerunStage::SeekStart | RerunStage::SeekBack => self.go_on(max_steps) != Arrival::Underway,
+            RerunStage::Replay => self.replay_actions(redo, max_steps),
+            RerunStage::Done => true,
         };
         if is_through {
-            redo.stage = self.after(redo).map_err(WithoutError::Refused)?;
+            redo.stage = self.next_stage(redo).map_err(WithoutError::Refused)?;
         }
-        Ok(redo.stage == RerunStage::Over)
+        Ok(redo.stage == RerunStage::Done)
     }
 
-    /// The next stage.
-    fn after(&mut self, redo: &mut Redo) -> Result<RerunStage, Refused> {
+    /// Finishes the current stage, and returns the next one.
+    fn next_stage(&mut self, redo: &mut Redo) -> Result<RerunStage, Refused> {
         Ok(match redo.stage {
-            RerunStage::There => {
-                self.part(redo)?;
-                RerunStage::Again
+            RerunStage::SeekStart => {
+                self.fork(redo)?;
+                RerunStage::Replay
             }
-            RerunStage::Again => {
+            RerunStage::Replay => {
                 self.leave();
-                self.history.seek_begin(Target::Time(redo.was.at));
-                self.journey = Some(Journey::Known(Arrival::There));
-                RerunStage::Back
+                self.history.seek_begin(Target::Time(redo.cursor.at));
+                self.pending_seek = Some(Seek::Known(Arrival::There));
+                RerunStage::SeekBack
             }
-            RerunStage::Back | RerunStage::Over => RerunStage::Over,
+            RerunStage::SeekBack | RerunStage::Done => RerunStage::Done,
         })
     }
 
     /// Opens the new branch and switches the flaws off.
-    fn part(&mut self, redo: &mut Redo) -> Result<(), Refused> {
+    fn fork(&mut self, redo: &mut Redo) -> Result<(), Refused> {
         for action in std::mem::take(&mut redo.off) {
             self.act(action)?;
         }
@@ -225,8 +225,8 @@ impl Experiment {
 
     /// Repeats the actions at their times, using only the history. The director's former actions are
     /// included, and its new ones would be wrong.
-    fn again(&mut self, redo: &mut Redo, most: u64) -> bool {
-        for _ in 0..most {
+    fn replay_actions(&mut self, redo: &mut Redo, max_steps: u64) -> bool {
+        for _ in 0..max_steps {
             let Some(TimedAction { moment, action, .. }) = redo.actions.get(redo.done) else {
                 if self.history.next_at().is_some_and(|at| at <= redo.until) {
                     self.history_step();
@@ -235,7 +235,7 @@ impl Experiment {
                 self.history.rest_until(redo.until);
                 return true;
             };
-            if self.comes_before(*moment, redo.more) {
+            if self.comes_before(*moment, redo.event_offset) {
                 self.history_step();
                 continue;
             }
@@ -244,7 +244,7 @@ impl Experiment {
             redo.done += 1;
             if self.history.act(action, &mut self.happened).is_err() {
                 redo.skipped += 1;
-                redo.more = redo.more.wrapping_sub(1);
+                redo.event_offset = redo.event_offset.wrapping_sub(1);
             }
             self.happened.clear();
         }
@@ -253,9 +253,10 @@ impl Experiment {
 
     /// Whether the next event comes before a recorded action. At the same time, the event count decides,
     /// which is exact as long as both runs are the same.
-    fn comes_before(&self, moment: Moment, more: u64) -> bool {
+    fn comes_before(&self, moment: Moment, event_offset: u64) -> bool {
         self.history.next_at().is_some_and(|at| {
-            at < moment.at || at == moment.at && self.world().events() < moment.events.wrapping_add(more)
+            at < moment.at
+                || at == moment.at && self.world().events() < moment.events.wrapping_add(event_offset)
         })
     }
 

@@ -82,13 +82,13 @@ impl Record {
                     self.checked += usize::from(!back.is_empty());
                 }
                 EventKind::Synced { server, mark } => {
-                    let place = Endpoint::Server(*server);
+                    let endpoint = Endpoint::Server(*server);
                     // If a step writes twice, its second mark counts.
                     let mut from_here_on = self.wrote.range((*server, *mark)..);
                     let moment = from_here_on.next().map(|(_, moment)| *moment);
                     let link = cause.expect("a write was asked for");
                     assert_eq!((link.moment, link.message), (moment, None));
-                    assert_eq!((link.from, link.to), (place, place));
+                    assert_eq!((link.from, link.to), (endpoint, endpoint));
                 }
                 _ => {}
             }
@@ -133,21 +133,21 @@ fn committed() -> Experiment {
 const S1: ServerId = ServerId::new(1);
 
 /// The chain as text: *C1 → S1 → S2 (disk) → S1*.
-fn way(chain: &[Connection]) -> String {
+fn chain_text(chain: &[Connection]) -> String {
     let name = |end: Endpoint| match end {
         Endpoint::Server(server) => server.to_string(),
         Endpoint::Client(ClientId(client)) => format!("C{client}"),
     };
     let disk = |link: &Connection| if link.message.is_none() { " (disk)" } else { "" };
     let first = chain.first().map_or(String::new(), |link| name(link.from));
-    chain.iter().fold(first, |way, link| format!("{way} → {}{}", name(link.to), disk(link)))
+    chain.iter().fold(first, |chain_text, link| format!("{chain_text} → {}{}", name(link.to), disk(link)))
 }
 
 #[test]
 fn a_commit_is_traced_back_to_the_client_request() {
     let experiment = committed();
     let chain = experiment.chain(experiment.moment());
-    assert_eq!(way(&chain), "C1 → S1 → S4 → S4 (disk) → S1");
+    assert_eq!(chain_text(&chain), "C1 → S1 → S4 → S4 (disk) → S1");
     assert_eq!(experiment.cause(experiment.moment()), chain.last().copied());
     let first = chain[0].moment.expect("what was sent was sent sometime");
     assert_eq!(experiment.cause(first), None, "an action caused it");

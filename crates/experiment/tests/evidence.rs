@@ -23,7 +23,7 @@ fn evidence(experiment: &Experiment, property: Property) -> Evidence {
     evidence
 }
 
-fn told(evidence: &Evidence) -> Vec<&str> {
+fn described(evidence: &Evidence) -> Vec<&str> {
     evidence.witnesses.iter().map(|witness| &*witness.headline).collect()
 }
 
@@ -33,7 +33,7 @@ fn the_evidence_for_two_leaders_is_a_server_that_voted_twice() {
     let evidence = evidence(&experiment, Property::ElectionSafety);
     assert_eq!(evidence.shared(), ServerSet::from_iter([S3]));
     assert_eq!(
-        told(&evidence),
+        described(&evidence),
         [
             "S3 votes for S1 in term 1",
             "S1 becomes leader of term 1",
@@ -52,22 +52,22 @@ fn the_evidence_for_two_leaders_is_a_server_that_voted_twice() {
 fn the_evidence_for_different_state_machines_names_both_entries() {
     let experiment = ended(include_str!("../../../scenarios/log-figure-8-rule-off.raft"));
     let lost = evidence(&experiment, Property::LeaderCompleteness);
-    assert_eq!(told(&lost), ["S1 commits entry 2", "S5 becomes leader of term 5"]);
+    assert_eq!(described(&lost), ["S1 commits entry 2", "S5 becomes leader of term 5"]);
     let differs = evidence(&experiment, Property::StateMachineSafety);
-    let told = told(&differs);
-    assert!(told[0].starts_with("S1 applies entry 2 of term 2: “"), "{told:?}");
-    assert!(told[1].starts_with("S5 applies entry 2 of term 3: “"), "{told:?}");
+    let described = described(&differs);
+    assert!(described[0].starts_with("S1 applies entry 2 of term 2: “"), "{described:?}");
+    assert!(described[1].starts_with("S5 applies entry 2 of term 3: “"), "{described:?}");
 }
 
 #[test]
 fn the_evidence_for_a_double_execution_includes_the_clients_answer() {
     let experiment = ended(include_str!("../../../scenarios/client-retry-flaw.raft"));
     let twice = evidence(&experiment, Property::ExactlyOnce);
-    let [first, again] = told(&twice)[..] else { panic!("{:?}", told(&twice)) };
+    let [first, again] = described(&twice)[..] else { panic!("{:?}", described(&twice)) };
     assert!(first.contains("applies entry 2 of term 1: “add x 1” (request 1 of client 1)"), "{first}");
     assert!(again.contains("applies entry 3 of term 1: “add x 1” (request 1 of client 1)"), "{again}");
     let answers = evidence(&experiment, Property::Linearizability);
-    assert_eq!(told(&answers), ["Client 1 asks to add 1 to x", "Client 1 gets its answer: done"]);
+    assert_eq!(described(&answers), ["Client 1 asks to add 1 to x", "Client 1 gets its answer: done"]);
 }
 
 /// Every step of the evidence has a sentence, for all violations in the library.

@@ -82,7 +82,7 @@ fn some_action(experiment: &Experiment, dice: &mut Dice) -> Action {
 }
 
 /// Runs for a while, with occasional actions.
-fn go_on(experiment: &mut Experiment, dice: &mut Dice) {
+fn run_with_actions(experiment: &mut Experiment, dice: &mut Dice) {
     match dice.below(4) {
         0 => {
             let until = experiment.world().now() + Duration::from_micros(dice.below(200_000));
@@ -103,7 +103,7 @@ fn go_on(experiment: &mut Experiment, dice: &mut Dice) {
 
 /// The complete observable state at a moment of a branch.
 #[derive(Clone, Copy, PartialEq, Debug)]
-struct Sight {
+struct Observed {
     branch: BranchId,
     moment: Moment,
     digest: u64,
@@ -111,10 +111,10 @@ struct Sight {
     watchers: u64,
 }
 
-fn sight(experiment: &Experiment) -> Sight {
+fn observed(experiment: &Experiment) -> Observed {
     let mut hasher = DefaultHasher::new();
     format!("{:?}", experiment.history().observer()).hash(&mut hasher);
-    Sight {
+    Observed {
         branch: experiment.branch().id(),
         moment: experiment.moment(),
         digest: experiment.world().digest(),
@@ -123,20 +123,20 @@ fn sight(experiment: &Experiment) -> Sight {
 }
 
 /// Runs past keyframes, acts and opens branches. Returns the observable states on the way.
-fn wander(experiment: &mut Experiment, dice: &mut Dice) -> Vec<Sight> {
+fn wander(experiment: &mut Experiment, dice: &mut Dice) -> Vec<Observed> {
     let mut sights = Vec::new();
     for leg in 0..5 {
         while experiment.moment().events < experiment.branch().fork().events + 5_000 {
-            go_on(experiment, dice);
+            run_with_actions(experiment, dice);
             if dice.below(6) == 0 {
-                sights.push(sight(experiment));
+                sights.push(observed(experiment));
             }
         }
-        sights.push(sight(experiment));
+        sights.push(observed(experiment));
         if leg < 4 {
-            let sight = sights[dice.below(sights.len() as u64) as usize];
-            experiment.switch_to(sight.branch).expect("it is there");
-            experiment.seek(sight.moment);
+            let observed = sights[dice.below(sights.len() as u64) as usize];
+            experiment.switch_to(observed.branch).expect("it is there");
+            experiment.seek(observed.moment);
             while experiment.act(some_action(experiment, dice)).is_err() {}
         }
     }
@@ -151,7 +151,7 @@ fn check_everywhere(make: fn(u64) -> Experiment) {
         for _ in 0..40 {
             let expected = sights[dice.below(sights.len() as u64) as usize];
             experiment.switch_to(expected.branch).expect("it is there");
-            let end = sight(&experiment);
+            let end = observed(&experiment);
             let begin = dice.below(1 + expected.moment.events);
             experiment.seek(Moment { events: begin, at: Time::ZERO });
             match dice.below(3) {
@@ -172,9 +172,9 @@ fn check_everywhere(make: fn(u64) -> Experiment) {
                     }
                 }
             }
-            assert_eq!(sight(&experiment), expected, "seed {seed}");
+            assert_eq!(observed(&experiment), expected, "seed {seed}");
             experiment.go(Destination::End).expect("there is an end");
-            assert_eq!(sight(&experiment), end, "seed {seed}");
+            assert_eq!(observed(&experiment), end, "seed {seed}");
         }
     }
 }
@@ -227,18 +227,18 @@ fn is_there(landmark: Landmark, experiment: &Experiment, seen: &mut Seen) -> boo
     };
     let running = experiment.world().hosts().iter().filter_map(sim::Host::server);
     let term = running.map(|server| server.state().current_term()).max().unwrap_or_default();
-    let told = experiment.feed().since(seen.told, false);
-    let has_begun = told.iter().any(|item| matches!(item.news, News::Line(..)));
+    let reported = experiment.feed().since(seen.reported, false);
+    let has_begun = reported.iter().any(|item| matches!(item.news, News::Line(..)));
     let says = |item: &&experiment::Item| match &item.news {
         News::Line(_, line) => matches!(line.statement, Statement::Say(_)),
         _ => false,
     };
     let has_ended = experiment.director().has_ended();
-    let has_spoken = told.iter().any(says) || has_ended && !seen.ended;
-    let is_broken = told.iter().any(|item| matches!(item.news, News::Violated(..)));
+    let has_spoken = reported.iter().any(says) || has_ended && !seen.ended;
+    let is_broken = reported.iter().any(|item| matches!(item.news, News::Violated(..)));
     let has_acted = matches!(experiment.happened().first(), Some(Event { kind: EventKind::Acted(_), .. }));
     let is_new = seen.term < term;
-    *seen = Seen { told: experiment.feed().count(), term: seen.term.max(term), ended: has_ended };
+    *seen = Seen { reported: experiment.feed().count(), term: seen.term.max(term), ended: has_ended };
     match landmark {
         Landmark::Election => {
             reasons(|why| matches!(why, Reason::StartedElection { .. } | Reason::BecameLeader { .. }))
@@ -266,7 +266,7 @@ fn is_there(landmark: Landmark, experiment: &Experiment, seen: &mut Seen) -> boo
 }
 
 struct Seen {
-    told: u64,
+    reported: u64,
     term: Term,
     ended: bool,
 }
@@ -291,13 +291,13 @@ fn the_next_and_previous_landmarks_are_the_closest_ones() {
         let mut dice = Dice::new(3);
         let mut experiment = make(3);
         while experiment.moment().events < 9_000 {
-            go_on(&mut experiment, &mut dice);
+            run_with_actions(&mut experiment, &mut dice);
         }
         experiment.go(Destination::End).expect("there is an end");
         let end = experiment.end();
         for &landmark in landmarks {
             experiment.go(Destination::Beginning).expect("there is one");
-            let mut seen = Seen { told: experiment.feed().count(), term: Term::ZERO, ended: false };
+            let mut seen = Seen { reported: experiment.feed().count(), term: Term::ZERO, ended: false };
             let mut all = Vec::new();
             if landmark == Landmark::Line && experiment.director().line().is_some() {
                 all.push(experiment.moment());
@@ -387,15 +387,15 @@ fn a_step_back_is_undone_by_a_step() {
     assert_eq!(experiment.go(Destination::Back), Ok(Arrival::Nowhere));
     let mut sights = Vec::new();
     for _ in 0..200 {
-        sights.push(sight(&experiment));
+        sights.push(observed(&experiment));
         experiment.step();
     }
     for then in sights.iter().rev() {
-        let before = sight(&experiment);
+        let before = observed(&experiment);
         assert_eq!(experiment.go(Destination::Back), Ok(Arrival::There));
-        assert_eq!(sight(&experiment), *then);
+        assert_eq!(observed(&experiment), *then);
         experiment.step();
-        assert_eq!(sight(&experiment), before);
+        assert_eq!(observed(&experiment), before);
         experiment.go(Destination::Back).expect("it was there");
     }
     assert_eq!(experiment.go(Destination::Back), Ok(Arrival::Nowhere));
@@ -452,7 +452,7 @@ fn a_branch_is_named_after_its_first_action() {
 fn feed_and_timeline_are_bounded_and_keep_their_counts() {
     let mut experiment = busy(5);
     let mut dice = Dice::new(5);
-    let mut told = 0;
+    let mut reported = 0;
     let (mut requests, mut commits) = (0, 0);
     while experiment.moment().events < 30_000 {
         assert_eq!(experiment.run(Time::from_micros(u64::MAX), 1, |_| true), Ran::Stopped);
@@ -465,16 +465,16 @@ fn feed_and_timeline_are_bounded_and_keep_their_counts() {
         }
         let kept = experiment.feed().latest(true).count();
         assert!(kept < Feed::KEPT + Feed::KEPT_ROUTINE + 300, "{kept}");
-        told = told.max(experiment.feed().count());
+        reported = reported.max(experiment.feed().count());
         if dice.below(400) == 0 {
             let restart = Action::Server(ServerId::new(1 + dice.below(5) as u8), ServerAction::Restart);
             let crash = Action::Server(ServerId::new(1 + dice.below(5) as u8), ServerAction::Crash);
             let _ = experiment.act(restart).and_then(|()| experiment.act(crash));
         }
     }
-    assert!(2_000 < told, "{told}");
+    assert!(2_000 < reported, "{reported}");
     let numbers: Vec<u64> = experiment.feed().latest(true).map(|item| item.number).collect();
-    assert!(numbers.is_sorted_by(|newer, older| older < newer) && numbers[0] == told);
+    assert!(numbers.is_sorted_by(|newer, older| older < newer) && numbers[0] == reported);
     let of = |list: fn(&MarkKind) -> bool| {
         let marks = experiment.timeline().marks().filter(move |mark| list(&mark.kind));
         (marks.clone().count(), marks.map(|mark| mark.count).sum::<u32>())

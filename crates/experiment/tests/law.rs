@@ -25,14 +25,14 @@ const WITHOUT_PREDICTION: &[&str] =
     &["S has no entry #: its log ends at entry #", "S has no entry #: its log is empty"];
 
 /// A false explanation.
-struct Lie {
+struct FalseClaim {
     question: String,
     headline: String,
     detail: String,
     refutation: String,
 }
 
-impl Lie {
+impl FalseClaim {
     /// Only one of each kind is reported.
     fn kind(&self) -> (String, String) {
         let prediction = self.refutation.split([' ', '(']).next().unwrap_or_default();
@@ -99,22 +99,22 @@ fn questions(experiment: &Experiment) -> Vec<Question> {
 }
 
 /// The explanations at the end of a scenario that turn out to be false.
-fn lies(lines: &[String], checked: &mut Checked) -> Vec<Lie> {
+fn false_claims(lines: &[String], checked: &mut Checked) -> Vec<FalseClaim> {
     let Some(experiment) = moment(lines) else { return Vec::new() };
     let world = experiment.world();
     checked.moments += 1;
-    let mut lies = Vec::new();
+    let mut false_claims = Vec::new();
     let mut known = BTreeMap::new();
     for question in questions(&experiment) {
-        let told = why_not_after(world, experiment.judges(), question);
+        let sentences = why_not_after(world, experiment.judges(), question);
         if let Question::Leads(server) = question
-            && let Some(refutation) = find_missing(world, server, &told)
+            && let Some(refutation) = find_missing(world, server, &sentences)
         {
-            let detail = told.iter().map(|sentence| sentence.headline.clone() + ". ").collect();
+            let detail = sentences.iter().map(|sentence| sentence.headline.clone() + ". ").collect();
             let headline = "The whole answer".to_owned();
-            lies.push(Lie { question: question.to_string(), headline, detail, refutation });
+            false_claims.push(FalseClaim { question: question.to_string(), headline, detail, refutation });
         }
-        for sentence in told {
+        for sentence in sentences {
             let has_none = usize::from(sentence.predictions.is_empty());
             checked.sentences[has_none].insert(kind(&sentence.headline));
             for prediction in &sentence.predictions {
@@ -127,7 +127,12 @@ fn lies(lines: &[String], checked: &mut Checked) -> Vec<Lie> {
                 if let Some(refutation) = refutation {
                     let refutation = format!("{prediction:?}: {refutation}");
                     let Sentence { headline, detail, .. } = sentence.clone();
-                    lies.push(Lie { question: question.to_string(), headline, detail, refutation });
+                    false_claims.push(FalseClaim {
+                        question: question.to_string(),
+                        headline,
+                        detail,
+                        refutation,
+                    });
                 }
             }
         }
@@ -136,7 +141,7 @@ fn lies(lines: &[String], checked: &mut Checked) -> Vec<Lie> {
         *checked.predictions.entry("could win".to_owned()).or_default() += 1;
         if let Some(refutation) = refute_winner(world, server) {
             let headline = format!("{server} could win an election");
-            lies.push(Lie {
+            false_claims.push(FalseClaim {
                 question: "Who could win?".to_owned(),
                 headline,
                 detail: String::new(),
@@ -144,24 +149,26 @@ fn lies(lines: &[String], checked: &mut Checked) -> Vec<Lie> {
             });
         }
     }
-    lies
+    false_claims
 }
 
 /// Leaves out lines as long as the same kind of sentence is false.
-fn shrink(mut lines: Vec<String>, mut lie: Lie) -> (Vec<String>, Lie) {
-    for place in (0..lines.len()).rev() {
+fn shrink(mut lines: Vec<String>, mut false_claim: FalseClaim) -> (Vec<String>, FalseClaim) {
+    for index in (0..lines.len()).rev() {
         // Without one of its starting states, a cluster can have a past that Raft rules out.
-        if lines[place].starts_with("state") {
+        if lines[index].starts_with("state") {
             continue;
         }
         let mut fewer = lines.clone();
-        fewer.remove(place);
-        let same = lies(&fewer, &mut Checked::default()).into_iter().find(|other| other.kind() == lie.kind());
+        fewer.remove(index);
+        let same = false_claims(&fewer, &mut Checked::default())
+            .into_iter()
+            .find(|other| other.kind() == false_claim.kind());
         if let Some(same) = same {
-            (lines, lie) = (fewer, same);
+            (lines, false_claim) = (fewer, same);
         }
     }
-    (lines, lie)
+    (lines, false_claim)
 }
 
 /// Checks the moments of these seeds, and describes one false explanation of each kind.
@@ -184,9 +191,10 @@ fn check_practice(seeds: Range<u64>) -> (Checked, Vec<String>) {
 fn check_moments(moments: impl Iterator<Item = (u64, Vec<String>)>) -> (Checked, Vec<String>) {
     let (mut checked, mut found) = (Checked::default(), BTreeMap::new());
     for (seed, lines) in moments {
-        for lie in lies(&lines, &mut checked) {
-            found.entry(lie.kind()).or_insert_with(|| {
-                let (lines, Lie { question, headline, detail, refutation }) = shrink(lines.clone(), lie);
+        for false_claim in false_claims(&lines, &mut checked) {
+            found.entry(false_claim.kind()).or_insert_with(|| {
+                let (lines, FalseClaim { question, headline, detail, refutation }) =
+                    shrink(lines.clone(), false_claim);
                 let lines = lines.join("\n");
                 format!("seed {seed}:\n{lines}\n? {question}\n{headline}. {detail}\nBut {refutation}\n")
             });
@@ -198,9 +206,14 @@ fn check_moments(moments: impl Iterator<Item = (u64, Vec<String>)>) -> (Checked,
 #[test]
 fn no_run_refutes_an_explanation() {
     // The later seeds are from longer runs.
-    let (checked, lies) =
+    let (checked, false_claims) =
         check((0..1_000).chain([28_256, 43_351, 463_101, 507_325, 524_582, 1_000_378, 1_191_140]));
-    assert!(lies.is_empty(), "{} false explanations:\n\n{}", lies.len(), lies.join("\n"));
+    assert!(
+        false_claims.is_empty(),
+        "{} false explanations:\n\n{}",
+        false_claims.len(),
+        false_claims.join("\n")
+    );
     assert!(900 < checked.moments, "{}", checked.moments);
     let [with, without] = &checked.sentences;
     let without: BTreeSet<&str> = without.difference(with).map(String::as_str).collect();
@@ -213,15 +226,25 @@ fn no_run_refutes_an_explanation() {
 
 #[test]
 fn no_run_with_full_disks_refutes_an_explanation() {
-    let (checked, lies) = check((draw::FULL_DISKS..).take(500).chain([4_295_062_553, 4_295_118_852]));
-    assert!(lies.is_empty(), "{} false explanations:\n\n{}", lies.len(), lies.join("\n"));
+    let (checked, false_claims) = check((draw::FULL_DISKS..).take(500).chain([4_295_062_553, 4_295_118_852]));
+    assert!(
+        false_claims.is_empty(),
+        "{} false explanations:\n\n{}",
+        false_claims.len(),
+        false_claims.join("\n")
+    );
     assert!(checked.sentences[0].contains("S can't win an election, because its disk is full"));
 }
 
 #[test]
 fn no_run_with_the_faults_and_cures_of_operators_refutes_an_explanation() {
-    let (checked, lies) = check((draw::OPERATORS..).take(700));
-    assert!(lies.is_empty(), "{} false explanations:\n\n{}", lies.len(), lies.join("\n"));
+    let (checked, false_claims) = check((draw::OPERATORS..).take(700));
+    assert!(
+        false_claims.is_empty(),
+        "{} false explanations:\n\n{}",
+        false_claims.len(),
+        false_claims.join("\n")
+    );
     for headline in ["S is a witness", "Its request is entry # of S, which is committed but not applied yet"]
     {
         assert!(checked.sentences[0].contains(headline), "{headline}");
@@ -230,16 +253,26 @@ fn no_run_with_the_faults_and_cures_of_operators_refutes_an_explanation() {
 
 #[test]
 fn no_run_refutes_an_explanation_at_a_practice_question() {
-    let (checked, lies) = check_practice(0..4);
-    assert!(lies.is_empty(), "{} false explanations:\n\n{}", lies.len(), lies.join("\n"));
+    let (checked, false_claims) = check_practice(0..4);
+    assert!(
+        false_claims.is_empty(),
+        "{} false explanations:\n\n{}",
+        false_claims.len(),
+        false_claims.join("\n")
+    );
     assert_eq!(checked.moments, 4 * Practice::ALL.len() as u64 * (Practice::HARDEST + 1));
 }
 
 #[test]
 #[ignore = "slow"]
 fn by_hand_many_practice_questions() {
-    let (_, lies) = check_practice(4..100);
-    assert!(lies.is_empty(), "{} false explanations:\n\n{}", lies.len(), lies.join("\n"));
+    let (_, false_claims) = check_practice(4..100);
+    assert!(
+        false_claims.is_empty(),
+        "{} false explanations:\n\n{}",
+        false_claims.len(),
+        false_claims.join("\n")
+    );
 }
 
 #[test]
@@ -254,7 +287,12 @@ fn by_hand_every_explanation() {
     let minutes = std::env::var("MINUTES").ok().and_then(|minutes| minutes.parse().ok()).unwrap_or(1);
     let (begin, length) = (std::time::Instant::now(), std::time::Duration::from_secs(60 * minutes));
     let seed = std::env::var("SEED").ok().and_then(|seed| seed.parse().ok()).unwrap_or(10_000);
-    let (checked, lies) = check((seed..).take_while(|_| begin.elapsed() < length));
+    let (checked, false_claims) = check((seed..).take_while(|_| begin.elapsed() < length));
     println!("{} moments, {:#?}", checked.moments, checked.predictions);
-    assert!(lies.is_empty(), "{} false explanations:\n\n{}", lies.len(), lies.join("\n"));
+    assert!(
+        false_claims.is_empty(),
+        "{} false explanations:\n\n{}",
+        false_claims.len(),
+        false_claims.join("\n")
+    );
 }

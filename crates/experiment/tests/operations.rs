@@ -20,20 +20,20 @@ fn played(text: &str) -> Experiment {
     experiment
 }
 
-fn told(experiment: &Experiment) -> Vec<String> {
+fn described(experiment: &Experiment) -> Vec<String> {
     let contradictions = experiment.operations().contradictions().iter();
-    let told = contradictions.map(|contradiction| {
+    let described = contradictions.map(|contradiction| {
         let exchanges: Vec<_> = contradiction.operations.iter().map(|asked| asked.exchange()).collect();
         scenario::narrate_contradiction(&exchanges).expect("it is known").headline
     });
-    told.collect()
+    described.collect()
 }
 
 #[test]
 fn a_stale_read_is_reported_with_the_write_that_it_contradicts() {
     let experiment = played(include_str!("../../../scenarios/read-stale.raft"));
     assert_eq!(
-        told(&experiment),
+        described(&experiment),
         [
             "Client 3 read x = 1, but asked only after client 2 had set x to 2, and no operation since then could have made it 1"
         ]
@@ -47,7 +47,7 @@ fn a_stale_read_is_reported_with_the_write_that_it_contradicts() {
 fn a_double_execution_is_reported_with_both_effects() {
     let experiment = played(include_str!("../../../scenarios/client-retry-flaw.raft"));
     assert_eq!(
-        told(&experiment),
+        described(&experiment),
         [
             "Client 1 added 1 to x and learned that this made it 2, but no operation could have made it 1 by then"
         ]

@@ -120,8 +120,8 @@ fn a_wrong_answer_is_explained_with_the_rule_and_its_numbers() {
         let asked = director.questions().next().expect("it was asked");
         let answer = asked.read(answer).expect("it can be an answer");
         let why = director.why_wrong(&asked, answer, experiment.world(), experiment.judges());
-        let told = why.map(|(_, told)| told[0].headline.clone());
-        assert_eq!(told.as_deref(), expected, "{question}");
+        let reported = why.map(|(_, reported)| reported[0].headline.clone());
+        assert_eq!(reported.as_deref(), expected, "{question}");
     };
     let why = Some("S1 counts 2 of 5 for entry 1: one more is needed");
     check("ask Q\ndecide S1 commit 1", "yes", why);

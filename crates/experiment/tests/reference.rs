@@ -47,11 +47,11 @@ fn words(text: &str) -> Vec<&'static str> {
 #[test]
 fn the_reference_has_an_example_of_every_word() {
     let examples: String = blocks().into_iter().map(|(_, text)| text).collect();
-    let check = |places: &[&str]| {
-        for place in places {
-            for word in words(place) {
+    let check = |templates: &[&str]| {
+        for template in templates {
+            for word in words(template) {
                 let used = examples.split([' ', '\n']).any(|other| other == word);
-                assert!(used, "no example has “{word}” where “{place}” has zzz");
+                assert!(used, "no example has “{word}” where “{template}” has zzz");
             }
         }
     };
@@ -78,10 +78,10 @@ fn the_reference_has_an_example_of_every_word() {
 
 #[test]
 fn the_reference_lists_every_name_of_the_language() {
-    for place in ["drop Zzz", "flaw zzz", "expect violation zzz", "expect S1 said zzz"] {
-        for word in words(place) {
+    for template in ["drop Zzz", "flaw zzz", "expect violation zzz", "expect S1 said zzz"] {
+        for word in words(template) {
             let stands = ["`", " "].into_iter().any(|end| REFERENCE.contains(&format!("`{word}{end}")));
-            assert!(stands, "“{word}” is missing, as in “{place}”");
+            assert!(stands, "“{word}” is missing, as in “{template}”");
         }
     }
 }

@@ -573,17 +573,17 @@ fn a_torn_write_is_discarded_at_the_next_start() {
     );
     fails("crash S1 torn", "line 1: S1's disk is not writing, so there is no write to tear");
     let text = format!("{writing}crash S1 torn\nrestart S1\ncrash S1\nrestart S1");
-    let mut told = Vec::new();
+    let mut reported = Vec::new();
     let scenario = Scenario::parse(&text).expect("it is one");
     run(&scenario, &mut |_, item| match &item.news {
         News::Happened(event) if matches!(event.kind, sim::EventKind::CutOff { .. }) => {
-            told.extend(item.sentence().map(|said| format!("{}: {}", said.headline, said.detail)));
+            reported.extend(item.sentence().map(|said| format!("{}: {}", said.headline, said.detail)));
         }
         _ => {}
     })
     .expect("a setup that was parsed can work");
     assert_eq!(
-        told,
+        reported,
         [
             "S1 discards a torn write: It crashed while its disk was writing entry 2. It had not acknowledged this write to any server, so nothing is lost."
         ],
@@ -822,8 +822,8 @@ fn a_run_can_be_limited_to_a_number_of_steps() {
     let text = "say Watch\nelect S1\nwait 100ms";
     let scenario = Scenario::parse(text).expect("it is one");
     let mut experiment = Experiment::new(scenario).expect("it can work");
-    let told = experiment.feed().since(0, true);
-    let News::Line(_, line) = &told[0].news else { panic!("a line comes first") };
+    let reported = experiment.feed().since(0, true);
+    let News::Line(_, line) = &reported[0].news else { panic!("a line comes first") };
     assert!(matches!(&line.statement, Statement::Say(words) if words.as_str() == "Watch"));
     let end = outcome(text);
     let mut now = raft::Time::ZERO;

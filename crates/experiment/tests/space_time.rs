@@ -101,8 +101,8 @@ fn a_strip_has_every_message_with_its_fate() {
     let mut lost = 0;
     for seed in 1..=6 {
         let (_, record, diagram) = run(seed, 3_000);
-        let told = |message: &Passage| (message.id, (message.from, message.to, message.sent, message.end));
-        let messages: Record = diagram.messages().map(told).collect();
+        let summary = |message: &Passage| (message.id, (message.from, message.to, message.sent, message.end));
+        let messages: Record = diagram.messages().map(summary).collect();
         assert_eq!(messages, record, "seed {seed}");
         lost += record.values().filter(|(.., end)| end.is_some_and(|end| end.lost.is_some())).count();
     }
@@ -172,8 +172,8 @@ fn each_branch_has_its_own_diagram() {
     experiment.run_until(Time::from_micros(800_000), u64::MAX);
     while !diagram.cover(&experiment, Time::ZERO, Time::from_micros(2_000_000), 500) {}
     assert_eq!((diagram.branch(), diagram.until()), (experiment.branch().id(), experiment.end()));
-    let deed = SpaceTimeMarkKind::Deed { words: format!("crash {leader}"), by_scenario: false };
-    assert_eq!(diagram.marks().filter(|mark| mark.kind == deed).count(), 1);
+    let action_mark = SpaceTimeMarkKind::Deed { words: format!("crash {leader}"), by_scenario: false };
+    assert_eq!(diagram.marks().filter(|mark| mark.kind == action_mark).count(), 1);
     let lane = &diagram.lanes()[usize::from(leader.number()) - 1];
     assert_eq!(lane.last().map(|stretch| stretch.status), Some(Status::Crashed));
     assert!(lane.iter().any(|stretch| stretch.status == Status::Leader));
@@ -187,11 +187,11 @@ fn marks_distinguish_scenario_actions_from_manual_ones() {
     experiment.run_until(Time::from_micros(400_000), u64::MAX);
     experiment.act(Action::Server(S1, ServerAction::Restart)).expect("it is crashed");
     let diagram = covered(&experiment, Time::ZERO, experiment.end().at);
-    let deeds = diagram.marks().filter_map(|mark| match &mark.kind {
+    let action_marks = diagram.marks().filter_map(|mark| match &mark.kind {
         SpaceTimeMarkKind::Deed { words, by_scenario } => Some((&**words, *by_scenario)),
         _ => None,
     });
-    assert_eq!(deeds.collect::<Vec<_>>(), [("crash S1", true), ("restart S1", false)]);
+    assert_eq!(action_marks.collect::<Vec<_>>(), [("crash S1", true), ("restart S1", false)]);
 }
 
 #[test]
@@ -244,7 +244,7 @@ fn a_strip_is_bounded_and_reports_that_it_is_full() {
     assert!(diagram.messages().len() < SpaceTime::MOST_MESSAGES + A_STEP);
     // As time advances, data outside the range is dropped.
     let mut diagram = SpaceTime::new(&experiment, end, end);
-    let mut most = 0;
+    let mut max_messages = 0;
     for second in 121..300 {
         let until = Time::from_micros(second * 1_000_000);
         experiment.run(until, u64::MAX, |experiment| {
@@ -254,7 +254,10 @@ fn a_strip_is_bounded_and_reports_that_it_is_full() {
         let from = Time::from_micros((second - 1) * 1_000_000);
         assert!(diagram.cover(&experiment, from, until, 0), "it has listened");
         assert!(!diagram.is_full() && diagram.from() <= from && diagram.until() == experiment.end());
-        most = most.max(diagram.messages().len());
+        max_messages = max_messages.max(diagram.messages().len());
     }
-    assert!(SpaceTime::MOST_MESSAGES / 2 < most && most < SpaceTime::MOST_MESSAGES + A_STEP, "{most}");
+    assert!(
+        SpaceTime::MOST_MESSAGES / 2 < max_messages && max_messages < SpaceTime::MOST_MESSAGES + A_STEP,
+        "{max_messages}"
+    );
 }

@@ -48,7 +48,7 @@ fn answer(world: &World, question: &str) -> Vec<Sentence> {
     why_not(world, asked.unwrap_or_else(|| panic!("unknown question: {question}")))
 }
 
-fn told(sentence: &Sentence) -> String {
+fn described(sentence: &Sentence) -> String {
     let source = sentence.source.map_or(String::new(), |source| format!(" ({})", source.section));
     format!("{}{source}. {}", sentence.headline, sentence.detail).trim_end().to_owned()
 }
@@ -67,7 +67,7 @@ fn every_question_gets_the_expected_answer() {
         for question in lines.filter_map(|line| line.strip_prefix("? ")) {
             found += &format!("? {question}\n");
             for sentence in answer(experiment.world(), question) {
-                found += &(told(&sentence) + "\n");
+                found += &(described(&sentence) + "\n");
             }
         }
         found += "\n";
@@ -90,7 +90,7 @@ fn a_failed_line_remembers_that_an_entry_is_committed() {
     let mut experiment = Experiment::new(scenario).expect("a setup that was parsed can work");
     experiment.run(Time::from_micros(u64::MAX), u64::MAX, |at| at.director().has_ended());
     let why = experiment.director().why(experiment.world(), experiment.judges());
-    let (question, told) = why.expect("the last line failed");
+    let (question, described) = why.expect("the last line failed");
     assert_eq!(question, Question::Commits(ServerId::new(2), LogIndex(1)));
-    assert_eq!(told[0].headline, "Entry 1 is committed, but every server that knew it has crashed");
+    assert_eq!(described[0].headline, "Entry 1 is committed, but every server that knew it has crashed");
 }

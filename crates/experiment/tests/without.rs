@@ -25,7 +25,7 @@ fn ended(text: &str) -> Experiment {
 #[test]
 fn a_rerun_without_the_flaw_breaks_nothing() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios");
-    let mut told = Vec::new();
+    let mut reported = Vec::new();
     for file in std::fs::read_dir(folder).expect("the library is there") {
         let path = file.expect("it can be read").path();
         let Ok(text) = std::fs::read_to_string(&path) else { continue };
@@ -49,9 +49,9 @@ fn a_rerun_without_the_flaw_breaks_nothing() {
         assert!(skipped < all, "{name}: {skipped} of {all}");
         experiment.go(Destination::Branch(with)).expect("it is still there");
         assert_eq!((experiment.judges().violations().len(), experiment.moment()), (broken, there), "{name}");
-        told.push(name);
+        reported.push(name);
     }
-    assert_eq!(told.len(), 20, "{told:?}");
+    assert_eq!(reported.len(), 20, "{reported:?}");
 }
 
 /// Up to the first effect of the flaw, the rerun is identical, to the microsecond.

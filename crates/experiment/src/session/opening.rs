@@ -9,7 +9,7 @@ use sim::{BranchId, Moment, Target};
 use super::{SavedBranch, Session, SessionError};
 use crate::{Arrival, Destination, Experiment, Ran};
 
-/// A session being restored. [`Opening::go_on`] continues it.
+/// An incremental loader that restores a session. [`Opening::go_on`] continues it.
 ///
 /// Everything is replayed in a new experiment. If Raft was corrected since the session was saved, the
 /// events may differ. Then actions are replayed at their virtual times, and those that no longer apply are
@@ -35,19 +35,19 @@ pub struct Opening {
     skipped: Vec<(Time, Instruction)>,
 }
 
-/// A task. Branches are given by their positions.
+/// A step of restoring a session. Branches are given by their indexes.
 #[derive(Clone)]
 enum OpeningTask {
-    /// Start to go to a moment on a branch.
-    SetOut(usize, Moment),
-    /// Arrive there.
-    Arrive(usize, Moment),
+    /// Start a seek to a moment on a branch.
+    BeginSeek(usize, Moment),
+    /// Finish the seek to that moment.
+    FinishSeek(usize, Moment),
     /// Run to a moment.
-    GoOn(Moment),
+    RunTo(Moment),
     /// Execute a line.
     Do(usize, u32, Moment, Instruction),
     /// Register the cursor's branch.
-    Settle(usize),
+    Register(usize),
     /// Compare the digest.
     Compare,
 }
@@ -79,20 +79,20 @@ impl Opening {
         })
     }
 
-    /// Continues by about `most` events. True when it is done.
+    /// Continues by about `max_steps` events. True when it is done.
     ///
     /// # Errors
     ///
     /// If the run has far more events than the session says.
-    pub fn go_on(&mut self, most: u64) -> Result<bool, SessionError> {
-        let mut left = most;
+    pub fn go_on(&mut self, max_steps: u64) -> Result<bool, SessionError> {
+        let mut left = max_steps;
         while let Some(task) = self.task.take().or_else(|| self.tasks.next()) {
             let is_done = if self.by_time {
-                self.go_on_by_time(&task, &mut left)?
+                self.run_task_by_time(&task, &mut left)?
             } else {
-                match self.go_on_with(&task, &mut left) {
+                match self.run_task_exactly(&task, &mut left) {
                     Ok(is_done) => is_done,
-                    Err(_) => self.begin_again()?,
+                    Err(_) => self.restart()?,
                 }
             };
             if !is_done {
@@ -127,19 +127,19 @@ impl Opening {
         self.experiment
     }
 
-    // ── As it was ──
+    // ── Exact replay ──
 
     /// Runs a task, and returns whether it is done. Fails if anything differs from the session.
-    fn go_on_with(&mut self, task: &OpeningTask, left: &mut u64) -> Result<bool, SessionError> {
+    fn run_task_exactly(&mut self, task: &OpeningTask, left: &mut u64) -> Result<bool, SessionError> {
         match task {
-            OpeningTask::SetOut(place, moment) => self.set_out(*place, Target::Moment(*moment)),
-            OpeningTask::Arrive(_, moment) => {
+            OpeningTask::BeginSeek(index, moment) => self.begin_seek(*index, Target::Moment(*moment)),
+            OpeningTask::FinishSeek(_, moment) => {
                 if self.experiment.go_on(std::mem::take(left)) == Arrival::Underway {
                     return Ok(false);
                 }
                 return self.is_at(*moment);
             }
-            OpeningTask::GoOn(moment) => {
+            OpeningTask::RunTo(moment) => {
                 while self.experiment.world().events() < moment.events {
                     if *left == 0 {
                         return Ok(false);
@@ -164,17 +164,17 @@ impl Opening {
             OpeningTask::Do(_, line, _, instruction) => {
                 self.act(instruction).ok_or(SessionError::CannotDo(*line))?;
             }
-            OpeningTask::Settle(place) => {
+            OpeningTask::Register(index) => {
                 let branch = self.experiment.branch().id();
                 if self
                     .branches
                     .iter()
                     .position(|known| *known == branch)
-                    .is_some_and(|known| known != *place)
+                    .is_some_and(|known| known != *index)
                 {
                     return Err(SessionError::LeadsElsewhere);
                 }
-                self.settle(*place);
+                self.register(*index);
             }
             OpeningTask::Compare if self.session.is_observed && !self.is_same() => {
                 return Err(SessionError::LeadsElsewhere);
@@ -188,10 +188,10 @@ impl Opening {
         if self.experiment.moment() == moment { Ok(true) } else { Err(SessionError::LeadsElsewhere) }
     }
 
-    // ── By its times ──
+    // ── Replay by time ──
 
-    /// Begins again, with the scenario as in earlier versions. If that differs, too, by the times of the actions.
-    fn begin_again(&mut self) -> Result<bool, SessionError> {
+    /// Restarts the replay: first with lines that can take effect in part, as in earlier versions, and then by time.
+    fn restart(&mut self) -> Result<bool, SessionError> {
         (self.in_parts, self.by_time) = (!self.in_parts, self.in_parts);
         self.experiment = self.session.begin(self.in_parts)?;
         self.tasks = self.session.tasks().into_iter();
@@ -200,27 +200,27 @@ impl Opening {
         Ok(true)
     }
 
-    /// The same, but tolerates differences.
-    fn go_on_by_time(&mut self, task: &OpeningTask, left: &mut u64) -> Result<bool, SessionError> {
+    /// Runs a task by virtual time, and returns whether it is done. Tolerates differences from the session.
+    fn run_task_by_time(&mut self, task: &OpeningTask, left: &mut u64) -> Result<bool, SessionError> {
         match task {
-            OpeningTask::SetOut(place, moment) => self.set_out(*place, self.target(*place, *moment)),
-            OpeningTask::Arrive(place, moment) => {
+            OpeningTask::BeginSeek(index, moment) => self.begin_seek(*index, self.target(*index, *moment)),
+            OpeningTask::FinishSeek(index, moment) => {
                 if self.experiment.go_on(*left) == Arrival::Underway {
                     return Ok(false);
                 }
-                if let Target::Time(_) = self.target(*place, *moment) {
+                if let Target::Time(_) = self.target(*index, *moment) {
                     return self.run_to(*moment, left);
                 }
             }
-            OpeningTask::GoOn(moment) => return self.run_to(*moment, left),
-            OpeningTask::Do(place, _, then, instruction) => {
+            OpeningTask::RunTo(moment) => return self.run_to(*moment, left),
+            OpeningTask::Do(index, _, then, instruction) => {
                 let now = self.experiment.moment();
                 if self.act(instruction).is_none() {
                     self.skipped.push((then.at, instruction.clone()));
                 }
-                self.way_of(*place).push((then.events, now));
+                self.moved_actions(*index).push((then.events, now));
             }
-            OpeningTask::Settle(place) => self.settle(*place),
+            OpeningTask::Register(index) => self.register(*index),
             OpeningTask::Compare => {
                 self.has_changed = !self.is_same() || !self.skipped.is_empty();
             }
@@ -230,23 +230,23 @@ impl Opening {
 
     /// The starting point for a moment on a branch: just before its time, or, if there was a later action
     /// at the same time, the moment before that action.
-    fn target(&self, place: usize, moment: Moment) -> Target {
+    fn target(&self, index: usize, moment: Moment) -> Target {
         let later =
-            self.moved.get(place).into_iter().flatten().filter(|(events, _)| moment.events <= *events);
+            self.moved.get(index).into_iter().flatten().filter(|(events, _)| moment.events <= *events);
         let next = later.map(|(_, now)| *now).min().filter(|next| next.at == moment.at);
         next.map_or(Target::Time(just_before(moment.at)), Target::Moment)
     }
 
     /// The actions up to the end of a branch, including those on its parent before it split off.
-    fn way_of(&mut self, place: usize) -> &mut Vec<(u64, Moment)> {
-        while self.moved.len() <= place {
-            let SavedBranch { parent, deeds, .. } = &self.session.branches[self.moved.len()];
-            let fork = deeds.first().map_or(0, |(_, fork, _)| fork.events);
+    fn moved_actions(&mut self, index: usize) -> &mut Vec<(u64, Moment)> {
+        while self.moved.len() <= index {
+            let SavedBranch { parent, actions, .. } = &self.session.branches[self.moved.len()];
+            let fork = actions.first().map_or(0, |(_, fork, _)| fork.events);
             let before = parent.iter().flat_map(|parent| &self.moved[*parent]);
             let before = before.filter(|(events, _)| *events < fork).copied().collect();
             self.moved.push(before);
         }
-        &mut self.moved[place]
+        &mut self.moved[index]
     }
 
     /// Runs to the time of a moment. If the number of earlier events is the same as then, it also takes the
@@ -272,10 +272,10 @@ impl Opening {
         Ok(ran != Ran::OutOfSteps)
     }
 
-    // ── Both ──
+    // ── Shared by both ──
 
-    fn set_out(&mut self, place: usize, target: Target) {
-        let branch = self.branches[place];
+    fn begin_seek(&mut self, index: usize, target: Target) {
+        let branch = self.branches[index];
         self.experiment.set_out(Destination::On(branch, target)).expect("no branch is deleted on the way");
     }
 
@@ -283,7 +283,7 @@ impl Opening {
         self.experiment.world().digest() == self.session.digest
     }
 
-    /// None if it is impossible.
+    /// Executes an instruction. None if it is impossible.
     fn act(&mut self, instruction: &Instruction) -> Option<()> {
         for action in instruction.actions(self.experiment.world()).ok()? {
             self.experiment.act(action).ok()?;
@@ -291,14 +291,14 @@ impl Opening {
         Some(())
     }
 
-    /// Registers the cursor's branch at a position. It gets its name if that is free.
-    fn settle(&mut self, place: usize) {
+    /// Registers the cursor's branch at an index. It gets its name if that is free.
+    fn register(&mut self, index: usize) {
         let branch = self.experiment.branch().id();
         if !self.branches.contains(&branch) {
-            let name = &self.session.branches[place].name;
+            let name = &self.session.branches[index].name;
             self.experiment.rename(branch, name).expect("the cursor is on it");
         }
-        self.branches.truncate(place);
+        self.branches.truncate(index);
         self.branches.push(branch);
     }
 }
@@ -316,40 +316,40 @@ impl Session {
 
     /// The number of events to replay.
     fn events(&self) -> u64 {
-        let length = |way: &SavedBranch| match (way.parent, way.deeds.first()) {
-            (Some(_), Some((_, fork, _))) => way.end.events.saturating_sub(fork.events),
-            _ => way.end.events,
+        let length = |saved: &SavedBranch| match (saved.parent, saved.actions.first()) {
+            (Some(_), Some((_, fork, _))) => saved.end.events.saturating_sub(fork.events),
+            _ => saved.end.events,
         };
         self.branches.iter().map(length).fold(0, u64::saturating_add)
     }
 
     fn tasks(&self) -> Vec<OpeningTask> {
         let mut tasks = Vec::new();
-        for (place, SavedBranch { parent, deeds, end, .. }) in self.branches.iter().enumerate() {
+        for (index, SavedBranch { parent, actions, end, .. }) in self.branches.iter().enumerate() {
             if parent.is_none() {
-                tasks.push(OpeningTask::Settle(place));
+                tasks.push(OpeningTask::Register(index));
             }
-            for (number, (line, moment, instruction)) in deeds.iter().enumerate() {
+            for (number, (line, moment, instruction)) in actions.iter().enumerate() {
                 match parent.filter(|_| number == 0) {
                     Some(parent) => {
                         tasks.extend([
-                            OpeningTask::SetOut(parent, *moment),
-                            OpeningTask::Arrive(parent, *moment),
+                            OpeningTask::BeginSeek(parent, *moment),
+                            OpeningTask::FinishSeek(parent, *moment),
                         ]);
                     }
-                    None => tasks.push(OpeningTask::GoOn(*moment)),
+                    None => tasks.push(OpeningTask::RunTo(*moment)),
                 }
                 tasks.extend([
-                    OpeningTask::Do(place, *line, *moment, instruction.clone()),
-                    OpeningTask::Settle(place),
+                    OpeningTask::Do(index, *line, *moment, instruction.clone()),
+                    OpeningTask::Register(index),
                 ]);
             }
-            tasks.push(OpeningTask::GoOn(*end));
+            tasks.push(OpeningTask::RunTo(*end));
         }
-        let (place, moment) = self.shown;
+        let (index, moment) = self.shown;
         tasks.extend([
-            OpeningTask::SetOut(place, moment),
-            OpeningTask::Arrive(place, moment),
+            OpeningTask::BeginSeek(index, moment),
+            OpeningTask::FinishSeek(index, moment),
             OpeningTask::Compare,
         ]);
         tasks

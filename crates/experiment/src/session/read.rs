@@ -3,7 +3,7 @@
 use scenario::{Line, Scenario, Statement};
 use sim::{Moment, Setup};
 
-use super::{FIRST, OBSERVED, SUM, SavedBranch, Session, SessionError, crc32};
+use super::{CHECKSUM, MAGIC, OBSERVED, SavedBranch, Session, SessionError, crc32};
 
 impl Session {
     /// Parses a saved session.
@@ -18,7 +18,7 @@ impl Session {
         // An editor may have changed the line ends.
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let (first, rest) = text.split_once('\n').unwrap_or((&text, ""));
-        let format = first.strip_prefix(FIRST).ok_or(SessionError::NotASession)?;
+        let format = first.strip_prefix(MAGIC).ok_or(SessionError::NotASession)?;
         match format.trim().parse() {
             Ok(other) if other != Session::FORMAT => return Err(SessionError::OtherFormat(other)),
             _ if format.trim_end() != format!(" {}", Session::FORMAT) => return Err(SessionError::Damaged),
@@ -28,15 +28,15 @@ impl Session {
         // Editors and mail programs add and remove spaces and empty lines at the end.
         let lines: String = body.lines().map(|line| format!("{}\n", line.trim_end())).collect();
         let tidy = format!("{}\n", lines.trim_end());
-        let is_whole = |body: &&str| sum.trim_end() == format!("{SUM} {:08x}", crc32(body));
+        let is_whole = |body: &&str| sum.trim_end() == format!("{CHECKSUM} {:08x}", crc32(body));
         let body = [body, &tidy].into_iter().find(is_whole).ok_or(SessionError::Damaged)?;
-        session(&parts(body)?)
+        session(&sections(body)?)
     }
 
     /// Whether a text looks like a session, even if something is before it.
     #[must_use]
     pub fn is_meant(text: &str) -> bool {
-        text.trim_start_matches('\u{feff}').lines().any(|line| line.starts_with(FIRST))
+        text.trim_start_matches('\u{feff}').lines().any(|line| line.starts_with(MAGIC))
     }
 }
 
@@ -51,37 +51,40 @@ struct SessionSection<'a> {
 }
 
 /// Parses the text after the first two lines.
-fn parts(body: &str) -> Result<Vec<SessionSection<'_>>, SessionError> {
-    let mut parts: Vec<SessionSection<'_>> = Vec::new();
+fn sections(body: &str) -> Result<Vec<SessionSection<'_>>, SessionError> {
+    let mut sections: Vec<SessionSection<'_>> = Vec::new();
     for (number, line) in (3..).zip(body.lines()) {
         let head = line.strip_prefix('[').and_then(|line| line.split_once(']'));
-        match (head, parts.last_mut()) {
-            (Some((head, tail)), _) => parts.push(SessionSection {
+        match (head, sections.last_mut()) {
+            (Some((head, tail)), _) => sections.push(SessionSection {
                 head: head.split(' ').collect(),
                 tail: tail.trim_start(),
                 number,
                 lines: Vec::new(),
             }),
-            (None, Some(part)) => part.lines.push(line),
+            (None, Some(section)) => section.lines.push(line),
             (None, None) => return Err(SessionError::UnknownLine(number)),
         }
     }
-    Ok(parts)
+    Ok(sections)
 }
 
-fn session(parts: &[SessionSection<'_>]) -> Result<Session, SessionError> {
-    let [shown, view, scenario, branches @ ..] = parts else {
+fn session(sections: &[SessionSection<'_>]) -> Result<Session, SessionError> {
+    let [shown, view, scenario, branches @ ..] = sections else {
         return Err(SessionError::UnknownLine(3));
     };
-    for (part, name) in [(view, "view"), (scenario, "scenario")] {
-        if part.head != [name] {
-            return Err(part.unknown());
+    for (section, name) in [(view, "view"), (scenario, "scenario")] {
+        if section.head != [name] {
+            return Err(section.unknown());
         }
     }
-    let branches: Vec<SavedBranch> =
-        branches.iter().enumerate().map(|(place, part)| part.way(place)).collect::<Result<_, _>>()?;
-    let place = match shown.head[..] {
-        ["shown", number] => before(number, branches.len()),
+    let branches: Vec<SavedBranch> = branches
+        .iter()
+        .enumerate()
+        .map(|(index, section)| section.branch(index))
+        .collect::<Result<_, _>>()?;
+    let index = match shown.head[..] {
+        ["shown", number] => parse_index(number, branches.len()),
         _ => None,
     };
     let observed = shown.tail.strip_suffix(OBSERVED);
@@ -91,16 +94,16 @@ fn session(parts: &[SessionSection<'_>]) -> Result<Session, SessionError> {
         scenario: scenario.scenario()?,
         view: view.lines.iter().map(|line| (*line).to_owned()).collect(),
         branches,
-        shown: (place.ok_or(shown.unknown())?, shown.moment()?),
+        shown: (index.ok_or(shown.unknown())?, shown.moment()?),
         digest: digest.ok_or(shown.unknown())?,
         is_observed: observed.is_some(),
     })
 }
 
-/// Converts a number to a position, if it is in range.
-fn before(number: &str, end: usize) -> Option<usize> {
+/// Parses a number from 1 as an index, if that is below `end`.
+fn parse_index(number: &str, end: usize) -> Option<usize> {
     let number: usize = number.parse().ok()?;
-    number.checked_sub(1).filter(|place| *place < end)
+    number.checked_sub(1).filter(|index| *index < end)
 }
 
 impl SessionSection<'_> {
@@ -132,25 +135,25 @@ impl SessionSection<'_> {
         }
     }
 
-    /// The branch at a position.
-    fn way(&self, place: usize) -> Result<SavedBranch, SessionError> {
+    /// Parses the section as the branch with this index.
+    fn branch(&self, index: usize) -> Result<SavedBranch, SessionError> {
         let parent = match self.head[..] {
-            ["branch", _] if place == 0 => None,
-            ["branch", _, "of", parent] => Some(before(parent, place).ok_or(self.unknown())?),
+            ["branch", _] if index == 0 => None,
+            ["branch", _, "of", parent] => Some(parse_index(parent, index).ok_or(self.unknown())?),
             _ => return Err(self.unknown()),
         };
-        let (mut deeds, mut last) = (Vec::new(), None);
+        let (mut actions, mut last) = (Vec::new(), None);
         for Line { number, statement } in self.statements()? {
             match (statement, last) {
                 (Statement::At { time: at, event: Some(events) }, _) => last = Some(Moment { events, at }),
-                (Statement::Do(instruction), Some(moment)) => deeds.push((number, moment, instruction)),
+                (Statement::Do(instruction), Some(moment)) => actions.push((number, moment, instruction)),
                 _ => return Err(SessionError::UnknownLine(number)),
             }
         }
         // A branch starts with an action.
-        if parent.is_some() && deeds.is_empty() {
+        if parent.is_some() && actions.is_empty() {
             return Err(self.unknown());
         }
-        Ok(SavedBranch { name: self.tail.to_owned(), parent, deeds, end: last.ok_or(self.unknown())? })
+        Ok(SavedBranch { name: self.tail.to_owned(), parent, actions, end: last.ok_or(self.unknown())? })
     }
 }

@@ -208,13 +208,13 @@ fn answers(world: &World, packet: &Packet, client: ClientId) -> bool {
 }
 
 /// The answer to why a follower isn't the leader must say so if it can't win.
-pub(super) fn find_missing(world: &World, server: ServerId, told: &[Sentence]) -> Refutation {
+pub(super) fn find_missing(world: &World, server: ServerId, sentences: &[Sentence]) -> Refutation {
     let says_so = |prediction: &Prediction| match prediction {
         Prediction::CannotWin(who) | Prediction::Rests(who) => *who == server,
         _ => false,
     };
     let is_follower = world.server(server).is_some_and(|server| matches!(server.role(), Role::Follower(_)));
-    if !is_follower || told.iter().flat_map(|sentence| &sentence.predictions).any(says_so) {
+    if !is_follower || sentences.iter().flat_map(|sentence| &sentence.predictions).any(says_so) {
         return None;
     }
     // With a slow disk, it takes luck. A candidate may be about to win, and a new configuration to take effect.
@@ -306,7 +306,7 @@ fn without_messages(world: &World, such: impl Fn(&Packet) -> bool) -> World {
     world
 }
 
-/// The same moment, but logs stay as they are: nothing is in flight, and only this server may replicate.
+/// A copy of the world in which logs stay as they are: nothing is in flight, and only this server may replicate.
 fn silent(world: &World, except: Option<ServerId>) -> World {
     let mut world = without_messages(world, |_| true);
     for from in world.hosts().iter().map(Host::id).filter(|id| Some(*id) != except).collect::<Vec<_>>() {

@@ -1,4 +1,8 @@
-//! A scenario's director, and what it wants next.
+//! Drives a scenario's director.
+//!
+//! After every event, and at the time that the director is waiting for, the experiment asks the director for its next
+//! action. At the end of a branch, this action is added to the history. A replay uses the recorded actions
+//! (`TimedAction::was_wanted`). Sessions leave them out, because running the scenario produces them again.
 
 use check::Judges;
 use raft::Time;
@@ -7,21 +11,21 @@ use sim::{Action, Event, World};
 
 /// A director and its next request. The request is computed after each event, so that a replay gives the same one.
 #[derive(Clone, Debug)]
-pub(crate) struct Lead {
+pub(crate) struct Driver {
     director: Director,
     wanted: Next,
 }
 
-impl Lead {
-    pub(crate) fn new(director: Director) -> Lead {
-        Lead { director, wanted: Next::Step }
+impl Driver {
+    pub(crate) fn new(director: Director) -> Driver {
+        Driver { director, wanted: Next::Step }
     }
 
     pub(crate) fn director(&self) -> &Director {
         &self.director
     }
 
-    /// Notes an action. False if the director did not want it, so that the visitor did it.
+    /// Records that an action was done. False if the director did not request it, so that it was the visitor's.
     pub(crate) fn acted(&mut self, action: &Action) -> bool {
         let is_wanted = self.wants() == Some(action);
         if is_wanted {
@@ -36,8 +40,8 @@ impl Lead {
         }
     }
 
-    /// Asks for the next request. Returns the lines that start.
-    pub(crate) fn go_on(&mut self, world: &World, judges: &Judges) -> Vec<Line> {
+    /// Polls the director for its next request. Returns the lines that start.
+    pub(crate) fn advance(&mut self, world: &World, judges: &Judges) -> Vec<Line> {
         let mut begun = Vec::new();
         while !self.director.has_ended() {
             // If the world refuses it now, it will refuse it later, too: only manual actions can come in

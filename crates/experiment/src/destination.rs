@@ -1,4 +1,4 @@
-//! Where the cursor can go, and how far it is.
+//! Where the cursor can seek to, and the state of a seek.
 
 use raft::Time;
 use sim::{BranchId, MessageId, Moment, Target};
@@ -30,31 +30,31 @@ pub enum Destination {
     Arrives(MessageId),
 }
 
-/// The state of a journey.
+/// The status of a seek.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Arrival {
     /// The cursor has arrived.
     There,
-    /// The cursor is on its way.
+    /// The seek is still in progress.
     Underway,
     /// There is no such landmark or moment. The cursor is back where it started.
     Nowhere,
 }
 
-/// A journey in progress.
+/// A seek in progress.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Journey {
-    /// The destination is known. With the arrival to report.
+pub(crate) enum Seek {
+    /// To a known destination, with the status to report at the end.
     Known(Arrival),
     /// To the first landmark.
-    Next(Landmark, JourneySearch),
+    Next(Landmark, SeekSearch),
     /// To where a message arrives or is lost.
-    Arrives(MessageId, JourneySearch),
+    Arrives(MessageId, SeekSearch),
 }
 
 /// A search for something that may never happen.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct JourneySearch {
+pub(crate) struct SeekSearch {
     /// Where it started.
     pub(crate) after: Moment,
     /// When to give up.

@@ -1,0 +1,176 @@
+//! Moves the cursor to a moment, or to the next or previous landmark.
+
+use raft::{Duration, Time};
+use sim::{BranchError, BranchId, MessageId, Moment, Target};
+
+use crate::destination::{Arrival, Destination, Seek, SeekSearch};
+use crate::experiment::Experiment;
+use crate::{Landmark, Ran};
+
+impl Experiment {
+    /// How far to search for a landmark past the end of the branch.
+    pub const LOOK_AHEAD: Duration = Duration::from_millis(60_000);
+
+    /// Goes to a destination, however long it takes.
+    ///
+    /// # Errors
+    ///
+    /// If there is no such branch.
+    pub fn go(&mut self, destination: Destination) -> Result<Arrival, BranchError> {
+        self.set_out(destination)?;
+        Ok(self.finish_seek())
+    }
+
+    /// Goes to a moment on the cursor's branch, however long it takes.
+    pub fn seek(&mut self, moment: Moment) {
+        self.begin_seek_to(Target::Moment(moment));
+        self.finish_seek();
+    }
+
+    /// Goes to the next landmark, however long it takes. If there is none on the branch, continues past its
+    /// end, at most [`Experiment::LOOK_AHEAD`] from here.
+    pub fn next(&mut self, landmark: Landmark) -> Arrival {
+        self.begin_seek_next(landmark);
+        self.finish_seek()
+    }
+
+    /// Goes to the previous landmark, however long it takes.
+    pub fn previous(&mut self, landmark: Landmark) -> Arrival {
+        self.begin_seek_previous(landmark);
+        self.finish_seek()
+    }
+
+    /// Starts an incremental seek, which [`Experiment::go_on`] continues. Meanwhile, the cursor is at moments before
+    /// the destination. Any other move of the cursor cancels the seek.
+    ///
+    /// # Errors
+    ///
+    /// If there is no such branch.
+    pub fn set_out(&mut self, destination: Destination) -> Result<(), BranchError> {
+        match destination {
+            Destination::Moment(moment) => self.begin_seek_to(Target::Moment(moment)),
+            Destination::Time(time) => self.begin_seek_to(Target::Time(time)),
+            Destination::Beginning => self.begin_seek_to(Target::Moment(self.history.begins_at())),
+            Destination::End => self.begin_seek_to(Target::End),
+            Destination::Back => self.begin_step_back(),
+            Destination::Branch(branch) => self.begin_seek_on_branch(branch, Target::End)?,
+            Destination::On(branch, target) => self.begin_seek_on_branch(branch, target)?,
+            Destination::Next(landmark) => self.begin_seek_next(landmark),
+            Destination::Previous(landmark) => self.begin_seek_previous(landmark),
+            Destination::Arrives(id) => self.begin_seek_arrival(id),
+        }
+        Ok(())
+    }
+
+    /// Continues the seek that [`Experiment::set_out`] started, by at most `max_steps` steps.
+    pub fn go_on(&mut self, max_steps: u64) -> Arrival {
+        let arrival = match self.pending_seek {
+            None => return Arrival::There,
+            Some(Seek::Known(arrival)) if self.history.seek_on(max_steps) => arrival,
+            Some(Seek::Known(_)) => Arrival::Underway,
+            Some(Seek::Next(landmark, search)) => self.search_landmark(landmark, search, max_steps),
+            Some(Seek::Arrives(id, search)) => self.search_arrival(id, search, max_steps),
+        };
+        if arrival != Arrival::Underway {
+            self.pending_seek = None;
+        }
+        arrival
+    }
+
+    fn finish_seek(&mut self) -> Arrival {
+        loop {
+            match self.go_on(u64::MAX) {
+                Arrival::Underway => {}
+                arrival => return arrival,
+            }
+        }
+    }
+
+    fn begin_seek_on_branch(&mut self, branch: BranchId, target: Target) -> Result<(), BranchError> {
+        self.leave();
+        self.history.switch_begin(branch, target)?;
+        self.pending_seek = Some(Seek::Known(Arrival::There));
+        Ok(())
+    }
+
+    fn begin_seek_to(&mut self, target: Target) {
+        self.leave();
+        self.history.seek_begin(target);
+        self.pending_seek = Some(Seek::Known(Arrival::There));
+    }
+
+    fn begin_step_back(&mut self) {
+        let (begin, events) = (self.history.begins_at(), self.moment().events);
+        let before = events.checked_sub(1).map(|events| Moment { events, at: Time::ZERO });
+        self.begin_seek_if_some(before.filter(|before| begin.events <= before.events));
+    }
+
+    fn begin_seek_previous(&mut self, landmark: Landmark) {
+        self.begin_seek_if_some(self.last_before_here(landmark));
+    }
+
+    fn begin_seek_if_some(&mut self, moment: Option<Moment>) {
+        let here = self.moment();
+        self.begin_seek_to(Target::Moment(moment.unwrap_or(here)));
+        if moment.is_none() {
+            self.pending_seek = Some(Seek::Known(Arrival::Nowhere));
+        }
+    }
+
+    fn begin_seek_next(&mut self, landmark: Landmark) {
+        self.leave();
+        let here = self.moment();
+        let until = self.end().at.max(here.at + Experiment::LOOK_AHEAD);
+        self.history.skip_while(|watchers| watchers.landmarks().last(landmark) <= Some(here));
+        self.pending_seek = Some(Seek::Next(landmark, SeekSearch { after: here, until, end: self.end() }));
+    }
+
+    fn search_landmark(&mut self, landmark: Landmark, search: SeekSearch, max_steps: u64) -> Arrival {
+        let has_come =
+            |at: &Experiment| Some(search.after) < at.history.observer().landmarks().last(landmark);
+        let is_over = |at: &Experiment| has_come(at) || !at.may_come(landmark);
+        if !is_over(self) && self.run_steps(search.until, max_steps, is_over) == Ran::OutOfSteps {
+            return Arrival::Underway;
+        }
+        if has_come(self) { Arrival::There } else { self.give_up(search) }
+    }
+
+    fn begin_seek_arrival(&mut self, id: MessageId) {
+        let here = self.moment();
+        if self.world().flight(id).is_none() {
+            return self.begin_seek_if_some(None);
+        }
+        self.leave();
+        let search = SeekSearch { after: here, until: here.at + Experiment::LOOK_AHEAD, end: self.end() };
+        self.pending_seek = Some(Seek::Arrives(id, search));
+    }
+
+    fn search_arrival(&mut self, id: MessageId, search: SeekSearch, max_steps: u64) -> Arrival {
+        match self.run_steps(search.until, max_steps, |at: &Experiment| at.world().flight(id).is_none()) {
+            Ran::Stopped => Arrival::There,
+            Ran::OutOfSteps => Arrival::Underway,
+            Ran::Through => self.give_up(search),
+        }
+    }
+
+    fn give_up(&mut self, search: SeekSearch) -> Arrival {
+        self.history.seek_begin(Target::Moment(search.after));
+        self.history.shorten(search.end);
+        self.pending_seek = Some(Seek::Known(Arrival::Nowhere));
+        Arrival::Underway
+    }
+
+    /// Whether a landmark can still come, on the branch or past its end.
+    fn may_come(&self, landmark: Landmark) -> bool {
+        let comes_by_itself = match landmark {
+            Landmark::Action => false,
+            Landmark::Line | Landmark::Sentence => !self.director().has_ended(),
+            Landmark::Election
+            | Landmark::Commit
+            | Landmark::Term
+            | Landmark::Violation
+            | Landmark::Change => true,
+        };
+        comes_by_itself || !self.is_at_end()
+    }
+}
