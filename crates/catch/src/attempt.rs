@@ -5,7 +5,7 @@ use std::fmt::{self, Display, Formatter};
 use raft::Time;
 use scenario::{Failure, Scenario, ScenarioErrors};
 
-use crate::play::{Failed, on_broken, on_correct, parted, with_flaw, with_no_op, with_seed};
+use crate::play::{Failed, divergence_time, on_broken, on_correct, with_flaw, with_no_op, with_seed};
 use crate::rules::{is_expectation, read};
 use crate::{Effort, Level};
 
@@ -15,8 +15,8 @@ pub struct Attempt {
     /// Whether it solves the level, or why not.
     pub verdict: Verdict,
     /// The runs on correct and on broken servers, to show them side by side. If the solution fails on correct Raft, they
-    /// have the seed with which it does. If it needs the empty entry of a new leader (§8), they have that option. None if the
-    /// text isn't valid.
+    /// have the seed with which it does. If it needs the empty entry of a new leader (§8), they have that option. None
+    /// if the text isn't valid.
     pub runs: Option<[Scenario; 2]>,
 }
 
@@ -67,14 +67,14 @@ pub fn attempt(level: &Level, text: &str) -> Attempt {
     }
 }
 
-/// What a solution that passes on correct Raft shows.
+/// The verdict on a solution that passes on correct Raft.
 fn judge(level: &Level, text: &str, scenario: &Scenario) -> Verdict {
     match on_broken(scenario, level.flaw) {
         Ok(()) => Verdict::Unnoticed,
         Err(Failed { failure, .. }) if !is_expectation(scenario, failure.line) => Verdict::Stopped(failure),
         Err(Failed { failure, .. }) => {
             let effort = Effort::of(text);
-            let (stars, parted) = (effort.stars(level.shortest()), parted(scenario, level.flaw));
+            let (stars, parted) = (effort.stars(level.shortest()), divergence_time(scenario, level.flaw));
             Verdict::Caught(Catch { failure, effort, stars, parted })
         }
     }

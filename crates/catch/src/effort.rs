@@ -1,6 +1,6 @@
 //! The length of a solution, and its stars.
 
-/// What a solution takes.
+/// The cost of a solution, which decides its score.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Effort {
     /// The number of lines, without those that only describe: see [`Effort::FREE`].

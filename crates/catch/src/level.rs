@@ -7,7 +7,7 @@ use crate::Effort;
 
 /// A section for each level, in order of difficulty: `=== FLAW`, the title, three hints, and the sample solution.
 const LEVELS: &str = include_str!("../levels.txt");
-const HEAD: &str = "=== ";
+const SECTION_PREFIX: &str = "=== ";
 
 /// A flaw to catch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -16,7 +16,7 @@ pub struct Level {
     pub flaw: Flaw,
     /// The title.
     pub title: &'static str,
-    /// From a question to almost the answer.
+    /// The hints, from a question to almost the answer.
     pub hints: [&'static str; 3],
     /// The shortest known solution.
     pub solution: &'static str,
@@ -25,7 +25,7 @@ pub struct Level {
 impl Level {
     /// All levels, in an order in which each one needs little more than those before it.
     pub fn all() -> impl Iterator<Item = Level> {
-        LEVELS.split(HEAD).skip(1).filter_map(Level::read)
+        LEVELS.split(SECTION_PREFIX).skip(1).filter_map(Level::read)
     }
 
     fn read(section: &'static str) -> Option<Level> {
@@ -63,7 +63,7 @@ impl Level {
         format!("{}{rest}.", first.to_ascii_uppercase())
     }
 
-    /// What to begin with: the cluster of the sample solution, with the options that the flaw needs.
+    /// The starter text: the cluster of the sample solution, with the options that the flaw needs.
     #[must_use]
     pub fn start(&self) -> String {
         let is_setup = |line: &&str| ["servers", "seed", "option"].iter().any(|word| line.starts_with(word));

@@ -3,6 +3,9 @@
 //! There is a [`Level`] for each flaw. [`attempt`] plays a solution on both, and says whether it catches the flaw. A
 //! [`Suite`] is a text with several scenarios, which catches as many flaws as it can.
 //!
+//! Raft is correct with and without a new leader's empty entry (§8), so a solution that fails without it is retried with
+//! it. `docs/catch.md` describes the game.
+//!
 //! ```
 //! use catch::{Level, Verdict, attempt};
 //! use raft::Flaw;

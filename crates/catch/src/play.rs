@@ -15,7 +15,7 @@ pub const MOST_EVENTS: u64 = 20_000;
 /// chance, and any change of the timing would break it.
 const SEEDS: RangeInclusive<u64> = 1..=10;
 
-/// Why a run failed.
+/// A failed run: its seed, and why it failed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Failed {
     /// The seed of the run.
@@ -35,33 +35,33 @@ impl Display for Failed {
     }
 }
 
-/// The solution on servers with a flaw.
+/// A copy of a solution for servers with a flaw.
 pub(crate) fn with_flaw(scenario: &Scenario, flaw: Flaw) -> Scenario {
     let mut scenario = scenario.clone();
     scenario.setup.config.flaws.set(flaw, true);
     scenario
 }
 
-/// The same solution with another seed.
+/// A copy of a solution with another seed.
 pub(crate) fn with_seed(scenario: &Scenario, seed: u64) -> Scenario {
     let mut scenario = scenario.clone();
     scenario.setup.seed = seed;
     scenario
 }
 
-/// The same solution for servers that append an empty entry when they become the leader (§8).
+/// A copy of a solution for servers that append an empty entry when they become the leader (§8).
 pub(crate) fn with_no_op(scenario: &Scenario) -> Scenario {
     let mut scenario = scenario.clone();
     scenario.setup.config.no_op = true;
     scenario
 }
 
-/// Runs a solution on correct servers, and returns it for those that pass it. Raft is correct without the empty entry of a new
-/// leader (Figure 2) and with it (§8), so a solution that fails without it gets it.
+/// Runs a solution on correct servers, and returns the variant that passes. Raft is correct without the empty entry of a new
+/// leader (Figure 2) and with it (§8), so a solution that fails without it is retried with it.
 ///
 /// # Errors
 ///
-/// The reason if both fail: that of the servers that got further.
+/// If both variants fail: the failure of the one that got further.
 pub(crate) fn on_correct(scenario: &Scenario) -> Result<Scenario, Failed> {
     let Err(failed) = with_each_seed(scenario) else { return Ok(scenario.clone()) };
     if scenario.setup.config.no_op {
@@ -113,14 +113,14 @@ pub(crate) fn on_broken(scenario: &Scenario, flaw: Flaw) -> Result<(), Failed> {
 }
 
 /// The time of the first event that differs between correct and broken servers, or else the end of the broken run.
-pub(crate) fn parted(scenario: &Scenario, flaw: Flaw) -> Time {
+pub(crate) fn divergence_time(scenario: &Scenario, flaw: Flaw) -> Time {
     let [mut correct, mut broken] = [scenario.clone(), with_flaw(scenario, flaw)].map(begin);
     while !broken.watch().director().has_ended() && broken.moment().events < MOST_EVENTS {
-        let goes_on = [correct.step(), broken.step()];
+        let stepped = [correct.step(), broken.step()];
         if correct.happened() != broken.happened() {
             return correct.world().now().min(broken.world().now());
         }
-        if goes_on == [false; 2] {
+        if stepped == [false; 2] {
             break;
         }
     }
@@ -131,7 +131,7 @@ fn begin(scenario: Scenario) -> Experiment<Guide> {
     Experiment::guided(scenario).expect("what was parsed has a setup that works")
 }
 
-/// Runs a scenario to its end.
+/// Runs a scenario to its end. Calls `watch` after each step.
 fn finish(run: &mut Experiment<Guide>, mut watch: impl FnMut(&Experiment<Guide>)) -> Result<(), Failed> {
     let (seed, no_op) = (run.world().setup().seed, run.world().setup().config.no_op);
     let has_ended = |now: &Experiment<Guide>| now.watch().director().has_ended();

@@ -12,7 +12,7 @@ const NO_QUESTION: &str = "a test has no questions";
 const NO_EXPECTATION: &str =
     "end with what you expect from correct Raft, such as `expect S1 leads`; only that can catch the flaw";
 
-/// Reads a solution.
+/// Parses and validates a solution.
 ///
 /// # Errors
 ///

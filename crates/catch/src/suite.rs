@@ -8,7 +8,7 @@ use scenario::{Scenario, ScenarioError, ScenarioErrors};
 use crate::play::{Failed, on_broken, on_correct};
 use crate::rules::{is_expectation, read};
 
-/// The scenarios of a text. Each begins with its `title`.
+/// A test suite: the scenarios of a text. Each begins with its `title`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Suite {
     /// The scenarios, in order.
@@ -24,11 +24,11 @@ pub struct Test {
     pub line: u32,
     /// Its text.
     pub text: String,
-    /// What it does, or why it can't catch anything.
+    /// The parsed scenario, or why it can't catch anything.
     pub scenario: Result<Scenario, Fault>,
 }
 
-/// Why a scenario can't catch anything. Line numbers count from the start of the whole text.
+/// An error in a test: why it can't catch anything. Line numbers count from the start of the whole text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fault {
     /// It has errors, has no expectation, or has something that isn't allowed.
@@ -56,7 +56,7 @@ impl Suite {
             *part += &format!("{line}\n");
         }
         let tests = parts.into_iter().take(Suite::MOST_TESTS + 1).enumerate();
-        Suite { tests: tests.map(|(place, (line, text))| Test::read(line, text, place)).collect() }
+        Suite { tests: tests.map(|(index, (line, text))| Test::read(line, text, index)).collect() }
     }
 
     /// The first scenario that catches a flaw.
@@ -67,11 +67,11 @@ impl Suite {
 }
 
 impl Test {
-    fn read(line: u32, text: String, place: usize) -> Test {
+    fn read(line: u32, text: String, index: usize) -> Test {
         // Its lines have the same numbers as in the whole text.
-        let placed = "\n".repeat(line as usize - 1) + &text;
-        let scenario = if place < Suite::MOST_TESTS {
-            read(&placed).map_err(Fault::Invalid)
+        let padded = "\n".repeat(line as usize - 1) + &text;
+        let scenario = if index < Suite::MOST_TESTS {
+            read(&padded).map_err(Fault::Invalid)
         } else {
             Err(Fault::Invalid(ScenarioErrors(vec![too_many(line)])))
         };

@@ -4,7 +4,7 @@ use catch::{Attempt, Level, Verdict, attempt};
 use raft::Flaw;
 
 #[track_caller]
-fn told(flaw: Flaw, text: &str) -> String {
+fn verdict_text(flaw: Flaw, text: &str) -> String {
     attempt(&Level::of(flaw), text).verdict.to_string()
 }
 
@@ -13,8 +13,8 @@ fn told(flaw: Flaw, text: &str) -> String {
 fn refused(text: &str, expected: &str) {
     let attempt = attempt(&Level::of(Flaw::VoteTwice), text);
     assert!(matches!(attempt.verdict, Verdict::Invalid(_)) && attempt.runs.is_none(), "{text}");
-    let told = attempt.verdict.to_string();
-    assert!(told.starts_with(expected), "{text}\n{told}");
+    let verdict_text = attempt.verdict.to_string();
+    assert!(verdict_text.starts_with(expected), "{text}\n{verdict_text}");
 }
 
 #[test]
@@ -62,9 +62,9 @@ fn broken_guarantees_flaws_reasons_and_logs_are_not_allowed() {
 #[test]
 fn a_wrong_expectation_gets_the_reason_from_the_run() {
     let solution = "servers 3\nelect S1\nexpect S2 leads";
-    let told = told(Flaw::VoteTwice, solution);
+    let verdict_text = verdict_text(Flaw::VoteTwice, solution);
     assert_eq!(
-        told,
+        verdict_text,
         "fails on correct Raft with seed 1: line 3: expected S2 leads, but S2 is a follower in term 1"
     );
     let Verdict::FailsOnCorrect(failed) = attempt(&Level::of(Flaw::VoteTwice), solution).verdict else {
@@ -83,8 +83,8 @@ fn a_test_may_rely_on_the_empty_entry_of_a_new_leader() {
     assert!(!matches!(verdict, Verdict::FailsOnCorrect(_)), "{verdict}");
     assert!(runs.unwrap().iter().all(|run| run.setup.config.no_op));
     let wrong = solution.replace("answered 7", "answered 8");
-    let told = told(Flaw::SkipElectionRestriction, &wrong);
-    assert!(told.contains("line 9: ") && told.ends_with("7"), "{told}");
+    let verdict_text = verdict_text(Flaw::SkipElectionRestriction, &wrong);
+    assert!(verdict_text.contains("line 9: ") && verdict_text.ends_with("7"), "{verdict_text}");
 }
 
 #[test]
@@ -99,18 +99,19 @@ fn an_expectation_must_hold_with_every_seed() {
 #[test]
 fn faults_that_no_raft_survives_catch_nothing() {
     let lost = "servers 3\nelect S1\nrequest set x 1\nuntil C1 answered\ncrash all\nwipe all\nrestart all\nuntil a leader";
-    assert!(told(Flaw::VoteTwice, lost).contains("more than Raft can survive"));
+    assert!(verdict_text(Flaw::VoteTwice, lost).contains("more than Raft can survive"));
     let impossible = "servers 3\nstate S1 term 1 log 1\nuntil a leader";
-    assert!(told(Flaw::VoteTwice, impossible).contains("no run of Raft leads to these logs"));
+    assert!(verdict_text(Flaw::VoteTwice, impossible).contains("no run of Raft leads to these logs"));
 }
 
 #[test]
 fn only_the_expectation_catches_and_not_a_line_before_it() {
     let early = "servers 3\nrequest set x 1\nuntil all value x 1\nexpect a leader";
-    let told = told(Flaw::TruncateOnStaleAppend, early);
+    let verdict_text = verdict_text(Flaw::TruncateOnStaleAppend, early);
     assert!(
-        told.starts_with("the run on the broken servers ends before your expectation: line 3: timed out"),
-        "{told}"
+        verdict_text
+            .starts_with("the run on the broken servers ends before your expectation: line 3: timed out"),
+        "{verdict_text}"
     );
 }
 
@@ -124,5 +125,5 @@ fn the_same_attempt_has_the_same_result() {
 #[test]
 fn a_run_without_an_end_is_stopped() {
     let endless = "servers 9\noption load-interval 1ms\nwait 3600s\nexpect a leader";
-    assert!(told(Flaw::VoteTwice, endless).contains("the run takes more than 20000 events"));
+    assert!(verdict_text(Flaw::VoteTwice, endless).contains("the run takes more than 20000 events"));
 }

@@ -25,10 +25,10 @@ fn lines_are_those_of_the_whole_text() {
     let suite = Suite::read(text);
     let [one, two] = &suite.tests[..] else { panic!("{suite:?}") };
     assert_eq!([(&*one.title, one.line), (&*two.title, two.line)], [("One", 1), ("Two", 7)]);
-    let told = [one, two].map(|test| test.scenario.as_ref().unwrap_err().to_string());
+    let errors = [one, two].map(|test| test.scenario.as_ref().unwrap_err().to_string());
     assert!(
-        told[0].contains("line 5: expected a leader") && told[1].starts_with("line 9, column 1:"),
-        "{told:?}"
+        errors[0].contains("line 5: expected a leader") && errors[1].starts_with("line 9, column 1:"),
+        "{errors:?}"
     );
 }
 

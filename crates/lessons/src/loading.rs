@@ -14,7 +14,7 @@ impl Lesson {
         if cfg!(feature = "split") { LOADED[self.index()?].get().copied() } else { Some(self.text()) }
     }
 
-    /// Keeps a downloaded text for [`Lesson::loaded_text`]. False if it is not the text of this lesson.
+    /// Caches a downloaded text for [`Lesson::loaded_text`]. False if it is not the text of this lesson.
     pub fn provide(&self, text: String) -> bool {
         let index = self.index().filter(|_| crate::hash(&text) == self.hash);
         index.map(|index| LOADED[index].get_or_init(|| text.leak())).is_some()

@@ -5,8 +5,8 @@
 
 mod disks;
 mod elections;
+mod logs;
 mod membership;
-mod past;
 mod reads;
 mod replication;
 mod retries;
@@ -18,7 +18,7 @@ mod tests;
 use raft::Dice;
 use script::{Script, add};
 
-/// What to practise.
+/// A kind of generated practice question.
 // The discriminants seed the questions, so new kinds go at the end.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Practice {

@@ -60,12 +60,12 @@ pub const ASKED: &[AskedQuestion] = &[
     asked("ops-resign", "Why is there no leader after a graceful step-down?", "resign shutdown EndQuorumEpoch"),
 ];
 
-/// Words that say nothing about what is wanted.
-const FILLERS: &str = "a an and are be can can't do does for from get happen happens has have how i if in is it my need of on or raft should \
+/// Words that the search ignores.
+const STOP_WORDS: &str = "a an and are be can can't do does for from get happen happens has have how i if in is it my need of on or raft should \
     that the them there to what when why with";
 
-/// People's words for the lessons' words, both without their endings.
-const SAME: [(&str, &str); 8] = [
+/// Pairs of stems: a word in a query, and the word that the lessons use for it.
+const SYNONYMS: [(&str, &str); 8] = [
     ("die", "crash"),
     ("dead", "crash"),
     ("fail", "crash"),
@@ -85,26 +85,27 @@ pub fn search(phrase: &str) -> Vec<&'static Lesson> {
         return found;
     }
     let hits = |lesson: &Lesson| {
-        let (searched, known) = (stems(&lesson.searched()), stems(&lesson.known()));
-        let found = wanted.iter().filter(|word| searched.contains(word) || known.contains(word));
-        // Of lessons with as many, those are better that say it in their title or description.
-        (found.count(), wanted.iter().filter(|word| searched.contains(word)).count())
+        let (searchable, known) = (stems(&lesson.searchable()), stems(&lesson.known()));
+        let found = wanted.iter().filter(|word| searchable.contains(word) || known.contains(word));
+        // Matches in the title or description break a tie.
+        (found.count(), wanted.iter().filter(|word| searchable.contains(word)).count())
     };
     let hits: Vec<_> = LESSONS.iter().map(hits).collect();
-    let best = hits.iter().max().filter(|(most, _)| wanted.len() <= 2 * most);
+    let best = hits.iter().max().filter(|(count, _)| wanted.len() <= 2 * count);
     LESSONS.iter().zip(&hits).filter(|(_, hits)| Some(*hits) == best).map(|(lesson, _)| lesson).collect()
 }
 
-/// The words that matter, without their endings: *crash* stands for *crashes* and *crashed*.
+/// The stems of a text's words, without stop words: *crash* stands for *crashes* and *crashed*.
 fn stems(text: &str) -> Vec<String> {
     let text = text.to_ascii_lowercase().replace('’', "'");
-    let words = text.split(|letter: char| !letter.is_alphanumeric() && letter != '\'');
-    let words = words.filter(|word| !word.is_empty() && !FILLERS.split(' ').any(|filler| filler == *word));
+    let words = text.split(|c: char| !c.is_alphanumeric() && c != '\'');
+    let words =
+        words.filter(|word| !word.is_empty() && !STOP_WORDS.split(' ').any(|stop_word| stop_word == *word));
     let stem = |word: &str| {
         let endings = ["'s", "ing", "ed", "es", "e", "s"].into_iter();
         let cut = endings.filter_map(|ending| word.strip_suffix(ending)).find(|stem| 2 < stem.len());
         let stem = cut.unwrap_or(word);
-        SAME.iter().find(|(theirs, _)| *theirs == stem).map_or(stem, |(_, ours)| ours).to_owned()
+        SYNONYMS.iter().find(|(theirs, _)| *theirs == stem).map_or(stem, |(_, ours)| ours).to_owned()
     };
     words.map(stem).collect()
 }
@@ -113,7 +114,7 @@ impl Lesson {
     /// Whether it contains a phrase.
     #[must_use]
     pub fn fits(&self, words: &str) -> bool {
-        format!("{}\n{}", self.searched(), self.topic)
+        format!("{}\n{}", self.searchable(), self.topic)
             .to_ascii_lowercase()
             .contains(&words.trim().to_ascii_lowercase())
     }
@@ -123,7 +124,7 @@ impl Lesson {
         ASKED.iter().filter(|asked| asked.lesson == self.name)
     }
 
-    fn searched(&self) -> String {
+    fn searchable(&self) -> String {
         let name = self.name.replace('-', " ");
         let own = [self.title(), self.about(), self.name, &name].into_iter();
         own.chain(self.answers().flat_map(|asked| [asked.text, asked.words])).collect::<Vec<_>>().join("\n")

@@ -19,7 +19,7 @@ const RESULTS: [u32; 45] = [
     20, 22, 24, 28, 56, 63, 64, 66, 66, 67, 71, 72, 78, 80, 86, 86, 88, 90, 92, 92, 94, 104, 108, 110, 112,
     112, 112, 114, 114, 120, 124, 128, 128, 134, 134, 140, 140, 144, 145, 146, 166, 166, 168, 170, 186,
 ];
-/// The most that a participant could get, in quarters of a point.
+/// The maximum score, in quarters of a point.
 const MAX_SCORE: u32 = 240;
 
 /// The lessons with questions of the study.

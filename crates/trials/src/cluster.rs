@@ -7,7 +7,7 @@ use sim::{
     Setup, Span, World,
 };
 
-/// A cluster that has what this one has at the moment: the same servers, options, links, disks and clocks, and a leader
+/// A new cluster with the current conditions of a world: the same servers, options, links, disks and clocks, and a leader
 /// if there is one. Its servers start with empty logs.
 ///
 /// It is a scenario, so that it can be read, sent and stored.
@@ -29,7 +29,7 @@ pub fn cluster_of(world: &World) -> Scenario {
             let changes = if conditions.is_empty() && setup == real {
                 Vec::new()
             } else {
-                [patiently(world, conditions), timeouts(&real)].concat()
+                [without_elections(world, conditions), timeouts(&real)].concat()
             };
             [members, election, changes].concat()
         }
@@ -45,17 +45,18 @@ pub(crate) fn cluster(setup: &Setup) -> Scenario {
     Scenario::new(None, setup, lines)
 }
 
-/// The same cluster with this many servers. If that isn't its size, all of them run and vote, and no link is cut.
+/// A copy of a cluster with this many servers. If that isn't its size, all of them run and vote, and no link is cut.
 pub(crate) fn resized(cluster: &Scenario, servers: u8) -> Scenario {
     if servers == cluster.setup.servers {
         return cluster.clone();
     }
-    let lines = cluster.lines.iter().filter_map(|line| among(&line.statement, ServerSet::first(servers)));
+    let lines =
+        cluster.lines.iter().filter_map(|line| restricted_to(&line.statement, ServerSet::first(servers)));
     Scenario::new(None, Setup { servers, ..cluster.setup.clone() }, lines.collect())
 }
 
-/// A line for only these servers. None if it is about others, or about a fault.
-fn among(line: &Statement, servers: ServerSet) -> Option<Statement> {
+/// Restricts a line to these servers. None if it is about others, or about a fault.
+fn restricted_to(line: &Statement, servers: ServerSet) -> Option<Statement> {
     let there = |named: Servers| match named {
         Servers::These(named) => {
             let there = named.intersection(servers);
@@ -80,19 +81,19 @@ fn among(line: &Statement, servers: ServerSet) -> Option<Statement> {
     }
 }
 
-/// The same cluster without some of its lines.
+/// A copy of a cluster without the lines that match a predicate.
 pub(crate) fn without(cluster: &Scenario, is_unwanted: impl Fn(&Statement) -> bool) -> Scenario {
     let lines = cluster.lines.iter().map(|line| line.statement.clone());
     Scenario::new(None, cluster.setup.clone(), lines.filter(|line| !is_unwanted(line)).collect())
 }
 
 /// The shortest time that a cluster has for an election.
-const PATIENCE: Duration = Duration::from_millis(20_000);
+const MIN_ELECTION_WAIT: Duration = Duration::from_millis(20_000);
 
 /// Elects a leader: this one, or any.
 fn election(setup: &Setup, leader: Option<ServerId>) -> Vec<Statement> {
-    let longest = setup.config.election_timeout_max.as_micros();
-    let within = PATIENCE.max(Duration::from_micros(2 * longest));
+    let max_timeout = setup.config.election_timeout_max.as_micros();
+    let within = MIN_ELECTION_WAIT.max(Duration::from_micros(2 * max_timeout));
     let until = |fact| Statement::Until { condition: Condition(vec![Claim { not: false, fact }]), within };
     // If no server has a timer, the next line says so.
     let mut lines = vec![Statement::Try(Instruction::SpreadTimers), until(Fact::SomeLeader)];
@@ -114,18 +115,18 @@ fn timeouts(setup: &Setup) -> Vec<Statement> {
     [all].into_iter().chain(own).collect()
 }
 
-/// No follower waits that long.
-pub(crate) const PATIENT: Setting = Setting::ElectionTimeout(Span::millis(1_000_000, 1_000_000));
+/// An election timeout that never expires during a trial.
+pub(crate) const ENDLESS_TIMEOUT: Setting = Setting::ElectionTimeout(Span::millis(1_000_000, 1_000_000));
 
 /// Changes the conditions without a gap between two heartbeats, after which the followers would elect another leader.
-fn patiently(world: &World, conditions: Vec<Statement>) -> Vec<Statement> {
+fn without_elections(world: &World, conditions: Vec<Statement>) -> Vec<Statement> {
     let (usual, all) = (world.setup().latency, ServerSet::first(world.hosts().len() as u8));
     let links = Links { from: all, to: all, both_ways: false }.iter();
     let slowest = links.map(|(from, to)| world.link(from, to).latency.unwrap_or(usual).max).max();
-    let there_and_back = 2 * slowest.unwrap_or(usual.max).min(PATIENCE).as_micros();
+    let round_trip = 2 * slowest.unwrap_or(usual.max).min(MIN_ELECTION_WAIT).as_micros();
     let heartbeat = world.setup().config.heartbeat_interval.as_micros();
-    let wait = Statement::Wait(Duration::from_micros(heartbeat + there_and_back));
-    [vec![Statement::Do(Instruction::Set(PATIENT))], conditions, vec![wait]].concat()
+    let wait = Statement::Wait(Duration::from_micros(heartbeat + round_trip));
+    [vec![Statement::Do(Instruction::Set(ENDLESS_TIMEOUT))], conditions, vec![wait]].concat()
 }
 
 /// Makes the longest election timeout at least twice as long as the shortest, on all servers.
@@ -150,7 +151,7 @@ fn membership(world: &World) -> Membership {
     host.map(Host::membership).unwrap_or_default()
 }
 
-/// Whether a leader is awake, and a majority is in its term.
+/// Whether a leader is not paused, and a majority is in its term.
 fn is_followed(world: &World, leader: ServerId) -> bool {
     let term = world.host(leader).filter(|host| !host.is_paused()).map(Host::term);
     let voters = membership(world).voters;
@@ -174,8 +175,8 @@ fn conditions(world: &World) -> Vec<Statement> {
             lines.push(on_servers(action, servers));
         }
     };
-    for place in 0..world.hosts()[0].conditions().count() {
-        let of = |host: &Host| host.conditions().nth(place).flatten();
+    for index in 0..world.hosts()[0].conditions().count() {
+        let of = |host: &Host| host.conditions().nth(index).flatten();
         for action in distinct(world.hosts().iter().filter_map(of)) {
             on(action.clone(), every(&|host| of(host).as_ref() == Some(&action)));
         }
@@ -198,7 +199,7 @@ fn conditions(world: &World) -> Vec<Statement> {
     lines
 }
 
-/// The lines that give each link what it has. At first, all of them have the usual.
+/// The lines that reproduce one property of every link. `usual` is its default value.
 fn on_links(world: &World, usual: LinkAction, of: impl Fn(&Link) -> LinkAction) -> Vec<Statement> {
     let of = |from, to| of(world.link(from, to));
     let line = |action, links| Statement::Do(Instruction::from(&Action::Links(links, action)));
@@ -208,12 +209,12 @@ fn on_links(world: &World, usual: LinkAction, of: impl Fn(&Link) -> LinkAction) 
         distinct(Links { from: here, to: here, both_ways: false }.iter().map(|(from, to)| of(from, to)));
     let count =
         |action: &LinkAction| Links::ALL.iter().filter(|(from, to)| of(*from, *to) == *action).count();
-    let most = values.iter().copied().max_by_key(count).unwrap_or(usual);
+    let commonest = values.iter().copied().max_by_key(count).unwrap_or(usual);
     let mut lines = Vec::new();
-    if most != usual {
-        lines.push(line(most, Links::ALL));
+    if commonest != usual {
+        lines.push(line(commonest, Links::ALL));
     }
-    for action in values.into_iter().filter(|action| *action != most) {
+    for action in values.into_iter().filter(|action| *action != commonest) {
         let mut routes: Vec<(ServerSet, ServerSet)> = Vec::new();
         for from in here.iter() {
             let to: ServerSet = here.iter().filter(|to| *to != from && of(from, *to) == action).collect();
@@ -261,7 +262,7 @@ fn named(line: &Statement) -> ServerSet {
     }
 }
 
-/// What is different in a world from a new cluster with the same settings, one line for each change.
+/// How a world differs from a new cluster with the same settings, one line for each change.
 #[must_use]
 pub fn changes_in(world: &World) -> Vec<String> {
     let words = |line: &Statement| line.to_string().split_whitespace().collect::<Vec<_>>().join(" ");

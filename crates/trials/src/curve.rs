@@ -3,7 +3,7 @@
 use scenario::{Instruction, Scenario, Statement};
 use sim::{LinkAction, ServerAction, Setting, Setup, Span};
 
-use crate::cluster::{PATIENT, resized, spread_timeouts, without};
+use crate::cluster::{ENDLESS_TIMEOUT, resized, spread_timeouts, without};
 use crate::question::{Question, tenths};
 
 /// A line in the diagram.
@@ -15,7 +15,7 @@ pub struct Curve {
     pub points: Vec<Point>,
 }
 
-/// Trials with the same cluster but different seeds.
+/// A data point: trials with one cluster and different seeds.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Point {
     /// Where it is on the horizontal axis: microseconds, a percentage, or a number of servers.
@@ -48,7 +48,7 @@ impl Point {
         experiment::quantile(&self.values, permille).map(|(value, _)| value)
     }
 
-    /// The seed of the trial with this value.
+    /// The seed of the trial at this quantile, in thousandths.
     #[must_use]
     pub fn run_at(&self, permille: u64) -> Option<u64> {
         experiment::quantile(&self.values, permille).map(|(_, seed)| seed)
@@ -67,15 +67,15 @@ const DISKS: [u64; 4] = [0, 1, 5, 20];
 /// The curves of a question, starting from a cluster.
 pub(crate) fn curves(question: Question, base: &Scenario) -> Vec<Curve> {
     let curve = |name: String, points: Vec<Point>| Curve { name, points };
-    let shortest = base.setup.config.election_timeout_min.as_micros();
-    let width = |share| shortest * share / 150;
+    let min_timeout = base.setup.config.election_timeout_min.as_micros();
+    let width = |share| min_timeout * share / 150;
     let here = base.setup.servers;
     match question {
         Question::Takeover => {
             let base = for_any_timeout(base);
             let one = |share| {
                 let point = Point::new(width(share), base.clone());
-                curve(range(shortest, width(share)), vec![point])
+                curve(range(min_timeout, width(share)), vec![point])
             };
             WIDTHS.map(one).into()
         }
@@ -87,7 +87,7 @@ pub(crate) fn curves(question: Question, base: &Scenario) -> Vec<Curve> {
                 curve(format!("{servers} servers"), points.into())
             };
             // With two servers, the other one can't win.
-            with([3, 5, 9], here.max(3)).into_iter().map(at).collect()
+            sizes_with([3, 5, 9], here.max(3)).into_iter().map(at).collect()
         }
         Question::Loss => {
             let loss = |line: &Statement| {
@@ -99,7 +99,7 @@ pub(crate) fn curves(question: Question, base: &Scenario) -> Vec<Curve> {
         }
         Question::Commit => {
             let of = |cluster: &Scenario| {
-                let sizes = with(SIZES, here).into_iter();
+                let sizes = sizes_with(SIZES, here).into_iter();
                 sizes.map(|servers| Point::new(servers.into(), resized(cluster, servers))).collect()
             };
             let one = |millis| {
@@ -118,19 +118,19 @@ pub(crate) fn curves(question: Question, base: &Scenario) -> Vec<Curve> {
 }
 
 /// These sizes and another one, in order.
-fn with<const N: usize>(sizes: [u8; N], another: u8) -> Vec<u8> {
+fn sizes_with<const N: usize>(sizes: [u8; N], another: u8) -> Vec<u8> {
     let mut sizes = sizes.to_vec();
-    if let Err(place) = sizes.binary_search(&another) {
-        sizes.insert(place, another);
+    if let Err(index) = sizes.binary_search(&another) {
+        sizes.insert(index, another);
     }
     sizes
 }
 
-/// The same cluster with timeouts with which it can elect a leader. The trials set their own afterwards.
+/// A copy of a cluster with timeouts that let it elect a leader. The trials set their own afterwards.
 fn for_any_timeout(base: &Scenario) -> Scenario {
     let sets = |line: &Statement| match line {
         Statement::Do(Instruction::Set(setting) | Instruction::Servers(ServerAction::Set(setting), _)) => {
-            *setting != PATIENT && matches!(setting, Setting::ElectionTimeout(_))
+            *setting != ENDLESS_TIMEOUT && matches!(setting, Setting::ElectionTimeout(_))
         }
         _ => false,
     };
@@ -140,6 +140,6 @@ fn for_any_timeout(base: &Scenario) -> Scenario {
 }
 
 /// The name of a range of election timeouts: *150–155 ms*.
-fn range(shortest: u64, width: u64) -> String {
-    format!("{}–{} ms", tenths(shortest / 100), tenths((shortest + width) / 100))
+fn range(min_timeout: u64, width: u64) -> String {
+    format!("{}–{} ms", tenths(min_timeout / 100), tenths((min_timeout + width) / 100))
 }

@@ -4,6 +4,10 @@
 //! anyone can open it and see where its value comes from. A [`Survey`] has the results of all trials. They depend only
 //! on the cluster and the number of trials, not on who runs them or in which order.
 //!
+//! A trial begins with the lines of [`cluster_of`], which give a new cluster the conditions that a world has at one moment.
+//! [`Past`] estimates how likely an outcome was at earlier moments of a run. `docs/experiments.md` describes the
+//! experiments.
+//!
 //! ```
 //! use sim::Setup;
 //! use trials::{Question, Survey};

@@ -5,14 +5,14 @@ use raft::{Duration, Time};
 use scenario::{Condition, Scenario};
 use sim::{Action, EventKind, Moment, Setup, World};
 
-/// A run up to the moment at which something holds.
+/// A recorded run and its outcome, for Monte Carlo estimates of how likely that outcome was.
 #[derive(Clone, Debug)]
 pub struct Past {
     scenario: Scenario,
     outcome: Condition,
 }
 
-/// How likely the outcome was at a moment.
+/// The probability of the outcome at a moment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Chance {
     /// The moment.
@@ -25,7 +25,7 @@ impl Past {
     /// The number of runs for each moment.
     const RUNS: u64 = 200;
     /// How much later the outcome may come: a slower message doesn't make it another outcome.
-    const LATER: Duration = Duration::from_millis(50);
+    const TOLERANCE: Duration = Duration::from_millis(50);
 
     /// `scenario` repeats the run, and `outcome` holds at its end.
     #[must_use]
@@ -33,7 +33,7 @@ impl Past {
         Past { scenario, outcome }
     }
 
-    /// Goes back to the moment after this many events, and lets the run go on many times with other random numbers.
+    /// Goes back to the moment after this many events, and continues the run many times with other random numbers.
     /// The actions stay the same. Counts how often the outcome holds at about the same time as before.
     ///
     /// # Panics
@@ -62,7 +62,7 @@ impl Past {
                 _ => here.clone(),
             };
             world.reroll(*seed);
-            go_on(&mut world, &actions, run.world().now() + Past::LATER);
+            replay_actions(&mut world, &actions, run.world().now() + Past::TOLERANCE);
             run.watch().director().holds(&self.outcome, &world, run.judges())
         };
         let held = (1..=Past::RUNS).filter(holds).count() as u64;
@@ -70,8 +70,8 @@ impl Past {
     }
 }
 
-/// Lets a world go on with the same actions.
-fn go_on(world: &mut World, actions: &[(Time, Action)], end: Time) {
+/// Runs a world until `end`, and repeats the actions at their times.
+fn replay_actions(world: &mut World, actions: &[(Time, Action)], end: Time) {
     let mut happened = Vec::new();
     for (at, action) in actions {
         world.run_until(*at, &mut happened);
@@ -82,8 +82,8 @@ fn go_on(world: &mut World, actions: &[(Time, Action)], end: Time) {
     world.run_until(end, &mut happened);
 }
 
-/// The chances at several moments, and which moment comes next: first some at the same distance, then those around the
-/// largest step, until a single event is left.
+/// A search for the event that decided an outcome. It samples evenly spaced moments, then bisects the largest rise in
+/// probability until a single event is left.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Chances {
     /// The numbers of events that are still to be tried.
@@ -95,16 +95,16 @@ pub struct Chances {
 impl Chances {
     /// How far it goes back, in events: about two seconds of five servers.
     const EVENTS: u64 = 600;
-    /// The number of moments at the same distance.
+    /// The number of evenly spaced moments.
     const MOMENTS: u64 = 30;
 
-    /// For a run with this many events.
+    /// Starts a search in a run with this many events.
     #[must_use]
     pub fn new(events: u64) -> Chances {
         let first = events.saturating_sub(Chances::EVENTS);
         let mut next: Vec<u64> = (0..=Chances::MOMENTS)
             .rev()
-            .map(|place| first + place * (events - first) / Chances::MOMENTS)
+            .map(|index| first + index * (events - first) / Chances::MOMENTS)
             .collect();
         next.dedup();
         Chances { next, known: Vec::new() }
@@ -116,11 +116,11 @@ impl Chances {
         self.next.last().copied()
     }
 
-    /// Notes the chance at that moment.
+    /// Records the chance at the moment that [`Chances::next_events`] returned.
     pub fn note(&mut self, chance: Chance) {
         self.next.pop();
-        let place = self.known.partition_point(|known| known.moment < chance.moment);
-        self.known.insert(place, chance);
+        let index = self.known.partition_point(|known| known.moment < chance.moment);
+        self.known.insert(index, chance);
         if self.next.is_empty()
             && let Some([before, after]) = self.step()
         {

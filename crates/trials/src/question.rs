@@ -14,7 +14,7 @@ pub enum Question {
     Commit,
 }
 
-/// What the values of a question are.
+/// The unit of a question's values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unit {
     /// Microseconds.
@@ -100,7 +100,7 @@ impl Question {
         }
     }
 
-    /// The name of a place on the horizontal axis.
+    /// The label of a value on the horizontal axis.
     #[must_use]
     pub fn place(self, at: u64) -> String {
         match self {
@@ -121,7 +121,7 @@ impl Question {
 }
 
 impl Unit {
-    /// A value for people: *35 ms*, *1.5 s*, *99.7 %*.
+    /// Formats a value: *35 ms*, *1.5 s*, *99.7 %*.
     #[must_use]
     pub fn show(self, value: u64) -> String {
         match self {

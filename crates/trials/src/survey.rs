@@ -9,7 +9,7 @@ use crate::cluster::cluster;
 use crate::curve::{Curve, Point, curves};
 use crate::{Question, Trial};
 
-/// The trials of an experiment, and what they have measured so far.
+/// A parameter sweep: the trials of an experiment, and their results so far.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Survey {
     question: Question,
@@ -96,10 +96,10 @@ impl Survey {
         self.trial(self.done)
     }
 
-    /// Notes the value of the next trial.
+    /// Records the value of the next trial.
     pub fn note(&mut self, value: u64) {
-        let (place, seed) = ((self.done % self.points()) as usize, 1 + self.done / self.points());
-        if let Some(point) = self.curves.iter_mut().flat_map(|curve| &mut curve.points).nth(place) {
+        let (index, seed) = ((self.done % self.points()) as usize, 1 + self.done / self.points());
+        if let Some(point) = self.curves.iter_mut().flat_map(|curve| &mut curve.points).nth(index) {
             let after = point.values.partition_point(|known| *known < (value, seed));
             point.values.insert(after, (value, seed));
             self.done += 1;

@@ -8,10 +8,10 @@ use sim::{EventKind, Host, Setup, World};
 use crate::Question;
 use crate::question::LIMIT_US;
 
-/// How long a trial waits for something: [`LIMIT_US`](crate::question::LIMIT_US).
-const PATIENCE: &str = "within 20s";
-/// Selects the random numbers of a trial that are not part of its world.
-const TRIAL: u64 = 103;
+/// The time limit of a trial's `until` lines: [`LIMIT_US`](crate::question::LIMIT_US).
+const WITHIN_LIMIT: &str = "within 20s";
+/// The key of a trial's own random stream, which is not part of its world.
+const TRIAL_STREAM: u64 = 103;
 
 /// One run of an experiment.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -36,18 +36,18 @@ impl Trial {
     pub fn scenario(&self) -> Scenario {
         let lines = match self.question {
             Question::Takeover | Question::SplitVote => {
-                let shortest = self.setup.config.election_timeout_min;
-                let longest = shortest.as_micros() + self.at;
+                let min_timeout = self.setup.config.election_timeout_min;
+                let max_timeout = min_timeout.as_micros() + self.at;
                 // "The leader was crashed uniformly randomly within its heartbeat interval, which was half of the minimum
                 // election timeout for all tests" (§9.3). It has just sent an entry, so all timers start together.
-                let heartbeat = Duration::from_micros(shortest.as_micros() / 2);
-                let rest =
-                    Dice::keyed(self.setup.seed, &[TRIAL]).between(Duration::from_micros(1), heartbeat);
+                let heartbeat = Duration::from_micros(min_timeout.as_micros() / 2);
+                let rest = Dice::keyed(self.setup.seed, &[TRIAL_STREAM])
+                    .between(Duration::from_micros(1), heartbeat);
                 format!(
-                    "try option heartbeat-interval {}us\ntry option election-timeout {}us..{longest}us\n\
-                     request set x 1\nuntil leader log >= 1 {PATIENCE}\nwait {}us\ncrash leader\nuntil a leader {PATIENCE}",
+                    "try option heartbeat-interval {}us\ntry option election-timeout {}us..{max_timeout}us\n\
+                     request set x 1\nuntil leader log >= 1 {WITHIN_LIMIT}\nwait {}us\ncrash leader\nuntil a leader {WITHIN_LIMIT}",
                     heartbeat.as_micros(),
-                    shortest.as_micros(),
+                    min_timeout.as_micros(),
                     rest.as_micros(),
                 )
             }
@@ -56,11 +56,11 @@ impl Trial {
                 // After the first answer, the client and all followers know the leader. Then it asks at any moment between
                 // two heartbeats.
                 let heartbeat = self.setup.config.heartbeat_interval;
-                let rest =
-                    Dice::keyed(self.setup.seed, &[TRIAL]).between(Duration::from_micros(1), heartbeat);
+                let rest = Dice::keyed(self.setup.seed, &[TRIAL_STREAM])
+                    .between(Duration::from_micros(1), heartbeat);
                 format!(
-                    "request set x 1\nuntil C1 answered {PATIENCE}\nwait {}us\n\
-                     request set x 2\nuntil C1 answered {PATIENCE}",
+                    "request set x 1\nuntil C1 answered {WITHIN_LIMIT}\nwait {}us\n\
+                     request set x 2\nuntil C1 answered {WITHIN_LIMIT}",
                     rest.as_micros(),
                 )
             }
@@ -82,15 +82,15 @@ impl Trial {
     #[must_use]
     pub fn run(&self) -> u64 {
         let mut run = Experiment::guided(self.scenario()).expect("the setup is valid");
-        let mut since = Since::new(run.world());
+        let mut measurement = Measurement::new(run.world());
         run.finish(|now| {
-            since.pass(now.world());
+            measurement.advance(now.world());
             if now.happened().iter().any(|event| matches!(event.kind, EventKind::Acted(_))) {
-                since = Since::new(now.world());
+                measurement = Measurement::new(now.world());
             }
         });
-        since.pass(run.world());
-        let passed = since.now.since(since.begun).as_micros();
+        measurement.advance(run.world());
+        let passed = measurement.now.since(measurement.begun).as_micros();
         if run.watch().director().failure().is_some() {
             // There was no leader to begin with, or nothing happened in time.
             return match self.question {
@@ -101,14 +101,14 @@ impl Trial {
         }
         match self.question {
             Question::Takeover | Question::Commit => passed,
-            Question::Loss => since.led.as_micros() * 1_000 / passed.max(1),
-            Question::SplitVote => 1_000 * u64::from(since.term.next() < term(run.world())),
+            Question::Loss => measurement.led.as_micros() * 1_000 / passed.max(1),
+            Question::SplitVote => 1_000 * u64::from(measurement.term.next() < term(run.world())),
         }
     }
 }
 
-/// What has happened since the last action.
-struct Since {
+/// The time and the leadership since the last action.
+struct Measurement {
     begun: Time,
     now: Time,
     /// The term at that time.
@@ -118,14 +118,14 @@ struct Since {
     has_leader: bool,
 }
 
-impl Since {
-    fn new(world: &World) -> Since {
+impl Measurement {
+    fn new(world: &World) -> Measurement {
         let now = world.now();
         let has_leader = world.leader().is_some();
-        Since { begun: now, now, term: term(world), led: Duration::from_micros(0), has_leader }
+        Measurement { begun: now, now, term: term(world), led: Duration::from_micros(0), has_leader }
     }
 
-    fn pass(&mut self, world: &World) {
+    fn advance(&mut self, world: &World) {
         if self.has_leader {
             let passed = world.now().since(self.now).as_micros();
             self.led = Duration::from_micros(self.led.as_micros() + passed);

@@ -2,7 +2,9 @@
 
 use raft::Dice;
 
-use super::script::{PATIENT, Script, add, ask, below, copies, names, on_majority, pick, reply, those};
+use super::script::{
+    LONG_TIMEOUTS, Script, add, ask, below, copies, names, on_majority, pick, reply, servers_where,
+};
 
 /// What the question asks, in the order in which the levels add it.
 #[derive(Clone, Copy, PartialEq)]
@@ -13,18 +15,19 @@ enum DiskQuestion {
     Copies,
     /// Who could win after a power failure.
     Winners,
-    /// The same, but the leader's disk is also erased.
+    /// Who could win after a power failure that also erases the leader's disk.
     Wiped,
 }
 
 pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dice) {
     use DiskQuestion::{Commit, Copies, Winners, Wiped};
     let asked = [Commit, Copies, Winners, Wiped, Wiped][below(dice, [2, 3, 3, 4, 5][level as usize])];
-    let (leader, all) = (below(dice, servers), those(servers, &|_| true));
+    let (leader, all) = (below(dice, servers), servers_where(servers, &|_| true));
     let (s, last, majority) = (leader + 1, 4 + level as usize / 2, servers / 2 + 1);
     let entry = 2 + below(dice, last - 1);
     // The number of servers is odd, so the median log is the shortest that gets the votes of a majority.
-    let winners = |lengths: &[usize]| those(servers, &|server| on_majority(lengths, &all) <= lengths[server]);
+    let winners =
+        |lengths: &[usize]| servers_where(servers, &|server| on_majority(lengths, &all) <= lengths[server]);
     let solve = |lengths: &[usize]| match asked {
         Commit => on_majority(lengths, &all).to_string(),
         Copies => copies(lengths, &all, entry).to_string(),
@@ -51,12 +54,12 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
         }
     };
 
-    add!(text, "{PATIENT}\nstart\nelect S{s} term 1\nwait 50ms");
+    add!(text, "{LONG_TIMEOUTS}\nstart\nelect S{s} term 1\nwait 50ms");
     for entry in 1..=last {
         for server in stuck.iter().filter(|server| saved[**server] + 1 == entry) {
             add!(text, "disk S{} 9s", server + 1);
         }
-        text.spread(
+        text.replicate(
             leader,
             &memory,
             entry,
@@ -92,7 +95,7 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
             on(agreed)
         );
         add!(text, "expect S{s} commit {agreed}");
-        for server in those(servers, &|server| server != leader) {
+        for server in servers_where(servers, &|server| server != leader) {
             add!(text, "expect S{s} match S{} {}", server + 1, saved[server]);
         }
         return;
@@ -131,7 +134,7 @@ pub(super) fn disk(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
                 forgets
             }
         );
-        let longest = those(servers, &|server| copies(&saved, &all, saved[server] + 1) == 0);
+        let longest = servers_where(servers, &|server| copies(&saved, &all, saved[server] + 1) == 0);
         for wrong in [&longest[..], &[]] {
             reply!(
                 text,

@@ -2,8 +2,8 @@
 
 use raft::Dice;
 
-use super::past::PracticeLogs;
-use super::script::{Script, add, ask, list, names, reply, those};
+use super::logs::PracticeLogs;
+use super::script::{Script, add, ask, list, names, reply, servers_where};
 
 fn states(text: &mut Script, past: &PracticeLogs, term: u64) {
     add!(text, "start");
@@ -90,7 +90,7 @@ pub(super) fn safe(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
         }
     };
     let (leader, last) = (past.leader + 1, past.logs[past.leader].len());
-    let holders = |entry: usize| those(servers, &|server| entry <= past.shared(past.leader, server));
+    let holders = |entry: usize| servers_where(servers, &|server| entry <= past.shared(past.leader, server));
     let copies = |entry: usize| holders(entry).len();
     let on = |count: usize| (1..=last).rev().find(|entry| count <= copies(*entry)).unwrap_or(0);
     states(text, &past, terms);

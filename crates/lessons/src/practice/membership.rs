@@ -2,7 +2,9 @@
 
 use raft::Dice;
 
-use super::script::{PATIENT, Script, add, ask, below, copies, list, names, on_majority, pick, reply, those};
+use super::script::{
+    LONG_TIMEOUTS, Script, add, ask, below, copies, list, names, on_majority, pick, reply, servers_where,
+};
 
 pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut Dice) {
     let leader = below(dice, servers);
@@ -15,7 +17,7 @@ pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut D
         _ => 2,
     };
     let learners = pick(dice, count, servers, &|server| server != leader);
-    let old = those(servers, &|server| !learners.contains(&server));
+    let old = servers_where(servers, &|server| !learners.contains(&server));
     let leaving = match situation {
         0 => Vec::new(),
         3 => vec![leader],
@@ -24,7 +26,7 @@ pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut D
         }),
     };
     let joining = pick(dice, if is_joint { 2 } else { 1 }, servers, &|server| learners.contains(&server));
-    let new = those(servers, &|server| {
+    let new = servers_where(servers, &|server| {
         joining.contains(&server) || old.contains(&server) && !leaving.contains(&server)
     });
     let (j, l) = (list(&joining), list(&leaving));
@@ -39,11 +41,11 @@ pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut D
     };
 
     // The change must matter: counting one configuration or all servers gives another answer.
-    let everyone = those(servers, &|_| true);
+    let everyone = servers_where(servers, &|_| true);
     let (lengths, answer) = loop {
         // A leader sends nothing more to a server that it has removed.
-        let most = |server| last - usize::from(situation == 1 && leaving.contains(&server));
-        let length = |server| if server == leader { last } else { 1 + below(dice, most(server)) };
+        let max_length = |server| last - usize::from(situation == 1 && leaving.contains(&server));
+        let length = |server| if server == leader { last } else { 1 + below(dice, max_length(server)) };
         let lengths: Vec<usize> = (0..servers).map(length).collect();
         let [by_old, by_new, by_all] = [&old, &new, &everyone].map(|group| on_majority(&lengths, group));
         if by_old != by_new || by_new != by_all {
@@ -51,7 +53,7 @@ pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut D
         }
     };
 
-    add!(text, "{PATIENT}\noption no-op on\nstart");
+    add!(text, "{LONG_TIMEOUTS}\noption no-op on\nstart");
     add!(
         text,
         "state all term 1 voters {}{}",
@@ -61,14 +63,14 @@ pub(super) fn change(text: &mut Script, servers: usize, level: u64, dice: &mut D
     add!(text, "elect S{s} term 2\nuntil all commit 1\nexpect voters {}", names(&old));
     add!(text, "intercept hold to S{s} AppendEntriesReply");
     for entry in 2..last {
-        text.spread(
+        text.replicate(
             leader,
             &lengths,
             entry,
             format_args!("request C{entry} S{s} set x {}", 1 + below(dice, 9)),
         );
     }
-    text.spread(leader, &lengths, last, format_args!("{action}"));
+    text.replicate(leader, &lengths, last, format_args!("{action}"));
     let begin = match count {
         0 => "Entry".to_owned(),
         1 => format!("{j} was a learner, and entry"),

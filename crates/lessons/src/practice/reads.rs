@@ -2,7 +2,7 @@
 
 use raft::Dice;
 
-use super::script::{PATIENT, Script, add, ask, below, list, names, pick, reply, those};
+use super::script::{LONG_TIMEOUTS, Script, add, ask, below, list, names, pick, reply, servers_where};
 
 /// What has happened since the split, in the order in which the levels add it.
 #[derive(Clone, Copy, PartialEq)]
@@ -25,7 +25,7 @@ pub(super) fn read(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
     let (old, majority) = (below(dice, servers), servers / 2 + 1);
     let size = 1 + below(dice, servers / 2) + if since == Majority { 0 } else { servers / 2 };
     let far = pick(dice, size, servers, &|server| server != old);
-    let near = those(servers, &|server| !far.contains(&server));
+    let near = servers_where(servers, &|server| !far.contains(&server));
     let new = far[below(dice, size)];
     let first = 1 + below(dice, 9);
     let second = first + 1 + below(dice, 5);
@@ -34,7 +34,7 @@ pub(super) fn read(text: &mut Script, servers: usize, level: u64, dice: &mut Dic
 
     add!(
         text,
-        "{PATIENT}\nstart\nelect S{o} term 1\nrequest C1 S{o} set x {first}\nuntil all value x {first}"
+        "{LONG_TIMEOUTS}\nstart\nelect S{o} term 1\nrequest C1 S{o} set x {first}\nuntil all value x {first}"
     );
     if since == Lease {
         add!(text, "option leader-stickiness on\noption lease-reads on\nuntil S{o} lease");

@@ -2,13 +2,18 @@
 
 use raft::Dice;
 
-use super::script::{Script, add, ask, names, reply, those};
+use super::script::{Script, add, ask, names, reply, servers_where};
 
 /// A leader whose entries reach fewer and fewer followers. Returns the leader, and who has each entry.
-fn fading(servers: usize, writes: usize, most: usize, dice: &mut Dice) -> (usize, Vec<Vec<usize>>) {
+fn shrinking_replication(
+    servers: usize,
+    writes: usize,
+    max_followers: usize,
+    dice: &mut Dice,
+) -> (usize, Vec<Vec<usize>>) {
     let leader = dice.below(servers as u64) as usize;
     let mut reached: Vec<usize> = (0..servers).filter(|server| *server != leader).collect();
-    reached.truncate(most.max(1));
+    reached.truncate(max_followers.max(1));
     let mut all = Vec::new();
     for _ in 0..writes {
         all.push(reached.clone());
@@ -38,15 +43,15 @@ const SLOW_ELECTIONS: &str =
 
 pub(super) fn commit(text: &mut Script, servers: usize, level: u64, dice: &mut Dice) {
     let writes = 2 + level.min(3) as usize;
-    let (leader, reached) = fading(servers, writes, servers, dice);
+    let (leader, reached) = shrinking_replication(servers, writes, servers, dice);
     let s = leader + 1;
     add!(
         text,
         "{SLOW_ELECTIONS}\nstart\nelect S{s} term 1\nwait 50ms\nintercept hold to S{s} AppendEntriesReply"
     );
     let mut before = reached[0].clone();
-    for (place, followers) in reached.iter().enumerate() {
-        write_to(text, leader, followers, &before, place + 1, dice.below(9) + 1);
+    for (index, followers) in reached.iter().enumerate() {
+        write_to(text, leader, followers, &before, index + 1, dice.below(9) + 1);
         before.clone_from(followers);
     }
     add!(
@@ -57,20 +62,20 @@ pub(super) fn commit(text: &mut Script, servers: usize, level: u64, dice: &mut D
     let length =
         |server| reached.iter().filter(|followers| server == leader || followers.contains(&server)).count();
     let lengths: Vec<usize> = (0..servers).map(length).collect();
-    text.expect_copies(&lengths, &those(servers, &|_| true), writes);
+    text.expect_copies(&lengths, &servers_where(servers, &|_| true), writes);
     let majority = servers / 2 + 1;
     let copies: Vec<usize> = reached.iter().map(|followers| followers.len() + 1).collect();
     let answer = copies.iter().filter(|count| majority <= **count).count();
     ask!(text, answer, "What will be S{s}'s last committed entry when all replies have arrived?");
-    for (place, count) in copies.iter().enumerate() {
-        let entry = place + 1;
+    for (index, count) in copies.iter().enumerate() {
+        let entry = index + 1;
         if entry < answer {
             reply!(
                 text,
                 entry,
                 "Entry {} is on {} of {servers} servers, and {majority} are enough.",
                 entry + 1,
-                copies[place + 1]
+                copies[index + 1]
             );
         } else {
             reply!(
@@ -91,7 +96,8 @@ pub(super) fn commit(text: &mut Script, servers: usize, level: u64, dice: &mut D
 
 pub(super) fn value(text: &mut Script, servers: usize, level: u64, dice: &mut Dice) {
     let writes = 1 + level.min(2) as usize;
-    let (leader, reached) = fading(servers, writes, 1 + dice.below(servers as u64 - 1) as usize, dice);
+    let (leader, reached) =
+        shrinking_replication(servers, writes, 1 + dice.below(servers as u64 - 1) as usize, dice);
     let s = leader + 1;
     let everyone: Vec<usize> = (0..servers).filter(|server| *server != leader).collect();
     let first = dice.below(9) + 1;
@@ -101,9 +107,9 @@ pub(super) fn value(text: &mut Script, servers: usize, level: u64, dice: &mut Di
     );
     add!(text, "intercept hold to S{s} AppendEntriesReply");
     let (mut before, mut values) = (everyone.clone(), vec![first]);
-    for (place, followers) in reached.iter().enumerate() {
-        values.push(values[place] + 1 + dice.below(5));
-        write_to(text, leader, followers, &before, place + 2, values[place + 1]);
+    for (index, followers) in reached.iter().enumerate() {
+        values.push(values[index] + 1 + dice.below(5));
+        write_to(text, leader, followers, &before, index + 2, values[index + 1]);
         before.clone_from(followers);
     }
     let entries = |server: usize| 1 + reached.iter().filter(|followers| followers.contains(&server)).count();
@@ -123,8 +129,8 @@ pub(super) fn value(text: &mut Script, servers: usize, level: u64, dice: &mut Di
         "S{} will be the next leader. What will x be once it has committed an entry of its own?",
         next + 1
     );
-    for (place, wrong) in values.iter().enumerate() {
-        if place < entries(next) {
+    for (index, wrong) in values.iter().enumerate() {
+        if index < entries(next) {
             reply!(
                 text,
                 wrong,

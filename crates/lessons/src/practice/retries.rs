@@ -2,7 +2,7 @@
 
 use raft::Dice;
 
-use super::script::{PATIENT, Script, add, ask, below, pick, reply, those};
+use super::script::{LONG_TIMEOUTS, Script, add, ask, below, pick, reply, servers_where};
 
 pub(super) fn retry(text: &mut Script, servers: usize, level: u64, dice: &mut Dice) {
     let clients = if level == 0 { 2 } else { 3 };
@@ -13,11 +13,11 @@ pub(super) fn retry(text: &mut Script, servers: usize, level: u64, dice: &mut Di
     // These clients lose their answers. The others lose their requests, or their entries in the crash.
     let count = 1 + below(dice, clients - 1);
     let executed = pick(dice, count, clients, &|_| true);
-    let lost = those(clients, &|client| !executed.contains(&client));
+    let lost = servers_where(clients, &|client| !executed.contains(&client));
     let old = below(dice, servers) + 1;
     let s = if crashes { (old + below(dice, servers - 1)) % servers + 1 } else { old };
 
-    add!(text, "{PATIENT}\noption client-patience 1s");
+    add!(text, "{LONG_TIMEOUTS}\noption client-patience 1s");
     if has_sessions {
         add!(text, "option sessions on\noption max-sessions {clients}");
     }

@@ -12,7 +12,7 @@ pub(super) struct Script {
     pub(super) answers: Vec<String>,
 }
 
-/// Adds lines.
+/// Adds lines to a script.
 macro_rules! add {
     ($text:ident, $($line:tt)*) => { $text.add(format_args!($($line)*)) };
 }
@@ -29,8 +29,8 @@ macro_rules! reply {
 
 pub(super) use {add, ask, reply};
 
-/// No timer fires during a question, and a leader keeps sending without replies.
-pub(super) const PATIENT: &str =
+/// Options with which no timer fires during a question, and a leader keeps sending without replies.
+pub(super) const LONG_TIMEOUTS: &str =
     "option election-timeout 2s..3s\noption client-patience 10s\noption max-in-flight 9";
 
 impl Script {
@@ -53,23 +53,29 @@ impl Script {
     }
 
     /// Runs an action that makes the leader add an entry. It reaches only the servers whose logs are to be that long.
-    pub(super) fn spread(&mut self, leader: usize, lengths: &[usize], entry: usize, action: Arguments<'_>) {
-        for server in those(lengths.len(), &|server| lengths[server] + 1 == entry) {
+    pub(super) fn replicate(
+        &mut self,
+        leader: usize,
+        lengths: &[usize],
+        entry: usize,
+        action: Arguments<'_>,
+    ) {
+        for server in servers_where(lengths.len(), &|server| lengths[server] + 1 == entry) {
             add!(self, "cut S{} -> S{}", leader + 1, server + 1);
         }
-        let reached = those(lengths.len(), &|server| entry <= lengths[server]);
+        let reached = servers_where(lengths.len(), &|server| entry <= lengths[server]);
         add!(self, "{action}\nuntil {} log {entry}\nwait 5ms", names(&reached));
     }
 
     /// Expects which servers of a group have each entry up to the last, and which don't.
     pub(super) fn expect_copies(&mut self, lengths: &[usize], group: &[usize], last: usize) {
         for entry in 1..=last {
-            for (has, sign) in [(true, ">="), (false, "<")] {
-                let some = those(lengths.len(), &|server| {
+            for (has, operator) in [(true, ">="), (false, "<")] {
+                let some = servers_where(lengths.len(), &|server| {
                     group.contains(&server) && has == (entry <= lengths[server])
                 });
                 if !some.is_empty() {
-                    add!(self, "expect {} log {sign} {entry}", names(&some));
+                    add!(self, "expect {} log {operator} {entry}", names(&some));
                 }
             }
         }
@@ -81,22 +87,22 @@ pub(super) fn below(dice: &mut Dice, bound: usize) -> usize {
     dice.below(bound as u64) as usize
 }
 
-/// Some of the servers that pass a test, chosen at random, in order.
+/// Some of the servers that match a predicate, chosen at random, in order.
 pub(super) fn pick(
     dice: &mut Dice,
     count: usize,
     servers: usize,
     test: &dyn Fn(usize) -> bool,
 ) -> Vec<usize> {
-    let mut picked = those(servers, test);
+    let mut picked = servers_where(servers, test);
     while count < picked.len() {
         picked.remove(below(dice, picked.len()));
     }
     picked
 }
 
-/// The servers that pass a test.
-pub(super) fn those(servers: usize, test: &dyn Fn(usize) -> bool) -> Vec<usize> {
+/// The servers that match a predicate.
+pub(super) fn servers_where(servers: usize, test: &dyn Fn(usize) -> bool) -> Vec<usize> {
     (0..servers).filter(|server| test(*server)).collect()
 }
 
@@ -110,7 +116,7 @@ pub(super) fn on_majority(lengths: &[usize], group: &[usize]) -> usize {
     (1..).take_while(|entry| group.len() / 2 < copies(lengths, group, *entry)).count()
 }
 
-/// `S1 S3`, or `none`.
+/// Formats servers for a statement: `S1 S3`, or `none`.
 pub(super) fn names(servers: &[usize]) -> String {
     if servers.is_empty() {
         return "none".to_owned();
@@ -118,7 +124,7 @@ pub(super) fn names(servers: &[usize]) -> String {
     servers.iter().map(|server| format!("S{}", server + 1)).collect::<Vec<_>>().join(" ")
 }
 
-/// `S1, S3 and S4`.
+/// Formats servers for a sentence: `S1, S3 and S4`.
 pub(super) fn list(servers: &[usize]) -> String {
     formats::list(&names(servers).split(' ').collect::<Vec<_>>())
 }

@@ -2,7 +2,7 @@
 
 use raft::Dice;
 
-use super::script::{PATIENT, Script, add, ask, below, names, reply, those};
+use super::script::{LONG_TIMEOUTS, Script, add, ask, below, names, reply, servers_where};
 
 /// A leader that adds to x, and the follower that the question is about. Both count from 1.
 struct Additions<'a> {
@@ -22,7 +22,7 @@ pub(super) fn snapshot(text: &mut Script, servers: usize, level: u64, dice: &mut
     let follower = (leader + below(dice, servers - 1)) % servers + 1;
     // The first situation is the easiest, so the higher levels leave it out.
     let situation = [0, 0, 0, 1, 1][level as usize] + below(dice, [2, 3, 4, 3, 3][level as usize]);
-    add!(text, "{PATIENT}\nstart");
+    add!(text, "{LONG_TIMEOUTS}\nstart");
     let story = Additions { text, dice, level: level as usize, leader, follower, last: 0, x: 0 };
     match situation {
         0 => story.take(),
@@ -124,7 +124,7 @@ impl Additions<'_> {
         // Entries of term 2 conflict with the leader's, however long they make the log.
         let extra = if level < 3 { 0 } else { below(dice, 3) };
         let log = |term: &str, more| " 1".repeat(shared) + &term.repeat(more);
-        let others = names(&those(servers, &|server| server + 1 != s && server + 1 != f));
+        let others = names(&servers_where(servers, &|server| server + 1 != s && server + 1 != f));
         add!(text, "state {others} term 3 log{} commit {last}", log(" 3", last - shared));
         add!(text, "state S{s} term 3 log{} snapshot {base} commit {last}", log(" 3", last - shared));
         add!(text, "state S{f} term 3 log{} snapshot {own} commit {own}", log(" 2", extra));

@@ -9,7 +9,7 @@ use scenario::Scenario;
 
 use super::*;
 
-/// The most characters that fit a phone, in a step or reply and in a question.
+/// The maximum lengths that fit a phone, in a step or reply and in a question.
 const MAX_TEXT_LENGTH: usize = 130;
 const MAX_QUESTION_LENGTH: usize = 85;
 
@@ -73,14 +73,14 @@ fn checked(text: &str) -> BTreeSet<String> {
 fn statements(text: &str) -> Vec<String> {
     let text = text.replace("'s", "").replace([',', '.', ':'], "").to_lowercase();
     let words: Vec<&str> = text.split(' ').collect();
-    let statement = |(place, word): (usize, &&str)| {
+    let statement = |(index, word): (usize, &&str)| {
         if is_server(&word.to_uppercase()) {
             return Some(word.to_uppercase());
         }
         word.parse::<usize>().ok()?;
         let is_in_list = |word: &&&str| **word == "and" || word.parse::<usize>().is_ok();
-        let before = words[..place].iter().rev().find(|word| !is_in_list(word));
-        let subject = match (before.copied(), words.get(place + 1).copied()) {
+        let before = words[..index].iter().rev().find(|word| !is_in_list(word));
+        let subject = match (before.copied(), words.get(index + 1).copied()) {
             (_, Some("of" | "votes" | "are" | "old" | "new")) => "count",
             (Some("entry"), _) | (_, Some("entries")) => "entry",
             (Some("term"), _) => "term",
@@ -93,7 +93,7 @@ fn statements(text: &str) -> Vec<String> {
     words.iter().enumerate().filter_map(statement).collect()
 }
 
-/// Checks the law for one question, and returns its answer.
+/// Checks that the run confirms a question's explanation, and returns its answer.
 fn check(practice: Practice, level: u64, seed: u64) -> String {
     let Script { text, answers } = practice.script(level, seed);
     let right = answer(&text);

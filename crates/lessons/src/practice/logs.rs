@@ -99,8 +99,8 @@ impl PracticeLogs {
 
     fn greatest<K: Ord>(&self, crashed: &[usize], key: impl Fn(usize) -> K) -> Vec<usize> {
         let running = || (0..self.logs.len()).filter(|server| !crashed.contains(server));
-        let most = running().map(&key).max();
-        running().filter(|server| Some(key(*server)) == most).collect()
+        let max = running().map(&key).max();
+        running().filter(|server| Some(key(*server)) == max).collect()
     }
 }
 
