@@ -1,4 +1,7 @@
-//! The benchmarks. The same functions run natively (`main.rs`, `bin/hour.rs`) and in wasm (`wasm.mjs`).
+//! The benchmarks of `cargo xtask bench`: the core alone, and the simulation with its checks.
+//!
+//! The same functions run natively (`main.rs`, `bin/hour.rs`) and in wasm (`wasm.mjs`). Crates that run for every event
+//! (`raft`, `sim`, `check`) are built for speed and all others for size, so the wasm is also measured as it ships.
 
 mod cluster;
 mod hour;
@@ -34,7 +37,7 @@ pub extern "C" fn simulate(events: u32) -> u32 {
     world.events() as u32
 }
 
-/// The same as an experiment, with all watchers and keyframes.
+/// Runs the cluster of [`simulate`] as an experiment, with all watchers and keyframes. Returns the number of events.
 ///
 /// # Panics
 ///

@@ -24,7 +24,7 @@ pub struct CaughtUp {
     pub entries: u64,
 }
 
-/// Measures this for a window of messages, a share of reordered messages in thousandths, and with or without
+/// Measures catching up for a window of messages, a share of reordered messages in thousandths, and with or without
 /// backtracking by whole terms (§5.3).
 ///
 /// # Panics

@@ -30,7 +30,7 @@ const PATIENCE: Duration = Duration::from_millis(20_000);
 /// The client that tests for progress. No plan uses it earlier.
 const FRESH: ClientId = ClientId(World::MAX_CLIENTS);
 
-/// A run that is over.
+/// The result of a finished test run.
 #[derive(Clone, Debug)]
 pub struct Attempt {
     /// How it went, and how to repeat it.
@@ -69,7 +69,7 @@ pub fn start(setup: &Setup, programs: &mut dyn Programs) -> Result<bool, String>
     trouble.map_or(Ok(is_simulated), |(server, trouble)| Err(format!("{server}: {trouble}")))
 }
 
-/// Tries a plan.
+/// Runs a plan against the programs, and judges the run.
 pub fn attempt(plan: &Plan, programs: &mut dyn Programs) -> Attempt {
     let visit = plan.visit(GuestCluster::new(plan.setup.clone(), programs));
     finish(&plan.setup, visit)
@@ -88,12 +88,12 @@ pub fn play(setup: &Setup, acts: &[(Time, Instruction)], end: Time, programs: &m
     finish(setup, Visit { cluster, deeds: Vec::new(), faults: 0, healed: None })
 }
 
-/// Looks for a shorter run that fails in the same way, until `is_over`. Returns the last one that did.
+/// Shrinks a failed run: looks for a shorter one that fails in the same way, until `is_over`. Returns the last one that did.
 pub fn shorten(failed: Attempt, is_over: &dyn Fn() -> bool, programs: &mut dyn Programs) -> Attempt {
     shrink(failed, &|_| is_over(), is_over, programs)
 }
 
-/// The same, but with the same servers and settings.
+/// Shrinks a failed run like [`shorten`], but keeps its servers and settings.
 pub fn with_fewer_actions(
     failed: Attempt,
     is_over: &dyn Fn() -> bool,
@@ -127,7 +127,7 @@ fn shrink(
     best
 }
 
-/// Whether the run fails in the same way again.
+/// Whether the failure is reproducible: the run fails in the same way again.
 pub fn repeats(failed: &Attempt, programs: &mut dyn Programs) -> bool {
     let TrialOutcome { setup, deeds, failure, .. } = &failed.outcome;
     let RunExtent { faults, healed, end } = failed.whole;

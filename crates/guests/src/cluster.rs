@@ -36,7 +36,7 @@ pub trait Programs {
     /// Why it can't be used, with its last lines.
     fn start(&mut self, server: ServerId, first: &str) -> Result<bool, String>;
 
-    /// Passes a line to a program. Returns what it writes up to a line with `wait`, or nothing in real time.
+    /// Sends a line to a program's input. Returns what it writes up to a line with `wait`, or nothing in real time.
     ///
     /// # Errors
     ///
@@ -46,20 +46,20 @@ pub trait Programs {
     /// Ends the program of a server, as a crash would.
     fn stop(&mut self, server: ServerId);
 
-    /// In real time, the next line that any program writes before this time, or what is wrong with it.
+    /// Receives the next line that any program writes before this time, or that program's error. Only used in real time.
     fn hear(&mut self, until: Time) -> Option<(Time, ServerId, Result<String, String>)>;
 }
 
-/// A server.
+/// The state of one guest server.
 #[derive(Default)]
 struct Guest {
     /// What is on its disk.
     disk: String,
-    /// What it is writing, and what it does after that.
+    /// The disk write in progress, and the output lines that wait for it.
     writing: Option<(String, VecDeque<GuestLine>)>,
-    /// Whether that is done, but the server is paused.
+    /// Whether the write has finished while the server is paused.
     has_written: bool,
-    /// The messages for it that wait until then, and for nothing more than the time.
+    /// The messages that wait for the write. `None` passes only the time.
     waiting: VecDeque<Option<String>>,
     /// Requests of other servers that it has not answered, by sender and number.
     asked: BTreeMap<(ServerId, u64), String>,
@@ -83,7 +83,7 @@ pub(crate) struct GuestCluster<'a> {
     pub(crate) notes: Vec<String>,
     /// Whether a client has got an answer since the repair.
     pub(crate) has_answered: bool,
-    /// What is wrong with a program, and the server.
+    /// The server whose program has failed, and the error message.
     pub(crate) trouble: Option<(ServerId, String)>,
     out: Vec<Event>,
 }
@@ -227,7 +227,7 @@ impl<'a> GuestCluster<'a> {
         }
     }
 
-    /// Passes a message to a server, or only the time, once it has done what it does now.
+    /// Delivers a message to a server, or only the time. During a disk write, it is queued.
     fn pass(&mut self, server: ServerId, message: Option<String>) {
         if self.trouble.is_some() {
             return;
@@ -310,7 +310,7 @@ impl<'a> GuestCluster<'a> {
         }
     }
 
-    /// A server's disk has finished a write, so the server goes on.
+    /// A server's disk has finished a write, so the server continues.
     fn go_on(&mut self, server: ServerId) {
         let Some((disk, lines)) = self.guest(server).writing.take() else { return };
         self.guest(server).disk = disk;

@@ -75,7 +75,7 @@ impl GuestLine {
     }
 }
 
-/// The answer to a request. That to `init` is none.
+/// Parses the answer to a client's request. The answer to `init` gives `None`.
 fn answer(body: &Map<String, Value>) -> Option<(u64, Answer)> {
     let request = body.get("in_reply_to")?.as_u64()?;
     let answer = match body.get("type")?.as_str()? {
@@ -96,7 +96,7 @@ fn answer(body: &Map<String, Value>) -> Option<(u64, Answer)> {
     Some((request, answer))
 }
 
-/// What a message between servers looks like in our world. Its content stays outside.
+/// A placeholder packet for a message between servers. The payload stays outside the simulated world.
 pub(crate) fn sealed(from: ServerId, to: ServerId) -> Packet {
     Packet::Raft(Message { from, to, term: Term::ZERO, body: Body::TimeoutNow })
 }

@@ -14,11 +14,11 @@ pub(crate) struct GuestLog {
     lines: Vec<(Time, Option<ServerId>, Map<String, Value>)>,
     /// The lines of servers that log plainly, each after those of `lines` that came before it.
     plain: String,
-    /// What the servers call each other there.
+    /// What the servers call each other in their logs.
     pub(crate) names: GuestNames,
     /// The number of events that the servers have logged.
     events: u64,
-    /// When the first one was logged.
+    /// When the first event was logged.
     began: Time,
     /// Events that only follow from the messages, for servers that log nothing.
     seen: String,
@@ -90,7 +90,7 @@ impl GuestLog {
         }
     }
 
-    /// Adds what happened around the servers.
+    /// Adds a fault, or a client's call or answer.
     pub(crate) fn around(&mut self, now: Time, kind: &EventKind) {
         let client = |client: u32, serial: u64, done: String| json!({ "client": client, "number": serial, "done": done });
         let mut line = match kind {

@@ -16,9 +16,9 @@ pub(crate) fn name(server: ServerId) -> String {
 /// What the servers call themselves, and each other.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct GuestNames {
-    /// In the field `server` of their logs.
+    /// The names in the field `server` of their logs.
     logged: UsersByName,
-    /// In their requests.
+    /// The names in their requests.
     sent: UsersByName,
 }
 

@@ -5,7 +5,7 @@ use raft::{ServerId, Time};
 use scenario::Sentence;
 use sim::{Answer, EventKind, Mistake, Operation, World};
 
-/// What went wrong first.
+/// A violation: a decision that Raft doesn't allow, or a broken guarantee.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Wrong {
     /// When, counted from the first event of the log.
@@ -24,7 +24,7 @@ pub struct Wrong {
     pub decision: Option<(ServerId, Mistake)>,
 }
 
-/// All that a log shows.
+/// The result of checking a log.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Findings {
     /// The first mistake that can do harm, or the first broken guarantee.

@@ -32,7 +32,7 @@ impl Code {
     }
 }
 
-/// A scenario in few letters.
+/// A scenario in its shortest form, with a number as its title.
 fn plain(place: u32, scenario: &Scenario) -> String {
     let statements = scenario.lines.iter().map(|line| line.statement.clone());
     let statements = statements.filter(|statement| !matches!(statement, Statement::Say(_)));
@@ -47,7 +47,7 @@ pub(crate) fn packed_answer(text: &str) -> String {
     format!("{MARK}{}", pack(text))
 }
 
-/// That text.
+/// The student's text in a code, unpacked and checked against the digest.
 pub(crate) fn text_in(code: &Code) -> Result<String, Problem> {
     let [Some(answer)] = &code.answers[..] else { return Err(Problem::Forged) };
     let text = answer.strip_prefix(MARK).and_then(unpack).ok_or(Problem::Forged)?;

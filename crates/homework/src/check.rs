@@ -14,7 +14,7 @@ use crate::{Code, Past, Problem, Variant, own_name};
 /// How many events a goal may need after the last action.
 const MAX_EVENTS: u64 = 200_000;
 
-/// What a code says about its student.
+/// The result of checking a completion code.
 #[derive(Clone, Debug)]
 pub struct Checked {
     /// The lesson; [`Lesson::OWN`] for an own scenario, and for a text that catches flaws.
@@ -70,7 +70,7 @@ impl Checked {
         self.right() + usize::from(self.task == Some(Task::Solved))
     }
 
-    /// How many points there can be.
+    /// The maximum number of points.
     #[must_use]
     pub fn most_points(&self) -> usize {
         self.questions() + usize::from(self.task.is_some())
@@ -86,7 +86,7 @@ pub fn check(code: &Code) -> Result<Checked, Problem> {
     check_with(code, Past::default())
 }
 
-/// The same for a lecturer's own scenario with this text.
+/// Replays a code of a lecturer's own scenario with this text.
 ///
 /// # Errors
 ///
@@ -95,7 +95,7 @@ pub fn check_own(code: &Code, text: &str) -> Result<Checked, Problem> {
     check_with(code, Past::new(&format!("=== {OWN}\n{text}")))
 }
 
-/// The same, also for codes of earlier versions of the lessons, and of own scenarios.
+/// Replays a code like [`check()`], and also accepts codes of the earlier lessons and own scenarios in `past`.
 ///
 /// # Errors
 ///

@@ -45,7 +45,7 @@ impl Class {
         Class::check_with(table, Past::default())
     }
 
-    /// The same, also for codes of earlier versions of the lessons.
+    /// Replays all codes of a table, also those of earlier versions of the lessons.
     #[must_use]
     pub fn check_with(table: &[u8], past: Past<'_>) -> Class {
         let table = ClassTable::read(table);
@@ -58,7 +58,7 @@ impl Class {
         self.rows.iter().filter(|row| row.is_not_run()).filter_map(|row| row.code.as_ref().ok()?.written())
     }
 
-    /// Takes whether each of those passes its check, in their order.
+    /// Records whether each text of [`Class::to_run`] passes its check, in the same order.
     pub fn take_results(&mut self, results: impl IntoIterator<Item = bool>) {
         for (row, passes) in self.rows.iter_mut().filter(|row| row.is_not_run()).zip(results) {
             let text = row.code.as_ref().ok().and_then(Code::written).unwrap_or_default().1;
@@ -80,7 +80,7 @@ impl Class {
         points::of(&self.rows)
     }
 
-    /// The same for a gradebook: the points as numbers, their total, and a note about what has none. The names of the columns
+    /// The table for a gradebook: the points as numbers, their total, and a note about what has none. The column names
     /// say how many points there can be.
     #[must_use]
     pub fn grades(&self) -> Vec<Vec<String>> {

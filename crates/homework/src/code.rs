@@ -12,6 +12,8 @@ use sim::Moment;
 use crate::digest::short_hash;
 use crate::{Number, Task, Variant, own_name};
 
+/// A completion code.
+///
 /// What a student has done in a lesson, as a line of letters, digits, `-`, `_` and `.`, which forms and spreadsheets don't
 /// change:
 ///
@@ -36,10 +38,10 @@ pub struct Code {
     pub(crate) actions: Vec<(Moment, String)>,
 }
 
-/// Why a code isn't valid.
+/// The error for an invalid code.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Problem {
-    /// It's something else.
+    /// The text isn't a completion code.
     NotACode,
     /// Its checksum is wrong.
     Damaged,
@@ -78,7 +80,7 @@ impl Code {
         Code::of_named(lesson.name, number, variant, experiment, answer)
     }
 
-    /// The same for every scenario: `name` is the name of a lesson, or the [`own_name`](crate::own_name) of an own text.
+    /// The code for any finished scenario. `name` is the name of a lesson, or the [`own_name`](crate::own_name) of a text.
     /// `variant` is the text of the student's [`Variant`].
     #[must_use]
     pub fn of_named(

@@ -4,7 +4,7 @@ use std::fmt::{self, Display, Formatter};
 
 use crate::digest::short_hash;
 
-/// A student's number: 1 to 20 letters, digits or hyphens.
+/// A student ID: 1 to 20 letters, digits or hyphens.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Number(String);
 
@@ -12,7 +12,7 @@ pub struct Number(String);
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum Fit {
     No,
-    /// It may have: the spreadsheet has rounded it.
+    /// The cell may have the number, rounded by the spreadsheet.
     Rounded,
     Yes,
 }

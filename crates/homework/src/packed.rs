@@ -2,7 +2,7 @@
 
 /// The digits, of five bits each.
 const DIGITS: &[u8; 32] = b"0123456789abcdefghijklmnopqrstuv";
-/// What scenarios often contain. Codes refer to places in it, so it must never change.
+/// The preset dictionary: what scenarios often contain. Codes refer to offsets in it, so it must never change.
 const KNOWN: &str = "\
 title servers 2\nseed 4\noption client-patience 20ms\noption pre-vote on\noption leader-stickiness on\noption no-op on\n\
 option compact-after 1\noption max-sessions 1\noption sessions on\noption S3 election-timeout 100ms\nlatency 1ms..1s\n\
@@ -12,10 +12,10 @@ expect joint\nexpect refused add S4\nexpect C1 waits\nexpect S1 commit 0\nexpect
 state S3 term 2 log 1 1\nstate S1 S2 term 2 log 2\nstate all term 1 log 1\nuntil all value x 1\nuntil leader commit 1\n\
 request get x\nrequest C2 set x 2\nrequest add x 1\nrequest set x 1\nuntil C1 answered\nuntil a leader\nwait 1s\nwait 50ms\nwait 200ms\nwait 100ms\n\
 title 1\nservers 3\nelect S1\n";
-/// The shortest and the longest piece that is copied from before.
+/// The minimum and maximum length of a back-reference.
 const MIN_MATCH: usize = 2;
 const MAX_MATCH: usize = MIN_MATCH + DIGITS.len() - 2;
-/// How far back it can be.
+/// The maximum distance of a back-reference.
 const FARTHEST: usize = 1 << 15;
 
 /// Packs a text. Each piece begins with a digit: 0 and two digits are a byte; another digit is the length of a piece that is

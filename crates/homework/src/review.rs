@@ -15,9 +15,9 @@ const NUMBERS: std::ops::Range<u32> = 4711..4731;
 /// What is wrong with a scenario as homework.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Review {
-    /// Why students couldn't do it.
+    /// Errors: why students couldn't do it.
     pub mistakes: Vec<String>,
-    /// What may be false for some of them, and how to prevent that.
+    /// Warnings: what may be false for some students, and how to prevent that.
     pub doubts: Vec<String>,
 }
 

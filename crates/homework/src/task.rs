@@ -21,7 +21,7 @@ pub enum Task {
     Solved,
     /// The student chose *Show me how*.
     Shown,
-    /// Neither.
+    /// The task is neither solved nor shown.
     Open,
 }
 

@@ -192,7 +192,7 @@ fn parts(file: &[u8]) -> Option<Vec<(String, String)>> {
 mod tests {
     use super::table_of;
 
-    /// A workbook with one sheet in zip64: all sizes and places are marked, and stand elsewhere.
+    /// A workbook with one sheet in zip64: all sizes and offsets are marked, and stand elsewhere.
     fn zip64(sheet: &str) -> Vec<u8> {
         let (name, wide) = (b"xl/worksheets/sheet1.xml", |number: usize| (number as u64).to_le_bytes());
         let mut file = [&b"PK\x03\x04"[..], &[0; 22], &[24, 0, 0, 0], name, sheet.as_bytes()].concat();

@@ -23,7 +23,7 @@ pub(crate) enum ClueKind {
     Wins,
     /// It stops leading at this moment.
     Resigns,
-    /// The same, because it hears no majority (thesis 6.2).
+    /// It stops leading, because it hears no majority (thesis 6.2).
     LacksQuorum,
     /// It leads the term, and hands over to the other (thesis 3.10).
     HandsOver,
@@ -125,7 +125,7 @@ pub(crate) struct Proof {
     pub(crate) kind: ClueKind,
     pub(crate) other: Option<usize>,
     pub(crate) term: Option<u64>,
-    /// Its place among the lines that were kept.
+    /// Its index among the lines that were kept.
     pub(crate) line: usize,
 }
 
@@ -142,7 +142,7 @@ impl Proof {
     }
 }
 
-/// Those between two times, of proofs in the order of time.
+/// The proofs between two times. `proofs` must be sorted by time.
 pub(crate) fn between(proofs: &[Proof], from: Millis, to: Millis) -> &[Proof] {
     let begin = proofs.partition_point(|proof| proof.at < from);
     &proofs[begin..proofs.partition_point(|proof| proof.at <= to).max(begin)]

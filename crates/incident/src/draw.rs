@@ -23,7 +23,7 @@ pub struct SvgNode {
     pub text: String,
     /// The elements in it.
     pub children: Vec<SvgNode>,
-    /// The place of the episode that it shows.
+    /// The index of the episode that it shows.
     pub episode: Option<usize>,
 }
 
@@ -53,7 +53,7 @@ fn paint_of(term: Option<u64>) -> Paint {
     TERMS[(term.unwrap_or(0) % 8) as usize]
 }
 
-/// The color of text on that one.
+/// The color of text on a term's color.
 fn paint_on(term: Option<u64>) -> Paint {
     if paint_of(term) == TERMS[5] { Paint("--on-dark", "#fff") } else { Paint("--on", "#10151d") }
 }
@@ -88,7 +88,7 @@ fn words((x, y): (i64, i64), text: impl Into<String>, paint: Paint) -> SvgNode {
     SvgNode { text: text.into(), ..node("text", &[("x", x), ("y", y)]).paint("fill", paint) }
 }
 
-/// The most that a text needs at the usual size, in common fonts.
+/// The maximum width of a text at the usual size, in common fonts.
 fn width_of(text: &str) -> i64 {
     text.chars().count() as i64 * 15 / 2
 }
@@ -198,7 +198,7 @@ impl Incident {
         ring::ring(self, moment)
     }
 
-    /// The same in words.
+    /// A text alternative for the picture of the cluster at a moment.
     #[must_use]
     pub fn cluster_in_words(&self, moment: Millis) -> String {
         ring::in_words(self, moment)

@@ -1,4 +1,13 @@
-//! From what single lines prove to what happened.
+//! Infers what happened from what single lines prove.
+//!
+//! `clocks` aligns the clocks, `leaders` finds who led, `health` and `contact` find each server's troubles, `gaps` the times
+//! without a leader, and `elections` the failed elections. `losses` names the cause of each change of leader, and `insights`
+//! has the sentences.
+//!
+//! # Invariants
+//!
+//! - No step looks at all troubles for each leader, because the logs of a month have thousands of both. Steps query the
+//!   `TroubleIndex` by time instead.
 
 mod clocks;
 mod contact;
@@ -24,9 +33,9 @@ struct Dossier {
     library: Library,
     members: Vec<Member>,
     clock: WallClock,
-    /// In the order of time, by one clock.
+    /// All proofs in the order of time, by one clock.
     proofs: Vec<Proof>,
-    /// The same for each server.
+    /// The proofs of each server, in the order of time.
     own: Vec<Vec<Proof>>,
     troubles: TroubleIndex,
     /// The latest of each kind comes first.
@@ -112,7 +121,7 @@ fn settings(proofs: &[Proof]) -> Vec<Tuning> {
     settings
 }
 
-/// What the logs lack.
+/// Notes about what is missing from the logs.
 fn lacks(known: &Dossier, unassigned: usize) -> Vec<String> {
     let mut notes = Vec::new();
     let absent: Vec<usize> =
@@ -165,7 +174,7 @@ impl Dossier {
         })
     }
 
-    /// The shortest one, if it is logged.
+    /// The minimum election timeout, if it is logged.
     fn election_timeout(&self) -> Option<Millis> {
         self.settings
             .iter()

@@ -13,7 +13,21 @@
 //! assert_eq!(incident.headline(), "No leader for 13.6 s: node-2 reached no majority.");
 //! ```
 //!
-//! Logs lack lines, files and their beginning. So every claim rests on lines that are there, never on a line that is missing.
+//! Such logs have no entries and few messages, so unlike a trace they are not replayed and not judged.
+//!
+//! | module | step |
+//! | --- | --- |
+//! | `read` | finds the lines that matter. A table for each system turns them into `Clue`s; `roster` finds who wrote them |
+//! | `infer` | aligns the clocks, and finds the leaders, each server's troubles, the gaps and the failed elections |
+//! | `draw` | draws the lanes and the cluster as SVG elements, for the page and for files |
+//! | `replay` | plays the situation as a scenario, with and without a remedy |
+//!
+//! # Invariants
+//!
+//! - A claim needs lines that prove it; a missing line proves nothing (`tests/law.rs`). Logs are sampled, cut and
+//!   incomplete, and a wrong cause sends an engineer the wrong way.
+//! - Only `read` knows how a system words its lines (`read/etcd.rs`, `read/hashicorp.rs`), so another system is one more
+//!   table.
 
 mod clue;
 mod draw;

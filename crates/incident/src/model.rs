@@ -8,11 +8,11 @@ use crate::wall::{Millis, WallClock};
 pub struct Incident {
     /// *etcd*, *Consul*, or *TiKV, region 2*.
     pub system: String,
-    /// The servers. Elsewhere, a server is a place in this list.
+    /// The servers. Elsewhere, a server is an index into this list.
     pub members: Vec<Member>,
-    /// What is worth a sentence, in the order of time. There is at least one.
+    /// The findings, in the order of time. There is at least one.
     pub insights: Vec<Insight>,
-    /// What is in the picture, in the order of time.
+    /// The events and intervals on the timeline, in the order of time.
     pub episodes: Vec<Episode>,
     /// How the logs were read, and what they lack.
     pub notes: Vec<String>,
@@ -22,7 +22,7 @@ pub struct Incident {
     pub clock: WallClock,
     /// The time of the first line that proves something.
     pub from: Millis,
-    /// The time of the last one.
+    /// The time of the last line that proves something.
     pub to: Millis,
 }
 
@@ -37,7 +37,7 @@ pub struct Member {
     pub has_log: bool,
 }
 
-/// A line of a file.
+/// A log line, with its file and line number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Quote<'a> {
     /// The name of the file.
@@ -48,7 +48,7 @@ pub struct Quote<'a> {
     pub text: &'a str,
 }
 
-/// Something in the picture.
+/// An event or an interval on the timeline.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Episode {
     /// What it is.
@@ -57,7 +57,7 @@ pub struct Episode {
     pub server: Option<usize>,
     /// The lines prove it from this time on.
     pub from: Millis,
-    /// And until this time.
+    /// The lines prove it until this time.
     pub to: Millis,
     /// It may have gone on until this time: no line says otherwise.
     pub perhaps_to: Millis,
@@ -67,7 +67,7 @@ pub struct Episode {
     pub lines: Vec<usize>,
 }
 
-/// What can be in the picture.
+/// The kinds of events and intervals on the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum EpisodeKind {
     /// The server leads, in this term if the lines have it.
@@ -98,11 +98,11 @@ pub enum EpisodeKind {
     LostData,
     /// The server is added to the cluster.
     Joins,
-    /// The server is removed from it.
+    /// The server is removed from the cluster.
     Removed,
 }
 
-/// Something that is worth a sentence.
+/// A finding: what happened, why, and what to look at next.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Insight {
     /// What it is.
@@ -124,7 +124,7 @@ pub struct Insight {
     pub(crate) staging: Option<Staging>,
 }
 
-/// What can be worth a sentence, from the least to the most serious.
+/// The kinds of findings, from the least to the most serious.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum InsightKind {
     /// The logs show no trouble.
@@ -135,9 +135,9 @@ pub enum InsightKind {
     Slow,
     /// A server was gone, but the logs show no change of leader.
     Absent,
-    /// The same for a slow disk.
+    /// A disk was slow, but the logs show no change of leader.
     SlowDisk,
-    /// The same for a link.
+    /// A link failed, but the logs show no change of leader.
     Link,
     /// A server asked for votes in vain.
     Campaign,
@@ -148,7 +148,7 @@ pub enum InsightKind {
 }
 
 impl Incident {
-    /// The places of the most serious insights, in the order of time. Of equal ones, the longer is more serious.
+    /// The indexes of the most serious insights, in the order of time. Of equal ones, the longer is more serious.
     #[must_use]
     pub fn most_serious(&self, number: usize) -> Vec<usize> {
         let mut places: Vec<usize> = (0..self.insights.len()).collect();
@@ -161,7 +161,7 @@ impl Incident {
         places
     }
 
-    /// The place of the most serious one.
+    /// The index of the most serious insight.
     #[must_use]
     pub fn worst(&self) -> usize {
         self.most_serious(1)[0]
@@ -174,7 +174,7 @@ impl Incident {
         if clock.date(self.from) == clock.date(self.to) { time } else { format!("{} {time}", clock.date(at)) }
     }
 
-    /// The sentence of that insight.
+    /// The headline of the most serious insight.
     #[must_use]
     pub fn headline(&self) -> &str {
         &self.insights[self.worst()].headline

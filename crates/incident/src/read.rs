@@ -56,13 +56,13 @@ type Alias = (String, bool);
 /// A line that proves something.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct UsefulLine {
-    /// Its file, and the host that its prefix names: a place in `sources`.
+    /// Its file, and the host that its prefix names: an index into `sources`.
     source: usize,
     number: u64,
     text: String,
     time: Timestamp,
     group: RaftGroup,
-    /// Servers are places in `words`.
+    /// What the line calls its own server, as indexes into `words`.
     own: Vec<usize>,
     clues: Vec<Clue<usize>>,
 }
@@ -85,7 +85,7 @@ pub struct ClusterLogs {
     is_cockroach: bool,
 }
 
-/// Gives each value a number.
+/// An interner: gives each distinct value a number.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Interned<T> {
     numbers: BTreeMap<T, usize>,
@@ -124,13 +124,13 @@ impl ClusterLogs {
         }
     }
 
-    /// Begins a file that comes in parts.
+    /// Begins a file that arrives in chunks.
     pub fn begin(&mut self, name: &str) {
         self.files.push(name.to_owned());
         self.splitter = Splitter::default();
     }
 
-    /// Reads the next part of that file.
+    /// Reads the next chunk of the file that [`ClusterLogs::begin`] has begun.
     pub fn push(&mut self, part: &[u8], is_last: bool) {
         let (finder, mut splitter) = (Finder::default(), std::mem::take(&mut self.splitter));
         // Its name is in the paths of its source files, and in the first lines of each log.

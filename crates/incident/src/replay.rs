@@ -15,10 +15,10 @@ const MAX_DURATION: Millis = 60 * SECOND;
 /// The number of runs behind each figure.
 const RUNS: u64 = 9;
 
-/// A change to the cluster of an incident.
+/// A mitigation: a change to the cluster of an incident.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Remedy {
-    /// None.
+    /// No change.
     AsItWas,
     /// Pre-Vote is on (thesis 9.6).
     PreVote,
@@ -26,7 +26,7 @@ pub enum Remedy {
     MoreServers,
     /// The timeouts are half as long.
     ShorterTimeouts,
-    /// They are five times as long.
+    /// The timeouts are five times as long.
     LongerTimeouts,
 }
 
@@ -37,11 +37,11 @@ pub struct RemedyResult {
     pub remedy: Remedy,
     /// *With 5 servers*
     pub name: String,
-    /// How long there is no leader with a majority, in the middle one of several runs.
+    /// How long there is no leader with a majority, in the median run.
     pub without_leader: Millis,
     /// *no leader for 1.3 s*
     pub result: String,
-    /// That run.
+    /// The scenario of the median run.
     pub scenario: String,
 }
 

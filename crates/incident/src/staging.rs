@@ -2,7 +2,7 @@
 
 use crate::wall::Millis;
 
-/// What happens to a server of the incident.
+/// A fault to inject into the simulated cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Mishap {
     Crash(usize),
@@ -12,16 +12,16 @@ pub(crate) enum Mishap {
     Cut(usize, usize),
 }
 
-/// The situation of an incident.
+/// The cluster and the faults that reproduce an incident.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Staging {
     pub(crate) servers: usize,
     pub(crate) leader: usize,
-    /// The shortest one. The longest is twice that, in all these systems.
+    /// The minimum election timeout. The maximum is twice that, in all these systems.
     pub(crate) election_timeout: Millis,
     pub(crate) heartbeat: Millis,
     pub(crate) is_timeout_logged: bool,
     pub(crate) pre_vote: bool,
-    /// Each from one time to another.
+    /// The faults, each with its start and end.
     pub(crate) mishaps: Vec<(Mishap, Millis, Millis)>,
 }

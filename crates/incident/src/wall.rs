@@ -54,7 +54,7 @@ fn digits(bytes: &[u8]) -> Option<i64> {
         .try_fold(0, |number, byte| byte.is_ascii_digit().then(|| 10 * number + i64::from(byte - b'0')))
 }
 
-/// The fraction of a second at this place, if there is one, and where it ends.
+/// The fraction of a second at this offset, if there is one, and where it ends.
 fn fraction(bytes: &[u8], at: usize) -> (Option<Millis>, usize) {
     let after = bytes.get(at + 1..).unwrap_or_default();
     let length = after.iter().take_while(|byte| byte.is_ascii_digit()).count();
@@ -146,7 +146,7 @@ pub(crate) fn duration(ms: Millis) -> String {
     }
 }
 
-/// The same for a lower bound, which must not be rounded up.
+/// A lower bound for people, which must not be rounded up: *at least 13.5 s*.
 pub(crate) fn at_least(ms: Millis) -> String {
     format!("at least {}", duration(if ms < SECOND { ms.min(900) } else { ms - ms % 100 }))
 }

@@ -2,7 +2,7 @@
 
 use crate::product::{Product, Timeouts};
 
-/// A cluster that is planned. All its times are in microseconds.
+/// The configuration of a planned cluster. All its times are in microseconds.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Blueprint {
     /// What it runs.
@@ -17,7 +17,7 @@ pub struct Blueprint {
     pub clients: Vec<usize>,
     /// How long a write to disk usually takes.
     pub disk: u64,
-    /// One write in a hundred takes longer than this.
+    /// The 99th percentile of a write to disk.
     pub disk_tail: u64,
     /// Its settings.
     pub timeouts: Timeouts,

@@ -9,7 +9,7 @@ const ROUNDS: u64 = 25;
 /// The crashes in a round, spread over the members.
 const CRASHES: u64 = 36;
 
-/// The runs with some settings.
+/// The results of the runs with one set of timeouts.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Study {
     pub(crate) name: String,
@@ -17,16 +17,16 @@ pub(crate) struct Study {
     /// From the shortest outage to the longest.
     pub(crate) takeovers: Vec<Takeover>,
     pub(crate) calm: Stability,
-    /// The same with a disk that takes no time. It is only run if leaders are lost.
+    /// The stability with a disk that takes no time. It is only measured if leaders are lost.
     pub(crate) without_disk: Stability,
 }
 
-/// What is known about a planned cluster so far. The result doesn't depend on how the work is divided.
+/// An incremental simulation of a planned cluster. The result doesn't depend on how the work is divided.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Forecast {
     /// The plan's own settings, and then others.
     pub(crate) studies: Vec<Study>,
-    /// For each place of the leader and each of the clients, from the fastest to the slowest.
+    /// The write latencies for each site of the leader and of the clients, from the fastest to the slowest.
     pub(crate) writes: Vec<Vec<u64>>,
     round: u64,
     step: usize,
@@ -87,7 +87,7 @@ impl Forecast {
         100 * self.round / ROUNDS
     }
 
-    /// Does a little more, and returns how many events that took: 0 if all is done.
+    /// Runs the next batch of simulations, and returns how many events that took: 0 if all is done.
     pub fn sharpen(&mut self) -> u64 {
         if self.round == ROUNDS {
             return 0;

@@ -20,14 +20,14 @@ pub enum FormField {
     Ping,
     /// How long a write to disk usually takes.
     Disk,
-    /// How long the slowest of a hundred takes.
+    /// The 99th percentile of a write to disk.
     DiskTail,
     /// The product's settings.
     Flags,
 }
 
 impl FormField {
-    /// All of them.
+    /// All fields.
     pub const ALL: [FormField; 7] = [
         FormField::Product,
         FormField::Members,
@@ -56,9 +56,9 @@ impl FormField {
 pub struct PlanForm([String; FormField::ALL.len()]);
 
 impl PlanForm {
-    /// The most members.
+    /// The maximum number of members.
     pub const MOST_MEMBERS: usize = 9;
-    /// The most regions with clients.
+    /// The maximum number of regions with clients.
     pub const MOST_CLIENTS: usize = 5;
 
     /// What was entered.
@@ -67,7 +67,7 @@ impl PlanForm {
         &self.0[field as usize]
     }
 
-    /// The same, or else the example.
+    /// The trimmed text of a field, or its example if it is empty.
     #[must_use]
     pub fn value(&self, field: FormField) -> &str {
         Some(self.entered(field).trim()).filter(|text| !text.is_empty()).unwrap_or(field.example())
@@ -98,7 +98,7 @@ impl PlanForm {
         names
     }
 
-    /// The cluster.
+    /// Parses and validates the form.
     ///
     /// # Errors
     ///
@@ -204,7 +204,7 @@ impl PlanForm {
         entered.map(|field| format!("{}:{}", field.name(), value(field))).collect::<Vec<_>>().join(";")
     }
 
-    /// The form of such a line.
+    /// Parses a line that [`PlanForm::line`] has written.
     ///
     /// # Errors
     ///

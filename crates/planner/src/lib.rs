@@ -10,6 +10,10 @@
 //! }
 //! assert!(forecast.report().unwrap().headline.starts_with("After a crash"));
 //! ```
+//!
+//! Each run is a scenario (`runs`), so the page can play the run behind a figure. [`Forecast::sharpen`] does a few runs at a
+//! time, always in the same order. The page, the terminal and the SVG file show the same [`PlanReport`].
+//! `tests/real_etcd.rs` holds the simulation to the measurements of a real cluster.
 
 mod blueprint;
 mod forecast;

@@ -23,7 +23,7 @@ pub enum Product {
 }
 
 impl Product {
-    /// All of them.
+    /// All products.
     pub const ALL: [Product; 5] =
         [Product::Etcd, Product::K3s, Product::Consul, Product::Nomad, Product::Vault];
 
@@ -95,7 +95,7 @@ impl Product {
         Ok(timeouts)
     }
 
-    /// Settings as it wants them.
+    /// The settings in the product's own syntax.
     #[must_use]
     pub fn write(self, Timeouts { heartbeat, election, pre_vote }: Timeouts) -> String {
         let flags = |before: &str| {

@@ -12,13 +12,13 @@ pub fn regions() -> impl Iterator<Item = &'static str> {
     rows().map(|(name, _)| name)
 }
 
-/// The place of a region in the list. *West Europe* may be written *westeurope*.
+/// The index of a region in the list. *West Europe* may be written *westeurope*.
 pub(crate) fn find(name: &str) -> Option<usize> {
     let plain = |name: &str| name.to_lowercase().replace([' ', '-', '_'], "");
     regions().position(|region| plain(region) == plain(name))
 }
 
-/// The mean of both directions, in microseconds.
+/// The round trip between two regions: the mean of both directions, in microseconds.
 pub(crate) fn round_trip(one: usize, two: usize) -> u64 {
     let from = |from, to| rows().nth(from)?.1.split(' ').nth(to)?.parse::<u64>().ok();
     let known: Vec<u64> = [from(one, two), from(two, one)].into_iter().flatten().collect();

@@ -149,7 +149,7 @@ impl Forecast {
         })
     }
 
-    /// From the lowest median to the highest.
+    /// The range of write latencies, from the lowest median to the highest.
     fn write_range(&self) -> String {
         let medians = || self.writes.iter().filter_map(|times| quantile(times, 500));
         match (medians().min().map(time), medians().max().map(time)) {

@@ -17,7 +17,7 @@ const OWN_WORK: u64 = 800;
 /// After this many election timeouts without a leader, a run ends.
 const PATIENCE: u64 = 30;
 
-/// What follows the crash of a leader.
+/// A failover: what follows the crash of a leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Takeover {
     /// The microseconds until a new leader has committed an entry, or until the run gives up.
@@ -30,7 +30,7 @@ pub struct Takeover {
     pub seed: u64,
 }
 
-/// What happens although nothing fails.
+/// Leader stability in runs without faults.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub struct Stability {
     /// How often a leader is lost.
@@ -132,7 +132,7 @@ impl Blueprint {
         )
     }
 
-    /// Runs that scenario.
+    /// Runs the scenario of [`Blueprint::crash`], and adds the number of its events to `work`.
     pub fn takeover(&self, crashed: usize, seed: u64, work: &mut u64) -> Takeover {
         let (mut since, mut until, mut next) = (None, 0, None);
         let is_led = run(&self.crash(crashed, seed), work, |world, _| {

@@ -7,7 +7,7 @@ use formats::svg;
 use crate::report::PlanReport;
 
 const MARGIN: usize = 24;
-/// The most that a letter needs in common fonts, at 14 pixels.
+/// The maximum width of a character in common fonts, at 14 pixels.
 const LETTER: usize = 8;
 
 /// Writes from top to bottom.
@@ -32,7 +32,7 @@ impl Pen {
 }
 
 impl PlanReport {
-    /// An SVG file with all of it.
+    /// The whole report as an SVG file.
     #[must_use]
     pub fn svg(&self) -> String {
         let (soft, bold) = (r##"fill="#5b616d""##, r#"font-weight="600""#);

@@ -4,9 +4,18 @@
 //! returns its runs. Each one is a [`sim::Trace`]: what the servers reported, in an order in which causes come before
 //! their effects.
 //!
-//! A log goes through the folders in the order in which they are declared below. `input` cuts it into lines, `objects`
-//! finds the JSON in them, `events` reads what it says, and `runs` adds that to the draft of a run. When the run ends,
-//! `Draft::finish` has `infer` work out what the log left open and `order` sort the events. The result is in `output`.
+//! A log goes through these folders from top to bottom. `Draft::finish` (`runs/draft`) calls `infer` and `order` when a run
+//! ends.
+//!
+//! | folder | step |
+//! | --- | --- |
+//! | `input/` | finds the files that belong to one run, and cuts them into lines |
+//! | `objects/` | finds the JSON objects in the lines, also wrapped or multiline ones, and translates their field names |
+//! | `events/` | reads what each object says, in our format or in that of etcd/raft |
+//! | `runs/` | collects the events in a `Draft` for each run |
+//! | `infer/` | works out what the log doesn't say: where runs start, which names mean one server, how entries are counted |
+//! | `order/` | puts causes before their effects, and adds the sending of messages that the log lacks |
+//! | `output/` | what the caller gets: a [`File`] with its runs and remarks, or a [`Problem`] |
 //!
 //! ```
 //! let log = br#"{"server":"a","state":"leader","currentTerm":1}

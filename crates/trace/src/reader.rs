@@ -52,7 +52,7 @@ pub fn reread(trace: &Trace) -> Option<Run> {
 }
 
 impl Reader {
-    /// The most events that a file can have.
+    /// The maximum number of events in a file.
     pub const MAX_EVENTS: usize = problem::MAX_EVENTS;
 
     /// A reader at the beginning of a file.
@@ -113,7 +113,7 @@ impl Reader {
         self.runs.current.expect_servers(count);
     }
 
-    /// Returns what the file has.
+    /// Ends the input, and returns the parsed file.
     ///
     /// # Errors
     ///

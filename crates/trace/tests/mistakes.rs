@@ -1,4 +1,6 @@
 //! Replays the traces of a small Raft and of etcd/raft (tests/trace): correct runs, and runs with a typical mistake.
+//!
+//! A correct run raises no false alarm, and each mistake is found where it first matters.
 
 use std::fs;
 
@@ -181,7 +183,7 @@ fn accepts(leader: u8, term: u64, (previous, entries, commit): (u64, &str, u64),
     )
 }
 
-/// The same after four events, in which S1 wins term 1 with the vote of S2.
+/// Like [`check_story`], after four events in which S1 wins term 1 with the vote of S2.
 #[track_caller]
 fn check_after_election(events: &[(usize, &str)], expected: &str) {
     let (vote, counted) = (grants(1, 1, r#""votedFor":1"#), grants(1, 1, r#""from":2"#));

@@ -131,7 +131,7 @@ fn options_apply_once_raft_takes_over() {
     }
 }
 
-/// Links come from strangers.
+/// Links are untrusted input.
 #[test]
 fn a_nonsensical_trace_can_be_replayed_as_well() {
     let logs = logs();

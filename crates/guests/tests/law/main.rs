@@ -1,5 +1,8 @@
 //! The laws of `raft-lab try`. A correct program is never accused, whatever happens around it, and whatever its log lacks. A
 //! bug is found within a few seeds. And no nonsense that a program writes causes a panic or a hang.
+//!
+//! The programs are small Rafts with the habits and bugs of students (`students`), and Rafts with corrupted output
+//! (`nonsense`).
 
 #[path = "../../../trace/tests/law/damage.rs"]
 mod damage;

@@ -19,7 +19,7 @@ pub(super) fn of(rows: &[ClassRow]) -> Vec<Vec<String>> {
     [titles].into_iter().chain(students(rows).into_iter().map(row)).collect()
 }
 
-/// The same with numbers that a spreadsheet can add up.
+/// A table with a row for each student, and points that a spreadsheet can add up.
 pub(super) fn grades(rows: &[ClassRow]) -> Vec<Vec<String>> {
     let (lessons, students) = (lessons(rows), students(rows));
     let most = |name: &&str| {

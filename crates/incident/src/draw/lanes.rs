@@ -12,7 +12,7 @@ pub(super) const AXIS: i64 = 26;
 /// The height of everything that can be clicked.
 const ROW: i64 = 24;
 
-/// An episode with its place in the picture.
+/// An episode with its position in the picture.
 #[derive(Clone, Copy)]
 struct Placed<'a> {
     number: usize,
@@ -95,7 +95,7 @@ pub(super) fn lanes(incident: &Incident, window: Window, width: i64) -> (Vec<Svg
     (all, y + AXIS)
 }
 
-/// Without those that would cover an equal one: a picture of a month has thousands.
+/// Drops the episodes that would cover one of the same kind: a picture of a month has thousands.
 fn thinned<'a>(all: impl Iterator<Item = Placed<'a>>) -> Vec<Placed<'a>> {
     let mut kept: Vec<Placed> = Vec::new();
     for placed in all {

@@ -8,7 +8,7 @@ use crate::clue::{Proof, Silence, between};
 use crate::model::{Episode, EpisodeKind};
 use crate::wall::SECOND;
 
-/// The silences that no stop, freeze or removal explains.
+/// The losses of contact that no stop, freeze or removal explains.
 pub(super) fn silences(known: &Dossier) -> Vec<Episode> {
     let mut pairs: BTreeMap<(usize, usize), Vec<&Proof>> = BTreeMap::new();
     for proof in known.proofs.iter().filter(|proof| proof.silence().is_some()) {

@@ -20,7 +20,7 @@ pub(super) struct Candidacy {
     pub(super) lines: Vec<usize>,
 }
 
-/// In the order of time.
+/// The campaigns that aren't known to have won, in the order of time.
 pub(super) fn rounds(known: &Dossier, successions: &[Succession<'_>]) -> Vec<Candidacy> {
     let mut all: Vec<Vec<Candidacy>> = known.members.iter().map(|_| Vec::new()).collect();
     for proof in &known.proofs {

@@ -17,9 +17,9 @@ use crate::wall::{Millis, SECOND, at_least, duration};
 pub(super) struct Succession<'a> {
     pub(super) leader: &'a Tenure,
     pub(super) next: Option<&'a Tenure>,
-    /// It has ended by then.
+    /// The latest time at which the leader can have ended.
     pub(super) end: Option<Edge>,
-    /// The next one hasn't begun before then. Without one, the last campaign.
+    /// The earliest time at which the next leader can have begun. Without one, the last campaign.
     pub(super) resumption: Option<Edge>,
     /// Whether no other leader can have been in between.
     pub(super) is_direct: bool,
@@ -54,7 +54,7 @@ pub(super) fn successions<'a>(known: &Dossier, tenures: &'a [Tenure]) -> Vec<Suc
 }
 
 impl Tenure {
-    /// What ended it isn't before this time. Followers remember a leader for a while.
+    /// The earliest time of what can have ended this tenure. Followers remember a leader for a while.
     pub(super) fn since(&self) -> Millis {
         self.proven.map_or(self.first.at - 15 * SECOND, |(from, _)| from)
     }

@@ -11,14 +11,14 @@ use crate::read::Library;
 use crate::staging::{Mishap, Staging};
 use crate::wall::{Millis, SECOND, at_least, duration};
 
-/// Collects insights, and tells of each trouble once.
+/// Collects insights, and reports each trouble once.
 struct Teller<'a> {
     known: &'a Dossier,
     successions: &'a [Succession<'a>],
     insights: Vec<Insight>,
     /// The first insights are the changes of leader, in the order of time. This is their number.
     losses: usize,
-    /// For each trouble, whether it is told.
+    /// For each trouble, whether it is reported.
     told: Vec<bool>,
 }
 

@@ -21,7 +21,7 @@ pub(super) struct Tenure {
     pub(super) lines: Vec<usize>,
 }
 
-/// All that the logs have, oldest first.
+/// All tenures in the logs, oldest first.
 pub(super) fn tenures(known: &Dossier) -> Vec<Tenure> {
     let mut all: Vec<Tenure> = Vec::new();
     for proof in &known.proofs {

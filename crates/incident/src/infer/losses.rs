@@ -19,7 +19,7 @@ pub(super) struct Diagnosis<'a> {
     pub(super) advice: String,
     pub(super) causes: Vec<usize>,
     pub(super) is_planned: bool,
-    /// The troubles that it tells of.
+    /// The troubles that it reports.
     pub(super) troubles: Vec<&'a Episode>,
     /// Other lines that prove it.
     pub(super) lines: Vec<usize>,
@@ -72,7 +72,7 @@ impl<'a> Downfall<'a> {
         between(&self.known.own[self.leader], self.at - 2 * SECOND, to).iter().find(|proof| is_it(proof))
     }
 
-    /// The silences about the leader, or of the leader. etcd needs 5 s to notice one.
+    /// The losses of contact that the leader logs (`is_own`), or that others log about it. etcd needs 5 s to notice one.
     fn silences(&self, is_own: bool) -> Vec<(usize, &'a Episode)> {
         let other = |episode: &'a Episode| match (episode.kind, episode.server?) {
             (EpisodeKind::NoContact(other), by) if is_own && by == self.leader => Some((other, episode)),
@@ -344,7 +344,7 @@ pub(super) fn why_stopped(known: &Dossier, stops: &[&Episode]) -> Option<String>
     (!crashed.is_empty()).then(|| format!("The logs show no shutdown of {}: look in the system log for a crash, a lack of memory or a reboot.", known.names(&crashed)))
 }
 
-/// What to look at for a slow disk or a freeze, and how to stage it.
+/// What to look at for a slow disk or a freeze, and the fault that simulates it.
 pub(super) fn about_stall(known: &Dossier, trouble: &Episode, server: usize) -> (String, Mishap) {
     let name = known.name(server);
     if trouble.kind == EpisodeKind::StandsStill {

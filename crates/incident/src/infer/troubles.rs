@@ -11,7 +11,7 @@ const SHORT: Millis = 5 * MINUTE;
 pub(super) struct TroubleIndex {
     /// In the order of time.
     pub(super) all: Vec<Episode>,
-    /// The places of the long ones.
+    /// The indexes in `all` of the long troubles.
     long: Vec<usize>,
     /// The additions and removals, which last.
     pub(super) changes: Vec<Episode>,
@@ -26,7 +26,7 @@ impl TroubleIndex {
         TroubleIndex { changes: all.iter().filter(is_change).cloned().collect(), all, long }
     }
 
-    /// Those that may overlap a time, in order.
+    /// The troubles that may overlap a time range, in order.
     pub(super) fn between(&self, from: Millis, to: Millis) -> Vec<&Episode> {
         let first = self.all.partition_point(|episode| episode.from < from - SHORT);
         let long = self.long.iter().take_while(|place| **place < first).map(|place| &self.all[*place]);
@@ -34,7 +34,7 @@ impl TroubleIndex {
         all.filter(|episode| from <= episode.perhaps_to).collect()
     }
 
-    /// The first one of a server and a kind that is proven at some of this time.
+    /// The first trouble of a server and a kind that is proven within a time range.
     pub(super) fn find(
         &self,
         kind: EpisodeKind,

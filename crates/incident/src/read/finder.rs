@@ -3,9 +3,9 @@
 use super::wording::{Hit, Library, Wording};
 use super::{etcd, hashicorp};
 
-/// Looks for all wordings in one pass: the first bytes of each are in a hash table.
+/// Looks for all patterns in one pass: the first bytes of each are in a hash table.
 pub(super) struct Finder {
-    /// A slot has the place in `wordings` of the first one with this hash, plus one.
+    /// A slot has the index in `wordings` of the first pattern with this hash, plus one.
     slots: Vec<u8>,
     wordings: Vec<(Library, Wording)>,
 }
@@ -36,7 +36,7 @@ impl Default for Finder {
 }
 
 impl Finder {
-    /// The wordings in a line from left to right, each with where it begins.
+    /// The patterns in a line from left to right, each with where it begins.
     fn find<'a>(&'a self, line: &'a [u8]) -> impl Iterator<Item = (usize, Library, Wording)> {
         let slots = line.array_windows().map(slot).enumerate().filter(|(_, slot)| self.slots[*slot] != 0);
         slots.flat_map(move |(at, slot)| {
@@ -56,7 +56,7 @@ impl Finder {
         self.find(line).next().is_some()
     }
 
-    /// What the first wording reads that understands the line.
+    /// Parses a line with the first pattern that accepts it.
     pub(super) fn read<'a>(&self, line: &'a str) -> Option<Hit<'a>> {
         self.find(line.as_bytes()).find_map(|(at, library, (words, read))| {
             let (before, after) = (&line[..at], &line[at + words.len()..]);

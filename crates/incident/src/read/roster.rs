@@ -13,7 +13,7 @@ const MAX_SERVERS: usize = 32;
 /// The servers of a group, and what their lines prove.
 pub(crate) struct Roster {
     pub(crate) members: Vec<Member>,
-    /// Those of each server are in the order of its log, and their times are by its own clock.
+    /// The proofs of each server are in the order of its log, and their times are by its own clock.
     pub(crate) proofs: Vec<Proof>,
     pub(crate) clock: WallClock,
     /// The number of lines that no server could be found for.
@@ -23,7 +23,7 @@ pub(crate) struct Roster {
 /// Sets of words for the same server. A server that its lines don't name is a set without words.
 struct Aliases<'a> {
     logs: &'a ClusterLogs,
-    /// The set of each word: the place of one of its words.
+    /// The set of each word: the index of one of its words.
     sets: Vec<usize>,
 }
 
@@ -224,7 +224,7 @@ fn own_id(logs: &ClusterLogs, line: usize) -> Option<usize> {
     logs.lines[line].own.iter().copied().find(|word| !logs.words.values[*word].1)
 }
 
-/// The set of each line of a strand. Most lines don't name their server, so they belong to that of the lines around them.
+/// The set of each line of a segment. Most lines don't name their server, so they belong to that of the lines around them.
 fn writers(strand: &Strand, aliases: &Aliases<'_>) -> Vec<Option<usize>> {
     let own = |(line, _): &(usize, i64)| own_id(aliases.logs, *line).map(|word| aliases.sets[word]);
     let mut writers: Vec<Option<usize>> = strand.lines.iter().map(own).collect();

@@ -69,7 +69,7 @@ pub(super) fn untarred(bytes: &[u8]) -> Option<Vec<(String, &[u8])>> {
     Some(files.collect::<Vec<_>>()).filter(|files| !files.is_empty())
 }
 
-/// What to do with a file that is packed in another way than with gzip or tar.
+/// The error message for a compressed file or an archive that is neither gzip nor tar.
 #[must_use]
 pub fn other_packing(name: &str, file: &[u8]) -> Option<String> {
     let marks: [(&[u8], &str); 4] =

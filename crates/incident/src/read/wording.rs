@@ -1,4 +1,4 @@
-//! Takes a line with known words apart.
+//! Parses a line that matches a pattern.
 
 use crate::clue::{Clue, ClueKind, Silence};
 use crate::wall::{Millis, go_duration};
@@ -20,13 +20,13 @@ pub(super) enum Mention<'a> {
     Name(&'a str),
 }
 
-/// Words that a line has, and what reads such a line.
+/// A substring to look for, and the handler that parses a line with it.
 pub(super) type Wording = (&'static str, fn(&mut Hit<'_>) -> Option<()>);
 
-/// A line with known words, and what is read from it.
+/// A line that matches a pattern, and what is parsed from it.
 pub(super) struct Hit<'a> {
     pub(super) line: &'a str,
-    /// What stands before the words, and after them.
+    /// The text before the match, and after it.
     pub(super) before: &'a str,
     pub(super) after: &'a str,
     pub(super) library: Library,
@@ -65,7 +65,7 @@ impl<'a> Hit<'a> {
         go_duration(self.field(name)?)
     }
 
-    /// The word after these ones, behind the known words.
+    /// The word that follows `words` in the text after the match.
     pub(super) fn behind(&self, words: &str) -> Option<&'a str> {
         Some(word(self.after.split_once(words)?.1))
     }

@@ -27,7 +27,7 @@ type EventKey = (u32, Time, Option<u64>);
 pub(crate) struct Commands {
     /// None if several events have the same key.
     events: Arc<BTreeMap<EventKey, Option<Digests>>>,
-    /// The lists that occurred last. Most events repeat one of them, and a long log takes much memory.
+    /// An LRU cache of lists. Most events repeat one of them, and a long log takes much memory.
     recent: Vec<Digests>,
 }
 

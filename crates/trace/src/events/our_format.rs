@@ -59,7 +59,7 @@ fn rpc_told(
     told
 }
 
-/// The same. `lacks` gets the fields that are missing, or whose value isn't understood.
+/// Reads the message of an RPC event, and its reply. `lacks` gets the fields that are missing or not understood.
 fn message_told(
     draft: &mut Draft,
     rpc: Rpc,

@@ -17,7 +17,7 @@ pub(crate) enum LineContent<'a> {
     /// A run begins, and its servers may have started before.
     Title(&'a str),
     Event(LoggedEvent<'a>),
-    /// Something happens around the servers.
+    /// A fault, or a client's call or answer.
     Around(Fields<'a>),
     /// An event without a server.
     Nameless,

@@ -26,7 +26,7 @@ pub(crate) struct Args<'a> {
     pub(crate) lacks: Vec<&'static str>,
 }
 
-/// Its results.
+/// The results of an RPC.
 #[derive(Default)]
 pub(crate) struct RpcResults {
     pub(crate) term: Option<Term>,

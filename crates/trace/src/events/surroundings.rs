@@ -7,7 +7,7 @@ use sim::{Answer, EventKind, Operation};
 use crate::events::fields::Fields;
 use crate::objects::json;
 
-/// What a line tells.
+/// An event outside the servers.
 pub(crate) enum Around {
     /// A fault, in the scenario language, which this crate doesn't know.
     Fault(String),
@@ -16,7 +16,7 @@ pub(crate) enum Around {
 
 type Timed<T> = Vec<(Time, T)>;
 
-/// What a line tells, if that is clear.
+/// Parses an event outside the servers.
 pub(crate) fn read(fields: &Fields<'_>) -> Option<Around> {
     let done = fields.done.and_then(json::text)?;
     if fields.client.is_none() {

@@ -6,7 +6,7 @@ use raft::Term;
 
 use crate::objects::json;
 
-/// The lists of terms that occurred last. Most events repeat one of them, and a long log takes much memory.
+/// An LRU cache of lists of terms. Most events repeat one of them, and a long log takes much memory.
 #[derive(Default)]
 pub(crate) struct Lists {
     recent: Vec<Arc<[Term]>>,
@@ -34,7 +34,7 @@ impl Lists {
         (is_list && are_terms).then(|| self.shared())
     }
 
-    /// The same list without its first item.
+    /// A shared copy of a list without its first item.
     pub(crate) fn without_first(&mut self, list: &[Term]) -> Arc<[Term]> {
         self.new.clear();
         self.new.extend(list.iter().skip(1));

@@ -8,7 +8,7 @@ use crate::objects::json::BEFORE_0;
 use crate::order::merge::Handled;
 use crate::output::remark::Remarks;
 
-/// How the first entry can be told from the log.
+/// What the log shows about the index of its first entry.
 #[derive(Default)]
 struct Signs {
     /// The line of the first index -1.

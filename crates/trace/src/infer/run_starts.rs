@@ -25,7 +25,7 @@ pub(crate) fn runs(reports: &[Report]) -> Option<Vec<u32>> {
     if ignores_time(&by_line) { by_line } else { runs_in(reports, in_order(reports)) }
 }
 
-/// The same for reports in this order.
+/// The number of each report's run if the reports happened in this order, or `None` if there is only one.
 fn runs_in(reports: &[Report], order: Vec<u32>) -> Option<Vec<u32>> {
     let others = others_that_go_on(reports, &order);
     let mut others = others.into_iter().rev().peekable();
@@ -74,7 +74,7 @@ fn are_joined(reports: &[Report]) -> bool {
     1 < servers.len() && blocks == servers.len() as usize
 }
 
-/// The runs in such a log: how often each server has started in term 0 again. All have to do so equally often.
+/// The runs in a log that is grouped by server: how often each has started in term 0 again. All must do so equally often.
 fn lives(reports: &[Report]) -> Option<Vec<u32>> {
     let mut runs = Vec::with_capacity(reports.len());
     let mut last = None;

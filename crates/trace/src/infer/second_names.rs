@@ -118,7 +118,7 @@ fn match_rest(
     }
 }
 
-/// A name without its letters and digits: `a-0.a` for `raft-1.svc`.
+/// The shape of a name: `a-0.a` for `raft-1.svc`.
 pub(crate) fn style(name: &str) -> String {
     let mut style = String::new();
     for letter in name.chars() {

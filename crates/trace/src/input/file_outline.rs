@@ -76,7 +76,7 @@ impl FileOutline {
             })
     }
 
-    /// The survey of both files together.
+    /// Extends the outline by that of a later file.
     pub(crate) fn add(&mut self, later: &FileOutline) {
         for writer in &later.writers {
             match self.writers.iter_mut().find(|known| known.name == writer.name) {

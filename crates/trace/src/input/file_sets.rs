@@ -3,7 +3,7 @@
 use crate::input::file_outline::FileOutline;
 use crate::{File, Names, Problem, Reader};
 
-/// What one or more files have.
+/// The result of reading one file, or several that belong together.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Opened {
     /// The names of the files, in order. Rotated ones begin with the oldest.
@@ -14,7 +14,7 @@ pub struct Opened {
 
 /// Files that belong together.
 struct FileSet {
-    /// Their places, in order.
+    /// The indexes of the files, in order.
     files: Vec<usize>,
     survey: FileOutline,
     /// All servers that they mention.

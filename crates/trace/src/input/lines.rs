@@ -6,7 +6,7 @@ use formats::utf16::Transcoder;
 
 /// Collects chunks, which may be cut anywhere.
 pub(crate) struct Lines {
-    /// The longest line that is read. The rest of a longer one is dropped.
+    /// The maximum length of a line. The rest of a longer one is dropped.
     longest: usize,
     transcoder: Transcoder,
     /// The beginning of the current line.
@@ -21,13 +21,13 @@ impl Default for Lines {
 }
 
 impl Lines {
-    /// Passes on each line that is complete now, without its end.
+    /// Calls `take` with each line that is complete now, without its line ending.
     pub(crate) fn push(&mut self, bytes: &[u8], take: &mut impl FnMut(&str)) {
         let bytes = self.transcoder.push(bytes);
         self.cut(&bytes, take);
     }
 
-    /// Passes on the last line, which may have no end.
+    /// Calls `take` with the last line at EOF, which may have no line ending.
     pub(crate) fn finish(mut self, take: &mut impl FnMut(&str)) {
         let rest = self.transcoder.finish();
         self.cut(&rest, take);

@@ -7,7 +7,7 @@ use std::fmt::Write;
 
 use crate::objects::json;
 
-/// What a log calls the fields, and some of their values.
+/// A field mapping: what a log calls the fields, and some of their values.
 ///
 /// ```
 /// let names = trace::Names::parse("server=node, currentTerm=raft.epoch, leader=2")?;
@@ -118,7 +118,7 @@ impl Names {
         self.pairs.iter().map(|(field, name)| (*field, &**name))
     }
 
-    /// The line that says this at the top of a log.
+    /// The header line that declares these names at the top of a log.
     #[must_use]
     pub fn line(&self) -> String {
         let pairs: Vec<String> =
@@ -126,7 +126,7 @@ impl Names {
         format!("{{\"fields\":{{{}}}}}", pairs.join(","))
     }
 
-    /// Adds the names in such a line. Returns false if it isn't one.
+    /// Adds the names in a header line (see [`Names::line`]). Returns false if it isn't one.
     pub(crate) fn add_line(&mut self, line: &str) -> bool {
         let Some(Ok(names)) = fields_line(line).map(|_| Names::parse(line)) else { return false };
         for (field, name) in names.pairs {

@@ -42,13 +42,13 @@ impl Deref for FoldedWord {
     }
 }
 
-/// Passes on the name and value of each field of an object, and ignores what follows the object. Returns false if
-/// it is not complete.
+/// Calls `take` with the folded name and the value of each field of an object, and ignores what follows. Returns false if
+/// the object is not complete.
 pub(crate) fn fields<'a>(object: &'a str, mut take: impl FnMut(&str, &'a str)) -> bool {
     written_fields(object, |name, _, value| take(name, value))
 }
 
-/// The same, with each name also as it is written.
+/// Like [`fields`], but `take` also gets each name as it is written.
 pub(crate) fn written_fields<'a>(object: &'a str, take: impl FnMut(&str, &'a str, &'a str)) -> bool {
     serde_json::Deserializer::from_str(object).deserialize_map(FieldVisitor(take)).is_ok()
 }
@@ -59,7 +59,7 @@ pub(crate) fn rest<'a>(object: &'a str, last: &str) -> &'a str {
     object[end..].split_once('}').map_or("", |(_, rest)| rest)
 }
 
-/// What is wrong with a text that should be an object.
+/// A syntax error in a text that should be an object.
 pub(crate) struct JsonError {
     pub(crate) what: String,
     /// The character, starting from 1.
@@ -68,7 +68,7 @@ pub(crate) struct JsonError {
     pub(crate) is_cut: bool,
 }
 
-/// What is wrong with an object.
+/// The syntax error in an object, if it has one.
 pub(crate) fn fault(object: &str) -> Option<JsonError> {
     let mut deserializer = serde_json::Deserializer::from_str(object);
     let error = IgnoredAny::deserialize(&mut deserializer).err()?;
@@ -77,7 +77,7 @@ pub(crate) fn fault(object: &str) -> Option<JsonError> {
     Some(JsonError { what, column: error.column(), is_cut: error.is_eof() })
 }
 
-/// Passes on each item of a list. Returns false if it is not a list.
+/// Calls `take` with each item of a list. Returns false if it is not a list.
 pub(crate) fn items<'a>(list: &'a str, take: impl FnMut(&'a str)) -> bool {
     serde_json::Deserializer::from_str(list).deserialize_seq(Items(take)).is_ok()
 }
@@ -112,7 +112,7 @@ pub(crate) fn log_term(value: &str) -> Option<Term> {
     index(value).map(|term| if term == BEFORE_0 { Term::ZERO } else { Term(term.0) })
 }
 
-/// A yes or no.
+/// A boolean.
 pub(crate) fn truth(value: &str) -> Option<bool> {
     match value {
         "true" => Some(true),

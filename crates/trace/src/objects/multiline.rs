@@ -52,7 +52,7 @@ impl Spread {
         }
     }
 
-    /// Returns false if a text has no end.
+    /// Updates the depth. Returns false if a string is unterminated.
     fn count_braces(&mut self, line: &str) -> bool {
         let (mut is_text, mut is_escaped) = (false, false);
         for letter in line.bytes() {

@@ -67,7 +67,7 @@ pub(crate) struct Merge<'a> {
     merged: Merged,
 }
 
-/// The result.
+/// The result of a merge.
 pub(crate) struct Merged {
     /// The places of the reports.
     pub(crate) order: Vec<u32>,

@@ -7,7 +7,7 @@ use crate::events::rpc::{is_reply, is_request};
 use crate::order::election_stage::ElectionStage;
 use crate::order::merge::{Handled, NONE, index};
 
-/// How long such a message takes at most.
+/// The maximum latency of a message whose sending isn't in the log.
 const LATENCY: Duration = Duration::from_millis(20);
 
 /// How many requests a server may have handled since the one that a reply belongs to.

@@ -1,10 +1,10 @@
-//! What a file has.
+//! A parsed log file, and its runs.
 
 use raft::Time;
 
 use crate::{Damage, FoundField, Remark, Unclear};
 
-/// What a file has.
+/// A parsed log file.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct File {
     /// The runs, in order. There is at least one, and each has events.
@@ -33,7 +33,7 @@ pub struct Source {
 }
 
 impl File {
-    /// The file and the line in it, for a line of a run.
+    /// The source location of a line of a run: its file, and its line number there.
     #[must_use]
     pub fn place(&self, line: u32) -> (Option<&str>, u32) {
         let source = self.sources.iter().rfind(|source| source.lines_before < line);
@@ -65,7 +65,7 @@ impl Run {
         !self.remarks.iter().any(|remark| remark.unclear.hides_decisions())
     }
 
-    /// The fields that its events lack, if no decision was read. Then nothing is checked.
+    /// The fields that are missing from its events, if no decision was read. Then nothing is checked.
     #[must_use]
     pub fn lacks(&self) -> Vec<&'static str> {
         if self.trace.has_decisions() {

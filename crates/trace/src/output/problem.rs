@@ -4,10 +4,10 @@ use std::fmt;
 
 use crate::FoundField;
 
-/// The most events that a file can have.
+/// The maximum number of events in a file.
 pub(crate) const MAX_EVENTS: usize = 5_000_000;
 
-/// Why a text can't be read as a trace.
+/// The error for a text that can't be read as a trace.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Problem {
     /// There is nothing in it.
@@ -37,7 +37,7 @@ pub enum Problem {
     },
 }
 
-/// A line that looks like an event, but isn't valid JSON.
+/// A syntax error: a line that looks like an event, but isn't valid JSON.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Damage {
     /// The line, starting from 1.

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// Something in a log that isn't understood, or that is missing.
+/// A warning about something in a log that isn't understood, or that is missing.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Remark {
     /// What it is.
@@ -13,7 +13,7 @@ pub struct Remark {
     pub line: u32,
 }
 
-/// The kinds of remarks. [`Display`](fmt::Display) also says what to write instead.
+/// The kinds of warnings. [`Display`](fmt::Display) also says what to write instead.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Unclear {

@@ -181,7 +181,7 @@ impl Runs {
         }
     }
 
-    /// Takes what has no end at the end of a file.
+    /// Flushes unfinished objects and strings at EOF.
     pub(crate) fn end_file(&mut self) {
         if let Some(spread) = self.spread.take() {
             self.give_up(&spread);

@@ -67,7 +67,7 @@ impl KeptLines {
     }
 }
 
-/// Why a line can't be a part of a trace.
+/// The error for a line that can't be a part of a trace.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LineProblem {
     /// The byte where the problem is.

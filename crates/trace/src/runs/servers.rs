@@ -100,7 +100,7 @@ impl NamedServers {
         if is_crowd { Err(Problem::TooManyServers { run: run.clone(), names }) } else { Ok((names, ids)) }
     }
 
-    /// The same, with some servers that never occur, and without a limit.
+    /// The names and numbers of [`NamedServers::finish`], with `silent` servers that never occur, and without a limit.
     pub(crate) fn numbered(&self, silent: usize) -> (Vec<String>, Vec<Option<ServerId>>) {
         let servers = self.known.iter().filter(|server| self.is_server(server));
         let mut names: Vec<String> = servers.map(|server| server.name.clone()).collect();

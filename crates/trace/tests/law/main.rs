@@ -1,4 +1,6 @@
 //! The law of the trace reader: a mistake is reported only if no correct Raft could have written these lines.
+//!
+//! The tests damage the logs of correct runs, and nothing may be reported.
 
 mod damage;
 mod names;

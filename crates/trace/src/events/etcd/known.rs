@@ -34,7 +34,7 @@ pub(crate) struct EtcdServer {
 
 /// A report that still needs the state after it.
 struct OpenReport {
-    /// Its place.
+    /// The position of the report.
     report: usize,
     /// The message that the server handles.
     request: Option<Request>,
