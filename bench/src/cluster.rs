@@ -30,15 +30,15 @@ pub struct OurCluster {
 #[derive(Clone, Copy, Default)]
 struct InstantDisk {
     /// The last write on the disk.
-    held: Mark,
+    written: Mark,
     /// The last write that the server knows to be on the disk.
-    told: Mark,
+    acknowledged: Mark,
 }
 
 impl harness::Implementation for OurCluster {
     type Message = Message;
 
-    fn start(load: Load, mail: &mut VecDeque<Message>) -> OurCluster {
+    fn start(load: Load, queue: &mut VecDeque<Message>) -> OurCluster {
         let max_in_flight = if load.batched { 1 } else { 256 };
         let config = Config { no_op: true, backtracking: true, max_in_flight, ..Config::default() };
         let members = ServerSet::first(SERVERS);
@@ -54,28 +54,28 @@ impl harness::Implementation for OurCluster {
             proposed: 0,
             committed: 0,
         };
-        cluster.input(LEADER, Input::Campaign, mail);
-        cluster.sync(LEADER, mail);
+        cluster.input(LEADER, Input::Campaign, queue);
+        cluster.sync(LEADER, queue);
         cluster
     }
 
-    fn propose(&mut self, commands: impl Iterator<Item = CommandBytes>, mail: &mut VecDeque<Message>) {
+    fn propose(&mut self, commands: impl Iterator<Item = CommandBytes>, queue: &mut VecDeque<Message>) {
         for command in commands {
             self.proposed += 1;
             let (client, serial) = (ClientId(1), self.proposed);
             let command = ClientCommand { client, session: None, serial, bytes: command.into() };
-            self.input(LEADER, Input::Propose(command), mail);
+            self.input(LEADER, Input::Propose(command), queue);
             if !self.load.batched {
-                self.sync(LEADER, mail);
+                self.sync(LEADER, queue);
             }
         }
-        self.sync(LEADER, mail);
+        self.sync(LEADER, queue);
     }
 
-    fn receive(&mut self, message: Message, mail: &mut VecDeque<Message>) {
+    fn receive(&mut self, message: Message, queue: &mut VecDeque<Message>) {
         let server = usize::from(message.to.number()) - 1;
-        self.input(server, Input::Receive(message), mail);
-        self.sync(server, mail);
+        self.input(server, Input::Receive(message), queue);
+        self.sync(server, queue);
     }
 
     fn committed(&self) -> u32 {
@@ -84,14 +84,14 @@ impl harness::Implementation for OurCluster {
 }
 
 impl OurCluster {
-    fn input(&mut self, server: usize, input: Input, mail: &mut VecDeque<Message>) {
+    fn input(&mut self, server: usize, input: Input, queue: &mut VecDeque<Message>) {
         self.servers[server].step(Time::ZERO, input, &mut self.effects);
         for effect in black_box(&self.effects) {
             match effect {
-                Effect::Write { mark, .. } => self.disks[server].held = *mark,
+                Effect::Write { mark, .. } => self.disks[server].written = *mark,
                 Effect::Send { message, after } => {
-                    debug_assert!(*after <= self.disks[server].held, "it waits for no write");
-                    mail.push_back(message.clone());
+                    debug_assert!(*after <= self.disks[server].written, "it waits for no write");
+                    queue.push_back(message.clone());
                 }
                 Effect::Apply { execute, .. } => self.committed += u32::from(*execute && server == LEADER),
                 Effect::Explain(_) => self.explained += 1,
@@ -102,10 +102,10 @@ impl OurCluster {
     }
 
     /// Tells a server that its latest writes are durable.
-    fn sync(&mut self, server: usize, mail: &mut VecDeque<Message>) {
-        while self.disks[server].told < self.disks[server].held {
-            self.disks[server].told = self.disks[server].held;
-            self.input(server, Input::Durable(self.disks[server].told), mail);
+    fn sync(&mut self, server: usize, queue: &mut VecDeque<Message>) {
+        while self.disks[server].acknowledged < self.disks[server].written {
+            self.disks[server].acknowledged = self.disks[server].written;
+            self.input(server, Input::Durable(self.disks[server].acknowledged), queue);
         }
     }
 }

@@ -8,7 +8,7 @@ use sim::Setup;
 
 thread_local! {
     /// Stored here, because callers outside the wasm can't hold Rust values.
-    static KEPT: Cell<Option<Experiment>> = const { Cell::new(None) };
+    static RECORDING: Cell<Option<Experiment>> = const { Cell::new(None) };
 }
 
 /// Records an experiment with five servers, ten requests per second and log compaction, for the given number of
@@ -27,20 +27,20 @@ pub extern "C" fn record(seconds: u32) -> u32 {
     let violations = experiment.judges().violations();
     assert!(violations.is_empty(), "{violations:?}");
     let events = experiment.end().events;
-    KEPT.set(Some(experiment));
+    RECORDING.set(Some(experiment));
     events as u32
 }
 
 /// The number of keyframes in the recording.
 #[unsafe(no_mangle)]
 pub extern "C" fn keyframes() -> u32 {
-    with_kept(|experiment| experiment.history().detail().keyframes as u32)
+    with_recording(|experiment| experiment.history().detail().keyframes as u32)
 }
 
 /// Goes to a random moment of the recording, chosen by `number`. Returns how many events precede it.
 #[unsafe(no_mangle)]
 pub extern "C" fn seek(number: u32) -> u32 {
-    with_kept(|experiment| {
+    with_recording(|experiment| {
         let micros = Dice::keyed(1, &[number.into()]).below(experiment.end().at.as_micros());
         let time = Destination::Time(Time::from_micros(micros));
         experiment.go(time).expect("a moment of the branch that one is on");
@@ -51,18 +51,18 @@ pub extern "C" fn seek(number: u32) -> u32 {
 /// Clones the world and its watchers this many times, as searching and branching do.
 #[unsafe(no_mangle)]
 pub extern "C" fn clone_world(times: u32) -> u32 {
-    with_kept(|experiment| {
+    with_recording(|experiment| {
         let watched = || (experiment.world().clone(), experiment.history().observer().clone());
         let clones = (0..times).map(|_| std::hint::black_box(watched()));
         clones.map(|(world, _)| world.hosts().len() as u32).sum()
     })
 }
 
-fn with_kept<T>(look: impl FnOnce(&mut Experiment) -> T) -> T {
-    let mut kept = KEPT.take().expect("something is recorded first");
-    let seen = look(&mut kept);
-    KEPT.set(Some(kept));
-    seen
+fn with_recording<T>(callback: impl FnOnce(&mut Experiment) -> T) -> T {
+    let mut recording = RECORDING.take().expect("something is recorded first");
+    let result = callback(&mut recording);
+    RECORDING.set(Some(recording));
+    result
 }
 
 #[cfg(test)]

@@ -36,7 +36,7 @@ pub fn catch_up(window: u32, reordering: u16, backtracking: bool) -> CaughtUp {
     let mut sum = CaughtUp::default();
     for seed in 1..=SEEDS {
         let setup = Setup { servers: 3, seed, config, ..Setup::default() };
-        let mut world = parted(setup, Permille::new(reordering).expect("thousandths"));
+        let mut world = with_lagging_follower(setup, Permille::new(reordering).expect("thousandths"));
         let begun = world.now();
         sum.entries += run_until_equal(&mut world);
         sum.micros += world.now().since(begun).as_micros();
@@ -45,7 +45,7 @@ pub fn catch_up(window: u32, reordering: u16, backtracking: bool) -> CaughtUp {
 }
 
 /// A world with a new leader, and a follower that lacks most of the log.
-fn parted(setup: Setup, reordering: Permille) -> World {
+fn with_lagging_follower(setup: Setup, reordering: Permille) -> World {
     let mut world = World::new(setup).expect("a valid setup");
     let record = &mut Vec::new();
     for (number, length) in [(1, ENTRIES[0]), (2, ENTRIES[0]), (3, ENTRIES[1])] {

@@ -33,14 +33,14 @@ pub trait Implementation: Sized {
     /// The messages between the servers.
     type Message;
 
-    /// Creates the servers, and starts an election on the first one. Its messages go to `mail`.
-    fn start(load: Load, mail: &mut VecDeque<Self::Message>) -> Self;
+    /// Creates the servers, and starts an election on the first one. Its messages go to `queue`.
+    fn start(load: Load, queue: &mut VecDeque<Self::Message>) -> Self;
 
     /// Sends commands to the first server.
-    fn propose(&mut self, commands: impl Iterator<Item = CommandBytes>, mail: &mut VecDeque<Self::Message>);
+    fn propose(&mut self, commands: impl Iterator<Item = CommandBytes>, queue: &mut VecDeque<Self::Message>);
 
     /// Delivers a message.
-    fn receive(&mut self, message: Self::Message, mail: &mut VecDeque<Self::Message>);
+    fn receive(&mut self, message: Self::Message, queue: &mut VecDeque<Self::Message>);
 
     /// The number of commands that the first server has applied.
     fn committed(&self) -> u32;
@@ -48,7 +48,7 @@ pub trait Implementation: Sized {
 
 /// How many commands a cluster commits before a new one replaces it. Logs are not compacted here, and an endless log
 /// would measure the allocator instead.
-const LIFETIME: u32 = 10_000;
+const COMMITS_PER_CLUSTER: u32 = 10_000;
 
 /// Runs clusters until `commits` commands are committed. Returns the number of messages.
 ///
@@ -56,27 +56,27 @@ const LIFETIME: u32 = 10_000;
 ///
 /// If a cluster makes no progress.
 pub fn run<C: Implementation>(load: Load, commits: u32) -> u32 {
-    let lifetimes = (0..commits).step_by(LIFETIME as usize);
-    lifetimes.map(|done| live::<C>(load, LIFETIME.min(commits - done))).sum()
+    let starts = (0..commits).step_by(COMMITS_PER_CLUSTER as usize);
+    starts.map(|done| run_cluster::<C>(load, COMMITS_PER_CLUSTER.min(commits - done))).sum()
 }
 
 /// A separate function, because a wasm engine switches to optimized code only when a function is called.
 #[inline(never)]
-fn live<C: Implementation>(load: Load, commits: u32) -> u32 {
-    let mut mail = VecDeque::new();
-    let mut cluster = C::start(load, &mut mail);
-    while let Some(message) = mail.pop_front() {
-        cluster.receive(message, &mut mail);
+fn run_cluster<C: Implementation>(load: Load, commits: u32) -> u32 {
+    let mut queue = VecDeque::new();
+    let mut cluster = C::start(load, &mut queue);
+    while let Some(message) = queue.pop_front() {
+        cluster.receive(message, &mut queue);
     }
     let (mut proposed, mut delivered) = (0, 0);
     while cluster.committed() < commits {
         let wanted = cluster.committed() + load.window;
         if proposed < wanted {
-            cluster.propose((proposed..wanted).map(command), &mut mail);
+            cluster.propose((proposed..wanted).map(command), &mut queue);
             proposed = wanted;
         }
-        let message = mail.pop_front().expect("a message is on its way as long as commands wait");
-        cluster.receive(message, &mut mail);
+        let message = queue.pop_front().expect("a message is on its way as long as commands wait");
+        cluster.receive(message, &mut queue);
         delivered += 1;
     }
     delivered

@@ -11,9 +11,9 @@ static ALLOCATOR: harness::Counting = harness::Counting;
 /// Prints the memory in bytes, the number of keyframes and events, and the seconds to record them. Then, in
 /// milliseconds: the time for a clone, and the median and worst seek.
 fn main() {
-    let [seconds, seeks] = [1, 2].map(|place| {
+    let [seconds, seeks] = [1, 2].map(|index| {
         std::env::args()
-            .nth(place)
+            .nth(index)
             .and_then(|word| word.parse().ok())
             .expect("how many seconds, how many seeks")
     });

@@ -26,9 +26,9 @@ pub fn plan(seed: u64, servers: u8, seconds: u64, is_chosen: impl Fn(&str) -> bo
 }
 
 /// How long a cluster may take to answer a client after everything was repaired: the limit of the MIT labs, four times.
-const PATIENCE: Duration = Duration::from_millis(20_000);
+const PROGRESS_TIMEOUT: Duration = Duration::from_millis(20_000);
 /// The client that tests for progress. No plan uses it earlier.
-const FRESH: ClientId = ClientId(World::MAX_CLIENTS);
+const PROBE_CLIENT: ClientId = ClientId(World::MAX_CLIENTS);
 
 /// The result of a finished test run.
 #[derive(Clone, Debug)]
@@ -65,8 +65,8 @@ struct RunExtent {
 ///
 /// Which one doesn't start, and why.
 pub fn start(setup: &Setup, programs: &mut dyn Programs) -> Result<bool, String> {
-    let GuestCluster { trouble, is_simulated, .. } = GuestCluster::new(setup.clone(), programs);
-    trouble.map_or(Ok(is_simulated), |(server, trouble)| Err(format!("{server}: {trouble}")))
+    let GuestCluster { error, is_simulated, .. } = GuestCluster::new(setup.clone(), programs);
+    error.map_or(Ok(is_simulated), |(server, error)| Err(format!("{server}: {error}")))
 }
 
 /// Runs a plan against the programs, and judges the run.
@@ -139,7 +139,7 @@ pub fn repeats(failed: &Attempt, programs: &mut dyn Programs) -> bool {
 fn finish(setup: &Setup, visit: Visit<GuestCluster<'_>>) -> Attempt {
     let Visit { mut cluster, deeds, mut faults, healed } = visit;
     if let Some(healed) = healed {
-        cluster.wait_for_answer(FRESH, healed + PATIENCE);
+        cluster.wait_for_answer(PROBE_CLIENT, healed + PROGRESS_TIMEOUT);
     }
     let world = cluster.world();
     let (now, events) = (world.now(), world.events());
@@ -150,15 +150,15 @@ fn finish(setup: &Setup, visit: Visit<GuestCluster<'_>>) -> Attempt {
     let Findings { wrong, harmless, mut not_understood } = findings(&log).unwrap_or_else(unreadable);
     let has_events = cluster.log.has_events();
     // Without events, it is clear that they lack every field.
-    not_understood.retain(|told| has_events || told.starts_with("line "));
-    not_understood.extend(cluster.log.unread.take());
+    not_understood.retain(|remark| has_events || remark.starts_with("line "));
+    not_understood.extend(cluster.log.parse_error.take());
     let failure = if let Some(Wrong { rule, headline, .. }) = &wrong {
         Some(TrialFailure::Guests { rule, told: headline.clone() })
-    } else if let Some((server, trouble)) = cluster.trouble.take() {
-        Some(TrialFailure::Guests { rule: "program", told: format!("{server}: {trouble}") })
+    } else if let Some((server, error)) = cluster.error.take() {
+        Some(TrialFailure::Guests { rule: "program", told: format!("{server}: {error}") })
     } else {
         let is_stuck = healed.is_some() && !cluster.has_answered;
-        is_stuck.then_some(TrialFailure::Stuck { waited: PATIENCE })
+        is_stuck.then_some(TrialFailure::Stuck { waited: PROGRESS_TIMEOUT })
     };
     let began = cluster.log.began().since(Time::ZERO);
     let end = wrong.as_ref().map_or(now, |wrong| wrong.at + began);
@@ -171,7 +171,7 @@ fn finish(setup: &Setup, visit: Visit<GuestCluster<'_>>) -> Attempt {
         // What went wrong before needs no repair.
         healed: healed.filter(|healed| *healed < end),
         recovered_in: healed.filter(|_| cluster.has_answered).map(|healed| now.since(healed)),
-        patience: PATIENCE,
+        patience: PROGRESS_TIMEOUT,
         broken: Vec::new(),
         until_harm: false,
         failure,

@@ -15,7 +15,7 @@ use crate::log::GuestLog;
 /// A program that writes a new note in each turn must not flood the screen.
 const MAX_NOTES: usize = 10;
 /// With a turn in each microsecond, a run would take hours.
-const MAX_RESTLESS: u32 = 10_000;
+const MAX_BUSY_TURNS: u32 = 10_000;
 
 /// Runs the programs of the servers.
 pub trait Programs {
@@ -62,9 +62,9 @@ struct Guest {
     /// The messages that wait for the write. `None` passes only the time.
     waiting: VecDeque<Option<String>>,
     /// Requests of other servers that it has not answered, by sender and number.
-    asked: BTreeMap<(ServerId, u64), String>,
+    open_requests: BTreeMap<(ServerId, u64), String>,
     /// How many of its last turns wanted the next one at once.
-    restless: u32,
+    busy_turns: u32,
 }
 
 /// Servers of another implementation in our world.
@@ -73,7 +73,7 @@ pub(crate) struct GuestCluster<'a> {
     programs: &'a mut dyn Programs,
     guests: Vec<Guest>,
     /// The texts of the messages in flight to servers.
-    letters: BTreeMap<MessageId, String>,
+    payloads: BTreeMap<MessageId, String>,
     /// The requests that each client has sent, by `msg_id` from 1: the number of its operation, until one is answered.
     requests: BTreeMap<ClientId, Vec<Option<u64>>>,
     pub(crate) log: GuestLog,
@@ -84,7 +84,7 @@ pub(crate) struct GuestCluster<'a> {
     /// Whether a client has got an answer since the repair.
     pub(crate) has_answered: bool,
     /// The server whose program has failed, and the error message.
-    pub(crate) trouble: Option<(ServerId, String)>,
+    pub(crate) error: Option<(ServerId, String)>,
     out: Vec<Event>,
 }
 
@@ -97,29 +97,29 @@ impl<'a> GuestCluster<'a> {
             world,
             programs,
             guests: Vec::new(),
-            letters: BTreeMap::new(),
+            payloads: BTreeMap::new(),
             requests: BTreeMap::new(),
             log: GuestLog::default(),
             is_simulated: true,
             notes: Vec::new(),
             has_answered: false,
-            trouble: None,
+            error: None,
             out: Vec::new(),
         };
         guests.guests.resize_with(servers.into(), Guest::default);
         for server in (1..=servers).map(ServerId::new) {
-            if guests.trouble.is_none() {
+            if guests.error.is_none() {
                 guests.start(server);
             }
         }
-        guests.react();
+        guests.handle_events();
         guests
     }
 
     /// Waits until a client gets an answer. If a request has no effect, the client tries another one.
     pub(crate) fn wait_for_answer(&mut self, client: ClientId, until: Time) {
         self.has_answered = false;
-        while !self.has_answered && self.trouble.is_none() && self.world.now() < until {
+        while !self.has_answered && self.error.is_none() && self.world.now() < until {
             let is_idle =
                 self.world.clients().iter().all(|known| known.id() != client || known.call().is_none());
             if is_idle {
@@ -136,9 +136,9 @@ impl<'a> GuestCluster<'a> {
     // ── What happens to the servers ──
 
     /// Handles what has just happened in the world.
-    fn react(&mut self) {
+    fn handle_events(&mut self) {
         if let Some(server) = self.world.woken_guest() {
-            self.pass(server, None);
+            self.deliver(server, None);
         }
         // A server that acts makes new events.
         let mut next = 0;
@@ -151,12 +151,12 @@ impl<'a> GuestCluster<'a> {
     }
 
     fn on_event(&mut self, kind: EventKind) {
-        self.log.around(self.world.now(), &kind);
+        self.log.add_world_event(self.world.now(), &kind);
         match kind {
             EventKind::Acted(Action::Server(server, action)) => self.on_action(server, &action),
             EventKind::Sent { id, copy_of: Some(original), .. } => {
-                if let Some(text) = self.letters.get(&original).cloned() {
-                    self.letters.insert(id, text);
+                if let Some(text) = self.payloads.get(&original).cloned() {
+                    self.payloads.insert(id, text);
                 }
             }
             EventKind::Sent {
@@ -167,25 +167,25 @@ impl<'a> GuestCluster<'a> {
                 // Programs may ignore a request whose number they know, so each attempt has a new one.
                 let requests = self.requests.entry(client).or_default();
                 requests.push(Some(serial));
-                self.letters.insert(id, line::request(client, to, requests.len() as u64, operation));
+                self.payloads.insert(id, line::request(client, to, requests.len() as u64, operation));
             }
-            EventKind::Lost { id, .. } => drop(self.letters.remove(&id)),
+            EventKind::Lost { id, .. } => drop(self.payloads.remove(&id)),
             EventKind::Arrived { id, packet: Packet::Raft(message) } => {
-                if let Some(text) = self.letters.remove(&id) {
+                if let Some(text) = self.payloads.remove(&id) {
                     self.note_request(message.from, message.to, &text);
-                    self.pass(message.to, Some(text));
+                    self.deliver(message.to, Some(text));
                 }
             }
             EventKind::Arrived { id, packet: Packet::Request { to, .. } } => {
-                if let Some(text) = self.letters.remove(&id) {
-                    self.pass(to, Some(text));
+                if let Some(text) = self.payloads.remove(&id) {
+                    self.deliver(to, Some(text));
                 }
             }
             EventKind::Synced { server, .. } => {
                 if self.world.host(server).is_some_and(sim::Host::is_paused) {
                     self.guest(server).has_written = true;
                 } else {
-                    self.go_on(server);
+                    self.finish_write(server);
                 }
             }
             EventKind::Returned {
@@ -204,35 +204,42 @@ impl<'a> GuestCluster<'a> {
                 self.guest(server).disk = written.unwrap_or(disk);
             }
             ServerAction::Restart => self.start(server),
-            ServerAction::Resume if std::mem::take(&mut self.guest(server).has_written) => self.go_on(server),
+            ServerAction::Resume if std::mem::take(&mut self.guest(server).has_written) => {
+                self.finish_write(server)
+            }
             _ => {}
         }
     }
 
     fn start(&mut self, server: ServerId) {
-        self.log.start(self.world.now(), server);
+        self.log.add_start(self.world.now(), server);
         let (servers, seed) = (self.guests.len() as u8, self.world.setup().seed);
         // Each start has its own random numbers.
         let seed = raft::Dice::keyed(seed, &[server.number().into(), self.world.events()]).roll();
-        let first =
-            line::init(server, servers, self.local_time(server), seed, &self.guests[slot(server)].disk);
+        let first = line::init(
+            server,
+            servers,
+            self.local_time(server),
+            seed,
+            &self.guests[server_index(server)].disk,
+        );
         match self.programs.start(server, &first) {
             Ok(is_simulated) => {
                 self.is_simulated = is_simulated;
                 if is_simulated {
-                    self.pass(server, None);
+                    self.deliver(server, None);
                 }
             }
-            Err(trouble) => self.trouble = Some((server, trouble)),
+            Err(error) => self.error = Some((server, error)),
         }
     }
 
     /// Delivers a message to a server, or only the time. During a disk write, it is queued.
-    fn pass(&mut self, server: ServerId, message: Option<String>) {
-        if self.trouble.is_some() {
+    fn deliver(&mut self, server: ServerId, message: Option<String>) {
+        if self.error.is_some() {
             return;
         }
-        if self.guests[slot(server)].writing.is_some() {
+        if self.guests[server_index(server)].writing.is_some() {
             return self.guest(server).waiting.push_back(message);
         }
         let line = match message {
@@ -242,41 +249,41 @@ impl<'a> GuestCluster<'a> {
         match self.programs.tell(server, &line) {
             Ok(lines) => {
                 let read = if self.programs.logs_plainly() { GuestLine::read_plain } else { GuestLine::read };
-                self.obey(server, lines.into_iter().map(read).collect());
+                self.dispatch(server, lines.into_iter().map(read).collect());
             }
-            Err(trouble) => self.trouble = Some((server, trouble)),
+            Err(error) => self.error = Some((server, error)),
         }
     }
 
     // ── What the servers do ──
 
-    fn obey(&mut self, server: ServerId, mut lines: VecDeque<GuestLine>) {
+    fn dispatch(&mut self, server: ServerId, mut lines: VecDeque<GuestLine>) {
         let now = self.world.now();
         while let Some(line) = lines.pop_front() {
             match line {
                 GuestLine::Message { to, text, caller } if to.number() as usize <= self.guests.len() => {
                     self.note_reply(server, to, &text);
                     if let Some(caller) = caller {
-                        self.log.names.sends(server, to, caller);
+                        self.log.names.note_sent(server, to, caller);
                     }
                     let before = self.out.len();
-                    self.world.send_as_guest(line::sealed(server, to), &mut self.out);
+                    self.world.send_as_guest(line::placeholder_packet(server, to), &mut self.out);
                     // A cut link loses it at once.
                     let sent = self.out[before..].iter().find_map(|event| match event.kind {
                         EventKind::Sent { id, copy_of: None, .. } => Some(id),
                         _ => None,
                     });
-                    self.letters.extend(sent.map(|id| (id, text)));
+                    self.payloads.extend(sent.map(|id| (id, text)));
                 }
                 GuestLine::Answer { client, request, answer } => {
-                    let place = (request as usize).wrapping_sub(1);
-                    let known = self.requests.get_mut(&client).and_then(|requests| requests.get_mut(place));
+                    let index = (request as usize).wrapping_sub(1);
+                    let known = self.requests.get_mut(&client).and_then(|requests| requests.get_mut(index));
                     let Some(known) = known else {
                         let what = format!(
                             "the program answers request {request} of client c{}, which hasn't sent it",
                             client.0
                         );
-                        return self.trouble = Some((server, what));
+                        return self.error = Some((server, what));
                     };
                     // Only the first answer counts. A refusal that is repeated would make the client ask again.
                     if let Some(serial) = known.take() {
@@ -284,7 +291,7 @@ impl<'a> GuestCluster<'a> {
                         self.world.send_as_guest(packet, &mut self.out);
                     }
                 }
-                GuestLine::Disk(text) if text != self.guests[slot(server)].disk => {
+                GuestLine::Disk(text) if text != self.guests[server_index(server)].disk => {
                     self.guest(server).writing = Some((text, lines));
                     return self.world.write_as_guest(server);
                 }
@@ -294,31 +301,31 @@ impl<'a> GuestCluster<'a> {
                 GuestLine::Disk(_) | GuestLine::Message { .. } | GuestLine::Note(_) => {}
                 GuestLine::Wait(until) => {
                     let wait = until.since(self.local_time(server));
-                    let restless = &mut self.guest(server).restless;
-                    *restless = if wait == Duration::ZERO { *restless + 1 } else { 0 };
-                    if *restless == MAX_RESTLESS {
+                    let busy_turns = &mut self.guest(server).busy_turns;
+                    *busy_turns = if wait == Duration::ZERO { *busy_turns + 1 } else { 0 };
+                    if *busy_turns == MAX_BUSY_TURNS {
                         let what = format!(
-                            "the program never rests: {MAX_RESTLESS} times in a row, its “wait” wasn't after “now”"
+                            "the program never rests: {MAX_BUSY_TURNS} times in a row, its “wait” wasn't after “now”"
                         );
-                        return self.trouble = Some((server, what));
+                        return self.error = Some((server, what));
                     }
                     self.world.wake_guest_in(server, wait.max(Duration::from_micros(1)));
                 }
-                GuestLine::Event(text) => self.log.plain(now, &text),
-                GuestLine::Log(text) => self.log.server(now, server, &text),
+                GuestLine::Event(text) => self.log.add_plain(now, &text),
+                GuestLine::Log(text) => self.log.add_line(now, server, &text),
             }
         }
     }
 
     /// A server's disk has finished a write, so the server continues.
-    fn go_on(&mut self, server: ServerId) {
+    fn finish_write(&mut self, server: ServerId) {
         let Some((disk, lines)) = self.guest(server).writing.take() else { return };
         self.guest(server).disk = disk;
-        self.obey(server, lines);
-        while self.guests[slot(server)].writing.is_none()
+        self.dispatch(server, lines);
+        while self.guests[server_index(server)].writing.is_none()
             && let Some(message) = self.guest(server).waiting.pop_front()
         {
-            self.pass(server, message);
+            self.deliver(server, message);
         }
     }
 
@@ -329,23 +336,23 @@ impl<'a> GuestCluster<'a> {
         if !self.log.has_events()
             && let Some(number) = line::number(text, "msg_id")
         {
-            self.guest(to).asked.insert((from, number), text.to_owned());
+            self.guest(to).open_requests.insert((from, number), text.to_owned());
         }
     }
 
     fn note_reply(&mut self, from: ServerId, to: ServerId, text: &str) {
         if !self.log.has_events()
             && let Some(number) = line::number(text, "in_reply_to")
-            && let Some(request) = self.guest(from).asked.remove(&(to, number))
+            && let Some(request) = self.guest(from).open_requests.remove(&(to, number))
         {
-            self.log.reply(self.world.now(), from, to, &request, text);
+            self.log.add_reply(self.world.now(), from, to, &request, text);
         }
     }
 
     // ── Helpers ──
 
     fn guest(&mut self, server: ServerId) -> &mut Guest {
-        &mut self.guests[slot(server)]
+        &mut self.guests[server_index(server)]
     }
 
     fn local_time(&self, server: ServerId) -> Time {
@@ -361,38 +368,38 @@ impl Cluster for GuestCluster<'_> {
 
     fn act(&mut self, action: Action) -> Result<(), Refused> {
         self.world.act(action, &mut self.out)?;
-        self.react();
+        self.handle_events();
         Ok(())
     }
 
     fn run(&mut self, until: Time) {
-        while self.trouble.is_none() {
+        while self.error.is_none() {
             let due = self.world.next_event_at().filter(|at| *at <= until);
             if !self.is_simulated
-                && let Some((at, server, heard)) = self.programs.hear(due.unwrap_or(until))
+                && let Some((at, server, received)) = self.programs.hear(due.unwrap_or(until))
             {
                 self.world.rest_until(at);
-                match heard {
-                    Ok(text) => self.obey(server, [GuestLine::read(text)].into()),
-                    Err(trouble) => self.trouble = Some((server, trouble)),
+                match received {
+                    Ok(text) => self.dispatch(server, [GuestLine::read(text)].into()),
+                    Err(error) => self.error = Some((server, error)),
                 }
-                self.react();
+                self.handle_events();
                 continue;
             }
             if due.is_none() {
                 break;
             }
             self.world.step(&mut self.out);
-            self.react();
+            self.handle_events();
         }
         self.world.rest_until(until);
     }
 
     fn is_broken(&self) -> bool {
-        self.trouble.is_some()
+        self.error.is_some()
     }
 }
 
-fn slot(server: ServerId) -> usize {
+fn server_index(server: ServerId) -> usize {
     usize::from(server.number()) - 1
 }

@@ -97,7 +97,7 @@ fn answer(body: &Map<String, Value>) -> Option<(u64, Answer)> {
 }
 
 /// A placeholder packet for a message between servers. The payload stays outside the simulated world.
-pub(crate) fn sealed(from: ServerId, to: ServerId) -> Packet {
+pub(crate) fn placeholder_packet(from: ServerId, to: ServerId) -> Packet {
     Packet::Raft(Message { from, to, term: Term::ZERO, body: Body::TimeoutNow })
 }
 

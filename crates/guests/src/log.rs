@@ -21,16 +21,16 @@ pub(crate) struct GuestLog {
     /// When the first event was logged.
     began: Time,
     /// Events that only follow from the messages, for servers that log nothing.
-    seen: String,
+    inferred: String,
     /// The number of events that can't be read. They keep their numbers, so the log doesn't claim to be complete.
     damaged: u64,
     /// What is wrong with the first line that looks like an event, but is none.
-    pub(crate) unread: Option<String>,
+    pub(crate) parse_error: Option<String>,
 }
 
 impl GuestLog {
     /// Adds a line that a server has written. Its clock may be wrong, but the order of the lines is right.
-    pub(crate) fn server(&mut self, now: Time, server: ServerId, line: &str) {
+    pub(crate) fn add_line(&mut self, now: Time, server: ServerId, line: &str) {
         let Some(mut event) = event(line) else { return self.skip(server, line) };
         event.retain(|key, _| !["time", "number"].iter().any(|own| key.eq_ignore_ascii_case(own)));
         if !self.has_events() {
@@ -38,12 +38,12 @@ impl GuestLog {
         }
         self.events += 1;
         event.insert("number".to_owned(), (self.events + self.damaged).into());
-        self.names.logs(server, &event);
+        self.names.note_logged(server, &event);
         self.lines.push((now, Some(server), event));
     }
 
     /// Adds an event that needs nothing but its time and its number.
-    pub(crate) fn plain(&mut self, now: Time, event: &str) {
+    pub(crate) fn add_plain(&mut self, now: Time, event: &str) {
         if !self.has_events() {
             self.began = now;
         }
@@ -62,18 +62,18 @@ impl GuestLog {
         self.damaged += u64::from(has_server);
         let why = if has_server { "isn't valid JSON" } else { "has no field “server”" };
         let start: String = line.chars().take(80).collect();
-        self.unread.get_or_insert_with(|| format!("{server} logs an event that {why}: {start}"));
+        self.parse_error.get_or_insert_with(|| format!("{server} logs an event that {why}: {start}"));
     }
 
     /// Adds that a server starts.
-    pub(crate) fn start(&mut self, now: Time, server: ServerId) {
+    pub(crate) fn add_start(&mut self, now: Time, server: ServerId) {
         if let Value::Object(event) = json!({ "server": server.to_string(), "event": "start" }) {
-            self.seen += &timed(now, event);
+            self.inferred += &timed(now, event);
         }
     }
 
     /// Adds what the messages tell: a server has replied to a request of another one.
-    pub(crate) fn reply(
+    pub(crate) fn add_reply(
         &mut self,
         now: Time,
         server: ServerId,
@@ -86,12 +86,12 @@ impl GuestLog {
         names::set_caller(&mut request, caller);
         let event = json!({ "server": server.to_string(), "event": request["type"], "args": request, "reply": reply });
         if let Value::Object(event) = event {
-            self.seen += &timed(now, event);
+            self.inferred += &timed(now, event);
         }
     }
 
     /// Adds a fault, or a client's call or answer.
-    pub(crate) fn around(&mut self, now: Time, kind: &EventKind) {
+    pub(crate) fn add_world_event(&mut self, now: Time, kind: &EventKind) {
         let client = |client: u32, serial: u64, done: String| json!({ "client": client, "number": serial, "done": done });
         let mut line = match kind {
             EventKind::Acted(Action::Cluster(ClusterAction::Request { .. })) => return,
@@ -111,7 +111,7 @@ impl GuestLog {
             _ => {}
         }
         if let Value::Object(line) = line {
-            self.seen += &timed(now, line.clone());
+            self.inferred += &timed(now, line.clone());
             self.lines.push((now, None, line));
         }
     }
@@ -130,7 +130,7 @@ impl GuestLog {
     pub(crate) fn finish(&self, run: &str, servers: u8) -> String {
         let mut text = format!("{}\n", json!({ "run": run, "servers": servers }));
         if !self.has_events() {
-            return text + &self.seen;
+            return text + &self.inferred;
         }
         text += &self.plain;
         for (at, server, mut line) in self.lines.iter().cloned() {
@@ -172,8 +172,8 @@ mod tests {
         let mut log = GuestLog::default();
         let crash = EventKind::Acted(Action::Server(ServerId::new(1), sim::ServerAction::Crash));
         for _ in 0..2 {
-            log.plain(Time::from_micros(1_500), r#"{"server":1}"#);
-            log.around(Time::from_micros(1_500), &crash);
+            log.add_plain(Time::from_micros(1_500), r#"{"server":1}"#);
+            log.add_world_event(Time::from_micros(1_500), &crash);
         }
         let expected = r#"{"run":"a","servers":1}
 {"time":"1.500","number":1,"server":1}
@@ -193,10 +193,10 @@ mod tests {
             "{'server': 0, 'current_term': 2}",
             "{\"server\":0}",
         ] {
-            log.server(Time::ZERO, server, line);
+            log.add_line(Time::ZERO, server, line);
         }
         let why = "S1 logs an event that isn't valid JSON: {'server': 0, 'current_term': 2}";
-        assert_eq!(log.unread.as_deref(), Some(why));
+        assert_eq!(log.parse_error.as_deref(), Some(why));
         let expected = r#"{"run":"a","servers":1}
 {"currentTerm":1,"number":1,"server":"S1","time":"0.000"}
 {"number":3,"server":"S1","time":"0.000"}

@@ -37,28 +37,28 @@ const CALLERS: [&str; 2] = ["candidateid", "leaderid"];
 
 impl GuestNames {
     /// Notes the name under which a server logs an event.
-    pub(crate) fn logs(&mut self, server: ServerId, event: &Map<String, Value>) {
-        let own = event.iter().find(|(field, _)| is(field, &["server"]));
+    pub(crate) fn note_logged(&mut self, server: ServerId, event: &Map<String, Value>) {
+        let own = event.iter().find(|(field, _)| is_one_of(field, &["server"]));
         if let Some(own) = own.and_then(|(_, value)| text(value)) {
             note(&mut self.logged, server, server, own);
         }
     }
 
     /// Notes the name of the caller in a message.
-    pub(crate) fn sends(&mut self, from: ServerId, to: ServerId, caller: String) {
+    pub(crate) fn note_sent(&mut self, from: ServerId, to: ServerId, caller: String) {
         note(&mut self.sent, from, to, caller);
     }
 
     /// Gives each server in an event the name `S1`, `S2` and so on. What isn't certain stays as it is.
     pub(crate) fn unify(&self, server: ServerId, event: &mut Map<String, Value>) {
         for (field, value) in event.iter_mut() {
-            if is(field, &["server"]) {
+            if is_one_of(field, &["server"]) {
                 *value = server.to_string().into();
-            } else if is(field, &["votedfor", "from", "to", "members"]) {
+            } else if is_one_of(field, &["votedfor", "from", "to", "members"]) {
                 self.replace(value);
-            } else if let (true, Value::Object(args)) = (is(field, &["args"]), value) {
+            } else if let (true, Value::Object(args)) = (is_one_of(field, &["args"]), value) {
                 args.iter_mut()
-                    .filter(|(field, _)| is(field, &CALLERS))
+                    .filter(|(field, _)| is_one_of(field, &CALLERS))
                     .for_each(|(_, value)| self.replace(value));
             }
         }
@@ -77,7 +77,7 @@ impl GuestNames {
     fn server(&self, text: &str) -> Option<ServerId> {
         [&self.sent, &self.logged]
             .into_iter()
-            .find_map(|known| known.get(text).and_then(Users::server).or_else(|| counted(known, text)))
+            .find_map(|known| known.get(text).and_then(Users::server).or_else(|| by_offset(known, text)))
             .or_else(|| (1..=9).map(ServerId::new).find(|server| name(*server) == text))
     }
 }
@@ -100,7 +100,7 @@ impl Users {
 pub(crate) fn caller(message: &Map<String, Value>) -> Option<String> {
     message.iter().find_map(|(field, value)| match value {
         Value::Object(fields) => caller(fields),
-        _ if is(field, &CALLERS) => text(value),
+        _ if is_one_of(field, &CALLERS) => text(value),
         _ => None,
     })
 }
@@ -109,14 +109,14 @@ pub(crate) fn caller(message: &Map<String, Value>) -> Option<String> {
 pub(crate) fn set_caller(request: &mut Value, sender: ServerId) {
     let Value::Object(fields) = request else { return };
     for (field, value) in fields {
-        if is(field, &CALLERS) {
+        if is_one_of(field, &CALLERS) {
             *value = sender.to_string().into();
         }
     }
 }
 
 /// The server with this number, if all others are counted in the same way.
-fn counted(known: &UsersByName, name: &str) -> Option<ServerId> {
+fn by_offset(known: &UsersByName, name: &str) -> Option<ServerId> {
     let number = |name: &str| name.parse::<i64>().ok();
     let mut firsts =
         known.iter().map(|(name, users)| number(name)?.checked_sub(users.server()?.number().into()));
@@ -134,10 +134,9 @@ fn text(value: &Value) -> Option<String> {
 }
 
 /// Whether a field has one of these names, which are written without `_` and in lower case.
-fn is(field: &str, names: &[&str]) -> bool {
-    let letters =
-        || field.chars().filter(|letter| !"_- ".contains(*letter)).map(|letter| letter.to_ascii_lowercase());
-    names.iter().any(|name| letters().eq(name.chars()))
+fn is_one_of(field: &str, names: &[&str]) -> bool {
+    let chars = || field.chars().filter(|c| !"_- ".contains(*c)).map(|c| c.to_ascii_lowercase());
+    names.iter().any(|name| chars().eq(name.chars()))
 }
 
 #[cfg(test)]
@@ -148,12 +147,12 @@ mod tests {
     fn servers_that_are_counted_from_0_get_the_names_that_we_gave_them() {
         let [one, two, three] = [1, 2, 3].map(ServerId::new);
         let mut names = GuestNames::default();
-        names.sends(two, one, "1".to_owned());
+        names.note_sent(two, one, "1".to_owned());
         // A reply may repeat its request.
-        names.sends(three, two, "1".to_owned());
+        names.note_sent(three, two, "1".to_owned());
         let event = r#"{"server":"n3","votedFor":1,"from":0,"args":{"CandidateId":1}}"#;
         let mut event = serde_json::from_str(event).expect("it is an object");
-        names.logs(three, &event);
+        names.note_logged(three, &event);
         names.unify(three, &mut event);
         let expected = r#"{"args":{"CandidateId":"S2"},"from":"S1","server":"S3","votedFor":"S2"}"#;
         assert_eq!(Value::Object(event).to_string(), expected);

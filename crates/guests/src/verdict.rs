@@ -60,7 +60,7 @@ pub fn findings(log: &str) -> Result<Findings, String> {
     };
     let wrong = first_wrong(&mut world).map(named);
     let harmless = world.harmless_mistakes().iter();
-    let harmless = harmless.map(|made| named(decided(made.at, made.server, made.line, made.mistake)));
+    let harmless = harmless.map(|made| named(wrong_decision(made.at, made.server, made.line, made.mistake)));
     let unread = (!run.lacks().is_empty()).then(|| run.verdict());
     let remarks = run.remarks.iter().map(|remark| format!("line {}: {remark}", remark.line));
     let not_understood = unread.into_iter().chain(remarks).collect();
@@ -74,24 +74,24 @@ fn first_wrong(world: &mut World) -> Option<Wrong> {
         judges.observe(world, &out);
         let at = world.now();
         let mistake = out.drain(..).find_map(|event| match event.kind {
-            EventKind::Mistook { server, line, mistake } => Some(decided(at, server, line, mistake)),
+            EventKind::Mistook { server, line, mistake } => Some(wrong_decision(at, server, line, mistake)),
             _ => None,
         });
-        if let Some(wrong) = mistake.or_else(|| Some(broken(at, judges.violations().first()?))) {
+        if let Some(wrong) = mistake.or_else(|| Some(broken_guarantee(at, judges.violations().first()?))) {
             return Some(wrong);
         }
     }
     None
 }
 
-fn decided(at: Time, server: ServerId, line: u32, mistake: Mistake) -> Wrong {
+fn wrong_decision(at: Time, server: ServerId, line: u32, mistake: Mistake) -> Wrong {
     let Sentence { headline, detail, .. } = scenario::narrate_mistake(server, mistake);
     let rule = mistake.rule();
     let decision = Some((server, mistake));
     Wrong { at, line: Some(line), headline, detail, rule: rule.name(), section: rule.section(), decision }
 }
 
-fn broken(at: Time, verdict: &Verdict) -> Wrong {
+fn broken_guarantee(at: Time, verdict: &Verdict) -> Wrong {
     let Sentence { headline, detail, source, .. } = scenario::narrate_verdict(verdict);
     let section = source.map_or("", |source| source.section);
     let detail = with_success(verdict, detail);
@@ -102,8 +102,10 @@ fn broken(at: Time, verdict: &Verdict) -> Wrong {
 /// sent.
 fn with_success(verdict: &Verdict, detail: String) -> String {
     match verdict.misplaced.as_ref().map(|misplaced| (misplaced.operation, misplaced.answer)) {
-        Some((Operation::Swap { expected, .. }, Answer::Done { value: Some(told) })) if told == expected => {
-            detail.replace(&format!("got the answer “{told}”"), "was told that this succeeded")
+        Some((Operation::Swap { expected, .. }, Answer::Done { value: Some(value) }))
+            if value == expected =>
+        {
+            detail.replace(&format!("got the answer “{value}”"), "was told that this succeeded")
         }
         _ => detail,
     }
@@ -123,8 +125,8 @@ mod tests {
     fn an_ignored_reply_with_a_higher_term_is_listed_once_and_hides_no_later_mistake() {
         let Findings { wrong, harmless, not_understood } = findings(LATE).expect("it has events");
         assert_eq!((wrong, not_understood), (None, Vec::new()));
-        let told: Vec<_> = harmless.iter().map(|wrong| (wrong.line, &*wrong.headline)).collect();
-        assert_eq!(told, [(Some(2), "n1 stays in term 1, but n2's reply has term 2")]);
+        let found: Vec<_> = harmless.iter().map(|wrong| (wrong.line, &*wrong.headline)).collect();
+        assert_eq!(found, [(Some(2), "n1 stays in term 1, but n2's reply has term 2")]);
 
         let log = format!(r#"{LATE}{{"server":"n1","state":"leader","currentTerm":1,"log":[]}}"#);
         let later = findings(&log).expect("it has events");
@@ -133,10 +135,10 @@ mod tests {
 
     #[test]
     fn the_findings_say_what_is_not_understood() {
-        let told = findings(r#"{"server":1,"event":"Gossip"}"#).expect("it has events").not_understood;
-        assert_eq!(told.len(), 2, "{told:?}");
-        assert!(told[0].starts_with("no decision was read"), "{told:?}");
-        assert!(told[1].starts_with("line 1: “Gossip” isn't a known event"), "{told:?}");
+        let found = findings(r#"{"server":1,"event":"Gossip"}"#).expect("it has events").not_understood;
+        assert_eq!(found.len(), 2, "{found:?}");
+        assert!(found[0].starts_with("no decision was read"), "{found:?}");
+        assert!(found[1].starts_with("line 1: “Gossip” isn't a known event"), "{found:?}");
     }
 
     #[test]

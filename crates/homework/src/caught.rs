@@ -10,7 +10,7 @@ use crate::packed::{pack, unpack};
 use crate::{Code, Number, Problem};
 
 /// Begins the packed text, so that a code in capitals can be read: see `find`.
-const MARK: char = 'z';
+const PREFIX: char = 'z';
 
 impl Code {
     /// The code for a text that catches flaws ([`Suite`]). It contains the scenarios that are needed for that, without titles
@@ -20,7 +20,7 @@ impl Code {
         let catching: Vec<&Test> = Flaw::ALL.into_iter().filter_map(|flaw| suite.catches(flaw)).collect();
         let needed = suite.tests.iter().filter(|test| catching.iter().any(|other| other.line == test.line));
         let texts =
-            (1..).zip(needed).filter_map(|(place, test)| Some(plain(place, test.scenario.as_ref().ok()?)));
+            (1..).zip(needed).filter_map(|(title, test)| Some(minified(title, test.scenario.as_ref().ok()?)));
         let text: String = texts.collect();
         (!text.is_empty()).then(|| Code::of_text(CATCH.to_owned(), number, &text))
     }
@@ -33,24 +33,24 @@ impl Code {
 }
 
 /// A scenario in its shortest form, with a number as its title.
-fn plain(place: u32, scenario: &Scenario) -> String {
+fn minified(title: u32, scenario: &Scenario) -> String {
     let statements = scenario.lines.iter().map(|line| line.statement.clone());
     let statements = statements.filter(|statement| !matches!(statement, Statement::Say(_)));
     let text = Scenario::new(None, scenario.setup.clone(), statements.collect()).to_string();
     let lines = text.lines().map(|line| line.split_whitespace().collect::<Vec<_>>().join(" "));
     let lines = lines.filter(|line| !line.is_empty()).map(|line| format!("{line}\n"));
-    format!("title {place}\n{}", lines.collect::<String>())
+    format!("title {title}\n{}", lines.collect::<String>())
 }
 
 /// A text as the only answer of a code.
 pub(crate) fn packed_answer(text: &str) -> String {
-    format!("{MARK}{}", pack(text))
+    format!("{PREFIX}{}", pack(text))
 }
 
 /// The student's text in a code, unpacked and checked against the digest.
 pub(crate) fn text_in(code: &Code) -> Result<String, Problem> {
     let [Some(answer)] = &code.answers[..] else { return Err(Problem::Forged) };
-    let text = answer.strip_prefix(MARK).and_then(unpack).ok_or(Problem::Forged)?;
+    let text = answer.strip_prefix(PREFIX).and_then(unpack).ok_or(Problem::Forged)?;
     if short_hash(&text) == code.digest { Ok(text) } else { Err(Problem::Forged) }
 }
 
@@ -105,7 +105,7 @@ mod tests {
     #[test]
     fn a_code_with_a_text_that_was_not_packed_is_forged() {
         for part in ["z", "z0", "q00r90deg09o", "zzz", "no.no"] {
-            let text = crate::code::signed(format!("raft1.catch.4711.00000000.{part}"));
+            let text = crate::code::with_checksum(format!("raft1.catch.4711.00000000.{part}"));
             assert_eq!(check(&text.parse().unwrap()).unwrap_err(), Problem::Forged, "{text}");
         }
     }

@@ -8,7 +8,7 @@ use scenario::{QuizAnswer, QuizQuestion, Scenario, Statement};
 use crate::caught::replay;
 use crate::code::{CATCH, UNFINISHED};
 use crate::own::{OWN, is_own, normalized};
-use crate::task::{Task, has_goal, is_in_reach};
+use crate::task::{Task, has_goal, is_replayable};
 use crate::{Code, Past, Problem, Variant, own_name};
 
 /// How many events a goal may need after the last action.
@@ -159,7 +159,7 @@ fn solves(mut scenario: Scenario, code: &Code) -> Result<bool, Problem> {
     scenario.lines.truncate(scenario.solution());
     let mut experiment = Experiment::new(scenario).map_err(|_| Problem::OtherVersion)?;
     for (moment, action) in &code.actions {
-        if !is_in_reach(*moment) {
+        if !is_replayable(*moment) {
             return Ok(false);
         }
         while experiment.moment().events < moment.events && experiment.step() {}

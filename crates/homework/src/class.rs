@@ -7,8 +7,8 @@ mod table;
 
 use catch::Level;
 
-use crate::number::Fit;
-use crate::written::judged;
+use crate::number::NumberMatch;
+use crate::written::checked_after_run;
 use crate::{Checked, Code, Number, Past, Problem, Reply, Task};
 use table::ClassTable;
 
@@ -19,13 +19,13 @@ const MISSING: &str = "missing";
 /// A code, or a student without one.
 struct ClassRow {
     /// The number of its row in the file, from 1.
-    place: usize,
+    row_number: usize,
     student: String,
     /// [`Problem::NotACode`] if there is none.
     code: Result<Code, Problem>,
     checked: Result<Checked, Problem>,
     /// Whether the code has the student's number.
-    fit: Fit,
+    fit: NumberMatch,
 }
 
 /// The checked codes of a class.
@@ -62,7 +62,7 @@ impl Class {
     pub fn take_results(&mut self, results: impl IntoIterator<Item = bool>) {
         for (row, passes) in self.rows.iter_mut().filter(|row| row.is_not_run()).zip(results) {
             let text = row.code.as_ref().ok().and_then(Code::written).unwrap_or_default().1;
-            row.checked = judged(text, passes);
+            row.checked = checked_after_run(text, passes);
         }
     }
 
@@ -135,7 +135,7 @@ impl ClassRow {
 
     /// The student's number, if a code has confirmed it.
     fn number(&self) -> Option<&Number> {
-        self.code.as_ref().ok().filter(|_| self.fit == Fit::Yes).map(|code| &code.number)
+        self.code.as_ref().ok().filter(|_| self.fit == NumberMatch::Yes).map(|code| &code.number)
     }
 
     /// Whether another row has the same student, perhaps in another spelling.
@@ -161,8 +161,10 @@ impl ClassRow {
         match &self.checked {
             Err(Problem::NotACode) => MISSING.to_owned(),
             Err(Problem::Damaged) => Problem::Damaged.to_string(),
-            _ if self.fit == Fit::No => "made for another student's number".to_owned(),
-            _ if self.fit == Fit::Rounded => "the spreadsheet has rounded the student's number".to_owned(),
+            _ if self.fit == NumberMatch::No => "made for another student's number".to_owned(),
+            _ if self.fit == NumberMatch::Rounded => {
+                "the spreadsheet has rounded the student's number".to_owned()
+            }
             Err(problem) => problem.to_string(),
             Ok(Checked { is_finished: false, .. }) => UNFINISHED.to_owned(),
             Ok(Checked { task: Some(Task::Shown), .. }) => VALID.to_owned(),
@@ -181,18 +183,18 @@ impl ClassRow {
         let count = |count: fn(&Checked) -> usize| {
             checked.map_or_else(|_| String::new(), |checked| count(checked).to_string())
         };
-        let same = all.iter().filter(|other| other.place != self.place && self.is_like(other));
-        let mut same: Vec<String> = same.map(|row| row.place.to_string()).collect();
+        let same = all.iter().filter(|other| other.row_number != self.row_number && self.is_like(other));
+        let mut same: Vec<String> = same.map(|row| row.row_number.to_string()).collect();
         same.dedup();
         [
-            self.place.to_string(),
+            self.row_number.to_string(),
             self.student.clone(),
             number,
             lesson,
             self.result(),
             count(Checked::questions),
             count(Checked::right),
-            checked.map_or(Vec::new(), told).join(" | "),
+            checked.map_or(Vec::new(), feedback).join(" | "),
             same.join(" "),
         ]
     }
@@ -203,7 +205,7 @@ impl ClassRow {
 }
 
 /// The flaws that weren't caught, or else the wrong answers with the lesson's replies.
-fn told(checked: &Checked) -> Vec<String> {
+fn feedback(checked: &Checked) -> Vec<String> {
     match &checked.caught {
         Some(caught) => {
             let missed = Level::all().filter(|level| !caught.contains(&level.flaw));
@@ -213,12 +215,12 @@ fn told(checked: &Checked) -> Vec<String> {
         None => {
             let shown =
                 (checked.task == Some(Task::Shown)).then(|| "shown: the solution of the task".to_owned());
-            checked.replies.iter().filter_map(replied).chain(shown).collect()
+            checked.replies.iter().filter_map(wrong_answer).chain(shown).collect()
         }
     }
 }
 
-fn replied(reply: &Reply) -> Option<String> {
+fn wrong_answer(reply: &Reply) -> Option<String> {
     let given = reply.given.filter(|_| !reply.is_right())?;
     let words = reply.question.reply_to(given).map_or(String::new(), |words| format!(": {words}"));
     Some(format!("{given}{words}"))

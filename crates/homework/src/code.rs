@@ -161,7 +161,7 @@ impl Display for Code {
         for (Moment { events, at }, action) in actions {
             code += &format!(".{events}-{}-{}", at.as_micros(), escaped(action));
         }
-        f.write_str(&signed(code))
+        f.write_str(&with_checksum(code))
     }
 }
 
@@ -176,7 +176,7 @@ impl FromStr for Code {
             return Err(Problem::NotACode);
         }
         let (code, _) = text.rsplit_once('.').ok_or(Problem::Damaged)?;
-        if text != signed(code.to_owned()) {
+        if text != with_checksum(code.to_owned()) {
             return Err(Problem::Damaged);
         }
         if format != FORMAT {
@@ -187,7 +187,7 @@ impl FromStr for Code {
 }
 
 /// Adds the checksum.
-pub(crate) fn signed(code: String) -> String {
+pub(crate) fn with_checksum(code: String) -> String {
     let sum = short_hash(&code);
     format!("{code}.{sum:08x}")
 }
@@ -226,16 +226,16 @@ fn escaped(text: &str) -> String {
 
 fn unescaped(text: &str) -> Option<String> {
     let (mut bytes, mut rest) = (Vec::new(), text);
-    while let Some(letter) = rest.chars().next() {
-        rest = &rest[letter.len_utf8()..];
-        bytes.push(match letter {
+    while let Some(c) = rest.chars().next() {
+        rest = &rest[c.len_utf8()..];
+        bytes.push(match c {
             '_' => b' ',
             '-' => {
                 let (digits, after) = rest.split_at_checked(2)?;
                 rest = after;
                 u8::from_str_radix(digits, 16).ok()?
             }
-            letter => u8::try_from(letter).ok()?,
+            c => u8::try_from(c).ok()?,
         });
     }
     String::from_utf8(bytes).ok()

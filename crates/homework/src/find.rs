@@ -1,6 +1,6 @@
 //! Finds completion codes in what students hand in.
 
-use crate::code::signed;
+use crate::code::with_checksum;
 use crate::{Code, Problem};
 
 /// All completion codes in a text, in their order: joined with `+`, in a sentence, or broken by an e-mail.
@@ -24,20 +24,20 @@ pub fn codes_in(text: &str) -> Vec<Result<Code, Problem>> {
 
 /// A text without what web pages put into long words, and with the `+` and the spaces that addresses write differently.
 fn without_markup(text: &str) -> String {
-    const BREAKS: [&str; 9] =
+    const WORD_BREAKS: [&str; 9] =
         ["<wbr>", "<wbr/>", "<wbr />", "<br>", "<br/>", "<br />", "&lt;wbr&gt;", "&shy;", "&#8203;"];
-    const GAPS: [&str; 5] = ["%2b", "%20", "%0a", "%0d", "&nbsp;"];
+    const SPACES: [&str; 5] = ["%2b", "%20", "%0a", "%0d", "&nbsp;"];
     let without = |text: String, part: &str, new| text.replace(part, new).replace(&part.to_uppercase(), new);
-    let text = BREAKS.iter().fold(text.to_owned(), |text, part| without(text, part, ""));
-    GAPS.iter().fold(text, |text, part| without(text, part, " "))
+    let text = WORD_BREAKS.iter().fold(text.to_owned(), |text, part| without(text, part, ""));
+    SPACES.iter().fold(text, |text, part| without(text, part, " "))
 }
 
 /// The character that was typed, if there was one: word processors replace hyphens, and add invisible characters.
-fn typed(letter: char) -> Option<char> {
-    match letter {
+fn typed(c: char) -> Option<char> {
+    match c {
         '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' => None,
         '\u{2010}'..='\u{2014}' | '\u{2212}' => Some('-'),
-        letter => Some(letter),
+        c => Some(c),
     }
 }
 
@@ -49,20 +49,20 @@ pub(crate) fn start(text: &[u8]) -> Option<usize> {
 /// Whether a text starts with `raft`, a number and a dot.
 fn is_start(text: &[u8]) -> bool {
     // An e-mail may break it anywhere.
-    let mut letters = text.iter().filter(|letter| !letter.is_ascii_whitespace());
+    let mut bytes = text.iter().filter(|byte| !byte.is_ascii_whitespace());
     !text[0].is_ascii_whitespace()
-        && b"raft".iter().all(|letter| letters.next().is_some_and(|other| other.eq_ignore_ascii_case(letter)))
-        && letters.next().is_some_and(u8::is_ascii_digit)
-        && letters.find(|letter| !letter.is_ascii_digit()) == Some(&b'.')
+        && b"raft".iter().all(|byte| bytes.next().is_some_and(|other| other.eq_ignore_ascii_case(byte)))
+        && bytes.next().is_some_and(u8::is_ascii_digit)
+        && bytes.find(|byte| !byte.is_ascii_digit()) == Some(&b'.')
 }
 
 /// The code at the start of a text, and where it ends.
 fn read(text: &[u8]) -> (Result<Code, Problem>, usize) {
     let mut code = String::new();
-    for (at, letter) in text.iter().enumerate() {
-        if letter.is_ascii_alphanumeric() || b"-_.".contains(letter) {
-            code.push(char::from(*letter));
-            if let Some(code) = spelled(&code) {
+    for (at, byte) in text.iter().enumerate() {
+        if byte.is_ascii_alphanumeric() || b"-_.".contains(byte) {
+            code.push(char::from(*byte));
+            if let Some(code) = restore_case(&code) {
                 return (code.parse(), at + 1);
             }
         }
@@ -71,18 +71,20 @@ fn read(text: &[u8]) -> (Result<Code, Problem>, usize) {
 }
 
 /// The code as the page has made it, if the checksum is right with some capitals.
-fn spelled(code: &str) -> Option<String> {
+fn restore_case(code: &str) -> Option<String> {
     let (code, sum) = code.rsplit_once('.').filter(|(_, sum)| sum.len() == 8)?;
     let numbers: [fn(&str) -> String; 3] = [str::to_owned, str::to_ascii_lowercase, str::to_ascii_uppercase];
     let others = numbers.into_iter().map(|number| with_capitals(code, number));
-    let mut all = [code.to_owned()].into_iter().chain(others).map(signed);
-    all.find(|signed| signed.rsplit_once('.').is_some_and(|(_, right)| right.eq_ignore_ascii_case(sum)))
+    let mut all = [code.to_owned()].into_iter().chain(others).map(with_checksum);
+    all.find(|with_checksum| {
+        with_checksum.rsplit_once('.').is_some_and(|(_, right)| right.eq_ignore_ascii_case(sum))
+    })
 }
 
 /// A code without its checksum, with capitals where the page writes them: in `S1`, `C1` and the answer `A`.
 fn with_capitals(code: &str, number: fn(&str) -> String) -> String {
-    let part = |(place, part): (usize, &str)| {
-        if place == 2 {
+    let part = |(index, part): (usize, &str)| {
+        if index == 2 {
             return number(part);
         }
         let mut part = part.to_ascii_lowercase().into_bytes();
@@ -90,7 +92,7 @@ fn with_capitals(code: &str, number: fn(&str) -> String) -> String {
             let is_server = b"sc".contains(&part[at])
                 && (at == 0 || part[at - 1] == b'_')
                 && part.get(at + 1).is_some_and(u8::is_ascii_digit);
-            if 3 < place && (is_server || part.len() == 1) {
+            if 3 < index && (is_server || part.len() == 1) {
                 part[at].make_ascii_uppercase();
             }
         }

@@ -10,7 +10,7 @@ pub struct Number(String);
 
 /// Whether a cell of a spreadsheet has a number.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum Fit {
+pub(crate) enum NumberMatch {
     No,
     /// The cell may have the number, rounded by the spreadsheet.
     Rounded,
@@ -38,9 +38,9 @@ impl Number {
 
     /// The number for a user name. A long one ends with a digest, so that names which differ only at the end stay apart.
     fn of_name(name: &str) -> Option<Number> {
-        let is_other = |letter: char| !letter.is_ascii_alphanumeric() && letter != '-';
-        let letters: Vec<char> = name.chars().collect();
-        let runs = letters.chunk_by(|one, next| is_other(*one) && is_other(*next));
+        let is_other = |c: char| !c.is_ascii_alphanumeric() && c != '-';
+        let chars: Vec<char> = name.chars().collect();
+        let runs = chars.chunk_by(|one, next| is_other(*one) && is_other(*next));
         let text: String = runs.map(|run| if is_other(run[0]) { '-' } else { run[0] }).collect();
         if text.len() <= Number::LONGEST {
             return Number::read(&text);
@@ -53,29 +53,28 @@ impl Number {
     /// long numbers as `1.2345E+04`. Learning platforms add a domain to it, or replace its other characters by hyphens.
     #[must_use]
     pub fn is_in(&self, cell: &str) -> bool {
-        self.fit(cell) == Fit::Yes
+        self.fit(cell) == NumberMatch::Yes
     }
 
-    pub(crate) fn fit(&self, cell: &str) -> Fit {
-        let (own, own_value) = (plain(&self.0), value(&self.0));
+    pub(crate) fn fit(&self, cell: &str) -> NumberMatch {
+        let (own, own_value) = (normalized(&self.0), value(&self.0));
         // But `12 345` is one number.
-        let is_end =
-            |letter: char| (letter.is_whitespace() || "()<>[],;".contains(letter)) && value(cell).is_none();
+        let is_end = |c: char| (c.is_whitespace() || "()<>[],;".contains(c)) && value(cell).is_none();
         let is_own = |word: &str| {
-            !word.is_empty() && plain(word) == own || Number::of_name(word).as_ref() == Some(self)
+            !word.is_empty() && normalized(word) == own || Number::of_name(word).as_ref() == Some(self)
         };
-        let mut best = Fit::No;
+        let mut best = NumberMatch::No;
         for word in [cell].into_iter().chain(cell.split(is_end)) {
             let local = word.split('@').next().unwrap_or_default();
             let fit = match (&own_value, value(word)) {
-                _ if [word, local].into_iter().any(is_own) => Fit::Yes,
-                (Some((own, _)), Some((shown, _))) if *own == shown => Fit::Yes,
-                (Some((own, _)), Some((shown, sure)))
-                    if own.len() == shown.len() && own.starts_with(&shown[..sure]) =>
+                _ if [word, local].into_iter().any(is_own) => NumberMatch::Yes,
+                (Some((own, _)), Some((shown, _))) if *own == shown => NumberMatch::Yes,
+                (Some((own, _)), Some((shown, exact_digits)))
+                    if own.len() == shown.len() && own.starts_with(&shown[..exact_digits]) =>
                 {
-                    Fit::Rounded
+                    NumberMatch::Rounded
                 }
-                _ => Fit::No,
+                _ => NumberMatch::No,
             };
             best = best.max(fit);
         }
@@ -89,17 +88,17 @@ pub(crate) fn is_number(cell: &str) -> bool {
 }
 
 /// The form in which numbers are compared: as the setting `for` takes them, without capitals and zeros at the start.
-fn plain(text: &str) -> String {
-    let mut plain = String::new();
-    for letter in text.chars() {
-        if letter.is_ascii_alphanumeric() {
-            plain.push(letter.to_ascii_lowercase());
-        } else if !plain.is_empty() && !plain.ends_with('-') {
-            plain.push('-');
+fn normalized(text: &str) -> String {
+    let mut normalized = String::new();
+    for c in text.chars() {
+        if c.is_ascii_alphanumeric() {
+            normalized.push(c.to_ascii_lowercase());
+        } else if !normalized.is_empty() && !normalized.ends_with('-') {
+            normalized.push('-');
         }
     }
-    plain.truncate(Number::LONGEST);
-    plain.trim_start_matches('0').trim_end_matches('-').to_owned()
+    normalized.truncate(Number::LONGEST);
+    normalized.trim_start_matches('0').trim_end_matches('-').to_owned()
 }
 
 /// The whole number that a spreadsheet shows as `12345.0`, `12,345` or `1.2345E+04`, and how many of its digits can't be
@@ -112,24 +111,24 @@ fn value(text: &str) -> Option<(String, usize)> {
     let whole = text.trim_end_matches('0');
     let has_decimals = exponent.is_none() && text.len() < whole.len() + 3 && whole.ends_with(['.', ',']);
     let mut digits = String::new();
-    for letter in if has_decimals { whole } else { text }.chars() {
-        match letter {
+    for c in if has_decimals { whole } else { text }.chars() {
+        match c {
             '0' if digits.is_empty() => {}
-            '0'..='9' => digits.push(letter),
+            '0'..='9' => digits.push(c),
             '-' | '/' | ':' | 'A'..='Z' | 'a'..='z' => return None,
             _ => {}
         }
     }
     // Spreadsheets keep 15 digits.
-    let mut sure = digits.len().min(15);
+    let mut exact_digits = digits.len().min(15);
     if let Some(exponent) = exponent {
         digits.truncate(digits.trim_end_matches('0').len());
-        sure = digits.len().checked_sub(1)?;
+        exact_digits = digits.len().checked_sub(1)?;
         while digits.len() <= exponent.min(Number::LONGEST) {
             digits.push('0');
         }
     }
-    (!digits.is_empty()).then_some((digits, sure))
+    (!digits.is_empty()).then_some((digits, exact_digits))
 }
 
 impl Display for Number {
@@ -217,12 +216,12 @@ mod tests {
     #[test]
     fn a_rounded_number_may_be_that_of_the_student() {
         let fit = |number: &str, cell| Number::read(number).unwrap().fit(cell);
-        assert_eq!(fit("123456789012", "1.23457E+11"), Fit::Rounded);
-        assert_eq!(fit("12345678901234567890", "12345678901234500000"), Fit::Rounded);
-        assert_eq!(fit("129999", "1.3E+05"), Fit::Rounded);
+        assert_eq!(fit("123456789012", "1.23457E+11"), NumberMatch::Rounded);
+        assert_eq!(fit("12345678901234567890", "12345678901234500000"), NumberMatch::Rounded);
+        assert_eq!(fit("129999", "1.3E+05"), NumberMatch::Rounded);
         for (number, cell) in [("987654321012", "1.23457E+11"), ("12345", "1.23457E+11"), ("12346", "12345")]
         {
-            assert_eq!(fit(number, cell), Fit::No, "{number} in {cell}");
+            assert_eq!(fit(number, cell), NumberMatch::No, "{number} in {cell}");
         }
     }
 

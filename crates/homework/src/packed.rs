@@ -3,7 +3,7 @@
 /// The digits, of five bits each.
 const DIGITS: &[u8; 32] = b"0123456789abcdefghijklmnopqrstuv";
 /// The preset dictionary: what scenarios often contain. Codes refer to offsets in it, so it must never change.
-const KNOWN: &str = "\
+const DICTIONARY: &str = "\
 title servers 2\nseed 4\noption client-patience 20ms\noption pre-vote on\noption leader-stickiness on\noption no-op on\n\
 option compact-after 1\noption max-sessions 1\noption sessions on\noption S3 election-timeout 100ms\nlatency 1ms..1s\n\
 campaign S2\nrestart S1\npartition S1 S2 | S3\nheal\ncut S1 -> S3\nlatency S2 -> S1 200ms\nintercept drop to S3 Entries\n\
@@ -16,25 +16,25 @@ title 1\nservers 3\nelect S1\n";
 const MIN_MATCH: usize = 2;
 const MAX_MATCH: usize = MIN_MATCH + DIGITS.len() - 2;
 /// The maximum distance of a back-reference.
-const FARTHEST: usize = 1 << 15;
+const MAX_DISTANCE: usize = 1 << 15;
 
 /// Packs a text. Each piece begins with a digit: 0 and two digits are a byte; another digit is the length of a piece that is
 /// copied from before, and the next three say how far back it is.
 pub(crate) fn pack(text: &str) -> String {
-    let all = [KNOWN.as_bytes(), text.as_bytes()].concat();
-    let (mut packed, mut at) = (String::new(), KNOWN.len());
+    let all = [DICTIONARY.as_bytes(), text.as_bytes()].concat();
+    let (mut packed, mut at) = (String::new(), DICTIONARY.len());
     while at < all.len() {
         let common = |from: usize| {
             all[from..].iter().zip(&all[at..]).take(MAX_MATCH).take_while(|(one, other)| one == other).count()
         };
-        let from = (at.saturating_sub(FARTHEST - 1)..at).max_by_key(|from| common(*from));
+        let from = (at.saturating_sub(MAX_DISTANCE - 1)..at).max_by_key(|from| common(*from));
         let piece = from.map(|from| (at - from, common(from))).filter(|(_, length)| MIN_MATCH <= *length);
         let (number, digits) = match piece {
-            Some((back, length)) => ((length - MIN_MATCH + 1) << 15 | back, 4),
+            Some((distance, length)) => ((length - MIN_MATCH + 1) << 15 | distance, 4),
             None => (usize::from(all[at]), 3),
         };
-        for place in (0..digits).rev() {
-            packed.push(char::from(DIGITS[number >> (5 * place) & 31]));
+        for index in (0..digits).rev() {
+            packed.push(char::from(DIGITS[number >> (5 * index) & 31]));
         }
         at += piece.map_or(1, |(_, length)| length);
     }
@@ -44,7 +44,7 @@ pub(crate) fn pack(text: &str) -> String {
 /// The text that was packed. None if `pack` doesn't make this.
 pub(crate) fn unpack(packed: &str) -> Option<String> {
     let mut digits = packed.bytes().map(|byte| DIGITS.iter().position(|digit| *digit == byte));
-    let mut all = KNOWN.as_bytes().to_vec();
+    let mut all = DICTIONARY.as_bytes().to_vec();
     while let Some(first) = digits.next() {
         let first = first?;
         let mut number = |digits_left| {
@@ -55,11 +55,11 @@ pub(crate) fn unpack(packed: &str) -> Option<String> {
             continue;
         }
         let start = all.len().checked_sub(number(3)?)?;
-        for place in start..start + first + MIN_MATCH - 1 {
-            all.push(*all.get(place)?);
+        for index in start..start + first + MIN_MATCH - 1 {
+            all.push(*all.get(index)?);
         }
     }
-    String::from_utf8(all.split_off(KNOWN.len())).ok()
+    String::from_utf8(all.split_off(DICTIONARY.len())).ok()
 }
 
 #[cfg(test)]
@@ -69,7 +69,7 @@ mod tests {
     #[test]
     fn every_text_comes_back() {
         let long = "elect S1\nwait 17ms\n".repeat(100);
-        for text in ["", "a", "aaaaaaaa", "elect S1\nexpect S2 vote S1\n", "é\u{1f600}", KNOWN, &long] {
+        for text in ["", "a", "aaaaaaaa", "elect S1\nexpect S2 vote S1\n", "é\u{1f600}", DICTIONARY, &long] {
             assert_eq!(unpack(&pack(text)).as_deref(), Some(text));
         }
     }

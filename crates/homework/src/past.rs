@@ -6,7 +6,7 @@
 pub struct Past<'a>(&'a str);
 
 /// Begins the line with the name of a lesson.
-const HEAD: &str = "=== ";
+const HEADER_PREFIX: &str = "=== ";
 
 impl<'a> Past<'a> {
     /// Reads a list in which each text follows a line `=== NAME`. The lecturer's own scenarios have the name `own`.
@@ -20,8 +20,8 @@ impl<'a> Past<'a> {
         let mut rest = Some(self.0);
         std::iter::from_fn(move || {
             loop {
-                let (head, text) = rest?.strip_prefix(HEAD)?.split_once('\n')?;
-                let end = text.find(&format!("\n{HEAD}")).map(|end| end + 1);
+                let (head, text) = rest?.strip_prefix(HEADER_PREFIX)?.split_once('\n')?;
+                let end = text.find(&format!("\n{HEADER_PREFIX}")).map(|end| end + 1);
                 rest = end.map(|end| &text[end..]);
                 if head == name {
                     return Some(&text[..end.unwrap_or(text.len())]);

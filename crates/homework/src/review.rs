@@ -52,11 +52,11 @@ fn doubts(text: &str) -> Vec<String> {
         return vec![why.to_owned()];
     }
     let variants: Vec<_> = variants.iter().map(|(text, number)| (named(text), number)).collect();
-    let doubt = |(place, (line, server, status)): (usize, (u32, ServerId, Status))| {
+    let doubt = |(index, (line, server, status)): (usize, (u32, ServerId, Status))| {
         let (number, (_, other, is)) = variants.iter().find_map(|(named, number)| {
-            Some((number, *named.get(place).filter(|(.., other)| *other != status)?))
+            Some((number, *named.get(index).filter(|(.., other)| *other != status)?))
         })?;
-        let ([here, condition], [there, _]) = (told(status), told(is));
+        let ([here, condition], [there, _]) = (status_phrases(status), status_phrases(is));
         Some(format!(
             "line {line}: {server} {here} here, but for student {number}, this line names {other}, which {there}. If that makes \
              the sentence false, add “expect {server} {condition}” above it"
@@ -66,7 +66,7 @@ fn doubts(text: &str) -> Vec<String> {
 }
 
 /// What a server does, in a sentence and in a condition.
-fn told(status: Status) -> [&'static str; 2] {
+fn status_phrases(status: Status) -> [&'static str; 2] {
     match status {
         Status::Leader => ["leads", "leads"],
         Status::Candidate => ["is a candidate", "is candidate"],

@@ -7,11 +7,11 @@ use sim::Moment;
 
 /// The latest moment of an action: more events than a week of playing has, which take seconds to replay, and a day. The
 /// clocks of the servers overflow much later.
-const LATEST: Moment = Moment { events: 5_000_000, at: Time::from_micros(86_400_000_000) };
+const MAX_MOMENT: Moment = Moment { events: 5_000_000, at: Time::from_micros(86_400_000_000) };
 
 /// Whether an action at this moment can be replayed.
-pub(crate) fn is_in_reach(moment: Moment) -> bool {
-    moment.events <= LATEST.events && moment.at <= LATEST.at
+pub(crate) fn is_replayable(moment: Moment) -> bool {
+    moment.events <= MAX_MOMENT.events && moment.at <= MAX_MOMENT.at
 }
 
 /// What became of a lesson's task.
@@ -30,7 +30,7 @@ impl Task {
     #[must_use]
     pub fn of(experiment: &Experiment) -> Option<Task> {
         let scenario = experiment.scenario();
-        let is_shown = scenario.solution() < scenario.lines.len() || !is_in_reach(experiment.moment());
+        let is_shown = scenario.solution() < scenario.lines.len() || !is_replayable(experiment.moment());
         has_goal(scenario).then_some(if is_shown { Task::Shown } else { Task::Solved })
     }
 }

@@ -81,12 +81,12 @@ fn renamed(text: &str, by: u64) -> String {
         return text.to_owned();
     }
     let mut renamed = String::new();
-    let mut letters = text.chars().peekable();
-    while let Some(letter) = letters.next() {
-        renamed.push(letter);
-        let old = letters.peek().and_then(|digit| digit.to_digit(10)).map(u64::from);
-        if let Some(old) = old.filter(|old| letter == 'S' && (1..=servers).contains(old)) {
-            letters.next();
+    let mut chars = text.chars().peekable();
+    while let Some(c) = chars.next() {
+        renamed.push(c);
+        let old = chars.peek().and_then(|digit| digit.to_digit(10)).map(u64::from);
+        if let Some(old) = old.filter(|old| c == 'S' && (1..=servers).contains(old)) {
+            chars.next();
             // Never the same name again.
             renamed.push_str(&((old + by % (servers - 1).max(1)) % servers + 1).to_string());
         }
@@ -99,7 +99,7 @@ fn renamed(text: &str, by: u64) -> String {
 fn has_range(text: &str) -> bool {
     let ranges = [" to S", " through S", " bis S", "–S", "-S"].into_iter();
     ranges.flat_map(|range| text.match_indices(range)).any(|(at, _)| {
-        let before = text[..at].trim_end_matches(|letter: char| letter.is_ascii_digit());
+        let before = text[..at].trim_end_matches(|c: char| c.is_ascii_digit());
         before.len() < at && before.ends_with('S')
     })
 }
@@ -152,8 +152,8 @@ mod tests {
                 assert!(variant.questions[0].answer.is_some(), "{}", variant.text);
                 variant.text
             });
-            for (place, variant) in variants.iter().enumerate() {
-                assert!(!variants[..place].contains(variant), "{variant}");
+            for (index, variant) in variants.iter().enumerate() {
+                assert!(!variants[..index].contains(variant), "{variant}");
             }
             assert!(variants.iter().any(|variant| !variant.contains("elect S2")), "{variants:?}");
         }

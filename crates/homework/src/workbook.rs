@@ -5,8 +5,8 @@ use miniz_oxide::inflate::decompress_to_vec_with_limit;
 /// The largest file in a workbook that is read: much more than the list of a class, and no danger for the memory.
 const MAX_FILE_BYTES: usize = 100_000_000;
 /// The limits of Excel. Cells further to the right than a class needs are read, too, but without the empty ones before.
-const ROWS: usize = 1_048_576;
-const COLUMNS: usize = 200;
+const MAX_ROWS: usize = 1_048_576;
+const MAX_COLUMNS: usize = 200;
 
 /// The table in a file, as text: a workbook becomes CSV, and any other file stays as it is.
 ///
@@ -33,7 +33,7 @@ pub fn table_of(file: Vec<u8>) -> Result<Vec<u8>, &'static str> {
 fn table(file: &[u8]) -> Result<String, &'static str> {
     let parts = parts(file).ok_or("the workbook is damaged. Save it again, as .xlsx or CSV")?;
     let shared: Vec<String> = match parts.iter().find(|(name, _)| name.ends_with("sharedStrings.xml")) {
-        Some((_, xml)) => elements(xml, "si").map(|(_, text)| written(text)).collect(),
+        Some((_, xml)) => elements(xml, "si").map(|(_, text)| cell_text(text)).collect(),
         None => Vec::new(),
     };
     let sheets: Vec<&String> =
@@ -44,10 +44,10 @@ fn table(file: &[u8]) -> Result<String, &'static str> {
     let mut table = String::new();
     for sheet in sheets {
         let mut length = 0;
-        for (place, row) in elements(sheet, "row") {
+        for (head, row) in elements(sheet, "row") {
             // Empty rows are left out, but the results name the row.
-            let number = attribute(place, "r").and_then(|number| number.parse().ok()).unwrap_or(length + 1);
-            while length + 1 < number && length < ROWS {
+            let number = attribute(head, "r").and_then(|number| number.parse().ok()).unwrap_or(length + 1);
+            while length + 1 < number && length < MAX_ROWS {
                 table.push('\n');
                 length += 1;
             }
@@ -66,7 +66,7 @@ fn line(row: &str, shared: &[String]) -> String {
         let column = letters.fold(0, |column: usize, letter| {
             column.saturating_mul(26).saturating_add(usize::from(letter - b'A') + 1)
         });
-        while cells.len() + 1 < column.min(COLUMNS) {
+        while cells.len() + 1 < column.min(MAX_COLUMNS) {
             cells.push(String::new());
         }
         let value = || elements(content, "v").map(|(_, value)| unescaped(value)).collect::<String>();
@@ -74,7 +74,7 @@ fn line(row: &str, shared: &[String]) -> String {
             Some("s") => {
                 value().parse().ok().and_then(|at: usize| shared.get(at).cloned()).unwrap_or_default()
             }
-            Some("inlineStr") => written(content),
+            Some("inlineStr") => cell_text(content),
             _ => value(),
         });
     }
@@ -83,7 +83,7 @@ fn line(row: &str, shared: &[String]) -> String {
 }
 
 /// The text in a cell, without the pronunciation of Japanese words after it.
-fn written(text: &str) -> String {
+fn cell_text(text: &str) -> String {
     let text = text.split("<rPh").next().unwrap_or_default();
     elements(text, "t").map(|(_, text)| unescaped(text)).collect()
 }
@@ -147,12 +147,14 @@ fn parts(file: &[u8]) -> Option<Vec<(String, String)>> {
             bytes.iter().rev().fold(0, |number: usize, byte| number.saturating_mul(256) | usize::from(*byte)),
         )
     };
-    let place = |at, bytes| number(at, bytes).filter(|place| *place < file.len());
+    let read_offset = |at, bytes| number(at, bytes).filter(|offset| *offset < file.len());
     // The directory is at the end, before a comment. In zip64, as Java writes it, a second end has the real numbers.
     let end = file.windows(4).rposition(|bytes| bytes == b"PK\x05\x06")?;
     let (count, mut at) = match end.checked_sub(20).filter(|at| file[*at..].starts_with(b"PK\x06\x07")) {
-        Some(locator) => place(locator + 8, 8).and_then(|end| number(end + 32, 8).zip(place(end + 48, 8)))?,
-        None => (number(end + 10, 2)?, place(end + 16, 4)?),
+        Some(locator) => {
+            read_offset(locator + 8, 8).and_then(|end| number(end + 32, 8).zip(read_offset(end + 48, 8)))?
+        }
+        None => (number(end + 10, 2)?, read_offset(end + 16, 4)?),
     };
     let mut parts = Vec::new();
     for _ in 0..count {
@@ -168,7 +170,7 @@ fn parts(file: &[u8]) -> Option<Vec<(String, String)>> {
             let [_, size, start] = [24, 20, 42].map(|offset| match number(at + offset, 4)? {
                 0xffff_ffff => {
                     wide += 8;
-                    place(wide - 4, 8)
+                    read_offset(wide - 4, 8)
                 }
                 narrow => Some(narrow).filter(|narrow| *narrow < file.len()),
             });

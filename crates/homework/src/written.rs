@@ -28,7 +28,7 @@ impl Code {
 }
 
 /// What a code says once its text was run.
-pub(crate) fn judged(text: String, passes: bool) -> Result<Checked, Problem> {
+pub(crate) fn checked_after_run(text: String, passes: bool) -> Result<Checked, Problem> {
     let (lesson, task) = (&Lesson::OWN, Some(Task::Solved));
     let solved =
         Checked { lesson, text, replies: Vec::new(), is_solved: true, caught: None, task, is_finished: true };

@@ -1,6 +1,6 @@
 //! What a line of a log proves, whichever system wrote it.
 
-use crate::wall::Millis;
+use crate::time::Millis;
 
 /// What a line says about the server that wrote it. *The other* and *the term* are those of its [`Clue`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -24,7 +24,7 @@ pub(crate) enum ClueKind {
     /// It stops leading at this moment.
     Resigns,
     /// It stops leading, because it hears no majority (thesis 6.2).
-    LacksQuorum,
+    LosesQuorum,
     /// It leads the term, and hands over to the other (thesis 3.10).
     HandsOver,
     /// The other leads the term, and tells it to take over.
@@ -36,15 +36,15 @@ pub(crate) enum ClueKind {
     /// Its election timer fires, and the other was its leader.
     MissesLeader,
     /// It leaves this term of its own, because the other has the term.
-    Overtaken(u64),
+    SeesHigherTerm(u64),
     /// It answers the other's request for a vote in the term. A pre-vote has no term.
-    Answers(Ballot),
+    Answers(VoteAnswer),
     /// It gets the other's answer to its request in the term.
     Counts,
     /// It can't reach the other.
-    Misses(Silence),
+    Misses(LinkError),
     /// Its request for a vote doesn't reach the other.
-    AsksInVain(Silence),
+    VoteRequestFails(LinkError),
     /// It reaches the other again.
     Reaches,
     /// The other is a member.
@@ -58,12 +58,12 @@ pub(crate) enum ClueKind {
     /// The other's clock differs by this much.
     Drifts(Millis),
     /// How it is set up.
-    Uses(Tuning),
+    Uses(Setting),
 }
 
 /// An answer to a request for a vote.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum Ballot {
+pub(crate) enum VoteAnswer {
     Yes,
     /// The candidate's log is not up to date (§5.4.1).
     Behind,
@@ -78,7 +78,7 @@ pub(crate) enum Ballot {
 
 /// How a server fails to reach another.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum Silence {
+pub(crate) enum LinkError {
     /// An open connection ends at this moment.
     Closed,
     /// Nothing listens at the port.
@@ -99,7 +99,7 @@ pub(crate) enum Delay {
 
 /// A setting of a server.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum Tuning {
+pub(crate) enum Setting {
     ElectionTimeout(Millis),
     Heartbeat(Millis),
     PreVote(bool),
@@ -134,9 +134,9 @@ impl Proof {
         matches!(self.kind, ClueKind::PreCampaigns | ClueKind::Campaigns)
     }
 
-    pub(crate) fn silence(&self) -> Option<Silence> {
+    pub(crate) fn link_error(&self) -> Option<LinkError> {
         match self.kind {
-            ClueKind::Misses(silence) | ClueKind::AsksInVain(silence) => Some(silence),
+            ClueKind::Misses(link_error) | ClueKind::VoteRequestFails(link_error) => Some(link_error),
             _ => None,
         }
     }

@@ -8,7 +8,7 @@ use std::fmt::Write;
 use formats::svg;
 
 use crate::model::{Episode, EpisodeKind, Incident};
-use crate::wall::{Millis, SECOND};
+use crate::time::{Millis, SECOND};
 
 /// An element of a picture.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
@@ -84,7 +84,7 @@ fn line((x1, y1): (i64, i64), (x2, y2): (i64, i64), width: i64, paint: Paint) ->
         .paint("stroke", paint)
 }
 
-fn words((x, y): (i64, i64), text: impl Into<String>, paint: Paint) -> SvgNode {
+fn text_node((x, y): (i64, i64), text: impl Into<String>, paint: Paint) -> SvgNode {
     SvgNode { text: text.into(), ..node("text", &[("x", x), ("y", y)]).paint("fill", paint) }
 }
 
@@ -129,7 +129,7 @@ impl Incident {
     #[must_use]
     pub fn window(&self, insight: Option<usize>) -> Window {
         let (mut from, mut to) = (self.from, self.to);
-        if let Some(insight) = insight.and_then(|place| self.insights.get(place)) {
+        if let Some(insight) = insight.and_then(|index| self.insights.get(index)) {
             (from, to) = (insight.from, insight.to);
             let reach = (to - from).max(30 * SECOND);
             let near = self
@@ -154,16 +154,19 @@ impl Incident {
     #[must_use]
     pub fn svg(&self, insight: usize, window: Window) -> String {
         const WIDTH: i64 = 1000;
-        let told = &self.insights[insight];
-        let when = format!("{}, {}", self.system, self.clock.span(told.from, told.to));
+        let shown = &self.insights[insight];
+        let when = format!("{}, {}", self.system, self.clock.span(shown.from, shown.to));
         let (mut children, mut y) = (Vec::new(), 14);
-        for (text, size, paint) in
-            [(&told.headline, 20, INK), (&when, 13, SOFT), (&told.detail, 13, INK), (&told.advice, 13, INK)]
-        {
+        for (text, size, paint) in [
+            (&shown.headline, 20, INK),
+            (&when, 13, SOFT),
+            (&shown.detail, 13, INK),
+            (&shown.advice, 13, INK),
+        ] {
             let width = (WIDTH - 48) * 13 / size * if size == 20 { 9 } else { 10 } / 10;
             for row in svg::wrap(text, (2 * width / width_of("mm")) as usize) {
                 y += size * 3 / 2;
-                let text = words((24, y), row, paint).with("font-size", size.to_string());
+                let text = text_node((24, y), row, paint).with("font-size", size.to_string());
                 children.push(if size == 20 { text.with("font-weight", "600") } else { text });
             }
         }
@@ -187,7 +190,7 @@ impl Incident {
     #[must_use]
     pub fn lanes(&self, window: Window, width: i64, moment: Millis) -> SvgNode {
         let (mut children, height) = lanes::lanes(self, window, width);
-        let x = window.place(moment, width);
+        let x = window.x_of(moment, width);
         children.push(line((x, 20), (x, height - lanes::AXIS), 1, INK).with("pointer-events", "none"));
         picture((width, height), children)
     }
@@ -212,7 +215,7 @@ impl Window {
         episode.from <= self.to && self.from <= episode.perhaps_to
     }
 
-    fn place(self, at: Millis, width: i64) -> i64 {
+    fn x_of(self, at: Millis, width: i64) -> i64 {
         (at.clamp(self.from, self.to) - self.from) * width / (self.to - self.from).max(1)
     }
 }

@@ -19,17 +19,17 @@ mod leaders;
 mod losses;
 mod troubles;
 
-use crate::clue::{ClueKind, Proof, Tuning, between};
+use crate::clue::{ClueKind, Proof, Setting, between};
 use crate::model::{Episode, EpisodeKind, Incident, Member};
 use crate::read::{ClusterLogs, Library, Naming, RaftGroup, Roster};
-use crate::wall::{Millis, SECOND, WallClock};
+use crate::time::{Millis, SECOND, WallClock};
 use troubles::TroubleIndex;
 
 /// The most lines that are kept for one episode.
-const QUOTES: usize = 40;
+const MAX_QUOTES: usize = 40;
 
 /// What is known about a group so far.
-struct Dossier {
+struct Analysis {
     library: Library,
     members: Vec<Member>,
     clock: WallClock,
@@ -39,7 +39,7 @@ struct Dossier {
     own: Vec<Vec<Proof>>,
     troubles: TroubleIndex,
     /// The latest of each kind comes first.
-    settings: Vec<Tuning>,
+    settings: Vec<Setting>,
     unchecked_clocks: Vec<usize>,
     end: Millis,
 }
@@ -54,7 +54,7 @@ impl ClusterLogs {
 
 fn incident(Roster { members, mut proofs, clock, unassigned }: Roster, group: RaftGroup) -> Incident {
     let settings = settings(&proofs);
-    let may_be_pre_vote = group.library != Library::Hashicorp || !settings.contains(&Tuning::PreVote(false));
+    let may_be_pre_vote = group.library != Library::Hashicorp || !settings.contains(&Setting::PreVote(false));
     for proof in proofs.iter_mut().filter(|proof| proof.kind == ClueKind::MayCampaign) {
         proof.kind = if may_be_pre_vote { ClueKind::PreCampaigns } else { ClueKind::Campaigns };
     }
@@ -65,7 +65,7 @@ fn incident(Roster { members, mut proofs, clock, unassigned }: Roster, group: Ra
     let mut own = vec![Vec::new(); members.len()];
     proofs.iter().for_each(|proof| own[proof.by].push(*proof));
     let library = group.library;
-    let mut known = Dossier {
+    let mut analysis = Analysis {
         library,
         members,
         clock,
@@ -77,23 +77,23 @@ fn incident(Roster { members, mut proofs, clock, unassigned }: Roster, group: Ra
         end: to,
     };
 
-    let tenures = leaders::tenures(&known);
-    known.troubles = TroubleIndex::new(health::troubles(&known, &tenures));
-    let silences = contact::silences(&known);
-    known.troubles = TroubleIndex::new(known.troubles.all.into_iter().chain(silences).collect());
-    let successions = gaps::successions(&known, &tenures);
-    let rounds = elections::rounds(&known, &successions);
-    let mut insights = insights::insights(&known, &successions, &rounds);
+    let tenures = leaders::tenures(&analysis);
+    analysis.troubles = TroubleIndex::new(health::troubles(&analysis, &tenures));
+    let lost_contacts = contact::lost_contacts(&analysis);
+    analysis.troubles = TroubleIndex::new(analysis.troubles.all.into_iter().chain(lost_contacts).collect());
+    let successions = gaps::successions(&analysis, &tenures);
+    let rounds = elections::rounds(&analysis, &successions);
+    let mut insights = insights::insights(&analysis, &successions, &rounds);
 
-    let mut episodes: Vec<Episode> = successions.iter().flat_map(|one| one.episodes(&known)).collect();
-    episodes.extend(rounds.iter().map(|round| round.episode(&known)));
-    notes.extend(lacks(&known, unassigned));
-    notes.extend(leaders::contradiction(&known, &tenures));
-    let system = known.product().map_or_else(|| group.to_string(), |(name, _)| name.to_owned());
-    episodes.append(&mut known.troubles.all);
+    let mut episodes: Vec<Episode> = successions.iter().flat_map(|one| one.episodes(&analysis)).collect();
+    episodes.extend(rounds.iter().map(|round| round.episode(&analysis)));
+    notes.extend(missing_data_notes(&analysis, unassigned));
+    notes.extend(leaders::contradiction(&analysis, &tenures));
+    let system = analysis.product().map_or_else(|| group.to_string(), |(name, _)| name.to_owned());
+    episodes.append(&mut analysis.troubles.all);
     episodes.sort_by_key(|episode| episode.from);
-    let mut times = vec![0; known.proofs.iter().map(|proof| proof.line + 1).max().unwrap_or(0)];
-    known.proofs.iter().enumerate().for_each(|(place, proof)| times[proof.line] = place);
+    let mut times = vec![0; analysis.proofs.iter().map(|proof| proof.line + 1).max().unwrap_or(0)];
+    analysis.proofs.iter().enumerate().for_each(|(index, proof)| times[proof.line] = index);
     for lines in episodes
         .iter_mut()
         .map(|episode| &mut episode.lines)
@@ -102,16 +102,16 @@ fn incident(Roster { members, mut proofs, clock, unassigned }: Roster, group: Ra
         lines.sort_by_key(|line| times[*line]);
         lines.dedup();
     }
-    let Dossier { members, unchecked_clocks, .. } = known;
+    let Analysis { members, unchecked_clocks, .. } = analysis;
     Incident { system, members, insights, episodes, notes, unchecked_clocks, clock, from, to }
 }
 
-fn settings(proofs: &[Proof]) -> Vec<Tuning> {
+fn settings(proofs: &[Proof]) -> Vec<Setting> {
     let mut settings = Vec::new();
     for proof in proofs.iter().rev() {
         let setting = match proof.kind {
             ClueKind::Uses(setting) => setting,
-            ClueKind::PreCampaigns => Tuning::PreVote(true),
+            ClueKind::PreCampaigns => Setting::PreVote(true),
             _ => continue,
         };
         if !settings.contains(&setting) {
@@ -122,20 +122,20 @@ fn settings(proofs: &[Proof]) -> Vec<Tuning> {
 }
 
 /// Notes about what is missing from the logs.
-fn lacks(known: &Dossier, unassigned: usize) -> Vec<String> {
+fn missing_data_notes(analysis: &Analysis, unassigned: usize) -> Vec<String> {
     let mut notes = Vec::new();
     let absent: Vec<usize> =
-        (0..known.members.len()).filter(|server| !known.members[*server].has_log).collect();
+        (0..analysis.members.len()).filter(|server| !analysis.members[*server].has_log).collect();
     if !absent.is_empty() {
-        notes.push(format!("There is no log of {}.", known.names(&absent)));
+        notes.push(format!("There is no log of {}.", analysis.names(&absent)));
     }
-    if !known.unchecked_clocks.is_empty() {
+    if !analysis.unchecked_clocks.is_empty() {
         notes.push(format!(
             "No line checks the clock of {}, so times are taken as they are.",
-            known.names(&known.unchecked_clocks)
+            analysis.names(&analysis.unchecked_clocks)
         ));
     }
-    if known.proofs.iter().any(|proof| proof.at < proof.latest) {
+    if analysis.proofs.iter().any(|proof| proof.at < proof.latest) {
         notes.push("Some lines have only whole seconds.".to_owned());
     }
     if 0 < unassigned {
@@ -144,15 +144,15 @@ fn lacks(known: &Dossier, unassigned: usize) -> Vec<String> {
             count(unassigned, "line is", "lines are")
         ));
     }
-    if known.product().is_some_and(|(name, _)| name == "rqlite")
-        && !known.proofs.iter().any(Proof::is_campaign)
+    if analysis.product().is_some_and(|(name, _)| name == "rqlite")
+        && !analysis.proofs.iter().any(Proof::is_campaign)
     {
         notes.push("rqlite prints its elections only with -raft-log-level INFO.".to_owned());
     }
     notes
 }
 
-impl Dossier {
+impl Analysis {
     fn name(&self, server: usize) -> &str {
         &self.members[server].name
     }
@@ -169,7 +169,7 @@ impl Dossier {
 
     fn product(&self) -> Option<(&'static str, Millis)> {
         self.settings.iter().find_map(|setting| match setting {
-            Tuning::Product(name, timeout) => Some((*name, *timeout)),
+            Setting::Product(name, timeout) => Some((*name, *timeout)),
             _ => None,
         })
     }
@@ -178,7 +178,7 @@ impl Dossier {
     fn election_timeout(&self) -> Option<Millis> {
         self.settings
             .iter()
-            .find_map(|setting| if let Tuning::ElectionTimeout(ms) = setting { Some(*ms) } else { None })
+            .find_map(|setting| if let Setting::ElectionTimeout(ms) = setting { Some(*ms) } else { None })
     }
 
     /// The servers that may vote at a time, as far as the logs name them.
@@ -239,8 +239,8 @@ fn lines<'a>(proofs: impl IntoIterator<Item = &'a Proof>) -> Vec<usize> {
 
 /// Of many lines, the first and the last ones.
 fn shortened(mut lines: Vec<usize>) -> Vec<usize> {
-    if QUOTES < lines.len() {
-        lines.drain(QUOTES / 2..lines.len() - QUOTES / 2);
+    if MAX_QUOTES < lines.len() {
+        lines.drain(MAX_QUOTES / 2..lines.len() - MAX_QUOTES / 2);
     }
     lines
 }

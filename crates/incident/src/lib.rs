@@ -35,11 +35,11 @@ mod infer;
 mod model;
 mod read;
 mod replay;
-mod staging;
-mod wall;
+mod replay_setup;
+mod time;
 
 pub use draw::{Paint, SvgNode, Window};
 pub use model::{Episode, EpisodeKind, Incident, Insight, InsightKind, Member, Quote};
 pub use read::{ClusterLogs, Naming, RaftGroup, other_packing};
 pub use replay::{Remedy, RemedyResult};
-pub use wall::{Millis, WallClock};
+pub use time::{Millis, WallClock};

@@ -1,7 +1,7 @@
 //! What the logs of a Raft group show.
 
-use crate::staging::Staging;
-use crate::wall::{Millis, WallClock};
+use crate::replay_setup::ReplaySetup;
+use crate::time::{Millis, WallClock};
 
 /// What the logs of a Raft group show.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -121,7 +121,7 @@ pub struct Insight {
     pub causes: Vec<usize>,
     /// The lines that prove it.
     pub lines: Vec<usize>,
-    pub(crate) staging: Option<Staging>,
+    pub(crate) replay_setup: Option<ReplaySetup>,
 }
 
 /// The kinds of findings, from the least to the most serious.
@@ -151,14 +151,14 @@ impl Incident {
     /// The indexes of the most serious insights, in the order of time. Of equal ones, the longer is more serious.
     #[must_use]
     pub fn most_serious(&self, number: usize) -> Vec<usize> {
-        let mut places: Vec<usize> = (0..self.insights.len()).collect();
-        places.sort_by_key(|place| {
-            let Insight { kind, from, to, .. } = self.insights[*place];
+        let mut indexes: Vec<usize> = (0..self.insights.len()).collect();
+        indexes.sort_by_key(|index| {
+            let Insight { kind, from, to, .. } = self.insights[*index];
             std::cmp::Reverse((kind, to - from))
         });
-        places.truncate(number);
-        places.sort_unstable();
-        places
+        indexes.truncate(number);
+        indexes.sort_unstable();
+        indexes
     }
 
     /// The index of the most serious insight.

@@ -3,22 +3,22 @@
 mod etcd;
 mod finder;
 mod hashicorp;
+mod pattern;
 mod roster;
 mod split;
-mod wording;
 
 use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::clue::{Clue, ClueKind};
 use crate::model::Quote;
-use crate::wall::Timestamp;
+use crate::time::Timestamp;
 use finder::Finder;
+pub(crate) use pattern::Library;
+use pattern::Mention;
 pub(crate) use roster::Roster;
 use split::Splitter;
 pub use split::other_packing;
-pub(crate) use wording::Library;
-use wording::Mention;
 
 /// One Raft group: a whole cluster, or a region of TiKV.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -81,7 +81,7 @@ pub struct ClusterLogs {
     /// The number of all lines in the files that are complete.
     count: u64,
     /// Whether there are lines of Raft without a time.
-    lacks_times: bool,
+    has_untimed_lines: bool,
     is_cockroach: bool,
 }
 
@@ -138,7 +138,7 @@ impl ClusterLogs {
         self.is_cockroach |=
             ["CockroachDB", " ⋮ ["].iter().any(|mark| memchr::memmem::find(head, mark.as_bytes()).is_some());
         let mut each = |line: &[u8], number| {
-            if finder.knows(line) {
+            if finder.matches(line) {
                 self.read(&finder, &split::plain(line), number);
             }
         };
@@ -163,7 +163,7 @@ impl ClusterLogs {
         let clue = |&Clue { kind, other, term }| Clue { kind, other: other.map(&mut word), term };
         let clues = hit.clues.iter().map(clue).collect();
         let Some((time, host)) = split::time_and_host(text, hit.before.len()) else {
-            self.lacks_times |= !hit.own.is_empty();
+            self.has_untimed_lines |= !hit.own.is_empty();
             return;
         };
         let source = self.sources.number((self.files.len() - 1, host.to_owned()));
@@ -221,7 +221,7 @@ impl ClusterLogs {
     /// Why there is no group, and what to do, if these are the logs of a cluster all the same.
     #[must_use]
     pub fn advice(&self) -> Option<&'static str> {
-        if self.lacks_times {
+        if self.has_untimed_lines {
             Some("its lines have no times. Copy them with their times, or use kubectl logs --timestamps")
         } else if self.is_cockroach {
             Some(

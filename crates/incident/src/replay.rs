@@ -7,8 +7,8 @@ use scenario::Scenario;
 use sim::World;
 
 use crate::model::{Incident, Insight};
-use crate::staging::{Mishap, Staging};
-use crate::wall::{Millis, SECOND, duration};
+use crate::replay_setup::{Fault, ReplaySetup};
+use crate::time::{Millis, SECOND, duration};
 
 /// A trouble that lasted longer is played for this long.
 const MAX_DURATION: Millis = 60 * SECOND;
@@ -49,18 +49,18 @@ impl Insight {
     /// Whether our cluster can be put into its situation.
     #[must_use]
     pub fn can_be_played(&self) -> bool {
-        self.staging.is_some()
+        self.replay_setup.is_some()
     }
 
     /// What the runs of [`Incident::remedies`] are, and what they assume.
     #[must_use]
     pub fn method(&self) -> String {
-        self.staging.as_ref().map_or_else(String::new, |staging| {
-            let source = if staging.is_timeout_logged { "as logged" } else { "the default, because the logs don't have it" };
+        self.replay_setup.as_ref().map_or_else(String::new, |setup| {
+            let source = if setup.is_timeout_logged { "as logged" } else { "the default, because the logs don't have it" };
             format!(
                 "Simulated with our Raft: the middle one of {RUNS} runs, with an election timeout of {} ({source}). A leader \
                  counts only while a majority follows it, so the figures differ from the logs. Faults last a minute at most.",
-                duration(staging.election_timeout)
+                duration(setup.election_timeout)
             )
         })
     }
@@ -70,7 +70,7 @@ impl Incident {
     /// Plays an insight as it was, and with each remedy that changes something.
     #[must_use]
     pub fn remedies(&self, insight: &Insight) -> Vec<RemedyResult> {
-        let Some(staging) = &insight.staging else { return Vec::new() };
+        let Some(setup) = &insight.replay_setup else { return Vec::new() };
         let all = [
             Remedy::AsItWas,
             Remedy::PreVote,
@@ -79,7 +79,7 @@ impl Incident {
             Remedy::LongerTimeouts,
         ];
         let try_one = |remedy| {
-            let (name, changed) = staging.with(remedy)?;
+            let (name, changed) = setup.with(remedy)?;
             let run = |seed| {
                 let scenario = self.scenario(&changed, &name, seed);
                 Some((without_leader(&scenario)?, scenario))
@@ -97,8 +97,8 @@ impl Incident {
         all.into_iter().filter_map(try_one).collect()
     }
 
-    fn scenario(&self, staging: &Staging, title: &str, seed: u64) -> String {
-        let Staging { servers, leader, election_timeout, heartbeat, pre_vote, .. } = staging;
+    fn scenario(&self, setup: &ReplaySetup, title: &str, seed: u64) -> String {
+        let ReplaySetup { servers, leader, election_timeout, heartbeat, pre_vote, .. } = setup;
         let name = |server: usize| match self.members.get(server) {
             Some(member) => format!("S{} ({})", server + 1, member.name),
             None => format!("S{}", server + 1),
@@ -116,21 +116,21 @@ impl Incident {
             5 * heartbeat,
             name(*leader),
         );
-        let begin = staging.mishaps.iter().map(|(_, from, _)| *from).min().unwrap_or(0);
+        let begin = setup.faults.iter().map(|(_, from, _)| *from).min().unwrap_or(0);
         let mut steps: Vec<(Millis, String, String)> = Vec::new();
-        for &(mishap, from, to) in &staging.mishaps {
-            let [(start, starts), (end, ends)] = match mishap {
-                Mishap::Crash(one) => {
+        for &(fault, from, to) in &setup.faults {
+            let [(start, starts), (end, ends)] = match fault {
+                Fault::Crash(one) => {
                     [("crash S_", "stops"), ("restart S_", "starts again")].map(|(line, words)| {
                         (line.replace('_', &(one + 1).to_string()), format!("{} {words}.", name(one)))
                     })
                 }
-                Mishap::Pause(one) => {
+                Fault::Pause(one) => {
                     [("pause S_", "freezes"), ("resume S_", "goes on")].map(|(line, words)| {
                         (line.replace('_', &(one + 1).to_string()), format!("{} {words}.", name(one)))
                     })
                 }
-                Mishap::Disk(one, ms) => {
+                Fault::Disk(one, ms) => {
                     [(ms.clamp(1, MAX_DURATION), "slow"), (2, "fast again")].map(|(ms, words)| {
                         (
                             format!("disk S{} {ms}ms", one + 1),
@@ -138,7 +138,7 @@ impl Incident {
                         )
                     })
                 }
-                Mishap::Cut(one, two) => [("cut", "breaks"), ("heal", "works again")].map(|(verb, words)| {
+                Fault::Cut(one, two) => [("cut", "breaks"), ("heal", "works again")].map(|(verb, words)| {
                     (
                         format!("{verb} S{} <-> S{}", one + 1, two + 1),
                         format!("The link between {} and {} {words}.", name(one), name(two)),
@@ -173,9 +173,9 @@ impl Incident {
     }
 }
 
-impl Staging {
+impl ReplaySetup {
     /// The name of a remedy, and the situation with it.
-    fn with(&self, remedy: Remedy) -> Option<(String, Staging)> {
+    fn with(&self, remedy: Remedy) -> Option<(String, ReplaySetup)> {
         let mut changed = self.clone();
         let mut scale = |times: Millis, by: Millis| {
             (changed.election_timeout, changed.heartbeat) =
@@ -193,14 +193,13 @@ impl Staging {
                 changed.servers += 2;
                 // A server that was cut off from all others is cut off from the new ones, too.
                 let cuts: Vec<_> = self
-                    .mishaps
+                    .faults
                     .iter()
-                    .filter(|(mishap, ..)| matches!(mishap, Mishap::Cut(one, _) if *one == self.leader))
+                    .filter(|(fault, ..)| matches!(fault, Fault::Cut(one, _) if *one == self.leader))
                     .collect();
                 if let [(_, from, to), _, ..] = cuts[..] {
-                    changed.mishaps.extend(
-                        (self.servers..changed.servers)
-                            .map(|new| (Mishap::Cut(self.leader, new), *from, *to)),
+                    changed.faults.extend(
+                        (self.servers..changed.servers).map(|new| (Fault::Cut(self.leader, new), *from, *to)),
                     );
                 }
                 (changed.servers <= 9).then(|| format!("With {} servers", changed.servers))?
@@ -214,15 +213,15 @@ impl Staging {
 fn without_leader(scenario: &str) -> Option<Millis> {
     let mut run = Experiment::guided(Scenario::parse(scenario).ok()?).ok()?;
     let (mut sum, mut since, mut had_leader) = (0, None, false);
-    let mut look = |world: &World| {
+    let mut observe = |world: &World| {
         let now = (world.now().as_micros() / 1_000) as Millis;
         sum += since.map_or(0, |since| now - since);
         let is_led = is_led(world);
         had_leader |= is_led;
         since = (had_leader && !is_led).then_some(now);
     };
-    run.finish(|now| look(now.world()));
-    look(run.world());
+    run.finish(|now| observe(now.world()));
+    observe(run.world());
     run.watch().director().failure().is_none().then_some(sum)
 }
 

@@ -46,17 +46,17 @@ impl Blueprint {
     }
 
     /// How many members may fail.
-    pub(crate) fn spare(&self) -> usize {
+    pub(crate) fn fault_tolerance(&self) -> usize {
         (self.members.len() - 1) / 2
     }
 
     /// The sites without which there is no majority.
-    pub(crate) fn vital_sites(&self) -> Vec<&str> {
+    pub(crate) fn critical_sites(&self) -> Vec<&str> {
         let size =
             |leader: &usize| self.members.iter().filter(|site| **site == self.members[*leader]).count();
         self.leaders()
             .into_iter()
-            .filter(|leader| self.spare() < size(leader))
+            .filter(|leader| self.fault_tolerance() < size(leader))
             .map(|leader| self.site_of(leader))
             .collect()
     }

@@ -16,7 +16,7 @@ pub(crate) struct Study {
     pub(crate) blueprint: Blueprint,
     /// From the shortest outage to the longest.
     pub(crate) takeovers: Vec<Takeover>,
-    pub(crate) calm: Stability,
+    pub(crate) stability: Stability,
     /// The stability with a disk that takes no time. It is only measured if leaders are lost.
     pub(crate) without_disk: Stability,
 }
@@ -95,7 +95,11 @@ impl Forecast {
         let (mut work, cells) = (1, self.writes.len());
         if let Some(step) = self.step.checked_sub(cells) {
             let study = &mut self.studies[step / 2];
-            if step % 2 == 0 { study.crash(self.round, &mut work) } else { study.rest(self.round, &mut work) }
+            if step % 2 == 0 {
+                study.run_crashes(self.round, &mut work)
+            } else {
+                study.run_without_faults(self.round, &mut work)
+            }
         } else {
             let blueprint = self.blueprint();
             let (leader, clients) =
@@ -125,13 +129,20 @@ impl Forecast {
 
 impl Study {
     fn new(name: String, blueprint: &Blueprint, timeouts: Timeouts) -> Study {
-        let (takeovers, calm, without_disk) = Default::default();
-        Study { name, blueprint: Blueprint { timeouts, ..blueprint.clone() }, takeovers, calm, without_disk }
+        let (takeovers, stability, without_disk) = Default::default();
+        Study {
+            name,
+            blueprint: Blueprint { timeouts, ..blueprint.clone() },
+            takeovers,
+            stability,
+            without_disk,
+        }
     }
 
-    fn crash(&mut self, round: u64, work: &mut u64) {
+    fn run_crashes(&mut self, round: u64, work: &mut u64) {
         // Without a majority, nothing follows.
-        for seed in (round * CRASHES..(round + 1) * CRASHES).filter(|_| 0 < self.blueprint.spare()) {
+        for seed in (round * CRASHES..(round + 1) * CRASHES).filter(|_| 0 < self.blueprint.fault_tolerance())
+        {
             self.takeovers.push(self.blueprint.takeover(
                 seed as usize % self.blueprint.members.len(),
                 seed,
@@ -141,15 +152,15 @@ impl Study {
         self.takeovers.sort_unstable();
     }
 
-    fn rest(&mut self, seed: u64, work: &mut u64) {
+    fn run_without_faults(&mut self, seed: u64, work: &mut u64) {
         // With very fast heartbeats, a long run would block the page.
         let lines = format!(
             "option load-interval 200ms\nwait {}ms",
             (500 * self.blueprint.timeouts.heartbeat).min(20_000)
         );
-        let calm = self.blueprint.stability(&lines, seed, work);
-        self.calm += calm;
-        if 0 < calm.losses {
+        let stability = self.blueprint.stability(&lines, seed, work);
+        self.stability += stability;
+        if 0 < stability.losses {
             self.without_disk +=
                 Blueprint { disk: 0, disk_tail: 0, ..self.blueprint.clone() }.stability(&lines, seed, work);
         }

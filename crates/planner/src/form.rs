@@ -5,7 +5,7 @@ use crate::product::Product;
 use crate::{ping, regions};
 
 /// The round trip inside a region, between its zones.
-const NEARBY: u64 = 1_000;
+const LOCAL_ROUND_TRIP: u64 = 1_000;
 
 /// A field of the form.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -86,7 +86,7 @@ impl PlanForm {
         let mut names: Vec<&str> =
             self.value(field).split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
         for name in &mut names {
-            *name = regions::find(name).and_then(|place| regions::regions().nth(place)).unwrap_or(name);
+            *name = regions::find(name).and_then(|index| regions::regions().nth(index)).unwrap_or(name);
         }
         if names.is_empty() && field == FormField::Clients {
             for member in self.list(FormField::Members) {
@@ -130,11 +130,11 @@ impl PlanForm {
             disk_tail: disk_tail.max(disk),
             timeouts,
         };
-        for (field, most) in
+        for (field, max) in
             [(FormField::Members, PlanForm::MOST_MEMBERS), (FormField::Clients, PlanForm::MOST_CLIENTS)]
         {
-            if !(1..=most).contains(&self.list(field).len()) {
-                return Err((field, format!("name 1 to {most} regions, with commas between them")));
+            if !(1..=max).contains(&self.list(field).len()) {
+                return Err((field, format!("name 1 to {max} regions, with commas between them")));
             }
         }
         if self.value(FormField::Ping).is_empty() {
@@ -142,7 +142,7 @@ impl PlanForm {
         } else {
             self.by_ping(&mut blueprint).map_err(|why| (FormField::Ping, why))?;
         }
-        (0..blueprint.sites.len()).for_each(|site| blueprint.round_trips[site][site] = NEARBY);
+        (0..blueprint.sites.len()).for_each(|site| blueprint.round_trips[site][site] = LOCAL_ROUND_TRIP);
         Ok(blueprint)
     }
 
@@ -258,14 +258,14 @@ impl PlanForm {
 
 /// A member that shares its region, or else the furthest one, and the free region that is closest to all others.
 fn better_region(members: &[&str]) -> Option<(usize, &'static str)> {
-    let places: Vec<usize> = members.iter().filter_map(|name| regions::find(name)).collect();
+    let indexes: Vec<usize> = members.iter().filter_map(|name| regions::find(name)).collect();
     let distance = |region: usize, without: usize| {
-        let others = places.iter().enumerate().filter(move |(member, _)| *member != without);
+        let others = indexes.iter().enumerate().filter(move |(member, _)| *member != without);
         others.map(|(_, other)| regions::round_trip(region, *other)).sum::<u64>()
     };
-    let member = (0..places.len()).max_by_key(|member| {
-        (places[..*member].contains(&places[*member]), distance(places[*member], *member))
+    let member = (0..indexes.len()).max_by_key(|member| {
+        (indexes[..*member].contains(&indexes[*member]), distance(indexes[*member], *member))
     })?;
-    let free = regions::regions().enumerate().filter(|(region, _)| !places.contains(region));
+    let free = regions::regions().enumerate().filter(|(region, _)| !indexes.contains(region));
     free.min_by_key(|(region, _)| distance(*region, member)).map(|(_, name)| (member, name))
 }

@@ -48,9 +48,9 @@ impl Product {
 
     /// The shortest settings that it accepts with at least this election timeout, if any.
     pub(crate) fn at_least(self, election: u64) -> Option<Timeouts> {
-        let (step, most) = if self.is_measured() { (100, 50_000) } else { (1_000, 10_000) };
+        let (step, max) = if self.is_measured() { (100, 50_000) } else { (1_000, 10_000) };
         let election = election.next_multiple_of(step);
-        (election <= most).then_some(Timeouts { heartbeat: election / 10, election, pre_vote: true })
+        (election <= max).then_some(Timeouts { heartbeat: election / 10, election, pre_vote: true })
     }
 
     /// Its defaults, changed by what a command line, a file of settings or the environment says.
@@ -60,10 +60,10 @@ impl Product {
             let value = flags.rsplit_once(name)?.1.trim_start_matches([' ', '=', ':', '"', '\'']);
             Some(value.split(|c: char| c.is_whitespace() || "\"',}\\".contains(c)).next().unwrap_or_default())
         };
-        let number = |name: &str, unit: &str, most: u64| {
-            let read = |text: &str| text.parse().ok().filter(|number| (1..=most).contains(number));
+        let number = |name: &str, unit: &str, max: u64| {
+            let read = |text: &str| text.parse().ok().filter(|number| (1..=max).contains(number));
             value(name)
-                .map(|text| read(text).ok_or(format!("{name} is “{text}”: write {unit} from 1 to {most}")))
+                .map(|text| read(text).ok_or(format!("{name} is “{text}”: write {unit} from 1 to {max}")))
                 .transpose()
         };
         let defaults = self.defaults();

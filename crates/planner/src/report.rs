@@ -86,7 +86,7 @@ fn outage(takeovers: &[Takeover], permille: u64) -> String {
 }
 
 /// *none in 8 min*, *12 a minute*
-fn needless(Stability { losses, length, led, .. }: Stability) -> String {
+fn needless_changes(Stability { losses, length, led, .. }: Stability) -> String {
     let (seconds, each_hour) = (length / 1_000_000, losses * 3_600_000_000 / length.max(1));
     match losses {
         0 if led == 0 => "no leader at all".to_owned(),
@@ -107,8 +107,8 @@ impl Forecast {
     pub fn report(&self) -> Option<PlanReport> {
         let (own, blueprint) = (self.studies.first().filter(|_| 0 < self.percent())?, self.blueprint());
         let Blueprint { product, disk, disk_tail, .. } = *blueprint;
-        let crash = match blueprint.spare() {
-            _ if 2 * own.calm.led < own.calm.length => {
+        let crash = match blueprint.fault_tolerance() {
+            _ if 2 * own.stability.led < own.stability.length => {
                 "This cluster has no leader most of the time".to_owned()
             }
             0 => "One crash stops this cluster".to_owned(),
@@ -134,10 +134,10 @@ impl Forecast {
                 time(disk_tail)
             ),
             sections: vec![
-                self.about_writes(),
-                self.about_crashes(),
-                about_failures(blueprint),
-                self.about_settings(),
+                self.writes_section(),
+                self.crashes_section(),
+                failures_section(blueprint),
+                self.settings_section(),
             ],
             settings: self.studies.iter().map(|study| product.write(study.blueprint.timeouts)).collect(),
             method: format!(
@@ -153,12 +153,12 @@ impl Forecast {
     fn write_range(&self) -> String {
         let medians = || self.writes.iter().filter_map(|times| quantile(times, 500));
         match (medians().min().map(time), medians().max().map(time)) {
-            (Some(least), Some(most)) if least != most => format!("{least} to {most}"),
-            (least, _) => least.unwrap_or_else(|| "longer than a leader lasts".to_owned()),
+            (Some(min), Some(max)) if min != max => format!("{min} to {max}"),
+            (min, _) => min.unwrap_or_else(|| "longer than a leader lasts".to_owned()),
         }
     }
 
-    fn about_writes(&self) -> ReportSection {
+    fn writes_section(&self) -> ReportSection {
         let blueprint = self.blueprint();
         let clients = blueprint.clients.iter().map(|site| format!("from {}", blueprint.sites[*site]));
         let mut rows = vec![["leader in".to_owned()].into_iter().chain(clients).collect()];
@@ -178,7 +178,7 @@ impl Forecast {
         ReportSection { topic: ReportTopic::Writes, title: "How long a write takes".to_owned(), rows, text }
     }
 
-    fn about_crashes(&self) -> ReportSection {
+    fn crashes_section(&self) -> ReportSection {
         let (blueprint, all) = (self.blueprint(), &self.studies[0].takeovers);
         let mut rows = vec![row(&["leader in", "median", "worst in 100", "leads next"])];
         for leader in blueprint.leaders() {
@@ -212,16 +212,16 @@ impl Forecast {
         }
     }
 
-    fn about_settings(&self) -> ReportSection {
+    fn settings_section(&self) -> ReportSection {
         let own = &self.studies[0];
         let mut rows =
             vec![row(&["settings", "heartbeat, timeout", "after a crash", "needless changes of leader"])];
-        for Study { name, blueprint: Blueprint { timeouts, .. }, takeovers, calm, .. } in &self.studies {
+        for Study { name, blueprint: Blueprint { timeouts, .. }, takeovers, stability, .. } in &self.studies {
             let times = format!("{}, {}", time(1_000 * timeouts.heartbeat), time(1_000 * timeouts.election));
-            rows.push(row(&[name, &times, &outage(takeovers, 500), &needless(*calm)]));
+            rows.push(row(&[name, &times, &outage(takeovers, 500), &needless_changes(*stability)]));
         }
-        let mut text = vec![match (own.calm.losses, own.without_disk.losses) {
-            _ if own.calm.led == 0 => "With your settings, no leader is ever elected.".to_owned(),
+        let mut text = vec![match (own.stability.losses, own.without_disk.losses) {
+            _ if own.stability.led == 0 => "With your settings, no leader is ever elected.".to_owned(),
             (0, _) => "With your settings, no leader is lost while nothing fails.".to_owned(),
             (all, rest) => {
                 let cause = if 2 * rest < all {
@@ -231,7 +231,7 @@ impl Forecast {
                 };
                 format!(
                     "With your settings, leaders are lost while nothing fails, and there is one {}\u{a0}% of the time. {cause}.",
-                    100 * own.calm.led / own.calm.length.max(1)
+                    100 * own.stability.led / own.stability.length.max(1)
                 )
             }
         }];
@@ -242,15 +242,15 @@ impl Forecast {
                 Some((before, after)) if after < before => format!("the outage shortens from {from} to {to}"),
                 _ => format!("the outage lengthens from {from} to {to}"),
             };
-            let calm = match (own.calm.losses, other.calm.losses) {
-                _ if other.calm.led == 0 => "no leader is elected",
-                _ if own.calm.led == 0 => "a leader is elected",
+            let stability = match (own.stability.losses, other.stability.losses) {
+                _ if other.stability.led == 0 => "no leader is elected",
+                _ if own.stability.led == 0 => "a leader is elected",
                 (0, 0) => "no change of leader is prevented",
                 (_, 0) => "the needless changes stop",
                 (0, _) => "leaders change without need",
                 _ => "leaders still change without need",
             };
-            text.push(format!("With {}, {change}, and {calm}.", other.name.replace("Longer", "longer")));
+            text.push(format!("With {}, {change}, and {stability}.", other.name.replace("Longer", "longer")));
         }
         ReportSection {
             topic: ReportTopic::Settings,
@@ -267,13 +267,13 @@ impl Forecast {
             ("a write", Forecast::write_range),
             ("no leader after a crash", |plan| outage(&plan.studies[0].takeovers, 500)),
             ("worst in 100 crashes", |plan| outage(&plan.studies[0].takeovers, 990)),
-            ("members that may fail", |plan| plan.blueprint().spare().to_string()),
+            ("members that may fail", |plan| plan.blueprint().fault_tolerance().to_string()),
             ("must not fail", |plan| {
-                Some(list(&plan.blueprint().vital_sites()))
+                Some(list(&plan.blueprint().critical_sites()))
                     .filter(|sites| !sites.is_empty())
                     .unwrap_or("–".to_owned())
             }),
-            ("needless changes of leader", |plan| needless(plan.studies[0].calm)),
+            ("needless changes of leader", |plan| needless_changes(plan.studies[0].stability)),
         ];
         let mut rows = vec![row(&["figure", "your plan", name])];
         rows.extend(figures.map(|(figure, of)| row(&[figure, &of(self), &of(other)])));
@@ -290,16 +290,16 @@ fn members(number: usize) -> String {
     format!("{number} member{}", if number == 1 { "" } else { "s" })
 }
 
-fn about_failures(blueprint: &Blueprint) -> ReportSection {
-    let (all, vital) = (blueprint.members.len(), blueprint.vital_sites());
-    let mut text = match blueprint.spare() {
+fn failures_section(blueprint: &Blueprint) -> ReportSection {
+    let (all, critical) = (blueprint.members.len(), blueprint.critical_sites());
+    let mut text = match blueprint.fault_tolerance() {
         0 => "No member may fail: a majority needs all of them.".to_owned(),
-        spare if vital.is_empty() => {
-            format!("Any {spare} of the {all} members may fail, and so may any one region or site.")
+        fault_tolerance if critical.is_empty() => {
+            format!("Any {fault_tolerance} of the {all} members may fail, and so may any one region or site.")
         }
-        spare => format!(
-            "Any {spare} of the {all} members may fail. But without {}, there is no majority.",
-            vital.join(" or without ")
+        fault_tolerance => format!(
+            "Any {fault_tolerance} of the {all} members may fail. But without {}, there is no majority.",
+            critical.join(" or without ")
         ),
     };
     if all % 2 == 0 {

@@ -13,9 +13,9 @@ use crate::product::Timeouts;
 /// The title of the scenarios.
 pub const TITLE: &str = "A leader crashes in your plan";
 /// What etcd needs for a write besides its disk and the network, in microseconds. It is fitted to the measurements.
-const OWN_WORK: u64 = 800;
+const WRITE_OVERHEAD: u64 = 800;
 /// After this many election timeouts without a leader, a run ends.
-const PATIENCE: u64 = 30;
+const MAX_TIMEOUTS: u64 = 30;
 
 /// A failover: what follows the crash of a leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -53,11 +53,11 @@ impl std::ops::AddAssign for Stability {
 }
 
 /// Runs a scenario. Returns whether it came to its end, and adds the number of its events to `work`.
-fn run(scenario: &str, work: &mut u64, mut see: impl FnMut(&World, &[Event])) -> bool {
+fn run(scenario: &str, work: &mut u64, mut observe: impl FnMut(&World, &[Event])) -> bool {
     let scenario = Scenario::parse(scenario).expect("a test runs the extreme plans");
     let mut run = Experiment::guided(scenario).expect("the form checks the setup");
-    run.finish(|now| see(now.world(), now.happened()));
-    see(run.world(), &[]);
+    run.finish(|now| observe(now.world(), now.happened()));
+    observe(run.world(), &[]);
     *work += run.world().events();
     run.watch().director().failure().is_none()
 }
@@ -71,7 +71,7 @@ impl Blueprint {
     /// The lines that set the cluster up, with clients at a site. No election timer fires yet.
     fn setup(&self, clients: usize, seed: u64) -> String {
         let Timeouts { heartbeat, pre_vote, .. } = self.timeouts;
-        let (members, disk) = (self.members.len(), self.disk + OWN_WORK);
+        let (members, disk) = (self.members.len(), self.disk + WRITE_OVERHEAD);
         let options = if self.product.is_measured() {
             "like-etcd"
         } else {
@@ -84,7 +84,7 @@ impl Blueprint {
             disk * 9 / 10,
             disk * 11 / 10,
             if pre_vote { "on" } else { "off" },
-            self.disk_tail + OWN_WORK,
+            self.disk_tail + WRITE_OVERHEAD,
         );
         for member in 0..members {
             let _ = writeln!(
@@ -128,7 +128,7 @@ impl Blueprint {
             self.beginning(leader, self.members[leader], seed),
             places.join(", "),
             leader + 1,
-            PATIENCE * self.timeouts.election
+            MAX_TIMEOUTS * self.timeouts.election
         )
     }
 
@@ -140,8 +140,9 @@ impl Blueprint {
             since = since.or(world.hosts()[crashed].server().is_none().then_some(until));
             next = world.leader().map(|leader| usize::from(leader.number()) - 1);
         });
-        let outage =
-            since.filter(|_| is_led).map_or(1_000 * PATIENCE * self.timeouts.election, |since| until - since);
+        let outage = since
+            .filter(|_| is_led)
+            .map_or(1_000 * MAX_TIMEOUTS * self.timeouts.election, |since| until - since);
         Takeover { outage, next: next.filter(|_| is_led), crashed, seed }
     }
 
@@ -168,7 +169,7 @@ impl Blueprint {
     /// What happens in a new cluster during these lines of a scenario, which begin when it has elected its first leader. A far
     /// leader that has once heard its followers can stay, but a new one can't begin.
     pub fn stability(&self, lines: &str, seed: u64, work: &mut u64) -> Stability {
-        let patience = PATIENCE * self.timeouts.election;
+        let patience = MAX_TIMEOUTS * self.timeouts.election;
         let scenario = format!(
             "{}{}\nuntil a leader within {patience}ms\n{lines}",
             self.setup(0, seed),

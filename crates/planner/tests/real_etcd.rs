@@ -30,9 +30,9 @@ fn quantile(mut values: Vec<u64>, percent: usize) -> u64 {
 
 /// Prints a row, and returns whether our figure is between two others.
 #[allow(clippy::print_stdout, reason = "this is how the table in the docs is made")]
-fn row(name: &str, real: u64, ours: u64, (least, most): (u64, u64)) -> bool {
-    println!("{name}: etcd {real}, ours {ours}, allowed {least} to {most}");
-    (least..=most).contains(&ours)
+fn row(name: &str, real: u64, ours: u64, (min, max): (u64, u64)) -> bool {
+    println!("{name}: etcd {real}, ours {ours}, allowed {min} to {max}");
+    (min..=max).contains(&ours)
 }
 
 fn within_15_percent(name: &str, real: u64, ours: u64) -> bool {

@@ -97,7 +97,7 @@ impl Reader {
     ///
     /// If it has no event.
     pub fn push_line(&mut self, number: u32, text: &str) -> Result<(), LineProblem> {
-        let Some(Recognized { what: LineContent::Event(_) | LineContent::Around(_), .. }) =
+        let Some(Recognized { what: LineContent::Event(_) | LineContent::External(_), .. }) =
             recognize::read(text)
         else {
             return Err(kept_lines::no_event(text));
@@ -119,10 +119,10 @@ impl Reader {
     ///
     /// If it has no events, or a run is larger than the playground can show.
     pub fn finish(self) -> Result<File, Problem> {
-        self.finish_with_survey().0
+        self.finish_with_outline().0
     }
 
-    pub(crate) fn finish_with_survey(self) -> (Result<File, Problem>, FileOutline) {
+    pub(crate) fn finish_with_outline(self) -> (Result<File, Problem>, FileOutline) {
         let Reader { lines, mut runs } = self;
         lines.finish(&mut |line| runs.take(line));
         runs.end_file();
@@ -131,7 +131,7 @@ impl Reader {
             last.remarks.extend(remarks.finish());
         }
         let Runs {
-            finished, lines, skipped, first, damaged, problem, taken, fields, sources, survey, ..
+            finished, lines, skipped, first, damaged, problem, taken, fields, sources, outline, ..
         } = runs;
         let fields = fields.all;
         let file = match (problem, first) {
@@ -142,7 +142,7 @@ impl Reader {
             }
             _ => Ok(File { runs: finished, lines, skipped, damaged, fields, taken, sources }),
         };
-        (file, survey)
+        (file, outline)
     }
 }
 

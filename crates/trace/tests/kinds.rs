@@ -159,7 +159,7 @@ config {
 ];
 
 /// What each server reports, and the time between the first events.
-fn told(log: &str) -> Vec<String> {
+fn reported(log: &str) -> Vec<String> {
     let file = trace::read(log.as_bytes()).unwrap_or_else(|problem| panic!("{problem}\n{log}"));
     assert_eq!(file.runs.len(), 1, "{log}");
     assert!(file.runs[0].is_understood(), "{:?}\n{log}", file.runs[0].remarks);
@@ -174,9 +174,9 @@ fn told(log: &str) -> Vec<String> {
 
 #[test]
 fn each_kind_of_log_opens_like_the_plain_format() {
-    let plain = told(PLAIN);
+    let plain = reported(PLAIN);
     for (kind, log) in KINDS {
-        assert_eq!(told(log), plain, "{kind}");
+        assert_eq!(reported(log), plain, "{kind}");
     }
 }
 
@@ -210,14 +210,14 @@ fn check_files(files: &[(&str, &str)], expected: &[&str]) {
         let runs: Vec<String> = runs.iter().map(|run| run.servers.join(" ")).collect();
         format!("{}; {}", runs.join(" | "), taken.join("; "))
     };
-    let told: Vec<String> = trace::read_files(&files, &Names::default())
+    let reported: Vec<String> = trace::read_files(&files, &Names::default())
         .into_iter()
         .map(|opened| {
             let what = opened.file.map_or_else(|_| "unreadable".to_owned(), summary);
             format!("{}: {what}", opened.names.join(" "))
         })
         .collect();
-    assert_eq!(told, expected);
+    assert_eq!(reported, expected);
 }
 
 #[test]

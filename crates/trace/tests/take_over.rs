@@ -61,13 +61,13 @@ impl Run {
     /// Lets Raft take over, and a client ask for something ten seconds later.
     fn take_over(&mut self) {
         self.act(ClusterAction::FollowRaft);
-        self.go_on(Duration::from_millis(10_000));
+        self.run_for(Duration::from_millis(10_000));
         let operation = Operation::parse("set x 1").expect("an operation");
         self.act(ClusterAction::Request { client: World::VISITOR, via: None, operation });
-        self.go_on(Duration::from_millis(10_000));
+        self.run_for(Duration::from_millis(10_000));
     }
 
-    fn go_on(&mut self, length: Duration) {
+    fn run_for(&mut self, length: Duration) {
         let end = self.world.now() + length;
         while self.world.next_event_at().is_some_and(|at| at <= end) {
             self.step();

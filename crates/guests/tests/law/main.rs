@@ -14,7 +14,7 @@ use std::ops::Range;
 
 use check::Judges;
 use guests::{Attempt, Programs, attempt, findings, judge, repeats, shorten};
-use nonsense::Talkers;
+use nonsense::FuzzedPrograms;
 use raft::{Dice, Duration, ServerId, Time};
 use serde_json::Value;
 use sim::World;
@@ -40,14 +40,14 @@ fn plan(seed: u64) -> Plan {
     Plan::for_guests(seed, 3 + 2 * (seed % 2) as u8, &FAULTS)
 }
 
-fn tried(seed: u64, habits: Habits) -> Attempt {
+fn run_seed(seed: u64, habits: Habits) -> Attempt {
     attempt(&plan(seed), &mut Students::new(habits))
 }
 
 fn check_whole(seeds: Range<u64>) {
     for seed in seeds {
         let habits = Habits::new(seed);
-        let Attempt { wrong, outcome, .. } = tried(seed, habits);
+        let Attempt { wrong, outcome, .. } = run_seed(seed, habits);
         assert_eq!((wrong, outcome.failure), (None, None), "seed {seed}, {habits:?}");
     }
 }
@@ -60,7 +60,7 @@ fn check_damaged(seeds: Range<u64>) {
         if habits.saves == Saves::BeforeItSends {
             habits.saves = Saves::BeforeItReplies;
         }
-        let whole = events(&tried(seed, habits).log);
+        let whole = events(&run_seed(seed, habits).log);
         for round in 0..8 {
             let dice = &mut Dice::keyed(seed, &[3, round]);
             let mut lines = whole.clone();
@@ -78,7 +78,7 @@ fn check_hidden_snapshots(seeds: Range<u64>) {
         let commands = Commands::Listed;
         let habits =
             Habits { snapshots: true, commands, is_silent: false, logs_early: false, ..Habits::new(seed) };
-        let mut lines = events(&tried(seed, habits).log);
+        let mut lines = events(&run_seed(seed, habits).log);
         lines.retain(|line| !line.contains("InstallSnapshot"));
         for (number, line) in (1..).zip(&mut lines) {
             // Of two fields with the same name, the last one counts.
@@ -150,7 +150,7 @@ fn a_program_that_loses_what_others_rely_on_is_found_whenever_it_saves() {
         for saves in [Saves::AtOnce, Saves::BeforeItSends] {
             let is_found = |seed| {
                 let usual = Habits { snapshots: false, is_silent: false, ..Habits::new(seed) };
-                let wrong = tried(seed, Habits { bug: Some(bug), saves, ..usual }).wrong;
+                let wrong = run_seed(seed, Habits { bug: Some(bug), saves, ..usual }).wrong;
                 wrong.is_some_and(|wrong| wrong.headline.contains(expected))
             };
             assert!((0..10).any(is_found), "{bug:?}, {saves:?}");
@@ -192,7 +192,7 @@ fn accusation(seed: u64, bug: Bug, ignores_late_replies: bool) -> Option<String>
     let usual = Habits::new(seed);
     let commands = if usual.commands == Commands::Nowhere { Commands::Listed } else { usual.commands };
     let habits = Habits { bug: Some(bug), ignores_late_replies, commands, is_silent: false, ..usual };
-    tried(seed, habits).wrong.map(|wrong| wrong.headline)
+    run_seed(seed, habits).wrong.map(|wrong| wrong.headline)
 }
 
 #[test]
@@ -217,7 +217,7 @@ fn a_late_reply_that_is_ignored_is_listed_as_harmless() {
             is_terse: false,
             ..Habits::new(seed)
         };
-        let found = findings(&tried(seed, habits).log).expect("the log has events");
+        let found = findings(&run_seed(seed, habits).log).expect("the log has events");
         assert_eq!(found.wrong, None, "seed {seed}");
         found.harmless.len()
     };
@@ -232,7 +232,7 @@ fn check_nonsense(seeds: Range<u64>) {
 }
 
 fn talk_nonsense(seed: u64) {
-    let mut talkers = Talkers::new(seed);
+    let mut talkers = FuzzedPrograms::new(seed);
     let Attempt { log, .. } = attempt(&plan(seed), &mut talkers);
     assert!(0 < talkers.turns, "seed {seed}");
     // The judge ends at the first mistake, but the page and `raft-lab trace` go on.
@@ -253,9 +253,9 @@ fn nonsense_causes_no_panic_and_no_hang() {
 }
 
 /// A program that writes the same lines in each turn.
-struct Parrot(&'static [&'static str]);
+struct Repeater(&'static [&'static str]);
 
-impl Programs for Parrot {
+impl Programs for Repeater {
     fn start(&mut self, _: ServerId, _: &str) -> Result<bool, String> {
         Ok(true)
     }
@@ -271,21 +271,21 @@ impl Programs for Parrot {
     }
 }
 
-fn told_about(lines: &'static [&'static str]) -> String {
-    let failure = attempt(&Plan::for_guests(1, 1, &[]), &mut Parrot(lines)).outcome.failure;
+fn failure_of(lines: &'static [&'static str]) -> String {
+    let failure = attempt(&Plan::for_guests(1, 1, &[]), &mut Repeater(lines)).outcome.failure;
     failure.map(|failure| failure.told()).unwrap_or_default()
 }
 
 #[test]
 fn a_program_that_answers_a_client_that_has_not_asked_is_told_so() {
     const ANSWER: &str = r#"{"src":"n1","dest":"c5","body":{"type":"write_ok","in_reply_to":1}}"#;
-    let told = told_about(&[ANSWER, r#"{"wait":100000000}"#]);
+    let told = failure_of(&[ANSWER, r#"{"wait":100000000}"#]);
     assert_eq!(told, "S1: the program answers request 1 of client c5, which hasn't sent it");
 }
 
 #[test]
 fn a_program_that_never_rests_is_told_so() {
-    assert!(told_about(&[r#"{"wait":0}"#]).starts_with("S1: the program never rests"));
+    assert!(failure_of(&[r#"{"wait":0}"#]).starts_with("S1: the program never rests"));
 }
 
 /// Runs this law and the next one for 10 minutes. Each says how far it has got:

@@ -53,7 +53,7 @@ const GARBAGE: [&str; 8] = [
 const MAX_TURNS: u64 = 500_000;
 
 /// The servers of a cluster.
-pub(crate) struct Talkers {
+pub(crate) struct FuzzedPrograms {
     students: Students,
     dice: Dice,
     absurd: Vec<Value>,
@@ -65,10 +65,10 @@ pub(crate) struct Talkers {
     pub(crate) turns: u64,
 }
 
-impl Talkers {
-    pub(crate) fn new(seed: u64) -> Talkers {
+impl FuzzedPrograms {
+    pub(crate) fn new(seed: u64) -> FuzzedPrograms {
         let mut dice = Dice::keyed(seed, &[4]);
-        Talkers {
+        FuzzedPrograms {
             students: Students::new(Habits::new(seed)),
             absurd: serde_json::from_str(ABSURD).expect("it is a list"),
             rarity: [2, 10, 50, 300][dice.below(4) as usize],
@@ -83,24 +83,24 @@ impl Talkers {
     }
 
     /// Changes, adds or removes something, somewhere in a value.
-    fn spoil(&mut self, value: &mut Value) {
-        let absurd = Talkers::any(&mut self.dice, &self.absurd).clone();
+    fn corrupt(&mut self, value: &mut Value) {
+        let absurd = FuzzedPrograms::any(&mut self.dice, &self.absurd).clone();
         let (how, place) = (self.dice.below(8), self.dice.below(1 << 16) as usize);
         match value {
             Value::Object(fields) if how == 0 => {
-                fields.insert((*Talkers::any(&mut self.dice, &FIELDS)).to_owned(), absurd);
+                fields.insert((*FuzzedPrograms::any(&mut self.dice, &FIELDS)).to_owned(), absurd);
             }
             Value::Object(fields) if !fields.is_empty() => {
                 let name = fields.keys().nth(place % fields.len()).expect("it has so many").clone();
                 match how {
                     1 => drop(fields.remove(&name)),
                     2 => fields[&name] = absurd,
-                    _ => self.spoil(&mut fields[&name]),
+                    _ => self.corrupt(&mut fields[&name]),
                 }
             }
             Value::Array(items) if 2 < how && !items.is_empty() => {
                 let place = place % items.len();
-                self.spoil(&mut items[place]);
+                self.corrupt(&mut items[place]);
             }
             Value::Number(number) if how < 3 => {
                 *value = number.as_i64().unwrap_or_default().saturating_add(how as i64 * 2 - 1).into();
@@ -117,13 +117,13 @@ impl Talkers {
             return vec![line];
         }
         match self.dice.below(10) {
-            0 => vec![(*Talkers::any(&mut self.dice, &GARBAGE)).to_owned(), line],
+            0 => vec![(*FuzzedPrograms::any(&mut self.dice, &GARBAGE)).to_owned(), line],
             1 => vec![line.chars().take(self.dice.below(line.len() as u64) as usize).collect(), line],
             2 if self.answers_anybody => {
-                let kind = Talkers::any(&mut self.dice, &["read_ok", "write_ok", "cas_ok", "error"]);
+                let kind = FuzzedPrograms::any(&mut self.dice, &["read_ok", "write_ok", "cas_ok", "error"]);
                 let body = json!({ "type": kind, "in_reply_to": self.dice.below(4), "value": 1, "code": 11 });
                 let mut answer = json!({ "dest": format!("c{}", self.dice.below(12)), "body": body });
-                self.spoil(&mut answer);
+                self.corrupt(&mut answer);
                 vec![answer.to_string(), line]
             }
             _ => {
@@ -132,7 +132,7 @@ impl Talkers {
                 if is_answer && !self.answers_anybody {
                     return vec![line];
                 }
-                self.spoil(&mut value);
+                self.corrupt(&mut value);
                 if to_server && let Some(Value::Object(body)) = value.get_mut("body") {
                     body.insert("spoiled".to_owned(), true.into());
                 }
@@ -144,7 +144,7 @@ impl Talkers {
     }
 }
 
-impl Programs for Talkers {
+impl Programs for FuzzedPrograms {
     fn start(&mut self, server: ServerId, first: &str) -> Result<bool, String> {
         self.students.start(server, first)
     }

@@ -183,7 +183,7 @@ impl Programs for Students {
         if let Some(event) = raft.unlogged.take() {
             raft.write_event(event);
         }
-        raft.say(&json!({ "wait": raft.due_at }));
+        raft.print(&json!({ "wait": raft.due_at }));
         Ok(std::mem::take(&mut raft.said))
     }
 
@@ -315,7 +315,7 @@ impl Raft {
         }
         let kept: Vec<(&u64, &i64)> = self.kept.iter().collect();
         let disk = json!([self.term, self.vote, self.log, self.start, self.start_term, kept]).to_string();
-        self.say(&json!({ "disk": disk }));
+        self.print(&json!({ "disk": disk }));
     }
 
     fn observe(&mut self, term: u64) {
@@ -350,10 +350,10 @@ impl Raft {
             self.role = Role::PreCandidate;
             return self.ask_for_votes(self.term + 1);
         }
-        self.stand();
+        self.start_election();
     }
 
-    fn stand(&mut self) {
+    fn start_election(&mut self) {
         self.role = Role::Candidate;
         if self.habits.logs_early {
             self.trace(json!({}));
@@ -384,7 +384,7 @@ impl Raft {
             return;
         }
         if self.role == Role::PreCandidate {
-            return self.stand();
+            return self.start_election();
         }
         self.role = Role::Leader;
         let (_, last) = self.last();
@@ -724,7 +724,7 @@ impl Raft {
         let (Value::Object(line), Value::Object(event)) = (&mut line, event) else { return };
         line.extend(event);
         let line = Value::Object(std::mem::take::<Map<String, Value>>(line));
-        self.say(&line);
+        self.print(&line);
     }
 
     fn send(&mut self, to: &str, body: &Value) {
@@ -739,7 +739,7 @@ impl Raft {
                 fields.insert("msg_id".to_owned(), self.sent.into());
             }
         }
-        self.say(&json!({ "src": self.id, "dest": to, "body": body }));
+        self.print(&json!({ "src": self.id, "dest": to, "body": body }));
     }
 
     fn reply(&mut self, request: &Value, mut body: Value) {
@@ -754,7 +754,7 @@ impl Raft {
         }
     }
 
-    fn say(&mut self, line: &Value) {
+    fn print(&mut self, line: &Value) {
         self.said.push(line.to_string());
     }
 }

@@ -22,8 +22,8 @@ fn code(lesson: &str, answers: &[&str], crashes: u8) -> Option<Code> {
     }
     experiment.step();
     let answer = |line| {
-        let place = questions.iter().position(|question| question.line == line)?;
-        questions[place].read(answers[place])
+        let index = questions.iter().position(|question| question.line == line)?;
+        questions[index].read(answers[index])
     };
     Code::of(lesson, &number, &text, &experiment, answer)
 }
@@ -33,7 +33,7 @@ fn forged(code: &Code, from: &str, to: &str) -> Result<Checked, Problem> {
     let text = code.to_string();
     assert!(text.contains(from), "{text}");
     let changed = text.rsplit_once('.').unwrap().0.replace(from, to);
-    check(&crate::code::signed(changed).parse()?)
+    check(&crate::code::with_checksum(changed).parse()?)
 }
 
 #[test]

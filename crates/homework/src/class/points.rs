@@ -22,13 +22,14 @@ pub(super) fn of(rows: &[ClassRow]) -> Vec<Vec<String>> {
 /// A table with a row for each student, and points that a spreadsheet can add up.
 pub(super) fn grades(rows: &[ClassRow]) -> Vec<Vec<String>> {
     let (lessons, students) = (lessons(rows), students(rows));
-    let most = |name: &&str| {
+    let max_points = |name: &&str| {
         let results = students.iter().filter_map(|student| result(student, name).ok());
         results.map(Checked::most_points).max().unwrap_or(0)
     };
     let mut titles = vec!["student".to_owned()];
-    titles.extend(lessons.iter().map(|name| format!("{name} (of {})", most(name))));
-    titles.extend([format!("total (of {})", lessons.iter().map(most).sum::<usize>()), "note".to_owned()]);
+    titles.extend(lessons.iter().map(|name| format!("{name} (of {})", max_points(name))));
+    titles
+        .extend([format!("total (of {})", lessons.iter().map(max_points).sum::<usize>()), "note".to_owned()]);
     let row = |student: &Vec<&ClassRow>| {
         let (mut cells, mut total, mut notes) = (vec![student[0].label()], 0, Vec::new());
         for name in &lessons {

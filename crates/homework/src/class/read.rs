@@ -1,12 +1,12 @@
 //! Finds the students and their codes in a table.
 
 use super::ClassRow;
-use crate::number::{Fit, is_number};
+use crate::number::{NumberMatch, is_number};
 use crate::{Code, Past, Problem, check_with, codes_in, find};
 
 /// What a row of the table has.
 struct RowContent<'a> {
-    place: usize,
+    row_number: usize,
     /// Its cells without codes.
     cells: Vec<&'a str>,
     codes: Vec<Result<Code, Problem>>,
@@ -15,7 +15,7 @@ struct RowContent<'a> {
 /// All codes of a table, and the students who have none.
 pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<ClassRow> {
     let found: Vec<RowContent<'_>> =
-        (1..).zip(table).map(|(place, cells)| RowContent::read(place, cells)).collect();
+        (1..).zip(table).map(|(row_number, cells)| RowContent::read(row_number, cells)).collect();
     let columns = table.iter().map(Vec::len).max().unwrap_or(0);
     // Forms add columns such as the time, and lists have a running number.
     let fits = |column: &usize| found.iter().filter(|row| row.fits(*column)).count();
@@ -34,7 +34,7 @@ pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<ClassRow> {
         // Below the list, there can be an average or a note.
         let is_note = column.is_some_and(|column| row.cells.get(column).is_none_or(|cell| cell.is_empty()))
             && row.cells.iter().filter(|cell| !cell.is_empty()).count() < 2;
-        let is_in_list = start < row.place && 1 < width && row.cells.len() == width && !is_note;
+        let is_in_list = start < row.row_number && 1 < width && row.cells.len() == width && !is_note;
         row.student(column).is_some_and(|student| is_in_list || is_number(student))
     };
 
@@ -48,11 +48,11 @@ pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<ClassRow> {
             let is_unknown =
                 !has_numbers || !row.cells.iter().any(|cell| is_number(cell)) && column.is_none();
             rows.push(ClassRow {
-                place: row.place,
+                row_number: row.row_number,
                 student: student.to_owned(),
                 checked: code.as_ref().map_err(Clone::clone).and_then(|code| check_with(code, past)),
                 code,
-                fit: if is_unknown || student.is_empty() { Fit::Yes } else { fit },
+                fit: if is_unknown || student.is_empty() { NumberMatch::Yes } else { fit },
             });
         }
     }
@@ -60,7 +60,7 @@ pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<ClassRow> {
 }
 
 impl<'a> RowContent<'a> {
-    fn read(place: usize, cells: &'a [String]) -> RowContent<'a> {
+    fn read(row_number: usize, cells: &'a [String]) -> RowContent<'a> {
         // Platforms split long texts into several cells.
         let mut codes = Vec::new();
         for code in codes_in(&cells.join(" ")) {
@@ -75,13 +75,15 @@ impl<'a> RowContent<'a> {
             // Spreadsheets keep zeros in `="0042"`.
             None => cell.strip_prefix("=\"").and_then(|text| text.strip_suffix('"')).unwrap_or(cell),
         };
-        RowContent { place, cells: cells.iter().map(cell).collect(), codes }
+        RowContent { row_number, cells: cells.iter().map(cell).collect(), codes }
     }
 
     /// Whether a column has the number of a code.
     fn fits(&self, column: usize) -> bool {
         let cell = self.cells.get(column);
-        cell.is_some_and(|cell| self.codes.iter().flatten().any(|code| code.number.fit(cell) != Fit::No))
+        cell.is_some_and(|cell| {
+            self.codes.iter().flatten().any(|code| code.number.fit(cell) != NumberMatch::No)
+        })
     }
 
     /// The cell with the student.
@@ -91,12 +93,14 @@ impl<'a> RowContent<'a> {
     }
 
     /// The cell with the student of a code, and whether it has the code's number.
-    fn owner(&self, column: Option<usize>, code: Option<&Code>) -> (&'a str, Fit) {
-        let fit = |cell: &str| code.map_or(Fit::No, |code| code.number.fit(cell));
+    fn owner(&self, column: Option<usize>, code: Option<&Code>) -> (&'a str, NumberMatch) {
+        let fit = |cell: &str| code.map_or(NumberMatch::No, |code| code.number.fit(cell));
         let student = self.student(column).unwrap_or_default();
         // In some rows, the number can be in another column.
-        let other = self.cells.iter().find(|cell| fit(cell) != Fit::No).filter(|_| !is_number(student));
-        let student = if fit(student) == Fit::No { other.copied().unwrap_or(student) } else { student };
+        let other =
+            self.cells.iter().find(|cell| fit(cell) != NumberMatch::No).filter(|_| !is_number(student));
+        let student =
+            if fit(student) == NumberMatch::No { other.copied().unwrap_or(student) } else { student };
         (student, fit(student))
     }
 }

@@ -49,8 +49,8 @@ pub(super) fn of(rows: &[ClassRow]) -> String {
                 _ => (lesson.title(), lesson.name.to_owned()),
             };
             lines.push(format!("\n{title} ({name}): {} valid", same.len()));
-            for place in 0..same[0].replies.len() {
-                let replies: Vec<&Reply> = same.iter().map(|checked| &checked.replies[place]).collect();
+            for index in 0..same[0].replies.len() {
+                let replies: Vec<&Reply> = same.iter().map(|checked| &checked.replies[index]).collect();
                 lines.extend(answers(text, &replies));
             }
             let shown = same.iter().filter(|checked| checked.task == Some(Task::Shown)).count();
@@ -76,10 +76,10 @@ pub(super) fn of(rows: &[ClassRow]) -> String {
 fn answers(lesson: &str, replies: &[&Reply]) -> Vec<String> {
     let mut answers: Vec<(usize, String)> = Vec::new();
     for reply in replies.iter().filter(|reply| !reply.is_right()) {
-        let told = told(lesson, reply);
-        match answers.iter_mut().find(|(_, answer)| *answer == told) {
+        let text = describe_answer(lesson, reply);
+        match answers.iter_mut().find(|(_, answer)| *answer == text) {
             Some((count, _)) => *count += 1,
-            None => answers.push((1, told)),
+            None => answers.push((1, text)),
         }
     }
     let question = format!("  {}", line(lesson, replies[0].question.line));
@@ -94,7 +94,7 @@ fn answers(lesson: &str, replies: &[&Reply]) -> Vec<String> {
 }
 
 /// A wrong answer in the words of the lesson, because the servers have other names in each variant.
-fn told(lesson: &str, reply: &Reply) -> String {
+fn describe_answer(lesson: &str, reply: &Reply) -> String {
     let Some(given) = reply.given else {
         return "chose Show answer".to_owned();
     };

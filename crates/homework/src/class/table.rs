@@ -42,19 +42,19 @@ fn decoded(bytes: &[u8]) -> String {
 fn rows(text: &str, separator: char) -> Vec<Vec<String>> {
     let (mut rows, mut row, mut cell, mut is_quoted) = (Vec::new(), Vec::new(), String::new(), false);
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
-    let mut letters = text.trim_end().chars().peekable();
-    while let Some(letter) = letters.next() {
-        match letter {
-            '"' if is_quoted && letters.next_if_eq(&'"').is_some() => cell.push('"'),
+    let mut chars = text.trim_end().chars().peekable();
+    while let Some(c) = chars.next() {
+        match c {
+            '"' if is_quoted && chars.next_if_eq(&'"').is_some() => cell.push('"'),
             '"' if is_quoted || cell.trim().is_empty() => is_quoted = !is_quoted,
-            letter if is_quoted => cell.push(letter),
-            letter if letter == separator || letter == '\n' => {
+            c if is_quoted => cell.push(c),
+            c if c == separator || c == '\n' => {
                 row.push(std::mem::take(&mut cell).trim().to_owned());
-                if letter == '\n' {
+                if c == '\n' {
                     rows.push(std::mem::take(&mut row));
                 }
             }
-            letter => cell.push(letter),
+            c => cell.push(c),
         }
     }
     row.push(cell.trim().to_owned());
@@ -75,7 +75,7 @@ mod tests {
                 text.replace("\";", &format!("\"{separator}")).replace(" 1 ;", &format!(" 1 {separator}"));
             let utf16 =
                 "\u{feff}".encode_utf16().chain(text.encode_utf16()).flat_map(u16::to_le_bytes).collect();
-            let latin1 = text.chars().map(|letter| u8::try_from(letter).unwrap()).collect();
+            let latin1 = text.chars().map(|c| u8::try_from(c).unwrap()).collect();
             for bytes in [text.clone().into_bytes(), format!("\u{feff}{text}").into_bytes(), utf16, latin1] {
                 assert_eq!(ClassTable::read(&bytes).rows, expected, "{text}");
             }

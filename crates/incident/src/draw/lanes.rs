@@ -1,11 +1,11 @@
 //! A lane for each server, with the wall-clock time from left to right.
 
 use super::{
-    BAD, INK, LINE, PANEL, SOFT, STRONG, SvgNode, Window, line, node, paint_of, paint_on, rect, width_of,
-    words,
+    BAD, INK, LINE, PANEL, SOFT, STRONG, SvgNode, Window, line, node, paint_of, paint_on, rect, text_node,
+    width_of,
 };
 use crate::model::{Episode, EpisodeKind, Incident};
-use crate::wall::{DAY, HOUR, MINUTE, Millis, SECOND};
+use crate::time::{DAY, HOUR, MINUTE, Millis, SECOND};
 
 /// The height of the times at the bottom.
 pub(super) const AXIS: i64 = 26;
@@ -25,9 +25,9 @@ struct Placed<'a> {
 
 /// The elements, and their height.
 pub(super) fn lanes(incident: &Incident, window: Window, width: i64) -> (Vec<SvgNode>, i64) {
-    let place = |(number, episode): (usize, &'_ Episode)| {
+    let lay_out = |(number, episode): (usize, &'_ Episode)| {
         let [left, right, far] =
-            [episode.from, episode.to, episode.perhaps_to].map(|at| window.place(at, width));
+            [episode.from, episode.to, episode.perhaps_to].map(|at| window.x_of(at, width));
         // The picture is a little longer than the logs.
         let far =
             if incident.to <= episode.perhaps_to && episode.from < episode.perhaps_to { width } else { far };
@@ -39,7 +39,7 @@ pub(super) fn lanes(incident: &Incident, window: Window, width: i64) -> (Vec<Svg
         };
         window.shows(episode).then_some((number, left, right, far))
     };
-    let visible = incident.episodes.iter().enumerate().filter_map(place);
+    let visible = incident.episodes.iter().enumerate().filter_map(lay_out);
     let visible: Vec<Placed> = visible
         .map(|(number, left, right, far)| Placed {
             number,
@@ -55,7 +55,7 @@ pub(super) fn lanes(incident: &Incident, window: Window, width: i64) -> (Vec<Svg
 
     let (mut front, mut y) = (Vec::new(), ROW);
     for (server, member) in incident.members.iter().enumerate() {
-        let name = words((0, y + 14), &*member.name, INK).with("font-weight", "600");
+        let name = text_node((0, y + 14), &*member.name, INK).with("font-weight", "600");
         let note = SvgNode {
             text: " no log of its own".to_owned(),
             ..node("tspan", &[("font-weight", 400), ("dx", 4)]).paint("fill", SOFT)
@@ -156,20 +156,20 @@ fn group(placed: Placed<'_>, y: i64, width: i64, mut children: Vec<SvgNode>) -> 
 }
 
 /// The longest of some labels that fits.
-fn fitting(labels: &[String], room: i64) -> Option<String> {
-    labels.iter().find(|label| width_of(label) + 10 <= room).cloned()
+fn fitting(labels: &[String], max_width: i64) -> Option<String> {
+    labels.iter().find(|label| width_of(label) + 10 <= max_width).cloned()
 }
 
 fn on_the_line(placed: Placed<'_>, y: i64, width: i64, names_stops: bool) -> SvgNode {
     let Placed { left, right, far, .. } = placed;
-    let sign = |path: &str, paint| {
+    let marker = |path: &str, paint| {
         node("path", &[("stroke-width", 2)])
             .with("d", format!("M{left} {y}{path}"))
             .with("stroke-linecap", "round")
             .paint("stroke", paint)
     };
     let named = |text: &str, paint| {
-        words(
+        text_node(
             (left.clamp(width_of(text) / 2, (width - width_of(text) / 2).max(width_of(text) / 2)), y - 13),
             text,
             paint,
@@ -188,7 +188,7 @@ fn on_the_line(placed: Placed<'_>, y: i64, width: i64, names_stops: bool) -> Svg
             let is_solid = fitting(&labels, right - left).is_some();
             let label = fitting(&labels, if is_solid { right } else { far } - left);
             let label = label.map(|label| {
-                words(
+                text_node(
                     (if is_solid { left } else { right } + 6, y + 4),
                     label,
                     if is_solid { paint_on(term) } else { INK },
@@ -207,7 +207,7 @@ fn on_the_line(placed: Placed<'_>, y: i64, width: i64, names_stops: bool) -> Svg
                 if kind == EpisodeKind::Stopped { ("stopped", "2 5") } else { ("frozen", "9 4") };
             let label = fitting(&[label.to_owned()], far - left)
                 .filter(|_| names_stops)
-                .map(|label| words(((left + far) / 2, y - 8), label, INK).centered());
+                .map(|label| text_node(((left + far) / 2, y - 8), label, INK).centered());
             let dashed =
                 |from, to, paint| line((from, y), (to, y), 2, paint).with("stroke-dasharray", dashes);
             [line((left, y - 6), (left, y + 6), 2, INK), dashed(left, right, INK), dashed(right, far, STRONG)]
@@ -215,21 +215,21 @@ fn on_the_line(placed: Placed<'_>, y: i64, width: i64, names_stops: bool) -> Svg
                 .chain(label)
                 .collect()
         }
-        EpisodeKind::Loses => vec![sign("m-4-4l8 8m0-8l-8 8", BAD)],
+        EpisodeKind::Loses => vec![marker("m-4-4l8 8m0-8l-8 8", BAD)],
         EpisodeKind::Asks => vec![
             node("circle", &[("cx", left), ("cy", y), ("r", 4), ("stroke-width", 2)])
                 .paint("stroke", BAD)
                 .paint("fill", PANEL),
         ],
         EpisodeKind::Restarts => {
-            vec![sign("m0-5l8 5l-8 5z", INK).with("stroke-linejoin", "round").paint("fill", INK)]
+            vec![marker("m0-5l8 5l-8 5z", INK).with("stroke-linejoin", "round").paint("fill", INK)]
         }
         EpisodeKind::LostData => {
             let diamonds = format!("m0-7l7 7l-7 7l-7-7zM{right} {y}m0-7l7 7l-7 7l-7-7z");
-            vec![sign(&diamonds, BAD).paint("fill", BAD), named("no data", BAD)]
+            vec![marker(&diamonds, BAD).paint("fill", BAD), named("no data", BAD)]
         }
-        EpisodeKind::Joins => vec![sign("m0-7v14", INK), named("added", INK)],
-        _ => vec![sign("m0-7v14", INK), named("removed", INK)],
+        EpisodeKind::Joins => vec![marker("m0-7v14", INK), named("added", INK)],
+        _ => vec![marker("m0-7v14", INK), named("removed", INK)],
     };
     group(placed, y, width, children)
 }
@@ -239,7 +239,7 @@ fn band(placed: Placed<'_>, y: i64, (x, label): (i64, String), width: i64) -> Sv
     let children = vec![
         bar(placed.far).with("fill-opacity", ".3"),
         bar(placed.right),
-        words(((x - 6).max(0), y + 8), label, BAD),
+        text_node(((x - 6).max(0), y + 8), label, BAD),
     ];
     group(placed, y, width, children)
 }
@@ -253,7 +253,7 @@ fn gap(placed: Placed<'_>, height: i64, width: i64, free: &mut i64) -> SvgNode {
     let shade = rect((placed.left, ROW - 4), ((placed.right - placed.left).max(2), height - ROW + 4), BAD);
     let mut children = vec![shade.with("fill-opacity", if is_sure { ".13" } else { ".06" })];
     if *free <= x - half {
-        children.push(words((x, 14), label, BAD).centered().with("font-weight", "600"));
+        children.push(text_node((x, 14), label, BAD).centered().with("font-weight", "600"));
         *free = x + half;
     }
     group(placed, ROW / 2, width, children)
@@ -261,7 +261,7 @@ fn gap(placed: Placed<'_>, height: i64, width: i64, free: &mut i64) -> SvgNode {
 
 fn axis(incident: &Incident, window: Window, width: i64, y: i64) -> Vec<SvgNode> {
     let clock = incident.clock;
-    let least = (window.to - window.from) * 84 / width.max(1);
+    let min_step = (window.to - window.from) * 84 / width.max(1);
     let usual = [
         SECOND,
         2 * SECOND,
@@ -279,15 +279,15 @@ fn axis(incident: &Incident, window: Window, width: i64, y: i64) -> Vec<SvgNode>
         6 * HOUR,
         12 * HOUR,
     ];
-    let step: Millis = usual.into_iter().find(|step| least <= *step).unwrap_or((least / DAY + 1) * DAY);
+    let step: Millis = usual.into_iter().find(|step| min_step <= *step).unwrap_or((min_step / DAY + 1) * DAY);
     let first = window.from + (-clock.local(window.from)).rem_euclid(step);
     let tick = |at: Millis| {
-        let x = window.place(at, width);
+        let x = window.x_of(at, width);
         let label = if clock.local(at).rem_euclid(DAY) == 0 { clock.date(at) } else { clock.time(at) };
         let fits = (width_of(&label) / 2..=width - width_of(&label) / 2).contains(&x);
         [line((x, ROW - 4), (x, y + 4), 1, LINE)]
             .into_iter()
-            .chain(fits.then(|| words((x, y + 19), label, SOFT).centered()))
+            .chain(fits.then(|| text_node((x, y + 19), label, SOFT).centered()))
     };
     std::iter::successors(Some(first), |at| Some(at + step))
         .take_while(|at| *at <= window.to)

@@ -1,8 +1,10 @@
 //! The cluster at one moment: only what the logs tell.
 
-use super::{BAD, INK, LINE, PANEL, SOFT, STRONG, SvgNode, line, node, paint_of, paint_on, picture, words};
+use super::{
+    BAD, INK, LINE, PANEL, SOFT, STRONG, SvgNode, line, node, paint_of, paint_on, picture, text_node,
+};
 use crate::model::{Episode, EpisodeKind, Incident};
-use crate::wall::{Millis, SECOND};
+use crate::time::{Millis, SECOND};
 
 const SIZE: (i64, i64) = (320, 290);
 const RADIUS: i64 = 86;
@@ -43,10 +45,10 @@ fn condition(incident: &Incident, server: usize, at: Millis) -> Option<(EpisodeK
         own.filter_map(|episode| Some((rank(episode)?, episode.kind))).min_by_key(|((rank, _), _)| *rank);
     let early =
         incident.episodes.iter().any(is_later).then(|| (EpisodeKind::Joins, "no member yet".to_owned()));
-    early.or(best.map(|((_, words), kind)| (kind, words)))
+    early.or(best.map(|((_, label), kind)| (kind, label)))
 }
 
-fn silences(incident: &Incident, at: Millis) -> impl Iterator<Item = (usize, usize)> {
+fn lost_contacts(incident: &Incident, at: Millis) -> impl Iterator<Item = (usize, usize)> {
     current(incident, at).filter_map(|episode| {
         if let EpisodeKind::NoContact(other) = episode.kind { Some((episode.server?, other)) } else { None }
     })
@@ -64,8 +66,8 @@ pub(super) fn in_words(incident: &Incident, at: Millis) -> String {
     let name = |server: usize| &incident.members[server].name;
     let servers = (0..incident.members.len())
         .filter_map(|server| Some(format!("{}: {}", name(server), condition(incident, server, at)?.1)));
-    let links =
-        silences(incident, at).map(|(one, two)| format!("{} has no contact with {}", name(one), name(two)));
+    let links = lost_contacts(incident, at)
+        .map(|(one, two)| format!("{} has no contact with {}", name(one), name(two)));
     let all: Vec<String> = [incident.clock.exact(at)]
         .into_iter()
         .chain(gap(incident, at).map(str::to_owned))
@@ -84,30 +86,30 @@ fn sine(degrees: i64) -> i64 {
 
 pub(super) fn ring(incident: &Incident, at: Millis) -> SvgNode {
     let number = incident.members.len();
-    let middle = (SIZE.0 / 2, SIZE.1 / 2 + 4);
-    let place = |server: usize| {
+    let center = (SIZE.0 / 2, SIZE.1 / 2 + 4);
+    let position = |server: usize| {
         let degrees = (360 * server / number) as i64;
-        (middle.0 + RADIUS * sine(degrees) / 1000, middle.1 - RADIUS * sine(degrees + 90) / 1000)
+        (center.0 + RADIUS * sine(degrees) / 1000, center.1 - RADIUS * sine(degrees + 90) / 1000)
     };
-    let silent: Vec<(usize, usize)> = silences(incident, at).collect();
+    let silent: Vec<(usize, usize)> = lost_contacts(incident, at).collect();
     let mut all = Vec::new();
     for (one, two) in (0..number).flat_map(|one| (0..one).map(move |two| (one, two))) {
         let is_silent = silent.contains(&(one, two)) || silent.contains(&(two, one));
         all.push(if is_silent {
-            line(place(one), place(two), 2, BAD).with("stroke-dasharray", "3 6")
+            line(position(one), position(two), 2, BAD).with("stroke-dasharray", "3 6")
         } else {
-            line(place(one), place(two), 1, LINE)
+            line(position(one), position(two), 1, LINE)
         });
     }
     all.extend(
         gap(incident, at)
-            .map(|gap| words((middle.0, middle.1 + 4), gap, BAD).centered().with("font-weight", "600")),
+            .map(|gap| text_node((center.0, center.1 + 4), gap, BAD).centered().with("font-weight", "600")),
     );
     for (server, member) in incident.members.iter().enumerate() {
-        let ((x, y), condition) = (place(server), condition(incident, server, at));
+        let ((x, y), condition) = (position(server), condition(incident, server, at));
         let circle = node("circle", &[("cx", x), ("cy", y), ("r", 22), ("stroke-width", 2)]);
         let inside =
-            |text: String, paint| words((x, y + 5), text, paint).centered().with("font-weight", "600");
+            |text: String, paint| text_node((x, y + 5), text, paint).centered().with("font-weight", "600");
         match condition.as_ref().map(|(kind, _)| *kind) {
             Some(EpisodeKind::Leads(term) | EpisodeKind::HadLed(term)) => {
                 all.push(circle.paint("fill", paint_of(term)).paint("stroke", INK));
@@ -128,20 +130,20 @@ pub(super) fn ring(incident: &Incident, at: Millis) -> SvgNode {
                 .push(circle.paint("fill", PANEL).paint("stroke", if member.has_log { INK } else { STRONG })),
         }
         // Labels stand outside the ring. Long names often differ only at their end.
-        let top = if y < middle.1 { y - 48 } else { y + 40 };
-        let letters: Vec<char> = member.name.chars().collect();
-        let name: String = if letters.len() <= 14 {
+        let top = if y < center.1 { y - 48 } else { y + 40 };
+        let chars: Vec<char> = member.name.chars().collect();
+        let name: String = if chars.len() <= 14 {
             member.name.clone()
         } else {
-            ['…'].iter().chain(&letters[letters.len() - 13..]).collect()
+            ['…'].iter().chain(&chars[chars.len() - 13..]).collect()
         };
-        let x = x + (x - middle.0) / 6;
+        let x = x + (x - center.0) / 6;
         all.push(
-            words((x, if condition.is_none() && y < middle.1 { top + 18 } else { top }), name, INK)
+            text_node((x, if condition.is_none() && y < center.1 { top + 18 } else { top }), name, INK)
                 .centered()
                 .with("font-weight", "600"),
         );
-        all.extend(condition.map(|(_, text)| words((x, top + 18), text, SOFT).centered()));
+        all.extend(condition.map(|(_, text)| text_node((x, top + 18), text, SOFT).centered()));
     }
     // The page shows it a little smaller.
     picture(SIZE, vec![SvgNode { children: all, ..node("g", &[("font-size", 15)]) }])

@@ -3,34 +3,34 @@
 
 use std::collections::BTreeMap;
 
-use crate::clue::{Ballot, ClueKind, Proof};
+use crate::clue::{ClueKind, Proof, VoteAnswer};
 use crate::model::Member;
-use crate::wall::{MINUTE, Millis, SECOND, duration};
+use crate::time::{MINUTE, Millis, SECOND, duration};
 
 /// Lines of one election that are further apart don't show that two clocks agree.
-const PROMPT: Millis = 2 * SECOND;
+const MAX_ELECTION_SPREAD: Millis = 2 * SECOND;
 /// Smaller differences change nothing that is said.
 const NEGLIGIBLE: Millis = 50;
 /// All time zones are multiples of this.
 const ZONE: Millis = 15 * MINUTE;
 
 /// A message: its kind, its term, its sender, and its receiver unless it goes to all.
-type Letterhead = (u8, u64, usize, Option<usize>);
+type MessageKey = (u8, u64, usize, Option<usize>);
 
-fn sent(proof: &Proof) -> Option<Letterhead> {
+fn sent(proof: &Proof) -> Option<MessageKey> {
     Some(match proof.kind {
         ClueKind::Campaigns => (0, proof.term?, proof.by, None),
-        ClueKind::Answers(Ballot::Yes) => (1, proof.term?, proof.by, proof.other),
+        ClueKind::Answers(VoteAnswer::Yes) => (1, proof.term?, proof.by, proof.other),
         ClueKind::Wins => (2, proof.term?, proof.by, None),
         ClueKind::HandsOver => (3, proof.term?, proof.by, proof.other),
         _ => return None,
     })
 }
 
-fn received(proof: &Proof) -> Option<Letterhead> {
+fn received(proof: &Proof) -> Option<MessageKey> {
     let (term, sender) = (proof.term?, proof.other?);
     Some(match proof.kind {
-        ClueKind::Answers(_) | ClueKind::Overtaken(_) => (0, term, sender, None),
+        ClueKind::Answers(_) | ClueKind::SeesHigherTerm(_) => (0, term, sender, None),
         ClueKind::Counts => (1, term, sender, Some(proof.by)),
         ClueKind::SeesLeader => (2, term, sender, None),
         ClueKind::TakesOver => (3, term, sender, Some(proof.by)),
@@ -42,18 +42,14 @@ fn received(proof: &Proof) -> Option<Letterhead> {
 type Delays = BTreeMap<(usize, usize), (Millis, Millis)>;
 
 fn delays(proofs: &[Proof]) -> Delays {
-    let mut letters: BTreeMap<Letterhead, &Proof> = BTreeMap::new();
-    for (letter, proof) in proofs.iter().filter_map(|proof| Some((sent(proof)?, proof))) {
-        letters.entry(letter).or_insert(proof);
+    let mut sends: BTreeMap<MessageKey, &Proof> = BTreeMap::new();
+    for (key, proof) in proofs.iter().filter_map(|proof| Some((sent(proof)?, proof))) {
+        sends.entry(key).or_insert(proof);
     }
     let mut delays = Delays::new();
-    for (sending, arrival) in proofs.iter().filter_map(|proof| Some((letters.get(&received(proof)?)?, proof)))
-    {
+    for (sending, arrival) in proofs.iter().filter_map(|proof| Some((sends.get(&received(proof)?)?, proof))) {
         let delay = (arrival.at - sending.at, arrival.latest - sending.at);
-        delays
-            .entry((sending.by, arrival.by))
-            .and_modify(|least| *least = delay.min(*least))
-            .or_insert(delay);
+        delays.entry((sending.by, arrival.by)).and_modify(|min| *min = delay.min(*min)).or_insert(delay);
     }
     delays
 }
@@ -63,9 +59,9 @@ fn lead(delays: &Delays, one: usize, two: usize) -> Option<Millis> {
     let (forth, back) = (delays.get(&(one, two)), delays.get(&(two, one)));
     let seen = || forth.map(|(delay, _)| *delay).into_iter().chain(back.map(|(delay, _)| -delay));
     let zone = |ahead: Millis| (ahead + ZONE / 2).div_euclid(ZONE) * ZONE;
-    let is_early = |(_, most): &&(Millis, Millis)| *most < -NEGLIGIBLE;
+    let is_early = |(_, max): &&(Millis, Millis)| *max < -NEGLIGIBLE;
     // A late message proves nothing, unless it is late by exactly a time zone.
-    let zone = seen().find(|ahead| (ahead - zone(*ahead)).abs() <= PROMPT).map(zone);
+    let zone = seen().find(|ahead| (ahead - zone(*ahead)).abs() <= MAX_ELECTION_SPREAD).map(zone);
     let early =
         forth.filter(is_early).map(|(delay, _)| *delay).or(back.filter(is_early).map(|(delay, _)| -delay));
     zone.filter(|zone| *zone != 0).or(early).or(zone)

@@ -2,48 +2,48 @@
 
 use std::collections::BTreeMap;
 
-use super::{Dossier, lines};
+use super::{Analysis, lines};
 use crate::clue::ClueKind::*;
-use crate::clue::{Proof, Silence, between};
+use crate::clue::{LinkError, Proof, between};
 use crate::model::{Episode, EpisodeKind};
-use crate::wall::SECOND;
+use crate::time::SECOND;
 
 /// The losses of contact that no stop, freeze or removal explains.
-pub(super) fn silences(known: &Dossier) -> Vec<Episode> {
+pub(super) fn lost_contacts(analysis: &Analysis) -> Vec<Episode> {
     let mut pairs: BTreeMap<(usize, usize), Vec<&Proof>> = BTreeMap::new();
-    for proof in known.proofs.iter().filter(|proof| proof.silence().is_some()) {
-        let near = known.troubles.between(proof.at - 15 * SECOND, proof.at + 10 * SECOND).into_iter();
+    for proof in analysis.proofs.iter().filter(|proof| proof.link_error().is_some()) {
+        let near = analysis.troubles.between(proof.at - 15 * SECOND, proof.at + 10 * SECOND).into_iter();
         if let Some(other) = proof.other.filter(|other| *other != proof.by)
-            && !near.chain(&known.troubles.changes).any(|away| explains(away, proof))
+            && !near.chain(&analysis.troubles.changes).any(|away| explains(away, proof))
         {
             pairs.entry((proof.by, other)).or_default().push(proof);
         }
     }
     let mut episodes = Vec::new();
-    for ((server, other), signs) in pairs {
-        for signs in signs.chunk_by(|one, two| two.at - one.at <= 15 * SECOND) {
-            let (first, last) = (signs[0], signs[signs.len() - 1]);
-            let hears = |proof: &&Proof| {
+    for ((server, other), failures) in pairs {
+        for failures in failures.chunk_by(|one, two| two.at - one.at <= 15 * SECOND) {
+            let (first, last) = (failures[0], failures[failures.len() - 1]);
+            let is_contact = |proof: &&Proof| {
                 proof.other == Some(other) && matches!(proof.kind, Reaches | Counts | SeesLeader | Answers(_))
             };
-            let again = between(&known.own[server], last.at + 1, known.end).iter().find(hears);
+            let again = between(&analysis.own[server], last.at + 1, analysis.end).iter().find(is_contact);
             // Gossip doesn't say when a server is back.
-            let is_rumor = signs.iter().all(|sign| sign.silence() == Some(Silence::Other));
-            let perhaps_to = if is_rumor { last.at } else { again.map_or(known.end, |again| again.at) };
-            let refused = signs
+            let is_gossip = failures.iter().all(|failure| failure.link_error() == Some(LinkError::Other));
+            let perhaps_to = if is_gossip { last.at } else { again.map_or(analysis.end, |again| again.at) };
+            let refused = failures
                 .iter()
-                .any(|sign| sign.silence() == Some(Silence::Refused))
+                .any(|failure| failure.link_error() == Some(LinkError::Refused))
                 .then_some(", whose port refused connections");
-            let back = again.map(|again| format!(" It heard from it again at {}.", known.time(again.at)));
+            let back = again.map(|again| format!(" It heard from it again at {}.", analysis.time(again.at)));
             let text = format!(
                 "At {}, {} had no contact with {}{}.{}",
-                known.time(first.at),
-                known.name(server),
-                known.name(other),
+                analysis.time(first.at),
+                analysis.name(server),
+                analysis.name(other),
                 refused.unwrap_or_default(),
                 back.unwrap_or_default()
             );
-            let lines = lines(signs.iter().copied().chain(again));
+            let lines = lines(failures.iter().copied().chain(again));
             episodes.push(Episode {
                 perhaps_to,
                 ..Episode::new(EpisodeKind::NoContact(other), server, (first.at, last.at), text, lines)
@@ -54,23 +54,23 @@ pub(super) fn silences(known: &Dossier) -> Vec<Episode> {
 }
 
 /// Whether a line is about a server that is away, or by one that leaves or comes back.
-fn explains(away: &Episode, sign: &Proof) -> bool {
-    let (is_about, is_by) = (away.server == sign.other, away.server == Some(sign.by));
+fn explains(away: &Episode, failure: &Proof) -> bool {
+    let (is_about, is_by) = (away.server == failure.other, away.server == Some(failure.by));
     // A request that times out was sent long before.
-    let late = if matches!(sign.silence(), Some(Silence::Timeout | Silence::Other)) {
+    let late = if matches!(failure.link_error(), Some(LinkError::Timeout | LinkError::Other)) {
         15 * SECOND
     } else {
         2 * SECOND
     };
     let from = away.from - if is_by { 10 * SECOND } else { SECOND };
     match away.kind {
-        EpisodeKind::Removed => (is_about || is_by) && away.from - SECOND <= sign.at,
-        EpisodeKind::StandsStill => (is_about || is_by) && (away.from..=away.to + late).contains(&sign.at),
+        EpisodeKind::Removed => (is_about || is_by) && away.from - SECOND <= failure.at,
+        EpisodeKind::StandsStill => (is_about || is_by) && (away.from..=away.to + late).contains(&failure.at),
         EpisodeKind::Stopped if is_by => {
-            (from..=away.from).contains(&sign.at) && sign.silence() == Some(Silence::Closed)
+            (from..=away.from).contains(&failure.at) && failure.link_error() == Some(LinkError::Closed)
         }
         EpisodeKind::Stopped | EpisodeKind::Restarts => {
-            is_about && (from..=away.to + late).contains(&sign.at)
+            is_about && (from..=away.to + late).contains(&failure.at)
         }
         _ => false,
     }

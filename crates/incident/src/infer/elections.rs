@@ -1,11 +1,11 @@
 //! The campaigns that didn't make a leader, and who refused them.
 
 use super::gaps::Succession;
-use super::{Dossier, distinct};
+use super::{Analysis, distinct};
 use crate::clue::ClueKind::*;
-use crate::clue::{Ballot, Proof, between};
+use crate::clue::{Proof, VoteAnswer, between};
 use crate::model::{Episode, EpisodeKind};
-use crate::wall::{Millis, SECOND};
+use crate::time::{Millis, SECOND};
 
 /// One request for votes to all, with its Pre-Vote.
 pub(super) struct Candidacy {
@@ -13,42 +13,42 @@ pub(super) struct Candidacy {
     pub(super) at: Millis,
     term: Option<u64>,
     /// Whether it may be only a Pre-Vote.
-    is_trial: bool,
+    is_pre_vote: bool,
     /// Each server that refused, with its answer, or `None` if it wasn't reached.
-    pub(super) refusals: Vec<(usize, Option<Ballot>)>,
+    pub(super) refusals: Vec<(usize, Option<VoteAnswer>)>,
     pub(super) is_lost: bool,
     pub(super) lines: Vec<usize>,
 }
 
 /// The campaigns that aren't known to have won, in the order of time.
-pub(super) fn rounds(known: &Dossier, successions: &[Succession<'_>]) -> Vec<Candidacy> {
-    let mut all: Vec<Vec<Candidacy>> = known.members.iter().map(|_| Vec::new()).collect();
-    for proof in &known.proofs {
-        let is_refusal = matches!(proof.kind, Answers(ballot) if ballot != Ballot::Yes);
+pub(super) fn rounds(analysis: &Analysis, successions: &[Succession<'_>]) -> Vec<Candidacy> {
+    let mut all: Vec<Vec<Candidacy>> = analysis.members.iter().map(|_| Vec::new()).collect();
+    for proof in &analysis.proofs {
+        let is_refusal = matches!(proof.kind, Answers(ballot) if ballot != VoteAnswer::Yes);
         // Without the candidate's log, the voters tell of it.
         let server = if proof.is_campaign() {
             Some(proof.by)
         } else {
-            proof.other.filter(|other| is_refusal && !known.members[*other].has_log)
+            proof.other.filter(|other| is_refusal && !analysis.members[*other].has_log)
         };
         let Some(server) = server else { continue };
         let is_same = |last: &&mut Candidacy| {
-            let within = if last.is_trial && proof.kind == Campaigns { 2 * SECOND } else { SECOND / 2 };
+            let within = if last.is_pre_vote && proof.kind == Campaigns { 2 * SECOND } else { SECOND / 2 };
             proof.at - last.at < within && (last.term == proof.term || !proof.is_campaign())
         };
         match all[server].last_mut().filter(is_same) {
             Some(last) => {
-                last.is_trial &= proof.kind != Campaigns;
+                last.is_pre_vote &= proof.kind != Campaigns;
                 last.lines.push(proof.line);
             }
             None => {
-                let (at, term, is_trial, lines) =
+                let (at, term, is_pre_vote, lines) =
                     (proof.at, proof.term, proof.kind != Campaigns, vec![proof.line]);
                 all[server].push(Candidacy {
                     server,
                     at,
                     term,
-                    is_trial,
+                    is_pre_vote,
                     refusals: Vec::new(),
                     is_lost: false,
                     lines,
@@ -56,8 +56,8 @@ pub(super) fn rounds(known: &Dossier, successions: &[Succession<'_>]) -> Vec<Can
             }
         }
     }
-    for proof in &known.proofs {
-        refuse(known, &mut all, proof);
+    for proof in &analysis.proofs {
+        refuse(analysis, &mut all, proof);
     }
     let mut all: Vec<Candidacy> = all.into_iter().flatten().collect();
     all.sort_by_key(|round| round.at);
@@ -69,13 +69,13 @@ pub(super) fn rounds(known: &Dossier, successions: &[Succession<'_>]) -> Vec<Can
                 && (winner.term.is_none() || round.term.is_none() || winner.term == round.term);
             winner.server == round.server
                 && winner.proven.is_some()
-                && (is_prompt || !round.is_trial && winner.term == round.term)
+                && (is_prompt || !round.is_pre_vote && winner.term == round.term)
         });
-        let before = next.checked_sub(1).map(|place| &successions[place]);
+        let before = next.checked_sub(1).map(|index| &successions[index]);
         // A Pre-Vote that succeeds is followed by an election at once.
-        let is_repeated = round.is_trial && round.term.is_some() && {
+        let is_repeated = round.is_pre_vote && round.term.is_some() && {
             let mut later =
-                between(&known.own[round.server], round.at + SECOND, round.at + 60 * SECOND).iter();
+                between(&analysis.own[round.server], round.at + SECOND, round.at + 60 * SECOND).iter();
             later.find(|proof| proof.is_campaign()).is_some_and(|proof| proof.term == round.term)
         };
         let is_beaten = winner.is_some_and(|winner| {
@@ -91,20 +91,20 @@ pub(super) fn rounds(known: &Dossier, successions: &[Succession<'_>]) -> Vec<Can
         let is_in_gap = before
             .is_some_and(|before| before.is_direct && (!may_win || before.gap().is_some_and(is_inside)));
         round.is_lost =
-            is_repeated || is_beaten || is_in_gap || known.majority(round.at) <= round.refusals.len();
+            is_repeated || is_beaten || is_in_gap || analysis.majority(round.at) <= round.refusals.len();
         !has_won
     });
     all
 }
 
 /// Adds a refusal to the campaign that it answers.
-fn refuse(known: &Dossier, all: &mut [Vec<Candidacy>], proof: &Proof) {
+fn refuse(analysis: &Analysis, all: &mut [Vec<Candidacy>], proof: &Proof) {
     let (candidate, voter, answer, within) = match (proof.kind, proof.other) {
-        (Answers(Ballot::Yes), _) => return,
+        (Answers(VoteAnswer::Yes), _) => return,
         (Answers(ballot), Some(candidate)) => (candidate, proof.by, Some(ballot), SECOND),
         // hashicorp/raft doesn't say whom it refuses a second vote.
         (Answers(ballot), None) => {
-            let near = between(&known.proofs, proof.at - SECOND, proof.latest).iter();
+            let near = between(&analysis.proofs, proof.at - SECOND, proof.latest).iter();
             let Some(asker) = near
                 .rev()
                 .find(|other| other.is_campaign() && other.term == proof.term && other.by != proof.by)
@@ -113,7 +113,7 @@ fn refuse(known: &Dossier, all: &mut [Vec<Candidacy>], proof: &Proof) {
             };
             (asker.by, proof.by, Some(ballot), SECOND)
         }
-        (AsksInVain(_), Some(voter)) => {
+        (VoteRequestFails(_), Some(voter)) => {
             (proof.by, voter, None, if proof.term.is_some() { 11 * SECOND } else { SECOND })
         }
         _ => return,
@@ -132,37 +132,44 @@ fn refuse(known: &Dossier, all: &mut [Vec<Candidacy>], proof: &Proof) {
 }
 
 impl Candidacy {
-    pub(super) fn episode(&self, known: &Dossier) -> Episode {
-        let name = known.name(self.server);
+    pub(super) fn episode(&self, analysis: &Analysis) -> Episode {
+        let name = analysis.name(self.server);
         let term = self.term.map(|term| format!(" for term {term}")).unwrap_or_default();
         let (kind, end) =
             if self.is_lost { (EpisodeKind::Loses, ", and didn't win") } else { (EpisodeKind::Asks, "") };
-        let mut text = format!("At {}, {name} asked for votes{term}{end}.", known.time(self.at));
+        let mut text = format!("At {}, {name} asked for votes{term}{end}.", analysis.time(self.at));
         for (voter, answer) in &self.refusals {
-            text += &format!(" {}", refusal(known, *voter, name, *answer));
+            text += &format!(" {}", refusal(analysis, *voter, name, *answer));
         }
         let is_explained =
             |server: &usize| *server == self.server || self.refusals.iter().any(|(voter, _)| voter == server);
-        let is_stopped =
-            |server: &usize| known.troubles.find(EpisodeKind::Stopped, *server, self.at, self.at).is_some();
-        let stopped =
-            distinct((0..known.members.len()).filter(|server| !is_explained(server) && is_stopped(server)));
+        let is_stopped = |server: &usize| {
+            analysis.troubles.find(EpisodeKind::Stopped, *server, self.at, self.at).is_some()
+        };
+        let stopped = distinct(
+            (0..analysis.members.len()).filter(|server| !is_explained(server) && is_stopped(server)),
+        );
         if !stopped.is_empty() {
-            text += &format!(" {} had stopped.", known.names(&stopped));
+            text += &format!(" {} had stopped.", analysis.names(&stopped));
         }
         Episode::new(kind, self.server, (self.at, self.at), text, self.lines.clone())
     }
 }
 
 /// *b refused: it still had a leader.*
-pub(super) fn refusal(known: &Dossier, voter: usize, candidate: &str, answer: Option<Ballot>) -> String {
+pub(super) fn refusal(
+    analysis: &Analysis,
+    voter: usize,
+    candidate: &str,
+    answer: Option<VoteAnswer>,
+) -> String {
     let reason = match answer {
-        None => return format!("{} didn't answer.", known.name(voter)),
-        Some(Ballot::Behind) => format!(": the log of {candidate} lacked entries"),
-        Some(Ballot::HasVoted) => ": it had already voted in this term".to_owned(),
-        Some(Ballot::HasLeader) => ": it still had a leader".to_owned(),
-        Some(Ballot::NoMember) => format!(": {candidate} isn't one of its voters"),
-        Some(Ballot::Yes | Ballot::No) => String::new(),
+        None => return format!("{} didn't answer.", analysis.name(voter)),
+        Some(VoteAnswer::Behind) => format!(": the log of {candidate} lacked entries"),
+        Some(VoteAnswer::HasVoted) => ": it had already voted in this term".to_owned(),
+        Some(VoteAnswer::HasLeader) => ": it still had a leader".to_owned(),
+        Some(VoteAnswer::NoMember) => format!(": {candidate} isn't one of its voters"),
+        Some(VoteAnswer::Yes | VoteAnswer::No) => String::new(),
     };
-    format!("{} refused{reason}.", known.name(voter))
+    format!("{} refused{reason}.", analysis.name(voter))
 }

@@ -1,27 +1,29 @@
 //! What happened to single servers: stops, freezes, slow disks, lost data, and changes of membership.
 
 use super::leaders::Tenure;
-use super::{Dossier, count, lines};
+use super::{Analysis, count, lines};
 use crate::clue::ClueKind::*;
-use crate::clue::{Delay, Proof, Silence, between};
+use crate::clue::{Delay, LinkError, Proof, between};
 use crate::model::{Episode, EpisodeKind};
 use crate::read::Library;
-use crate::wall::{Millis, SECOND, at_least, duration};
+use crate::time::{Millis, SECOND, at_least, duration};
 
 /// A server writes its lines about starting or stopping within this time.
 const LIFE_CYCLE: Millis = 10 * SECOND;
 /// Slow operations that are closer than this are one episode.
 const SAME_TROUBLE: Millis = 30 * SECOND;
 
-pub(super) fn troubles(known: &Dossier, tenures: &[Tenure]) -> Vec<Episode> {
+pub(super) fn troubles(analysis: &Analysis, tenures: &[Tenure]) -> Vec<Episode> {
     let mut all = Vec::new();
-    for server in 0..known.members.len() {
-        all.extend(stops(known, server));
-        all.extend(delays(known, server));
-        all.extend(lost_data(known, server));
-        all.extend(membership(known, server, tenures));
+    for server in 0..analysis.members.len() {
+        all.extend(stops(analysis, server));
+        all.extend(delays(analysis, server));
+        all.extend(lost_data(analysis, server));
+        all.extend(membership(analysis, server, tenures));
     }
-    for freeze in tenures.array_windows().filter_map(|[leader, next]| late_resignation(known, leader, next)) {
+    for freeze in
+        tenures.array_windows().filter_map(|[leader, next]| late_resignation(analysis, leader, next))
+    {
         let is_known = |other: &Episode| {
             matches!(other.kind, EpisodeKind::StandsStill | EpisodeKind::SlowDisk)
                 && other.server == freeze.server
@@ -42,26 +44,26 @@ pub(super) fn takes_part(proof: &Proof) -> bool {
 }
 
 /// A server was stopped before each start, and may be so at the end.
-fn stops(known: &Dossier, server: usize) -> Vec<Episode> {
-    let own = &known.own[server];
+fn stops(analysis: &Analysis, server: usize) -> Vec<Episode> {
+    let own = &analysis.own[server];
     let mut episodes = Vec::new();
-    let (mut begin, mut place) = (0, 0);
-    while let Some(first) = (place..own.len()).find(|at| own[*at].kind == Starts) {
+    let (mut begin, mut index) = (0, 0);
+    while let Some(first) = (index..own.len()).find(|at| own[*at].kind == Starts) {
         let is_starting = |two: &[Proof; 2]| {
             two[1].at - two[0].at <= LIFE_CYCLE && !takes_part(&two[1]) && two[1].kind != Stops
         };
         let starting =
             &own[first..=first + own[first..].array_windows().take_while(|two| is_starting(two)).count()];
-        place = first + starting.len();
+        index = first + starting.len();
         let starts: Vec<&Proof> = starting.iter().filter(|proof| proof.kind == Starts).collect();
         let start = starts[starts.len() - 1];
         // The first lines of a start may come before the one that says so.
         let is_before = |proof: &Proof| proof.at < own[first].at - SECOND || proof.kind == Stops;
         let life =
             &own[begin..own[..first].iter().rposition(is_before).map_or(0, |last| last + 1).max(begin)];
-        let stop = stop(known, server, life, Some(start));
+        let stop = stop(analysis, server, life, Some(start));
         if stop.is_some() || life.iter().any(takes_part) || start.term.is_some_and(|term| 0 < term) {
-            let text = format!("{} started again at {}.", known.name(server), known.time(start.at));
+            let text = format!("{} started again at {}.", analysis.name(server), analysis.time(start.at));
             episodes.push(Episode::new(
                 EpisodeKind::Restarts,
                 server,
@@ -73,22 +75,22 @@ fn stops(known: &Dossier, server: usize) -> Vec<Episode> {
         episodes.extend(stop);
         begin = first;
     }
-    episodes.extend(stop(known, server, &own[begin..], None));
+    episodes.extend(stop(analysis, server, &own[begin..], None));
     episodes
 }
 
 /// The time after the last of these lines in which the server didn't run: since its shutdown, or else since others missed it.
-fn stop(known: &Dossier, server: usize, life: &[Proof], start: Option<&Proof>) -> Option<Episode> {
-    let (name, last) = (known.name(server), life.last()?);
-    let until = start.map_or(known.end, |start| start.at);
+fn stop(analysis: &Analysis, server: usize, life: &[Proof], start: Option<&Proof>) -> Option<Episode> {
+    let (name, last) = (analysis.name(server), life.last()?);
+    let until = start.map_or(analysis.end, |start| start.at);
     let about =
-        between(&known.proofs, last.latest + 1, until).iter().filter(|proof| proof.other == Some(server));
+        between(&analysis.proofs, last.latest + 1, until).iter().filter(|proof| proof.other == Some(server));
     let mut missed: Vec<&Proof> = Vec::new();
     for proof in about {
         match proof.kind {
-            Misses(_) | AsksInVain(_) => missed.push(proof),
+            Misses(_) | VoteRequestFails(_) => missed.push(proof),
             // It may be back before its first line that is left.
-            Reaches | Counts | Answers(_) | Overtaken(_) if proof.latest + 2 * SECOND < until => {
+            Reaches | Counts | Answers(_) | SeesHigherTerm(_) if proof.latest + 2 * SECOND < until => {
                 missed.clear()
             }
             _ => {}
@@ -98,16 +100,18 @@ fn stop(known: &Dossier, server: usize, life: &[Proof], start: Option<&Proof>) -
     let is_last = |stop: &&Proof| !recent().any(|proof| stop.at + SECOND < proof.at && takes_part(proof));
     let shutdown = recent().find(|proof| proof.kind == Stops).filter(is_last);
     let (from, how) = match (shutdown, start, missed.first()) {
-        (Some(_), ..) => (last.latest.min(until), format!("{name} was shut down at {}", known.time(last.at))),
+        (Some(_), ..) => {
+            (last.latest.min(until), format!("{name} was shut down at {}", analysis.time(last.at)))
+        }
         (None, Some(_), Some(first)) => {
-            let by = if first.silence() == Some(Silence::Closed) { "at" } else { "by" };
-            (first.latest.min(until), format!("{name} stopped {by} {}", known.time(first.at)))
+            let by = if first.link_error() == Some(LinkError::Closed) { "at" } else { "by" };
+            (first.latest.min(until), format!("{name} stopped {by} {}", analysis.time(first.at)))
         }
         _ => return None,
     };
     let to = if start.is_some() { until } else { missed.last().map_or(from, |last| last.at.max(from)) };
     let end = start.map_or(". The logs show no start after that".to_owned(), |_| {
-        format!(", and started again at {}", known.time(to))
+        format!(", and started again at {}", analysis.time(to))
     });
     let lines = lines(shutdown.into_iter().chain(missed).chain(start));
     Some(Episode {
@@ -117,12 +121,12 @@ fn stop(known: &Dossier, server: usize, life: &[Proof], start: Option<&Proof>) -
 }
 
 /// Slow writes, freezes, and what else was late.
-fn delays(known: &Dossier, server: usize) -> Vec<Episode> {
+fn delays(analysis: &Analysis, server: usize) -> Vec<Episode> {
     let of = |delay: Delay| {
         let took = move |proof: &Proof| {
             if let Waits(what, took) = proof.kind { (what == delay).then_some((*proof, took)) } else { None }
         };
-        known.own[server].iter().filter_map(took).collect::<Vec<(Proof, Millis)>>()
+        analysis.own[server].iter().filter_map(took).collect::<Vec<(Proof, Millis)>>()
     };
     let episode = |kind, waits: &[(Proof, Millis)], text: &dyn Fn(String) -> String| {
         let from = waits.iter().map(|(proof, took)| proof.at - took).min().unwrap_or_default();
@@ -136,7 +140,7 @@ fn delays(known: &Dossier, server: usize) -> Vec<Episode> {
         )
     };
     let is_near = |(one, _): &(Proof, Millis), (two, _): &(Proof, Millis)| two.at - one.at <= SAME_TROUBLE;
-    let (name, mut all) = (known.name(server), Vec::new());
+    let (name, mut all) = (analysis.name(server), Vec::new());
     let up_to = |number: usize| if number == 1 { "" } else { "up to " };
     for writes in of(Delay::Write).chunk_by(is_near) {
         let (number, up_to) = (count(writes.len(), "write", "writes"), up_to(writes.len()));
@@ -178,61 +182,62 @@ fn delays(known: &Dossier, server: usize) -> Vec<Episode> {
 
 /// A running leader steps down soon after it has lost its majority (thesis 6.2). This one still led much later, and its clock
 /// is right.
-fn late_resignation(known: &Dossier, leader: &Tenure, next: &Tenure) -> Option<Episode> {
+fn late_resignation(analysis: &Analysis, leader: &Tenure, next: &Tenure) -> Option<Episode> {
     let (server, from) = (leader.server, next.first.latest);
-    let own = between(&known.own[server], from, known.end);
+    let own = between(&analysis.own[server], from, analysis.end);
     let first = own.first().filter(|_| next.server != server)?;
     let mut awake = own.iter().take_while(|proof| proof.at <= first.latest + SECOND / 2);
     let woken = awake
-        .find(|proof| proof.kind == LacksQuorum || (proof.kind, proof.other) == (HadLeader, Some(server)))?;
+        .find(|proof| proof.kind == LosesQuorum || (proof.kind, proof.other) == (HadLeader, Some(server)))?;
     let about =
-        |from, to| between(&known.proofs, from, to).iter().filter(|proof| proof.other == Some(server));
+        |from, to| between(&analysis.proofs, from, to).iter().filter(|proof| proof.other == Some(server));
     // Another server reaches it again at that moment.
-    let missed = about(from, first.at).find(|proof| proof.silence() == Some(Silence::Timeout));
+    let missed = about(from, first.at).find(|proof| proof.link_error() == Some(LinkError::Timeout));
     let witnesses =
         missed.zip(about(first.at - SECOND, first.at + 2 * SECOND).find(|proof| proof.kind == Reaches));
     let is_on_time = witnesses.is_some()
-        || [server, next.first.by].iter().all(|one| !known.unchecked_clocks.contains(one));
+        || [server, next.first.by].iter().all(|one| !analysis.unchecked_clocks.contains(one));
     // hashicorp/raft needs 2.5 s at most. etcd needs two election timeouts, and some of its users have 5 s.
-    let soon = if known.library == Library::Hashicorp {
+    let soon = if analysis.library == Library::Hashicorp {
         2_500
     } else {
-        2 * known.election_timeout().unwrap_or(5 * SECOND)
+        2 * analysis.election_timeout().unwrap_or(5 * SECOND)
     };
-    let text = format!("{} froze for {}.", known.name(server), at_least(first.at - from));
+    let text = format!("{} froze for {}.", analysis.name(server), at_least(first.at - from));
     let lines =
         lines([&next.first].into_iter().chain(witnesses.into_iter().flat_map(<[_; 2]>::from)).chain([woken]));
     (is_on_time && soon + 2 * SECOND < first.at - from)
         .then(|| Episode::new(EpisodeKind::StandsStill, server, (from, first.at), text, lines))
 }
 
-fn lost_data(known: &Dossier, server: usize) -> Vec<Episode> {
-    let signs: Vec<&Proof> = known.own[server].iter().filter(|proof| proof.kind == LostData).collect();
-    let episode = |signs: &[&Proof]| {
-        let (first, last) = (signs[0].at, signs[signs.len() - 1].at);
+fn lost_data(analysis: &Analysis, server: usize) -> Vec<Episode> {
+    let proofs: Vec<&Proof> = analysis.own[server].iter().filter(|proof| proof.kind == LostData).collect();
+    let episode = |proofs: &[&Proof]| {
+        let (first, last) = (proofs[0].at, proofs[proofs.len() - 1].at);
         let again = if SECOND < last - first {
-            format!(", and failed again at {}", known.time(last))
+            format!(", and failed again at {}", analysis.time(last))
         } else {
             String::new()
         };
         let text = format!(
             "{} had lost its data when it started at {}{again}.",
-            known.name(server),
-            known.time(first)
+            analysis.name(server),
+            analysis.time(first)
         );
-        Episode::new(EpisodeKind::LostData, server, (first, last), text, lines(signs.iter().copied()))
+        Episode::new(EpisodeKind::LostData, server, (first, last), text, lines(proofs.iter().copied()))
     };
-    signs.chunk_by(|one, two| two.at - one.at <= 600 * SECOND).map(episode).collect()
+    proofs.chunk_by(|one, two| two.at - one.at <= 600 * SECOND).map(episode).collect()
 }
 
 /// A server that starts repeats all earlier changes. A leader doesn't, and a server that was removed long ago is in no other line.
-fn membership(known: &Dossier, server: usize, tenures: &[Tenure]) -> Vec<Episode> {
-    let mut mentions = known.proofs.iter().filter(|proof| proof.by == server || proof.other == Some(server));
+fn membership(analysis: &Analysis, server: usize, tenures: &[Tenure]) -> Vec<Episode> {
+    let mut mentions =
+        analysis.proofs.iter().filter(|proof| proof.by == server || proof.other == Some(server));
     let Some(first) = mentions.clone().next() else { return Vec::new() };
     let is_by_leader = |proof: &&Proof| {
         let leader = tenures.iter().rfind(|tenure| tenure.first.at + SECOND < proof.at);
         let has_started = |leader: &Tenure| {
-            between(&known.own[proof.by], leader.first.at, proof.at)
+            between(&analysis.own[proof.by], leader.first.at, proof.at)
                 .iter()
                 .any(|own| matches!(own.kind, Starts | Follows))
         };
@@ -252,7 +257,8 @@ fn membership(known: &Dossier, server: usize, tenures: &[Tenure]) -> Vec<Episode
                 .all(|proof| proof.by != server || proof.at < removed.at + LIFE_CYCLE || !takes_part(proof))
     };
     let episode = |kind, what: &str, proof: &Proof| {
-        let text = format!("{} was {what} the cluster at {}.", known.name(server), known.time(proof.at));
+        let text =
+            format!("{} was {what} the cluster at {}.", analysis.name(server), analysis.time(proof.at));
         Episode::new(kind, server, (proof.at, proof.at), text, vec![proof.line])
     };
     let removed = removed.filter(is_final).map(|proof| episode(EpisodeKind::Removed, "removed from", proof));

@@ -3,36 +3,36 @@
 use super::elections::{Candidacy, refusal};
 use super::gaps::Succession;
 use super::leaders::Tenure;
-use super::losses::{Diagnosis, about_stall, diagnosis, which_files, why_stopped};
-use super::{Dossier, count, distinct, lines, shortened};
-use crate::clue::{Ballot, ClueKind, Tuning};
+use super::losses::{Diagnosis, ask_for_logs, crash_advice, diagnosis, stall_advice};
+use super::{Analysis, count, distinct, lines, shortened};
+use crate::clue::{ClueKind, Setting, VoteAnswer};
 use crate::model::{Episode, EpisodeKind, Insight, InsightKind};
 use crate::read::Library;
-use crate::staging::{Mishap, Staging};
-use crate::wall::{Millis, SECOND, at_least, duration};
+use crate::replay_setup::{Fault, ReplaySetup};
+use crate::time::{Millis, SECOND, at_least, duration};
 
 /// Collects insights, and reports each trouble once.
-struct Teller<'a> {
-    known: &'a Dossier,
+struct InsightsBuilder<'a> {
+    analysis: &'a Analysis,
     successions: &'a [Succession<'a>],
     insights: Vec<Insight>,
     /// The first insights are the changes of leader, in the order of time. This is their number.
     losses: usize,
     /// For each trouble, whether it is reported.
-    told: Vec<bool>,
+    reported: Vec<bool>,
 }
 
 pub(super) fn insights(
-    known: &Dossier,
+    analysis: &Analysis,
     successions: &[Succession<'_>],
     rounds: &[Candidacy],
 ) -> Vec<Insight> {
-    let mut teller = Teller {
-        known,
+    let mut builder = InsightsBuilder {
+        analysis,
         successions,
         insights: Vec::new(),
         losses: 0,
-        told: vec![false; known.troubles.all.len()],
+        reported: vec![false; analysis.troubles.all.len()],
     };
     // Vault restarts its Raft while a cluster is set up.
     let is_setup = |one: &Succession<'_>, next: &Tenure| {
@@ -41,37 +41,37 @@ pub(super) fn insights(
     for succession in
         successions.iter().filter(|one| one.next.map_or(one.end.is_some(), |next| !is_setup(one, next)))
     {
-        teller.loss(succession, diagnosis(known, succession, rounds), rounds);
+        builder.loss(succession, diagnosis(analysis, succession, rounds), rounds);
     }
-    teller.losses = teller.insights.len();
-    for server in 0..known.members.len() {
+    builder.losses = builder.insights.len();
+    for server in 0..analysis.members.len() {
         // The first election is no trouble.
         let begun =
             successions.first().filter(|first| first.leader.win.is_some()).map(|first| first.leader.first.at);
         let is_first =
             |round: &Candidacy| begun.is_some_and(|begun| (begun - 20 * SECOND..=begun).contains(&round.at));
-        let is_told =
-            |round: &Candidacy| teller.losses(round.at - SECOND, round.at + SECOND).next().is_some();
+        let is_reported =
+            |round: &Candidacy| builder.losses(round.at - SECOND, round.at + SECOND).next().is_some();
         let own: Vec<&Candidacy> = rounds
             .iter()
-            .filter(|round| round.server == server && !is_told(round) && !is_first(round))
+            .filter(|round| round.server == server && !is_reported(round) && !is_first(round))
             .collect();
-        own.chunk_by(|one, two| two.at - one.at <= 30 * SECOND).for_each(|rounds| teller.campaign(rounds));
+        own.chunk_by(|one, two| two.at - one.at <= 30 * SECOND).for_each(|rounds| builder.campaign(rounds));
     }
-    for (place, trouble) in known.troubles.all.iter().enumerate() {
-        if !teller.told[place] {
-            teller.trouble(trouble);
+    for (index, trouble) in analysis.troubles.all.iter().enumerate() {
+        if !builder.reported[index] {
+            builder.trouble(trouble);
         }
     }
-    teller.drifts();
-    if teller.insights.is_empty() {
-        teller.calm();
+    builder.drifts();
+    if builder.insights.is_empty() {
+        builder.calm();
     }
-    teller.insights.sort_by_key(|insight| insight.from);
-    teller.insights
+    builder.insights.sort_by_key(|insight| insight.from);
+    builder.insights
 }
 
-impl<'a> Teller<'a> {
+impl<'a> InsightsBuilder<'a> {
     fn add(
         &mut self,
         kind: InsightKind,
@@ -79,16 +79,17 @@ impl<'a> Teller<'a> {
         detail: String,
         diagnosis: Diagnosis<'_>,
     ) {
-        let Diagnosis { words: headline, advice, causes, troubles, lines, mishaps, .. } = diagnosis;
-        for place in troubles.iter().filter_map(|trouble| self.known.troubles.all.element_offset(trouble)) {
-            self.told[place] = true;
+        let Diagnosis { summary: headline, advice, causes, troubles, lines, faults, .. } = diagnosis;
+        for index in troubles.iter().filter_map(|trouble| self.analysis.troubles.all.element_offset(trouble))
+        {
+            self.reported[index] = true;
         }
         // A trouble's first and last line say the most.
         let ends =
             troubles.iter().flat_map(|trouble| trouble.lines.first().into_iter().chain(trouble.lines.last()));
         let lines = shortened(ends.copied().chain(lines).collect());
-        let staging = self.staging(from, mishaps);
-        self.insights.push(Insight { kind, from, to, headline, detail, advice, causes, lines, staging });
+        let replay_setup = self.replay_setup(from, faults);
+        self.insights.push(Insight { kind, from, to, headline, detail, advice, causes, lines, replay_setup });
     }
 
     fn losses(&self, from: Millis, to: Millis) -> impl Iterator<Item = &Insight> {
@@ -101,36 +102,36 @@ impl<'a> Teller<'a> {
         self.successions.get(begun.saturating_sub(1))
     }
 
-    fn staging(&self, at: Millis, mishaps: Vec<(Mishap, Millis, Millis)>) -> Option<Staging> {
-        let (known, leader) = (self.known, self.leader_at(at)?.leader);
-        let timeout = known.election_timeout();
-        let heartbeat = known
+    fn replay_setup(&self, at: Millis, faults: Vec<(Fault, Millis, Millis)>) -> Option<ReplaySetup> {
+        let (analysis, leader) = (self.analysis, self.leader_at(at)?.leader);
+        let timeout = analysis.election_timeout();
+        let heartbeat = analysis
             .settings
             .iter()
-            .find_map(|setting| if let Tuning::Heartbeat(ms) = setting { Some(*ms) } else { None });
-        let default = known
+            .find_map(|setting| if let Setting::Heartbeat(ms) = setting { Some(*ms) } else { None });
+        let default = analysis
             .product()
-            .map_or(if known.library == Library::Tikv { 10 * SECOND } else { SECOND }, |(_, timeout)| {
+            .map_or(if analysis.library == Library::Tikv { 10 * SECOND } else { SECOND }, |(_, timeout)| {
                 timeout
             });
         let election_timeout = timeout.unwrap_or(default).clamp(10, 60 * SECOND);
-        let mishaps = mishaps
+        let faults = faults
             .into_iter()
-            .map(|(mishap, from, to)| (mishap, from.max(leader.since()), to))
+            .map(|(fault, from, to)| (fault, from.max(leader.since()), to))
             .collect::<Vec<_>>();
-        (!mishaps.is_empty() && known.members.len() <= 9).then(|| Staging {
-            servers: known.members.len().max(3),
+        (!faults.is_empty() && analysis.members.len() <= 9).then(|| ReplaySetup {
+            servers: analysis.members.len().max(3),
             leader: leader.server,
             election_timeout,
             heartbeat: heartbeat.unwrap_or(election_timeout / 10).clamp(1, election_timeout / 2),
             is_timeout_logged: timeout.is_some(),
-            pre_vote: known.settings.contains(&Tuning::PreVote(true)),
-            mishaps,
+            pre_vote: analysis.settings.contains(&Setting::PreVote(true)),
+            faults,
         })
     }
 
     fn loss(&mut self, succession: &Succession<'_>, mut cause: Diagnosis<'_>, rounds: &[Candidacy]) {
-        let known = self.known;
+        let analysis = self.analysis;
         let (at, term) = (succession.end.as_ref().map(|end| end.at), |term: Option<u64>| {
             term.map(|term| format!(" in term {term}")).unwrap_or_default()
         });
@@ -141,13 +142,13 @@ impl<'a> Teller<'a> {
                 (_, proven) => ("was the leader", if proven.is_some() { "at" } else { "before" }),
             };
             (
-                format!("{} {verb}", known.name(next.server)),
+                format!("{} {verb}", analysis.name(next.server)),
                 term(next.term),
-                format!("{when} {}", known.time(next.first.at)),
+                format!("{when} {}", analysis.time(next.first.at)),
             )
         });
         let outage = succession
-            .outage(known)
+            .outage(analysis)
             .filter(|_| !cause.is_planned || succession.gap().is_some_and(|(from, to)| SECOND <= to - from));
         let is_news = |trouble: &&&Episode| match trouble.kind {
             EpisodeKind::Stopped | EpisodeKind::Restarts => true,
@@ -158,7 +159,7 @@ impl<'a> Teller<'a> {
         };
         let mut detail: Vec<String> =
             cause.troubles.iter().filter(is_news).map(|trouble| trouble.text.clone()).collect();
-        let to = succession.next.map_or(known.end, |next| next.first.at);
+        let to = succession.next.map_or(analysis.end, |next| next.first.at);
         let from = at.unwrap_or(to).min(to);
         let failed = rounds[rounds.partition_point(|round| round.at < from - SECOND)..]
             .iter()
@@ -171,7 +172,11 @@ impl<'a> Teller<'a> {
         let what = match (outage, news) {
             (Some(outage), None) if !succession.is_direct => {
                 detail.push(format!("{outage}."));
-                format!("{} lost the lead at {}", known.name(succession.leader.server), known.time(from))
+                format!(
+                    "{} lost the lead at {}",
+                    analysis.name(succession.leader.server),
+                    analysis.time(from)
+                )
             }
             (Some(outage), news) => {
                 detail.extend(news.map(|(who, term, when)| format!("{who}{term} {when}.")));
@@ -187,50 +192,53 @@ impl<'a> Teller<'a> {
             (None, None) => return,
         };
         let kind = if cause.is_planned { InsightKind::Planned } else { InsightKind::LeaderLost };
-        cause.words = format!("{what}: {}.", cause.words);
+        cause.summary = format!("{what}: {}.", cause.summary);
         cause.lines.extend(succession.lines().into_iter().chain(succession.next.map(|next| next.first.line)));
         self.add(kind, (from, to), detail.join(" "), cause);
     }
 
     /// Campaigns of one server that cost no leader.
     fn campaign(&mut self, rounds: &[&Candidacy]) {
-        let (known, server) = (self.known, rounds[0].server);
-        let (from, to, name) = (rounds[0].at, rounds[rounds.len() - 1].at, known.name(server));
+        let (analysis, server) = (self.analysis, rounds[0].server);
+        let (from, to, name) = (rounds[0].at, rounds[rounds.len() - 1].at, analysis.name(server));
         let lines: Vec<usize> = rounds.iter().flat_map(|round| round.lines.clone()).collect();
         if self.losses(to - 30 * SECOND, to + 30 * SECOND).any(|loss| loss.causes.contains(&server)) {
             return;
         }
         // After a leader is gone, a follower still refuses one or two campaigns.
         let refusals = |voter: usize| {
-            rounds.iter().filter(|round| round.refusals.contains(&(voter, Some(Ballot::HasLeader)))).count()
+            rounds
+                .iter()
+                .filter(|round| round.refusals.contains(&(voter, Some(VoteAnswer::HasLeader))))
+                .count()
         };
-        let hearing: Vec<usize> = (0..known.members.len()).filter(|voter| 3 <= refusals(*voter)).collect();
+        let hearing: Vec<usize> = (0..analysis.members.len()).filter(|voter| 3 <= refusals(*voter)).collect();
         let is_own = |episode: &&Episode| {
             matches!(episode.kind, EpisodeKind::NoContact(other) if other == server || episode.server == Some(server))
                 && episode.touches(from, to + 6 * SECOND)
         };
         let troubles: Vec<&Episode> =
-            known.troubles.between(from, to + 6 * SECOND).into_iter().filter(is_own).collect();
+            analysis.troubles.between(from, to + 6 * SECOND).into_iter().filter(is_own).collect();
         let silent = distinct(troubles.iter().filter_map(|episode| match episode.kind {
             EpisodeKind::NoContact(other) if other != server => Some(other),
             _ => episode.server,
         }));
         let times = if rounds.len() == 1 { "once".to_owned() } else { format!("{} times", rounds.len()) };
         if hearing.is_empty() {
-            let mut answers: Vec<(usize, Option<Ballot>)> =
+            let mut answers: Vec<(usize, Option<VoteAnswer>)> =
                 rounds.iter().flat_map(|round| round.refusals.clone()).collect();
             answers.sort_unstable();
             answers.dedup();
             let detail: Vec<String> =
-                answers.into_iter().map(|(voter, answer)| refusal(known, voter, name, answer)).collect();
+                answers.into_iter().map(|(voter, answer)| refusal(analysis, voter, name, answer)).collect();
             let contact = if silent.is_empty() {
                 String::new()
             } else {
-                format!(": there was no contact with {}", known.names(&silent))
+                format!(": there was no contact with {}", analysis.names(&silent))
             };
-            let words = format!("{name} heard no leader, and asked for votes {times}{contact}.");
-            let all: Vec<usize> = (0..known.members.len()).collect();
-            let advice = which_files(known, &all).unwrap_or(match all.len() {
+            let summary = format!("{name} heard no leader, and asked for votes {times}{contact}.");
+            let all: Vec<usize> = (0..analysis.members.len()).collect();
+            let advice = ask_for_logs(analysis, &all).unwrap_or(match all.len() {
                 1 => "Add the logs of the other servers, which should say why.".to_owned(),
                 _ => format!("Look at the network and the load of {name}."),
             });
@@ -238,24 +246,24 @@ impl<'a> Teller<'a> {
                 InsightKind::Campaign,
                 (from, to),
                 detail.join(" "),
-                Diagnosis { words, advice, troubles, lines, ..Diagnosis::default() },
+                Diagnosis { summary, advice, troubles, lines, ..Diagnosis::default() },
             );
         }
         let leader =
             self.leader_at(from).map(|one| one.leader.server).filter(|leader| silent.contains(leader));
-        let leader_name = leader.map_or("the leader", |leader| known.name(leader));
+        let leader_name = leader.map_or("the leader", |leader| analysis.name(leader));
         let others: Vec<usize> = hearing.into_iter().filter(|voter| Some(*voter) != leader).collect();
         let although = if others.is_empty() {
             String::new()
         } else {
-            format!(", although {} did", known.names(&others))
+            format!(", although {} did", analysis.names(&others))
         };
         let cause = Diagnosis {
-            words: format!("{name} didn't hear {leader_name} for {}{although}.", at_least(to - from)),
+            summary: format!("{name} didn't hear {leader_name} for {}{although}.", at_least(to - from)),
             advice: format!("Look at the link between {name} and {leader_name}."),
             causes: distinct([server].into_iter().chain(leader)),
-            mishaps: leader
-                .map(|leader| (Mishap::Cut(server, leader), from - SECOND, to + SECOND))
+            faults: leader
+                .map(|leader| (Fault::Cut(server, leader), from - SECOND, to + SECOND))
                 .into_iter()
                 .collect(),
             troubles,
@@ -278,10 +286,10 @@ impl<'a> Teller<'a> {
     }
 
     fn trouble(&mut self, trouble: &'a Episode) {
-        let (known, Some(server)) = (self.known, trouble.server) else { return };
-        let (name, span) = (known.name(server), (trouble.from, trouble.to));
+        let (analysis, Some(server)) = (self.analysis, trouble.server) else { return };
+        let (name, span) = (analysis.name(server), (trouble.from, trouble.to));
         let mut cause = Diagnosis {
-            words: trouble.text.clone(),
+            summary: trouble.text.clone(),
             causes: vec![server],
             lines: trouble.lines.clone(),
             troubles: vec![trouble],
@@ -295,9 +303,9 @@ impl<'a> Teller<'a> {
                 InsightKind::LostData
             }
             EpisodeKind::SlowDisk | EpisodeKind::StandsStill => {
-                let mishap;
-                (cause.advice, mishap) = about_stall(known, trouble, server);
-                cause.mishaps.push((mishap, trouble.from, trouble.to));
+                let fault;
+                (cause.advice, fault) = stall_advice(analysis, trouble, server);
+                cause.faults.push((fault, trouble.from, trouble.to));
                 if trouble.kind == EpisodeKind::SlowDisk {
                     InsightKind::SlowDisk
                 } else {
@@ -305,10 +313,10 @@ impl<'a> Teller<'a> {
                 }
             }
             EpisodeKind::Stopped => {
-                cause.advice = why_stopped(known, &[trouble]).unwrap_or_default();
+                cause.advice = crash_advice(analysis, &[trouble]).unwrap_or_default();
                 InsightKind::Absent
             }
-            EpisodeKind::NoContact(other) => return self.silence(trouble, other),
+            EpisodeKind::NoContact(other) => return self.no_contact(trouble, other),
             EpisodeKind::Slow => {
                 cause.advice = format!("Look at the disk and the load of {name}.");
                 InsightKind::Slow
@@ -323,42 +331,46 @@ impl<'a> Teller<'a> {
     }
 
     /// All who miss the same server at that time are one insight.
-    fn silence(&mut self, first: &'a Episode, other: usize) {
-        let known = self.known;
+    fn no_contact(&mut self, first: &'a Episode, other: usize) {
+        let analysis = self.analysis;
         let is_same = |episode: &&Episode| {
             episode.kind == first.kind && episode.touches(first.from, first.perhaps_to + 6 * SECOND)
         };
-        let troubles: Vec<&Episode> =
-            known.troubles.between(first.from, first.to + 30 * SECOND).into_iter().filter(is_same).collect();
+        let troubles: Vec<&Episode> = analysis
+            .troubles
+            .between(first.from, first.to + 30 * SECOND)
+            .into_iter()
+            .filter(is_same)
+            .collect();
         let (from, to) = (first.from, troubles.iter().map(|episode| episode.to).max().unwrap_or(first.to));
         // A connection that is back at once, or a server that is still starting, isn't worth a sentence.
-        if first.perhaps_to.max(to) - from < 3 * SECOND && first.perhaps_to < known.end {
+        if first.perhaps_to.max(to) - from < 3 * SECOND && first.perhaps_to < analysis.end {
             return;
         }
-        let deaf = known.names(&distinct(troubles.iter().filter_map(|episode| episode.server)));
-        let name = known.name(other);
-        let advice = which_files(known, &[other])
+        let disconnected = analysis.names(&distinct(troubles.iter().filter_map(|episode| episode.server)));
+        let name = analysis.name(other);
+        let advice = ask_for_logs(analysis, &[other])
             .unwrap_or(format!("Find out whether {name} crashed, hung or lost its network."));
-        let words = format!("{deaf} had no contact with {name} at {}.", known.time(from));
+        let summary = format!("{disconnected} had no contact with {name} at {}.", analysis.time(from));
         self.add(
             InsightKind::Absent,
             (from, to),
             self.calm_since(from, to).trim().to_owned(),
-            Diagnosis { words, advice, troubles, ..Diagnosis::default() },
+            Diagnosis { summary, advice, troubles, ..Diagnosis::default() },
         );
     }
 
     fn drifts(&mut self) {
-        let known = self.known;
+        let analysis = self.analysis;
         let drifts: Vec<_> =
-            known.proofs.iter().filter(|proof| matches!(proof.kind, ClueKind::Drifts(_))).collect();
+            analysis.proofs.iter().filter(|proof| matches!(proof.kind, ClueKind::Drifts(_))).collect();
         if let Some(worst) = drifts.iter().max_by_key(|proof| proof.kind)
             && let (ClueKind::Drifts(by), Some(other)) = (worst.kind, worst.other)
         {
-            let words = format!(
+            let summary = format!(
                 "{} measured that the clock of {} differed by {}.",
-                known.name(worst.by),
-                known.name(other),
+                analysis.name(worst.by),
+                analysis.name(other),
                 duration(by)
             );
             let advice = "Check their time synchronization. A slow link also looks like this.".to_owned();
@@ -367,28 +379,28 @@ impl<'a> Teller<'a> {
                 InsightKind::Slow,
                 span,
                 String::new(),
-                Diagnosis { words, advice, lines: lines(drifts), ..Diagnosis::default() },
+                Diagnosis { summary, advice, lines: lines(drifts), ..Diagnosis::default() },
             );
         }
     }
 
     fn calm(&mut self) {
-        let known = self.known;
-        let span = (known.proofs.first().map_or(0, |first| first.at), known.end);
-        let (words, lines) = match self.successions.last().map(|only| only.leader) {
+        let analysis = self.analysis;
+        let span = (analysis.proofs.first().map_or(0, |first| first.at), analysis.end);
+        let (summary, lines) = match self.successions.last().map(|only| only.leader) {
             Some(Tenure { server, win: Some(win), lines, .. }) => (
                 format!(
                     "{} became leader at {}: the logs show no leader before it, and no trouble.",
-                    known.name(*server),
-                    known.time(win.at)
+                    analysis.name(*server),
+                    analysis.time(win.at)
                 ),
                 lines.clone(),
             ),
             Some(only) => (
-                format!("The logs show one leader, {}, and no trouble.", known.name(only.server)),
+                format!("The logs show one leader, {}, and no trouble.", analysis.name(only.server)),
                 only.lines.clone(),
             ),
-            None => ("The logs show no leader, and no cause.".to_owned(), lines(&known.proofs)),
+            None => ("The logs show no leader, and no cause.".to_owned(), lines(&analysis.proofs)),
         };
         let advice =
             "If there was trouble, add the logs of all servers from a few minutes before it.".to_owned();
@@ -396,7 +408,7 @@ impl<'a> Teller<'a> {
             InsightKind::Calm,
             span,
             String::new(),
-            Diagnosis { words, advice, lines, ..Diagnosis::default() },
+            Diagnosis { summary, advice, lines, ..Diagnosis::default() },
         );
     }
 }

@@ -1,12 +1,12 @@
 //! Who led, and since when.
 
-use super::Dossier;
+use super::Analysis;
 use crate::clue::ClueKind::*;
 use crate::clue::{Proof, between};
-use crate::wall::{Millis, SECOND};
+use crate::time::{Millis, SECOND};
 
 /// Lines about one election are at most this far apart.
-const SAME: Millis = 2 * SECOND;
+const MAX_ELECTION_SPREAD: Millis = 2 * SECOND;
 
 /// The time of one leader.
 pub(super) struct Tenure {
@@ -22,28 +22,28 @@ pub(super) struct Tenure {
 }
 
 /// All tenures in the logs, oldest first.
-pub(super) fn tenures(known: &Dossier) -> Vec<Tenure> {
+pub(super) fn tenures(analysis: &Analysis) -> Vec<Tenure> {
     let mut all: Vec<Tenure> = Vec::new();
-    for proof in &known.proofs {
+    for proof in &analysis.proofs {
         let (server, term, is_now) = match proof.kind {
-            Wins => (Some(proof.by), proof.term.or_else(|| campaign(known, proof, SECOND - 1)), true),
+            Wins => (Some(proof.by), proof.term.or_else(|| campaign(analysis, proof, SECOND - 1)), true),
             HandsOver => (Some(proof.by), proof.term, true),
             SeesLeader | TakesOver => (proof.other, proof.term, true),
-            MissesLeader => (proof.other, missed_term(known, proof), false),
+            MissesLeader => (proof.other, missed_term(analysis, proof), false),
             HadLeader => (proof.other, None, false),
-            Resigns | LacksQuorum => (Some(proof.by), None, false),
+            Resigns | LosesQuorum => (Some(proof.by), None, false),
             _ => continue,
         };
         let Some(server) = server else { continue };
         let new = || Tenure { server, term, first: *proof, win: None, proven: None, lines: Vec::new() };
-        let place = match find(known, &all, proof, (server, term, is_now)) {
-            Some(place) => place,
+        let index = match find(analysis, &all, proof, (server, term, is_now)) {
+            Some(index) => index,
             None if term.is_some() || is_now => {
                 // A server that wakes up tells of an old leader.
                 let is_later = |other: &&Tenure| proof.kind != Wins && term.is_some() && term < other.term;
-                let place = all.len() - all.iter().rev().take_while(is_later).count();
-                all.insert(place, new());
-                place
+                let index = all.len() - all.iter().rev().take_while(is_later).count();
+                all.insert(index, new());
+                index
             }
             // Without a term, an earlier leader only has a place before all others.
             None if all.iter().all(|other| proof.at <= other.first.latest + 100) => {
@@ -52,10 +52,10 @@ pub(super) fn tenures(known: &Dossier) -> Vec<Tenure> {
             }
             None => continue,
         };
-        let tenure = &mut all[place];
+        let tenure = &mut all[index];
         tenure.term = tenure.term.or(term);
         tenure.win = tenure.win.or((proof.kind == Wins).then_some(*proof));
-        if is_now && (term.is_some() || proof.at - tenure.first.at <= SAME) {
+        if is_now && (term.is_some() || proof.at - tenure.first.at <= MAX_ELECTION_SPREAD) {
             tenure.proven = Some((tenure.proven.map_or(proof.at, |(from, _)| from), proof.at));
         }
         tenure.lines.push(proof.line);
@@ -65,49 +65,53 @@ pub(super) fn tenures(known: &Dossier) -> Vec<Tenure> {
 
 /// The tenure that a line is about, if it is known already.
 fn find(
-    known: &Dossier,
+    analysis: &Analysis,
     all: &[Tenure],
     proof: &Proof,
     (server, term, is_now): (usize, Option<u64>, bool),
 ) -> Option<usize> {
     let mut own = all.iter().enumerate().rev().take(100).filter(|(_, tenure)| tenure.server == server);
-    let is_recent = |tenure: &Tenure| proof.at - tenure.first.at <= SAME && tenure.proven.is_some();
-    if let Some((place, same)) = own.clone().find(|(_, tenure)| term.is_some() && tenure.term == term) {
+    let is_recent =
+        |tenure: &Tenure| proof.at - tenure.first.at <= MAX_ELECTION_SPREAD && tenure.proven.is_some();
+    if let Some((index, same)) = own.clone().find(|(_, tenure)| term.is_some() && tenure.term == term) {
         // A cluster that is made anew has its terms again.
-        return (proof.kind != Wins || is_recent(same)).then_some(place);
+        return (proof.kind != Wins || is_recent(same)).then_some(index);
     }
-    let (place, last) = own.next().filter(|(_, last)| term.is_none() || last.term.is_none())?;
+    let (index, last) = own.next().filter(|(_, last)| term.is_none() || last.term.is_none())?;
     let has_ended = || {
-        let since = between(&known.own[server], last.first.latest + 1, proof.at);
+        let since = between(&analysis.own[server], last.first.latest + 1, proof.at);
         since
             .iter()
-            .any(|own| own.is_campaign() || matches!(own.kind, Starts | Follows | Resigns | LacksQuorum))
+            .any(|own| own.is_campaign() || matches!(own.kind, Starts | Follows | Resigns | LosesQuorum))
     };
-    let is_hearsay = last.proven.is_none() && last.first.by != server;
-    let goes_on = place + 1 == all.len() && proof.kind != Wins && (term.is_none() || is_hearsay);
-    (!is_now && term.is_none() || (is_recent(last) || goes_on || !is_now) && !has_ended()).then_some(place)
+    let is_secondhand = last.proven.is_none() && last.first.by != server;
+    let continues = index + 1 == all.len() && proof.kind != Wins && (term.is_none() || is_secondhand);
+    (!is_now && term.is_none() || (is_recent(last) || continues || !is_now) && !has_ended()).then_some(index)
 }
 
 /// The term of the server's latest campaign, at most this long before a line.
-fn campaign(known: &Dossier, proof: &Proof, within: Millis) -> Option<u64> {
-    between(&known.own[proof.by], proof.at - within, proof.latest).iter().rfind(|own| own.is_campaign())?.term
+fn campaign(analysis: &Analysis, proof: &Proof, within: Millis) -> Option<u64> {
+    between(&analysis.own[proof.by], proof.at - within, proof.latest)
+        .iter()
+        .rfind(|own| own.is_campaign())?
+        .term
 }
 
 /// A follower whose timer fires stands for the term after that of its leader.
-fn missed_term(known: &Dossier, proof: &Proof) -> Option<u64> {
-    let near = between(&known.own[proof.by], proof.at - 50, proof.latest + 50);
+fn missed_term(analysis: &Analysis, proof: &Proof) -> Option<u64> {
+    let near = between(&analysis.own[proof.by], proof.at - 50, proof.latest + 50);
     let term = near.iter().find(|own| own.is_campaign())?.term?.checked_sub(1)?;
     proof.term.is_none_or(|own| (term..=term + 1).contains(&own)).then_some(term)
 }
 
 /// A term has one leader (§5.2), so two of them are probably of different clusters.
-pub(super) fn contradiction(known: &Dossier, tenures: &[Tenure]) -> Option<String> {
+pub(super) fn contradiction(analysis: &Analysis, tenures: &[Tenure]) -> Option<String> {
     let mut wins: Vec<(u64, usize)> =
         tenures.iter().filter_map(|one| Some((one.win?.term?, one.server))).collect();
     wins.sort_unstable();
     let [(term, one), (_, two)] =
         *wins.array_windows().find(|[one, two]| one.0 == two.0 && one.1 != two.1)?;
-    let names = known.names(&[one, two]);
+    let names = analysis.names(&[one, two]);
     Some(format!(
         "Both {names} became leader of term {term}. If these are logs of different clusters, open them one by one."
     ))

@@ -2,18 +2,18 @@
 
 use super::elections::Candidacy;
 use super::gaps::Succession;
-use super::{Dossier, distinct, lines};
+use super::{Analysis, distinct, lines};
 use crate::clue::ClueKind::*;
-use crate::clue::{Ballot, Delay, Proof, between};
+use crate::clue::{Delay, Proof, VoteAnswer, between};
 use crate::model::{Episode, EpisodeKind};
-use crate::staging::Mishap;
-use crate::wall::{Millis, SECOND};
+use crate::replay_setup::Fault;
+use crate::time::{Millis, SECOND};
 
 /// A cause, in words.
 #[derive(Default)]
 pub(super) struct Diagnosis<'a> {
     /// What follows the colon in the headline.
-    pub(super) words: String,
+    pub(super) summary: String,
     /// A sentence about how long the cause lasted.
     pub(super) detail: Option<String>,
     pub(super) advice: String,
@@ -24,12 +24,12 @@ pub(super) struct Diagnosis<'a> {
     /// Other lines that prove it.
     pub(super) lines: Vec<usize>,
     /// What has to happen to our cluster for the same situation.
-    pub(super) mishaps: Vec<(Mishap, Millis, Millis)>,
+    pub(super) faults: Vec<(Fault, Millis, Millis)>,
 }
 
 /// The loss of a leader.
-struct Downfall<'a> {
-    known: &'a Dossier,
+struct LeaderLoss<'a> {
+    analysis: &'a Analysis,
     succession: &'a Succession<'a>,
     rounds: &'a [Candidacy],
     leader: usize,
@@ -41,39 +41,39 @@ struct Downfall<'a> {
 
 /// The first cause that the lines prove, from the most to the least specific.
 pub(super) fn diagnosis<'a>(
-    known: &'a Dossier,
+    analysis: &'a Analysis,
     succession: &'a Succession<'a>,
     rounds: &'a [Candidacy],
 ) -> Diagnosis<'a> {
     let (leader, until) =
-        (succession.leader.server, succession.next.map_or(known.end, |next| next.first.latest));
+        (succession.leader.server, succession.next.map_or(analysis.end, |next| next.first.latest));
     let at = succession.end.as_ref().map_or(until, |end| end.at);
-    let loss = Downfall { known, succession, rounds, leader, name: known.name(leader), at, until };
+    let loss = LeaderLoss { analysis, succession, rounds, leader, name: analysis.name(leader), at, until };
     let causes = [
-        Downfall::handed_over,
-        Downfall::removed,
-        Downfall::stopped,
-        Downfall::stalled,
-        Downfall::cut_off,
-        Downfall::deposed,
-        Downfall::without_majority,
-        Downfall::unheard,
+        LeaderLoss::handed_over,
+        LeaderLoss::removed,
+        LeaderLoss::stopped,
+        LeaderLoss::stalled,
+        LeaderLoss::cut_off,
+        LeaderLoss::deposed,
+        LeaderLoss::without_majority,
+        LeaderLoss::unheard,
     ];
     causes.into_iter().find_map(|cause| cause(&loss)).unwrap_or_else(|| loss.unknown())
 }
 
-impl<'a> Downfall<'a> {
+impl<'a> LeaderLoss<'a> {
     /// The leader's troubles of a kind from shortly before the loss.
     fn own(&self, kind: EpisodeKind, before: Millis) -> Option<&'a Episode> {
-        self.known.troubles.find(kind, self.leader, self.at - before, self.at + SECOND)
+        self.analysis.troubles.find(kind, self.leader, self.at - before, self.at + SECOND)
     }
 
     fn own_line(&self, to: Millis, is_it: impl Fn(&Proof) -> bool) -> Option<&'a Proof> {
-        between(&self.known.own[self.leader], self.at - 2 * SECOND, to).iter().find(|proof| is_it(proof))
+        between(&self.analysis.own[self.leader], self.at - 2 * SECOND, to).iter().find(|proof| is_it(proof))
     }
 
     /// The losses of contact that the leader logs (`is_own`), or that others log about it. etcd needs 5 s to notice one.
-    fn silences(&self, is_own: bool) -> Vec<(usize, &'a Episode)> {
+    fn lost_contacts(&self, is_own: bool) -> Vec<(usize, &'a Episode)> {
         let other = |episode: &'a Episode| match (episode.kind, episode.server?) {
             (EpisodeKind::NoContact(other), by) if is_own && by == self.leader => Some((other, episode)),
             (EpisodeKind::NoContact(other), by) if !is_own && other == self.leader => Some((by, episode)),
@@ -81,7 +81,7 @@ impl<'a> Downfall<'a> {
         };
         let (from, to) =
             (self.at - 10 * SECOND, self.at.max(self.until.min(self.at + 30 * SECOND)) + 6 * SECOND);
-        self.known
+        self.analysis
             .troubles
             .between(from, to)
             .into_iter()
@@ -97,16 +97,17 @@ impl<'a> Downfall<'a> {
             TakesOver => (proof.by, proof.other) == (next.server, Some(self.leader)),
             _ => false,
         };
-        let proof = between(&self.known.proofs, next.first.at - 3 * SECOND, self.until).iter().find(is_it)?;
+        let proof =
+            between(&self.analysis.proofs, next.first.at - 3 * SECOND, self.until).iter().find(is_it)?;
         let stop = self
-            .known
+            .analysis
             .troubles
             .find(EpisodeKind::Stopped, self.leader, proof.at, proof.latest + 10 * SECOND)
             .filter(|stop| proof.at <= stop.from);
-        let words =
+        let summary =
             format!("{} handed over{}", self.name, if stop.is_some() { ", and was shut down" } else { "" });
         Some(Diagnosis {
-            words,
+            summary,
             is_planned: true,
             troubles: stop.into_iter().collect(),
             lines: vec![proof.line],
@@ -117,7 +118,7 @@ impl<'a> Downfall<'a> {
     fn removed(&self) -> Option<Diagnosis<'a>> {
         Some(Diagnosis {
             troubles: vec![self.own(EpisodeKind::Removed, 2 * SECOND)?],
-            words: format!("{} was removed from the cluster", self.name),
+            summary: format!("{} was removed from the cluster", self.name),
             advice: "Let a leader hand over before you remove it.".to_owned(),
             causes: vec![self.leader],
             ..Diagnosis::default()
@@ -126,12 +127,16 @@ impl<'a> Downfall<'a> {
 
     /// The leader had stopped, or so many others that it had no majority.
     fn stopped(&self) -> Option<Diagnosis<'a>> {
-        let known = self.known;
+        let analysis = self.analysis;
         let is_stopped = |stop: &&Episode| stop.kind == EpisodeKind::Stopped && self.at <= stop.likely_to();
-        let mut troubles: Vec<&Episode> =
-            known.troubles.between(self.at, self.until.max(self.at)).into_iter().filter(is_stopped).collect();
+        let mut troubles: Vec<&Episode> = analysis
+            .troubles
+            .between(self.at, self.until.max(self.at))
+            .into_iter()
+            .filter(is_stopped)
+            .collect();
         let are_many =
-            known.majority(self.at) <= distinct(troubles.iter().filter_map(|stop| stop.server)).len();
+            analysis.majority(self.at) <= distinct(troubles.iter().filter_map(|stop| stop.server)).len();
         troubles.retain(|stop| are_many || stop.server == Some(self.leader) && stop.from <= self.at + SECOND);
         let causes = Some(distinct(troubles.iter().filter_map(|stop| stop.server)))
             .filter(|causes| !causes.is_empty())?;
@@ -140,17 +145,17 @@ impl<'a> Downfall<'a> {
                 .to_owned()
         });
         let advice =
-            [majority, why_stopped(known, &troubles)].into_iter().flatten().collect::<Vec<_>>().join(" ");
-        let mishaps = troubles
+            [majority, crash_advice(analysis, &troubles)].into_iter().flatten().collect::<Vec<_>>().join(" ");
+        let faults = troubles
             .iter()
-            .filter_map(|stop| Some((Mishap::Crash(stop.server?), stop.from, stop.perhaps_to)))
+            .filter_map(|stop| Some((Fault::Crash(stop.server?), stop.from, stop.perhaps_to)))
             .collect();
         Some(Diagnosis {
-            words: format!("{} had stopped", known.names(&causes)),
+            summary: format!("{} had stopped", analysis.names(&causes)),
             advice,
             causes,
             troubles,
-            mishaps,
+            faults,
             ..Diagnosis::default()
         })
     }
@@ -159,19 +164,19 @@ impl<'a> Downfall<'a> {
     fn stalled(&self) -> Option<Diagnosis<'a>> {
         let trouble =
             self.own(EpisodeKind::SlowDisk, 3 * SECOND).or(self.own(EpisodeKind::StandsStill, SECOND))?;
-        let (advice, mishap) = about_stall(self.known, trouble, self.leader);
-        let words = trouble
+        let (advice, fault) = stall_advice(self.analysis, trouble, self.leader);
+        let summary = trouble
             .text
             .trim_end_matches('.')
             .replacen("The disk", "the disk", 1)
             .replacen(": ", ", and ", 1);
-        let mishaps = vec![(mishap, trouble.from, trouble.to)];
+        let faults = vec![(fault, trouble.from, trouble.to)];
         Some(Diagnosis {
-            words,
+            summary,
             advice,
             causes: vec![self.leader],
             troubles: vec![trouble],
-            mishaps,
+            faults,
             ..Diagnosis::default()
         })
     }
@@ -180,27 +185,31 @@ impl<'a> Downfall<'a> {
     fn cut_off(&self) -> Option<Diagnosis<'a>> {
         let next = self.succession.next.filter(|next| next.server != self.leader)?;
         let ran = self
-            .own_line(self.until + 3 * SECOND, |proof| proof.kind == LacksQuorum)
+            .own_line(self.until + 3 * SECOND, |proof| proof.kind == LosesQuorum)
             .filter(|ran| next.first.at <= ran.latest + 3 * SECOND)?;
-        let later = between(&self.known.own[self.leader], self.until + SECOND, self.known.end).iter();
+        let later = between(&self.analysis.own[self.leader], self.until + SECOND, self.analysis.end).iter();
         let alone: Vec<&Proof> = later
             .take_while(|proof| !matches!(proof.kind, SeesLeader | Starts | Wins))
             .filter(|proof| proof.is_campaign())
             .collect();
         let to = alone.last().filter(|_| alone[0].at < self.until + 20 * SECOND)?.at + SECOND;
-        let others = (0..self.known.members.len()).filter(|other| *other != self.leader);
+        let others = (0..self.analysis.members.len()).filter(|other| *other != self.leader);
         Some(Diagnosis {
-            words: format!("{} was cut off from the majority", self.name),
+            summary: format!("{} was cut off from the majority", self.name),
             advice: format!("Look at the network of {}: it kept running, and so did the others.", self.name),
             causes: vec![self.leader],
-            troubles: [self.silences(true), self.silences(false)]
+            troubles: [self.lost_contacts(true), self.lost_contacts(false)]
                 .into_iter()
                 .flatten()
                 .map(|(_, episode)| episode)
                 .collect(),
-            detail: Some(format!("{} still asked for votes at {}.", self.name, self.known.time(to - SECOND))),
+            detail: Some(format!(
+                "{} still asked for votes at {}.",
+                self.name,
+                self.analysis.time(to - SECOND)
+            )),
             lines: lines([ran, alone[0]]),
-            mishaps: others.map(|other| (Mishap::Cut(self.leader, other), self.at - SECOND, to)).collect(),
+            faults: others.map(|other| (Fault::Cut(self.leader, other), self.at - SECOND, to)).collect(),
             ..Diagnosis::default()
         })
     }
@@ -209,40 +218,43 @@ impl<'a> Downfall<'a> {
     fn deposed(&self) -> Option<Diagnosis<'a>> {
         let is_own = |term| self.succession.leader.term.is_none_or(|own| own == term);
         let higher =
-            self.own_line(self.at + 50, |proof| matches!(proof.kind, Overtaken(term) if is_own(term)))?;
+            self.own_line(self.at + 50, |proof| matches!(proof.kind, SeesHigherTerm(term) if is_own(term)))?;
         let other = higher.other?;
-        let is_deaf = |round: &&Candidacy| {
+        let is_disconnected = |round: &&Candidacy| {
             round.server == other
-                && round.refusals.iter().any(|(_, answer)| *answer == Some(Ballot::HasLeader))
+                && round.refusals.iter().any(|(_, answer)| *answer == Some(VoteAnswer::HasLeader))
         };
         let rounds =
             &self.rounds[self.rounds.partition_point(|round| round.at < self.succession.leader.since())..];
         let rounds: Vec<&Candidacy> =
-            rounds.iter().take_while(|round| round.at < self.at - SECOND).filter(is_deaf).collect();
-        let (first, name) = (rounds.first()?, self.known.name(other));
-        let silences = [self.silences(true), self.silences(false)].concat();
+            rounds.iter().take_while(|round| round.at < self.at - SECOND).filter(is_disconnected).collect();
+        let (first, name) = (rounds.first()?, self.analysis.name(other));
+        let lost_contacts = [self.lost_contacts(true), self.lost_contacts(false)].concat();
         Some(Diagnosis {
-            words: format!("{name} had not heard {}, and forced an election when it did again", self.name),
+            summary: format!("{name} had not heard {}, and forced an election when it did again", self.name),
             advice: format!(
                 "Look at the link between {name} and {}. With pre-vote, the leader would have stayed.",
                 self.name
             ),
-            detail: Some(format!("{name} had asked for votes in vain since {}.", self.known.time(first.at))),
+            detail: Some(format!(
+                "{name} had asked for votes in vain since {}.",
+                self.analysis.time(first.at)
+            )),
             causes: distinct([other, self.leader]),
-            troubles: silences
+            troubles: lost_contacts
                 .into_iter()
                 .filter(|(server, _)| *server == other)
                 .map(|(_, episode)| episode)
                 .collect(),
             lines: rounds.iter().flat_map(|round| round.lines.clone()).chain([higher.line]).collect(),
-            mishaps: vec![(Mishap::Cut(other, self.leader), first.at - SECOND, self.at)],
+            faults: vec![(Fault::Cut(other, self.leader), first.at - SECOND, self.at)],
             ..Diagnosis::default()
         })
     }
 
     fn without_majority(&self) -> Option<Diagnosis<'a>> {
-        let known = self.known;
-        let proof = self.own_line(self.until, |proof| proof.kind == LacksQuorum)?;
+        let analysis = self.analysis;
+        let proof = self.own_line(self.until, |proof| proof.kind == LosesQuorum)?;
         let is_hint = |episode: &&Episode| match episode.kind {
             EpisodeKind::Restarts => episode.touches(self.at, self.until + 3 * SECOND),
             EpisodeKind::SlowDisk | EpisodeKind::StandsStill => {
@@ -250,30 +262,30 @@ impl<'a> Downfall<'a> {
             }
             _ => false,
         };
-        let silences = self.silences(true);
-        let silent = distinct(silences.iter().map(|(other, _)| *other));
+        let lost_contacts = self.lost_contacts(true);
+        let silent = distinct(lost_contacts.iter().map(|(other, _)| *other));
         let others: Vec<usize> =
-            known.voters(self.at).into_iter().filter(|other| *other != self.leader).collect();
+            analysis.voters(self.at).into_iter().filter(|other| *other != self.leader).collect();
         let contact = if silent.is_empty() {
             String::new()
         } else {
-            format!(", and had no contact with {}", known.names(&silent))
+            format!(", and had no contact with {}", analysis.names(&silent))
         };
         Some(Diagnosis {
-            words: format!("{} reached no majority{contact}", self.name),
-            advice: which_files(self.known, &others)
+            summary: format!("{} reached no majority{contact}", self.name),
+            advice: ask_for_logs(self.analysis, &others)
                 .unwrap_or(format!("Find out whether the others were down, or {} was cut off.", self.name)),
-            troubles: known
+            troubles: analysis
                 .troubles
                 .between(self.at - 3 * SECOND, self.until + 3 * SECOND)
                 .into_iter()
                 .filter(is_hint)
-                .chain(silences.into_iter().map(|(_, episode)| episode))
+                .chain(lost_contacts.into_iter().map(|(_, episode)| episode))
                 .collect(),
             lines: vec![proof.line],
-            mishaps: others
+            faults: others
                 .into_iter()
-                .map(|other| (Mishap::Cut(self.leader, other), self.at - SECOND, self.until))
+                .map(|other| (Fault::Cut(self.leader, other), self.at - SECOND, self.until))
                 .collect(),
             ..Diagnosis::default()
         })
@@ -281,10 +293,10 @@ impl<'a> Downfall<'a> {
 
     /// Others lost contact with the leader, and its own log doesn't say why.
     fn unheard(&self) -> Option<Diagnosis<'a>> {
-        let silences = self.silences(false);
-        let deaf =
-            Some(distinct(silences.iter().map(|(other, _)| *other))).filter(|deaf| !deaf.is_empty())?;
-        let (from, to) = silences
+        let lost_contacts = self.lost_contacts(false);
+        let disconnected = Some(distinct(lost_contacts.iter().map(|(other, _)| *other)))
+            .filter(|disconnected| !disconnected.is_empty())?;
+        let (from, to) = lost_contacts
             .iter()
             .fold((self.at, self.until), |(from, to), (_, one)| (from.min(one.from), to.max(one.perhaps_to)));
         let advice = format!(
@@ -292,69 +304,74 @@ impl<'a> Downfall<'a> {
             self.name
         );
         Some(Diagnosis {
-            words: format!("{} lost contact with {}", self.known.names(&deaf), self.name),
-            advice: which_files(self.known, &[self.leader]).unwrap_or(advice),
-            troubles: silences.into_iter().map(|(_, episode)| episode).collect(),
-            mishaps: vec![(Mishap::Crash(self.leader), from, to)],
+            summary: format!("{} lost contact with {}", self.analysis.names(&disconnected), self.name),
+            advice: ask_for_logs(self.analysis, &[self.leader]).unwrap_or(advice),
+            troubles: lost_contacts.into_iter().map(|(_, episode)| episode).collect(),
+            faults: vec![(Fault::Crash(self.leader), from, to)],
             ..Diagnosis::default()
         })
     }
 
     fn unknown(&self) -> Diagnosis<'a> {
         let others: Vec<usize> = self.succession.next.map(|next| next.server).into_iter().collect();
-        let files = which_files(self.known, &[self.leader]).or_else(|| which_files(self.known, &others));
+        let files =
+            ask_for_logs(self.analysis, &[self.leader]).or_else(|| ask_for_logs(self.analysis, &others));
         let advice = format!(
             "Look at the system log, the load and the network of {} just before {}.",
             self.name,
-            self.known.time(self.at)
+            self.analysis.time(self.at)
         );
-        let near = between(&self.known.proofs, self.at - SECOND, self.at + SECOND).iter();
+        let near = between(&self.analysis.proofs, self.at - SECOND, self.at + SECOND).iter();
         Diagnosis {
-            words: match self.succession.next {
+            summary: match self.succession.next {
                 Some(next) if next.server != self.leader => {
                     format!("the logs don't say why {} lost the lead", self.name)
                 }
                 _ => "the logs don't say why".to_owned(),
             },
             troubles: self
-                .known
+                .analysis
                 .troubles
                 .find(EpisodeKind::Restarts, self.leader, self.at, self.until + 60 * SECOND)
                 .into_iter()
                 .collect(),
             advice: files.unwrap_or(advice),
-            lines: lines(near.filter(|proof| matches!(proof.kind, MissesLeader | Overtaken(_) | Resigns))),
+            lines: lines(
+                near.filter(|proof| matches!(proof.kind, MissesLeader | SeesHigherTerm(_) | Resigns)),
+            ),
             ..Diagnosis::default()
         }
     }
 }
 
 /// Asks for the logs of those of these servers that have none.
-pub(super) fn which_files(known: &Dossier, servers: &[usize]) -> Option<String> {
+pub(super) fn ask_for_logs(analysis: &Analysis, servers: &[usize]) -> Option<String> {
     let absent: Vec<usize> =
-        servers.iter().copied().filter(|server| !known.members[*server].has_log).collect();
+        servers.iter().copied().filter(|server| !analysis.members[*server].has_log).collect();
     let logs = if absent.len() == 1 { "log" } else { "logs" };
-    (!absent.is_empty()).then(|| format!("Add the {logs} of {}, which should say why.", known.names(&absent)))
+    (!absent.is_empty())
+        .then(|| format!("Add the {logs} of {}, which should say why.", analysis.names(&absent)))
 }
 
 /// Where to look for the reason of those stops that had no shutdown.
-pub(super) fn why_stopped(known: &Dossier, stops: &[&Episode]) -> Option<String> {
+pub(super) fn crash_advice(analysis: &Analysis, stops: &[&Episode]) -> Option<String> {
     let crashed =
-        distinct(stops.iter().filter(|stop| !known.was_shut_down(stop)).filter_map(|stop| stop.server));
-    (!crashed.is_empty()).then(|| format!("The logs show no shutdown of {}: look in the system log for a crash, a lack of memory or a reboot.", known.names(&crashed)))
+        distinct(stops.iter().filter(|stop| !analysis.was_shut_down(stop)).filter_map(|stop| stop.server));
+    (!crashed.is_empty()).then(|| format!("The logs show no shutdown of {}: look in the system log for a crash, a lack of memory or a reboot.", analysis.names(&crashed)))
 }
 
 /// What to look at for a slow disk or a freeze, and the fault that simulates it.
-pub(super) fn about_stall(known: &Dossier, trouble: &Episode, server: usize) -> (String, Mishap) {
-    let name = known.name(server);
+pub(super) fn stall_advice(analysis: &Analysis, trouble: &Episode, server: usize) -> (String, Fault) {
+    let name = analysis.name(server);
     if trouble.kind == EpisodeKind::StandsStill {
         let advice = format!(
             "No slow disk is logged, so look for a pause of the machine or the process of {name}, swapping, or a CPU limit."
         );
-        return (advice, Mishap::Pause(server));
+        return (advice, Fault::Pause(server));
     }
     let write = |proof: &Proof| if let Waits(Delay::Write, took) = proof.kind { took } else { 0 };
-    let longest = between(&known.own[server], trouble.from, trouble.to).iter().map(write).max().unwrap_or(0);
+    let longest =
+        between(&analysis.own[server], trouble.from, trouble.to).iter().map(write).max().unwrap_or(0);
     let freeze = if trouble.lines.len() == 1 {
         " A single slow write can also be a pause of the whole machine."
     } else {
@@ -362,6 +379,6 @@ pub(super) fn about_stall(known: &Dossier, trouble: &Episode, server: usize) -> 
     };
     (
         format!("Look at what else uses the disk of {name}, and at its limit of operations.{freeze}"),
-        Mishap::Disk(server, longest),
+        Fault::Disk(server, longest),
     )
 }

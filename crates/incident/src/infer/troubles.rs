@@ -1,7 +1,7 @@
 //! Finds the troubles at a time. The logs of a month may have tens of thousands.
 
 use crate::model::{Episode, EpisodeKind};
-use crate::wall::{MINUTE, Millis};
+use crate::time::{MINUTE, Millis};
 
 /// Most troubles are shorter.
 const SHORT: Millis = 5 * MINUTE;
@@ -20,7 +20,7 @@ pub(super) struct TroubleIndex {
 impl TroubleIndex {
     pub(super) fn new(mut all: Vec<Episode>) -> TroubleIndex {
         all.sort_by_key(|episode| episode.from);
-        let long = (0..all.len()).filter(|place| SHORT < all[*place].perhaps_to - all[*place].from).collect();
+        let long = (0..all.len()).filter(|index| SHORT < all[*index].perhaps_to - all[*index].from).collect();
         let is_change =
             |episode: &&Episode| matches!(episode.kind, EpisodeKind::Joins | EpisodeKind::Removed);
         TroubleIndex { changes: all.iter().filter(is_change).cloned().collect(), all, long }
@@ -29,7 +29,7 @@ impl TroubleIndex {
     /// The troubles that may overlap a time range, in order.
     pub(super) fn between(&self, from: Millis, to: Millis) -> Vec<&Episode> {
         let first = self.all.partition_point(|episode| episode.from < from - SHORT);
-        let long = self.long.iter().take_while(|place| **place < first).map(|place| &self.all[*place]);
+        let long = self.long.iter().take_while(|index| **index < first).map(|index| &self.all[*index]);
         let all = long.chain(&self.all[first..]).take_while(|episode| episode.from <= to);
         all.filter(|episode| from <= episode.perhaps_to).collect()
     }

@@ -1,19 +1,19 @@
 //! The lines of etcd 3.1 to 3.6. TiKV and CockroachDB have ports of its Raft, with nearly the same words.
 
-use super::wording::{Hit, Library, Mention, Wording, number, silence, word};
+use super::pattern::{Hit, Library, Mention, Pattern, link_error, number, word};
 use crate::clue::ClueKind::*;
-use crate::clue::{Ballot, ClueKind, Delay, Silence, Tuning};
-use crate::wall::go_duration;
+use crate::clue::{ClueKind, Delay, LinkError, Setting, VoteAnswer};
+use crate::time::go_duration;
 
 #[rustfmt::skip]
-pub(super) const WORDINGS: &[Wording] = &[
+pub(super) const PATTERNS: &[Pattern] = &[
     // Raft.
     ("became follower at term ", |hit| in_term(hit, Follows, 0)),
     ("became pre-candidate at term ", |hit| in_term(hit, PreCampaigns, 1)),
     ("became candidate at term ", |hit| in_term(hit, Campaigns, 0)),
     ("is starting a new election at term ", |hit| in_term(hit, MayCampaign, 1)),
     ("became leader at term ", |hit| in_term(hit, Wins, 0)),
-    ("stepped down to follower since quorum", |hit| speaker(hit)?.says(LacksQuorum, None)),
+    ("stepped down to follower since quorum", |hit| note_writer(hit)?.add(LosesQuorum, None)),
     ("elected leader ", |hit| about_next(hit, SeesLeader)),
     ("changed leader from ", changed_leader),
     ("lost leader ", lost_leader),
@@ -28,39 +28,40 @@ pub(super) const WORDINGS: &[Wording] = &[
     ("] ignored ", ignored),
     ("is out of range [last", lost_data),
     ("newRaft ", restarted), ("[newRaft]", restarted),
-    ("switched to configuration voters=()", |hit| speaker(hit)?.says(Starts, None)),
+    ("switched to configuration voters=()", |hit| note_writer(hit)?.add(Starts, None)),
     // The server around it.
-    ("etcd Version: ", |hit| hit.says(Starts, None)),
+    ("etcd Version: ", |hit| hit.add(Starts, None)),
     ("starting an etcd server", configured),
     ("starting local member", started), ("restarting local member", started),
     ("etcdserver: starting member ", started), ("etcdserver: restarting member ", started),
     ("embed: name = ", named), ("etcdserver: name = ", named),
-    (": election = ", |hit| hit.says(Uses(Tuning::ElectionTimeout(go_duration(hit.after)?)), None)),
-    (": heartbeat = ", |hit| hit.says(Uses(Tuning::Heartbeat(go_duration(hit.after)?)), None)),
+    (": election = ", |hit| hit.add(Uses(Setting::ElectionTimeout(go_duration(hit.after)?)), None)),
+    (": heartbeat = ", |hit| hit.add(Uses(Setting::Heartbeat(go_duration(hit.after)?)), None)),
     (": initial cluster = ", |hit| initial_cluster(hit, hit.after)),
     ("published {Name:", named),
-    ("signal, shutting down", |hit| hit.says(Stops, None)), ("signal; shutting down", |hit| hit.says(Stops, None)),
-    ("closing etcd server", |hit| hit.says(Stops, None)), ("skipped leadership transfer for stopping", |hit| hit.says(Stops, None)),
+    ("signal, shutting down", |hit| hit.add(Stops, None)), ("signal; shutting down", |hit| hit.add(Stops, None)),
+    ("closing etcd server", |hit| hit.add(Stops, None)),
+    ("skipped leadership transfer for stopping", |hit| hit.add(Stops, None)),
     ("has already been bootstrapped", bootstrapped),
     ("added member", added),
-    ("removed member", |hit| hit.about(Removes, hit.field("removed-remote-peer-id").or(hex(hit.after))?, None)),
-    ("became active", |hit| hit.about(Reaches, hit.field("peer-id").or(last_hex(hit.before))?, None)),
+    ("removed member", |hit| hit.add_about(Removes, hit.field("removed-remote-peer-id").or(hex(hit.after))?, None)),
+    ("became active", |hit| hit.add_about(Reaches, hit.field("peer-id").or(last_hex(hit.before))?, None)),
     ("peer became inactive", |hit| missed(hit, "peer-id")),
     ("lost TCP streaming connection", |hit| missed(hit, "remote-peer-id")),
     ("prober detected unhealthy status", |hit| probed(hit, hit.field("remote-peer-id")?)),
     ("health check for peer ", |hit| probed(hit, hex(hit.after)?)),
-    ("rafthttp: failed to read ", |hit| hit.about(Misses(silence(hit.after)?), hex(hit.after)?, None)),
-    ("rafthttp: failed to dial ", |hit| hit.about(Misses(silence(hit.line)?), hex(hit.after)?, None)),
-    ("slow fdatasync", |hit| hit.says(Waits(Delay::Write, hit.duration("took")?), None)),
-    ("sync duration of ", |hit| hit.says(Waits(Delay::Write, go_duration(hit.after)?), None)),
+    ("rafthttp: failed to read ", |hit| hit.add_about(Misses(link_error(hit.after)?), hex(hit.after)?, None)),
+    ("rafthttp: failed to dial ", |hit| hit.add_about(Misses(link_error(hit.line)?), hex(hit.after)?, None)),
+    ("slow fdatasync", |hit| hit.add(Waits(Delay::Write, hit.duration("took")?), None)),
+    ("sync duration of ", |hit| hit.add(Waits(Delay::Write, go_duration(hit.after)?), None)),
     ("failed to send out heartbeat on time", late_heartbeat),
-    ("apply request took too long", |hit| hit.says(Waits(Delay::Request, hit.duration("took")?), None)),
-    ("took too long (", |hit| hit.says(Waits(Delay::Request, go_duration(hit.after).filter(|_| hit.after.contains("to execute"))?), None)),
-    ("prober found high clock drift", |hit| hit.about(Drifts(hit.duration("clock-drift")?), hit.field("remote-peer-id")?, None)),
-    ("clock difference against peer ", |hit| hit.about(Drifts(go_duration(hit.after.split_once('[')?.1)?), hex(hit.after)?, None)),
-    ("Welcome to TiKV", |hit| of(hit, Library::Tikv).says(Starts, None)),
-    ("stop raft store thread", |hit| of(hit, Library::Tikv).says(Stops, None)),
-    ("CockroachDB node starting", |hit| of(hit, Library::Cockroach).says(Starts, None)),
+    ("apply request took too long", |hit| hit.add(Waits(Delay::Request, hit.duration("took")?), None)),
+    ("took too long (", |hit| hit.add(Waits(Delay::Request, go_duration(hit.after).filter(|_| hit.after.contains("to execute"))?), None)),
+    ("prober found high clock drift", |hit| hit.add_about(Drifts(hit.duration("clock-drift")?), hit.field("remote-peer-id")?, None)),
+    ("clock difference against peer ", |hit| hit.add_about(Drifts(go_duration(hit.after.split_once('[')?.1)?), hex(hit.after)?, None)),
+    ("Welcome to TiKV", |hit| of(hit, Library::Tikv).add(Starts, None)),
+    ("stop raft store thread", |hit| of(hit, Library::Tikv).add(Stops, None)),
+    ("CockroachDB node starting", |hit| of(hit, Library::Cockroach).add(Starts, None)),
 ];
 
 fn of<'h, 'a>(hit: &'h mut Hit<'a>, library: Library) -> &'h mut Hit<'a> {
@@ -81,7 +82,7 @@ fn last_hex(text: &str) -> Option<&str> {
 }
 
 /// Notes which server and which group a line of Raft is of. Without that, it is the line of another program.
-fn speaker<'h, 'a>(hit: &'h mut Hit<'a>) -> Option<&'h mut Hit<'a>> {
+fn note_writer<'h, 'a>(hit: &'h mut Hit<'a>) -> Option<&'h mut Hit<'a>> {
     if let Some(region) = hit.number("region_id") {
         hit.own.push(Mention::Id(hit.field("raft_id").or(hit.field("peer_id"))?));
         hit.region = Some(region);
@@ -107,7 +108,7 @@ fn speaker<'h, 'a>(hit: &'h mut Hit<'a>) -> Option<&'h mut Hit<'a>> {
 /// A clue about the term right after the known words, or about a later one.
 fn in_term(hit: &mut Hit<'_>, kind: ClueKind, later: u64) -> Option<()> {
     let term = number(hit.after)? + later;
-    speaker(hit)?.says(kind, Some(term))
+    note_writer(hit)?.add(kind, Some(term))
 }
 
 /// The term of the server that writes.
@@ -118,7 +119,7 @@ fn term(hit: &Hit<'_>) -> Option<u64> {
 
 fn about_next(hit: &mut Hit<'_>, kind: ClueKind) -> Option<()> {
     let (other, term) = (word(hit.after), term(hit));
-    speaker(hit)?.about(kind, other, term)
+    note_writer(hit)?.add_about(kind, other, term)
 }
 
 fn asked(hit: &mut Hit<'_>) -> Option<()> {
@@ -131,44 +132,44 @@ fn counted(hit: &mut Hit<'_>) -> Option<()> {
 
 fn lost_leader(hit: &mut Hit<'_>) -> Option<()> {
     let (leader, term) = (word(hit.after), term(hit));
-    let is_own = speaker(hit)?.own == [Mention::Id(leader)];
-    if is_own { hit.says(Resigns, None) } else { hit.about(MissesLeader, leader, term) }
+    let is_own = note_writer(hit)?.own == [Mention::Id(leader)];
+    if is_own { hit.add(Resigns, None) } else { hit.add_about(MissesLeader, leader, term) }
 }
 
 fn changed_leader(hit: &mut Hit<'_>) -> Option<()> {
     let (old, new, term) = (word(hit.after), hit.behind(" to ")?, term(hit));
-    speaker(hit)?.about(HadLeader, old, None);
-    hit.about(SeesLeader, new, term)
+    note_writer(hit)?.add_about(HadLeader, old, None);
+    hit.add_about(SeesLeader, new, term)
 }
 
 fn higher_term(hit: &mut Hit<'_>) -> Option<()> {
     let (sender, own) = (word(hit.after), term(hit)?);
     let higher = hit.behind("[term: ").and_then(number).or(hit.number("message_term"))?;
     let message = hit.field("msg type").or(hit.before.split_whitespace().next_back())?;
-    speaker(hit)?.about(Overtaken(own), sender, Some(higher));
+    note_writer(hit)?.add_about(SeesHigherTerm(own), sender, Some(higher));
     // Only a leader sends these.
     if matches!(message, "MsgHeartbeat" | "MsgApp" | "MsgAppend" | "MsgSnap" | "MsgSnapshot") {
-        hit.about(SeesLeader, sender, Some(higher));
+        hit.add_about(SeesLeader, sender, Some(higher));
     }
     Some(())
 }
 
-fn answered(hit: &mut Hit<'_>, ballot: Ballot) -> Option<()> {
+fn answered(hit: &mut Hit<'_>, ballot: VoteAnswer) -> Option<()> {
     let candidate = hit.after.split_once(" [log")?.0.rsplit(' ').next()?;
     // In these cases, the term in the line is the voter's own, not that of the election.
-    let term = term(hit).filter(|_| !hit.line.contains("PreVote") && ballot != Ballot::HasLeader);
+    let term = term(hit).filter(|_| !hit.line.contains("PreVote") && ballot != VoteAnswer::HasLeader);
     if hit.line.contains("PreVote") {
-        hit.says(Uses(Tuning::PreVote(true)), None);
+        hit.add(Uses(Setting::PreVote(true)), None);
     }
-    speaker(hit)?.about(Answers(ballot), candidate, term)
+    note_writer(hit)?.add_about(Answers(ballot), candidate, term)
 }
 
 fn granted(hit: &mut Hit<'_>) -> Option<()> {
-    answered(hit, Ballot::Yes)
+    answered(hit, VoteAnswer::Yes)
 }
 
 fn ignored(hit: &mut Hit<'_>) -> Option<()> {
-    hit.after.contains("lease is not expired").then(|| answered(hit, Ballot::HasLeader))?
+    hit.after.contains("lease is not expired").then(|| answered(hit, VoteAnswer::HasLeader))?
 }
 
 /// The line gives no reason, but it has both logs and the voter's vote.
@@ -177,9 +178,9 @@ fn rejected(hit: &mut Hit<'_>) -> Option<()> {
         |text: &str| Some((number(text.split_once("term: ")?.1)?, number(text.split_once("index: ")?.1)?));
     let own = hit.before.rsplit_once("[log")?.1;
     let ballot = match () {
-        () if last_entry(hit.after)? < last_entry(own)? => Ballot::Behind,
-        () if !own.ends_with("vote: 0") && !hit.line.contains("PreVote") => Ballot::HasVoted,
-        () => Ballot::No,
+        () if last_entry(hit.after)? < last_entry(own)? => VoteAnswer::Behind,
+        () if !own.ends_with("vote: 0") && !hit.line.contains("PreVote") => VoteAnswer::HasVoted,
+        () => VoteAnswer::No,
     };
     answered(hit, ballot)
 }
@@ -192,19 +193,19 @@ fn lost_data(hit: &mut Hit<'_>) -> Option<()> {
         (hit.region, hit.library) = (field("region_id: ").and_then(number), Library::Tikv);
         hit.own.extend(field("raft_id: ").map(Mention::Id));
     }
-    (hit.region.is_some() || hit.before.contains("tocommit(")).then(|| hit.says(LostData, None))?
+    (hit.region.is_some() || hit.before.contains("tocommit(")).then(|| hit.add(LostData, None))?
 }
 
 fn bootstrapped(hit: &mut Hit<'_>) -> Option<()> {
     hit.own.push(Mention::Id(last_hex(hit.before)?));
-    hit.says(LostData, None)
+    hit.add(LostData, None)
 }
 
 fn restarted(hit: &mut Hit<'_>) -> Option<()> {
     let term = hit.behind(" term: ").and_then(number).or(hit.number("term"));
     // TiKV makes a new Raft for each new peer of a region, too.
-    let kind = if speaker(hit)?.region.is_some() { Follows } else { Starts };
-    hit.says(kind, term)
+    let kind = if note_writer(hit)?.region.is_some() { Follows } else { Starts };
+    hit.add(kind, term)
 }
 
 fn named(hit: &mut Hit<'_>) -> Option<()> {
@@ -214,21 +215,21 @@ fn named(hit: &mut Hit<'_>) -> Option<()> {
 
 fn started(hit: &mut Hit<'_>) -> Option<()> {
     hit.own.push(Mention::Id(hit.field("local-member-id").or(hex(hit.after))?));
-    hit.says(Starts, None)
+    hit.add(Starts, None)
 }
 
 fn configured(hit: &mut Hit<'_>) -> Option<()> {
     hit.own.extend(hit.field("name").map(Mention::Name));
     let settings = [
-        hit.duration("election-timeout").map(Tuning::ElectionTimeout),
-        hit.duration("heartbeat-interval").map(Tuning::Heartbeat),
-        hit.field("pre-vote").map(|value| Tuning::PreVote(value == "true")),
+        hit.duration("election-timeout").map(Setting::ElectionTimeout),
+        hit.duration("heartbeat-interval").map(Setting::Heartbeat),
+        hit.field("pre-vote").map(|value| Setting::PreVote(value == "true")),
     ];
     for setting in settings.into_iter().flatten() {
-        hit.says(Uses(setting), None);
+        hit.add(Uses(setting), None);
     }
     initial_cluster(hit, hit.field("initial-cluster").unwrap_or_default());
-    hit.says(Starts, None)
+    hit.add(Starts, None)
 }
 
 /// The address in a URL.
@@ -246,18 +247,18 @@ fn initial_cluster<'a>(hit: &mut Hit<'a>, list: &'a str) -> Option<()> {
 fn added(hit: &mut Hit<'_>) -> Option<()> {
     let id = hit.field("added-peer-id").or(hex(hit.after))?;
     hit.aliases.extend(address(hit.after).map(|address| (address, Mention::Id(id))));
-    hit.about(Adds, id, None)
+    hit.add_about(Adds, id, None)
 }
 
 fn missed(hit: &mut Hit<'_>, peer: &str) -> Option<()> {
     hit.own.extend(hit.field("local-member-id").map(Mention::Id));
-    hit.about(Misses(silence(hit.field("error")?)?), hit.field(peer)?, None)
+    hit.add_about(Misses(link_error(hit.field("error")?)?), hit.field(peer)?, None)
 }
 
 /// The prober repeats an old error, so this isn't the moment when a connection ends.
 fn probed<'a>(hit: &mut Hit<'a>, peer: &'a str) -> Option<()> {
-    let how = silence(hit.after)?;
-    hit.about(Misses(if how == Silence::Closed { Silence::Other } else { how }), peer, None)
+    let how = link_error(hit.after)?;
+    hit.add_about(Misses(if how == LinkError::Closed { LinkError::Other } else { how }), peer, None)
 }
 
 fn late_heartbeat(hit: &mut Hit<'_>) -> Option<()> {
@@ -266,5 +267,5 @@ fn late_heartbeat(hit: &mut Hit<'_>) -> Option<()> {
     // It counts from the second heartbeat that was due, and the first one was missing, too.
     let interval =
         hit.duration("heartbeat-interval").or_else(|| go_duration(hit.after.split_once("the ")?.1));
-    hit.says(Waits(Delay::Heartbeat, late + interval.unwrap_or(0)), None)
+    hit.add(Waits(Delay::Heartbeat, late + interval.unwrap_or(0)), None)
 }

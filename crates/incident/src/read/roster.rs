@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{ClusterLogs, Library, Naming, RaftGroup, UsefulLine};
-use crate::clue::{ClueKind, Proof, Silence};
+use crate::clue::{ClueKind, LinkError, Proof};
 use crate::model::Member;
-use crate::wall::{SECOND, WallClock};
+use crate::time::{SECOND, WallClock};
 
 /// The most servers in a picture. More than that are not one Raft group.
 const MAX_SERVERS: usize = 32;
@@ -55,7 +55,7 @@ impl Aliases<'_> {
 }
 
 /// Lines that follow each other in time, oldest first: the log of one server, unless several are mixed.
-struct Strand {
+struct Segment {
     source: usize,
     /// Each line with its time.
     lines: Vec<(usize, i64)>,
@@ -63,7 +63,7 @@ struct Strand {
     is_alone: bool,
 }
 
-fn strands(logs: &ClusterLogs, group: RaftGroup) -> Vec<Strand> {
+fn segments(logs: &ClusterLogs, group: RaftGroup) -> Vec<Segment> {
     let is_ours = |line: &UsefulLine| {
         line.group.library == group.library && (line.group.region.is_none() || line.group == group)
     };
@@ -71,8 +71,8 @@ fn strands(logs: &ClusterLogs, group: RaftGroup) -> Vec<Strand> {
     let anchor =
         lines().find(|(_, line)| line.time.has_year).or(lines().next()).map_or(0, |(_, line)| line.time.at);
     let mut sources = vec![Vec::new(); logs.sources.values.len()];
-    lines().for_each(|(place, line)| sources[line.source].push((place, line.time.near(anchor))));
-    let mut strands = Vec::new();
+    lines().for_each(|(index, line)| sources[line.source].push((index, line.time.near(anchor))));
+    let mut segments = Vec::new();
     for (source, mut lines) in sources.into_iter().enumerate() {
         let is_before = |one: (usize, i64), two: (usize, i64)| one.1 + logs.lines[one.0].time.slack < two.1;
         let steps = |is_back: bool| {
@@ -86,13 +86,13 @@ fn strands(logs: &ClusterLogs, group: RaftGroup) -> Vec<Strand> {
         }
         // Where files are glued together, the time jumps back.
         let parts: Vec<_> = lines.chunk_by(|one, two| one.1 - 2 * SECOND < two.1).collect();
-        strands.extend(parts.iter().map(|lines| Strand {
+        segments.extend(parts.iter().map(|lines| Segment {
             source,
             lines: lines.to_vec(),
             is_alone: parts.len() == 1,
         }));
     }
-    strands
+    segments
 }
 
 /// The host in the prefix of a source, or else its file: `logs/node-1.log.2.gz` is *node-1*.
@@ -106,9 +106,9 @@ fn label(logs: &ClusterLogs, source: usize) -> (&str, bool) {
     let name = parts.next().filter(|_| is_product).unwrap_or(stem);
     // One file is often called after its topic, or after a date or an issue.
     let digits = name.bytes().rev().take_while(u8::is_ascii_digit).count();
-    let is_telling =
+    let is_meaningful =
         !host.is_empty() || 1 < logs.files.len() && name != "pasted text" || matches!(digits, 1 | 2);
-    (name, is_telling)
+    (name, is_meaningful)
 }
 
 impl Roster {
@@ -119,21 +119,21 @@ impl Roster {
             .iter()
             .filter(|pair| seen.insert(**pair))
             .for_each(|(one, two)| aliases.unite(*one, *two));
-        let strands = strands(logs, group);
+        let segments = segments(logs, group);
         let mut writers: Vec<Vec<Option<usize>>> =
-            strands.iter().map(|strand| writers(strand, &aliases)).collect();
+            segments.iter().map(|segment| writers(segment, &aliases)).collect();
 
         // What each set may be called, the best first.
         let mut called: BTreeMap<usize, [Option<&str>; 2]> = BTreeMap::new();
-        for (strand, writers) in strands.iter().zip(&writers) {
-            let (label, is_telling) = label(logs, strand.source);
-            let is_one = strand.is_alone && writers.windows(2).all(|two| two[0] == two[1]);
-            for ((line, _), set) in strand.lines.iter().zip(writers) {
+        for (segment, writers) in segments.iter().zip(&writers) {
+            let (label, is_meaningful) = label(logs, segment.source);
+            let is_one = segment.is_alone && writers.windows(2).all(|two| two[0] == two[1]);
+            for ((line, _), set) in segment.lines.iter().zip(writers) {
                 let Some([own, outer]) = set.map(|set| called.entry(set).or_default()) else { continue };
                 let mut words = logs.lines[*line].own.iter().map(|word| &logs.words.values[*word]);
                 *own = own
                     .or(words.find(|(name, is_name)| *is_name && name != "default").map(|(name, _)| &**name));
-                *outer = outer.or((is_one && is_telling).then_some(label));
+                *outer = outer.or((is_one && is_meaningful).then_some(label));
             }
         }
         // Others may know a server only by the name that its log has.
@@ -149,29 +149,29 @@ impl Roster {
             }
         }
         // A log without its server's ID belongs to the server that is called like it.
-        for (place, (strand, writers)) in strands.iter().zip(&mut writers).enumerate() {
-            if strand.lines.iter().all(|(line, _)| own_id(logs, *line).is_none()) {
-                let (label, is_telling) = label(logs, strand.source);
-                let own = strand.lines.iter().flat_map(|(line, _)| &logs.lines[*line].own).next();
-                let name = own.map(|word| &*logs.words.values[*word].0).or(strand.is_alone.then_some(label));
+        for (index, (segment, writers)) in segments.iter().zip(&mut writers).enumerate() {
+            if segment.lines.iter().all(|(line, _)| own_id(logs, *line).is_none()) {
+                let (label, is_meaningful) = label(logs, segment.source);
+                let own = segment.lines.iter().flat_map(|(line, _)| &logs.lines[*line].own).next();
+                let name = own.map(|word| &*logs.words.values[*word].0).or(segment.is_alone.then_some(label));
                 let by_word =
                     |is_name| Some(aliases.sets[*logs.words.numbers.get(&(name?.to_owned(), is_name))?]);
                 let known = called
                     .iter()
                     .find(|(_, names)| {
-                        (own.is_some() || is_telling) && name.is_some() && names.contains(&name)
+                        (own.is_some() || is_meaningful) && name.is_some() && names.contains(&name)
                     })
                     .map(|(set, _)| *set);
-                let set = known.or(by_word(false)).or(by_word(true)).unwrap_or(aliases.sets.len() + place);
+                let set = known.or(by_word(false)).or(by_word(true)).unwrap_or(aliases.sets.len() + index);
                 called.entry(set).or_insert([None, name.or(Some(label))]);
                 writers.fill(Some(set));
             }
         }
 
         let mut proofs = Vec::new();
-        for (strand, writers) in strands.iter().zip(&writers) {
+        for (segment, writers) in segments.iter().zip(&writers) {
             let mut before = i64::MIN;
-            for (&(line, time), by) in strand.lines.iter().zip(writers) {
+            for (&(line, time), by) in segment.lines.iter().zip(writers) {
                 let UsefulLine { time: stamp, clues, .. } = &logs.lines[line];
                 // A whole second is later than the exact time in the line before it.
                 let (at, latest) =
@@ -186,7 +186,7 @@ impl Roster {
 
         // Gossip is also about clients, and a server of TiKV isn't in every region.
         let is_of_raft = |proof: &&Proof| {
-            proof.kind != ClueKind::Misses(Silence::Other) && logs.lines[proof.line].group == group
+            proof.kind != ClueKind::Misses(LinkError::Other) && logs.lines[proof.line].group == group
         };
         let mut sets: Vec<usize> = Vec::new();
         let writing =
@@ -225,20 +225,20 @@ fn own_id(logs: &ClusterLogs, line: usize) -> Option<usize> {
 }
 
 /// The set of each line of a segment. Most lines don't name their server, so they belong to that of the lines around them.
-fn writers(strand: &Strand, aliases: &Aliases<'_>) -> Vec<Option<usize>> {
+fn writers(segment: &Segment, aliases: &Aliases<'_>) -> Vec<Option<usize>> {
     let own = |(line, _): &(usize, i64)| own_id(aliases.logs, *line).map(|word| aliases.sets[word]);
-    let mut writers: Vec<Option<usize>> = strand.lines.iter().map(own).collect();
+    let mut writers: Vec<Option<usize>> = segment.lines.iter().map(own).collect();
     let mut turns: Vec<usize> = writers.iter().flatten().copied().collect();
     turns.dedup();
     let are_mixed = turns.iter().collect::<BTreeSet<_>>().len() < turns.len();
     if !are_mixed {
-        let mut place = 0;
-        while place < writers.len() {
-            let end = (place..writers.len()).find(|at| writers[*at].is_some()).unwrap_or(writers.len());
+        let mut index = 0;
+        while index < writers.len() {
+            let end = (index..writers.len()).find(|at| writers[*at].is_some()).unwrap_or(writers.len());
             let (before, after) =
-                (place.checked_sub(1).and_then(|at| writers[at]), writers.get(end).copied().flatten());
-            writers[place..end].fill(before.xor(after).or(before.filter(|_| before == after)));
-            place = end + 1;
+                (index.checked_sub(1).and_then(|at| writers[at]), writers.get(end).copied().flatten());
+            writers[index..end].fill(before.xor(after).or(before.filter(|_| before == after)));
+            index = end + 1;
         }
     }
     writers
@@ -271,13 +271,13 @@ fn members(
             .collect::<Vec<&str>>()
     };
     let all: Vec<Vec<&str>> = sets.iter().map(|set| choices(*set)).collect();
-    let member = |(place, set): (usize, &usize)| {
+    let member = |(index, set): (usize, &usize)| {
         let is_free = |name: &&&str| all.iter().filter(|names| names.contains(name)).count() == 1;
         let id = aliases.id(*set).or(aliases.address(*set));
-        let name = match (all[place].iter().find(is_free), group.region) {
+        let name = match (all[index].iter().find(is_free), group.region) {
             (Some(name), Some(_)) if Some(*name) == id => format!("peer {name}"),
             (Some(name), _) => name.chars().take(60).collect(),
-            (None, _) => format!("unknown server {}", place + 1),
+            (None, _) => format!("unknown server {}", index + 1),
         };
         Member { name, id: id.map(str::to_owned), has_log: called.contains_key(set) }
     };

@@ -4,7 +4,7 @@ use std::io::Cursor;
 
 use formats::utf16::Transcoder;
 
-use crate::wall::Timestamp;
+use crate::time::Timestamp;
 
 /// The rest of a longer line is ignored.
 const MAX_LINE_BYTES: usize = 4_000;
@@ -72,10 +72,10 @@ pub(super) fn untarred(bytes: &[u8]) -> Option<Vec<(String, &[u8])>> {
 /// The error message for a compressed file or an archive that is neither gzip nor tar.
 #[must_use]
 pub fn other_packing(name: &str, file: &[u8]) -> Option<String> {
-    let marks: [(&[u8], &str); 4] =
+    let signatures: [(&[u8], &str); 4] =
         [(b"\xfd7zXZ", "xz"), (b"\x28\xb5\x2f\xfd", "zstd"), (b"BZh91AY", "bzip2"), (b"PK\x03\x04", "zip")];
     // Office documents are zip archives, too.
-    let (_, tool) = marks
+    let (_, tool) = signatures
         .into_iter()
         .find(|(mark, tool)| file.starts_with(mark) && (*tool != "zip" || name.ends_with(".zip")))?;
     Some(format!("it is packed with {tool}. Unpack it first; only gzip and tar are read"))
@@ -98,11 +98,11 @@ pub(super) fn time_and_host(line: &str, words: usize) -> Option<(Timestamp, &str
     let mut all = Timestamp::all_in(line).peekable();
     let (begin, end, first) = *all.peek()?;
     // A tool may have put its time before the program's, which is closer to the event, unless it says less.
-    let says = |stamp: &Timestamp| (stamp.slack == 0, stamp.zone.is_some());
+    let precision = |stamp: &Timestamp| (stamp.slack == 0, stamp.zone.is_some());
     let best = all
         .map(|(begin, _, stamp)| (begin, stamp))
         .take_while(|(begin, _)| *begin < words)
-        .max_by_key(|(_, stamp)| says(stamp));
+        .max_by_key(|(_, stamp)| precision(stamp));
     let host = in_syslog(&line[end..]).or_else(|| in_prefix(&line[..begin.min(words)]));
     Some((best.map_or(first, |(_, stamp)| stamp), host.unwrap_or_default()))
 }

@@ -59,7 +59,7 @@ pub(crate) fn take(
         });
     }
     if digests.iter().any(Option::is_some) {
-        let digests = commands.shared(digests);
+        let digests = commands.intern(digests);
         let events = Arc::make_mut(&mut commands.events);
         events.entry(key(report)).and_modify(|known| *known = None).or_insert(Some(digests));
     }
@@ -107,9 +107,9 @@ fn digest(value: &str, depth: u8) -> Option<u64> {
 }
 
 impl Commands {
-    fn shared(&mut self, digests: Vec<Option<u64>>) -> Digests {
+    fn intern(&mut self, digests: Vec<Option<u64>>) -> Digests {
         match self.recent.iter().position(|list| **list == *digests) {
-            Some(place) => self.recent[..=place].rotate_right(1),
+            Some(position) => self.recent[..=position].rotate_right(1),
             None => {
                 self.recent.truncate(usize::from(ServerId::MAX));
                 self.recent.insert(0, digests.into());
@@ -125,10 +125,10 @@ impl Commands {
         if self.events.is_empty() {
             return seen;
         }
-        let tells_starts =
+        let has_log_starts =
             reports.iter().any(|report| matches!(report.after.log, Some(SeenLog::Rest { .. })));
         let mut lasts: Vec<(u64, Vec<TermAndCommand>)> = vec![(0, Vec::new()); usize::from(ServerId::MAX)];
-        let mut beginnings = Beginnings::default();
+        let mut first_entries = FirstEntries::default();
         for report in reports {
             let (start, terms) = match &report.after.log {
                 Some(SeenLog::Terms(terms)) => (0, terms),
@@ -141,11 +141,12 @@ impl Commands {
             let entries: Vec<TermAndCommand> =
                 terms.iter().copied().zip(digests[placeholders..].iter().copied()).collect();
             let (last_start, last) = &lasts[index(report.server)];
-            if !tells_starts && !beginnings.is_whole(report, handled, last, &entries) {
+            if !has_log_starts && !first_entries.is_whole(report, handled, last, &entries) {
                 continue;
             }
             for (index, entry @ (term, digest)) in (start.saturating_add(1)..u64::MAX).zip(&entries) {
-                let before = (index - 1).checked_sub(*last_start).and_then(|place| last.get(place as usize));
+                let before =
+                    (index - 1).checked_sub(*last_start).and_then(|position| last.get(position as usize));
                 if let Some(digest) = digest.filter(|_| before != Some(entry)) {
                     let Report { line, server, .. } = *report;
                     seen.push(SeenCommand { line, server, index: LogIndex(index), term: *term, digest });
@@ -160,9 +161,9 @@ impl Commands {
 /// The entries that are known to have had index 1. In a log without `logStart`, a snapshot can move all entries of a list. Terms
 /// hardly show that, but commands would seem to be in the wrong places.
 #[derive(Default)]
-struct Beginnings(BTreeSet<TermAndCommand>);
+struct FirstEntries(BTreeSet<TermAndCommand>);
 
-impl Beginnings {
+impl FirstEntries {
     /// Whether a list begins with entry 1. `last` is the server's last one that did.
     fn is_whole(
         &mut self,
@@ -174,11 +175,11 @@ impl Beginnings {
         let Some(first) = entries.first() else { return true };
         // A snapshot has only committed entries.
         let committed = report.after.commit.filter(|_| report.told != Told::Start);
-        let most = committed.map_or(last.len(), |commit| commit.0.min(last.len() as u64) as usize);
-        let goes_on =
+        let max_cut = committed.map_or(last.len(), |commit| commit.0.min(last.len() as u64) as usize);
+        let continues =
             |cut: usize| cut < last.len() && last[cut..].iter().zip(entries).all(|(old, new)| old == new);
-        let may_have_moved = !entries.starts_with(last) && (1..=most).any(goes_on);
-        let ends_as_told = match report.told {
+        let may_have_moved = !entries.starts_with(last) && (1..=max_cut).any(continues);
+        let ends_as_requested = match report.told {
             Told::Handle { message, grants: Some(true) } => matches!(
                 &handled[message.0 as usize].letter.says,
                 Says::AppendEntries { prev_log_index, entries: new, .. }
@@ -186,8 +187,8 @@ impl Beginnings {
             ),
             _ => false,
         };
-        let is_whole =
-            !may_have_moved && (committed == Some(LogIndex::ZERO) || self.0.contains(first) || ends_as_told);
+        let is_whole = !may_have_moved
+            && (committed == Some(LogIndex::ZERO) || self.0.contains(first) || ends_as_requested);
         if is_whole {
             self.0.insert(*first);
         }

@@ -71,10 +71,10 @@ impl<'a> EtcdEvent<'a> {
 pub(crate) fn take(draft: &mut Draft, line: u32, event: &EtcdEvent) {
     let server = draft.servers.id(&event.server);
     let at = draft.time(event.time);
-    draft.known.resize_with(draft.known.len().max(index(server) + 1), EtcdServer::default);
-    let mut known = std::mem::take(&mut draft.known[index(server)]);
+    draft.etcd_servers.resize_with(draft.etcd_servers.len().max(index(server) + 1), EtcdServer::default);
+    let mut known = std::mem::take(&mut draft.etcd_servers[index(server)]);
     if known.is_repeated(event.text) {
-        draft.known[index(server)] = known;
+        draft.etcd_servers[index(server)] = known;
         return;
     }
     let state = known.seen(&event.state, &mut draft.servers);
@@ -86,18 +86,21 @@ pub(crate) fn take(draft: &mut Draft, line: u32, event: &EtcdEvent) {
     if event.name == "InitState" {
         let after = known.state_at_start(state);
         known.wait(add(draft, Told::Start, after), None);
-        draft.known[index(server)] = known;
+        draft.etcd_servers[index(server)] = known;
         return;
     }
     let message = event.message.and_then(EtcdMessage::read);
-    let message = message.and_then(|message| Some((message.ends(&mut draft.servers)?, message)));
+    let message = message.and_then(|message| Some((message.endpoints(&mut draft.servers)?, message)));
     if let Some(((from, to), message)) = &message {
         if event.name.starts_with("Receive") {
-            let sender = if *from == server { Some(&mut known) } else { draft.known.get_mut(index(*from)) };
-            sender.into_iter().for_each(|sender| sender.is_heard(message, *to));
-            let sender = draft.known.get(index(*from)).filter(|_| from != to);
+            let sender =
+                if *from == server { Some(&mut known) } else { draft.etcd_servers.get_mut(index(*from)) };
+            sender.into_iter().for_each(|sender| sender.on_delivered(message, *to));
+            let sender = draft.etcd_servers.get(index(*from)).filter(|_| from != to);
             let request = sender.and_then(|sender| sender.false_reply(message, *to));
-            if let Some(Told::Handle { grants, .. }) = request.map(|place| &mut draft.reports[place].told) {
+            if let Some(Told::Handle { grants, .. }) =
+                request.map(|position| &mut draft.reports[position].told)
+            {
                 *grants = Some(true);
             }
         } else if message.is_reply() {
@@ -114,7 +117,7 @@ pub(crate) fn take(draft: &mut Draft, line: u32, event: &EtcdEvent) {
     }
     known.write(draft.reports.len());
     if let Some(((from, to), message)) = message.filter(|((from, to), _)| from != to) {
-        let sender = if from == server { Some(&known) } else { draft.known.get(index(from)) };
+        let sender = if from == server { Some(&known) } else { draft.etcd_servers.get(index(from)) };
         let log = sender.and_then(|sender| sender.log_in(message.term));
         match message.letter(to, log) {
             Some(letter) if to == server => {
@@ -126,7 +129,7 @@ pub(crate) fn take(draft: &mut Draft, line: u32, event: &EtcdEvent) {
             None => {}
         }
     }
-    draft.known[index(server)] = known;
+    draft.etcd_servers[index(server)] = known;
 }
 
 #[cfg(test)]

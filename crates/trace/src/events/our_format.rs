@@ -6,7 +6,7 @@ use sim::{Letter, Report, Seen, SeenLog, Told};
 use crate::Unclear;
 use crate::events::fields::Fields;
 use crate::events::rpc::{Args, Rpc, RpcResults};
-use crate::infer::second_names::style;
+use crate::infer::second_names::shape;
 use crate::objects::json::{self, FoldedWord};
 use crate::order::election_stage::role_named;
 use crate::runs::draft::Draft;
@@ -26,7 +26,7 @@ pub(crate) fn take(draft: &mut Draft, line: u32, fields: &Fields) {
     let at = draft.time(fields.time);
     let name = fields.event.map(|name| json::text(name).unwrap_or(name.into())).unwrap_or_default();
     let (told, reply) = match Rpc::named(&name) {
-        Some(rpc) => rpc_told(draft, rpc, server, fields).unwrap_or((Told::Change, None)),
+        Some(rpc) => read_rpc(draft, rpc, server, fields).unwrap_or((Told::Change, None)),
         None if &*FoldedWord::new(&name) == "start" => (Told::Start, None),
         None => {
             if !["", "null"].contains(&&*name) {
@@ -45,35 +45,35 @@ pub(crate) fn take(draft: &mut Draft, line: u32, fields: &Fields) {
 }
 
 /// What a server tells about an RPC, and the reply that it sends after it has handled a request.
-fn rpc_told(
+fn read_rpc(
     draft: &mut Draft,
     rpc: Rpc,
     server: ServerId,
     fields: &Fields,
 ) -> Option<(Told, Option<Letter>)> {
-    let mut lacks = Vec::new();
-    let told = message_told(draft, rpc, server, fields, &mut lacks);
-    for field in lacks {
+    let mut missing = Vec::new();
+    let told = read_message(draft, rpc, server, fields, &mut missing);
+    for field in missing {
         draft.remark(Unclear::Missing { event: rpc.name(), field });
     }
     told
 }
 
-/// Reads the message of an RPC event, and its reply. `lacks` gets the fields that are missing or not understood.
-fn message_told(
+/// Reads the message of an RPC event, and its reply. `missing` gets the fields that are missing or not understood.
+fn read_message(
     draft: &mut Draft,
     rpc: Rpc,
     server: ServerId,
     fields: &Fields,
-    lacks: &mut Vec<&'static str>,
+    missing: &mut Vec<&'static str>,
 ) -> Option<(Told, Option<Letter>)> {
     let Some(args) = fields.args.and_then(|args| Args::read(rpc, args, &mut draft.lists)) else {
-        lacks.push("args");
+        missing.push("args");
         return None;
     };
-    lacks.extend(&args.lacks);
+    missing.extend(&args.missing);
     let Some(term) = args.term else {
-        lacks.push("args.term");
+        missing.push("args.term");
         return None;
     };
     let reply = fields.reply.and_then(RpcResults::read);
@@ -83,34 +83,34 @@ fn message_told(
     let mut caller = other(caller);
     if let (Some(name), Some(peer)) = (caller, from.or(to).filter(|peer| caller != Some(*peer))) {
         // One of them has another name here: a server that handles a reply or sends a request is the caller.
-        let style = |name: Option<&str>| name.and_then(json::text).map(|name| style(&name));
+        let shape = |name: Option<&str>| name.and_then(json::text).map(|name| shape(&name));
         let is_caller =
-            style(fields.from.or(fields.to)) == args.caller.as_ref().map(|name| self::style(name));
+            shape(fields.from.or(fields.to)) == args.caller.as_ref().map(|name| self::shape(name));
         draft.claims.push((if is_caller { server } else { peer }, name));
         caller = caller.filter(|_| !is_caller);
     }
 
     let request = |to, args: Args| {
-        let partial = !args.lacks.is_empty();
+        let partial = !args.missing.is_empty();
         Letter { to, term, says: args.says, arrives: None, partial }
     };
     if reply.is_none() && (caller.is_some() && to.is_some() || caller.is_none() && from.is_some()) {
-        lacks.push("reply");
+        missing.push("reply");
     }
     match (caller, from, to) {
-        (Some(caller), _, Some(_)) => Some((Told::Send(reply?.letter(caller, &args, lacks)?), None)),
+        (Some(caller), _, Some(_)) => Some((Told::Send(reply?.letter(caller, &args, missing)?), None)),
         (Some(caller), ..) => {
-            let answer = reply.as_ref().and_then(|reply| reply.letter(caller, &args, lacks));
+            let answer = reply.as_ref().and_then(|reply| reply.letter(caller, &args, missing));
             let grants = reply.and_then(|reply| reply.grants);
             Some((draft.handle(caller, request(server, args), grants), answer))
         }
         (None, Some(from), _) => {
-            let reply = reply?.letter(server, &args, lacks)?;
+            let reply = reply?.letter(server, &args, missing)?;
             Some((draft.handle(from, reply, None), None))
         }
         (None, None, Some(to)) => Some((Told::Send(request(to, args)), None)),
         (None, None, None) => {
-            lacks.push(if args.caller.is_none() { rpc.caller() } else { "from" });
+            missing.push(if args.caller.is_none() { rpc.caller() } else { "from" });
             None
         }
     }

@@ -18,9 +18,9 @@ pub(crate) enum LineContent<'a> {
     Title(&'a str),
     Event(LoggedEvent<'a>),
     /// A fault, or a client's call or answer.
-    Around(Fields<'a>),
+    External(Fields<'a>),
     /// An event without a server.
-    Nameless,
+    NoServer,
 }
 
 /// An event, by its format.
@@ -39,7 +39,7 @@ pub(crate) struct Recognized<'a> {
 
 /// Finds the first part of a trace in a line.
 pub(crate) fn read(line: &str) -> Option<Recognized<'_>> {
-    let mut nameless = None;
+    let mut without_server = None;
     // Where the last object with a time ends, and that time. It is also the time of an event inside the object.
     let mut outer: Option<(usize, &str)> = None;
     // A log prefix may have braces of its own. More than a few are no prefix.
@@ -71,13 +71,13 @@ pub(crate) fn read(line: &str) -> Option<Recognized<'_>> {
             });
         }
         if fields.done.is_some() {
-            return Some(Recognized { what: LineContent::Around(fields), before, after });
+            return Some(Recognized { what: LineContent::External(fields), before, after });
         }
         if fields.looks_like_event() {
-            nameless = Some(LineContent::Nameless);
+            without_server = Some(LineContent::NoServer);
         }
     }
-    let what = nameless.or_else(|| announced(line.trim_start()))?;
+    let what = without_server.or_else(|| announced(line.trim_start()))?;
     Some(Recognized { what, before: "", after: "" })
 }
 
@@ -93,16 +93,16 @@ pub(crate) fn with_time(line: &str, time: &str) -> Option<String> {
 }
 
 /// What is wrong with the JSON in this text, if it looks like an event.
-pub(crate) fn fault(line: &str) -> Option<JsonError> {
+pub(crate) fn syntax_error(line: &str) -> Option<JsonError> {
     let (_, object) = line.split_at(line.find('{')?);
     let looks_like_one = object[1..].trim_start().starts_with(['"', '\''])
         && (object.contains("server") || object.contains("Server"));
     if !looks_like_one {
         return None;
     }
-    let fault = json::fault(object)?;
+    let error = json::syntax_error(object)?;
     let before = line.chars().count() - object.chars().count();
-    Some(JsonError { column: before + fault.column, ..fault })
+    Some(JsonError { column: before + error.column, ..error })
 }
 
 impl LoggedEvent<'_> {
@@ -111,9 +111,9 @@ impl LoggedEvent<'_> {
         draft.line = line;
         match self {
             LoggedEvent::Own(fields, object) => {
-                let place = draft.reports.len();
+                let position = draft.reports.len();
                 our_format::take(draft, line, fields);
-                if let Some(report) = draft.reports.get(place)
+                if let Some(report) = draft.reports.get(position)
                     && let Err(unclear) = commands::take(&mut draft.commands, report, object, fields)
                 {
                     draft.remark(unclear);
@@ -170,8 +170,8 @@ mod tests {
             Some(LineContent::Event(LoggedEvent::Etcd(event))) => format!("event of {}", event.server),
             Some(LineContent::Run { name, size }) => format!("run {name} {size:?}"),
             Some(LineContent::Title(name)) => format!("title {name}"),
-            Some(LineContent::Around(fields)) => format!("{} around", fields.done.unwrap_or_default()),
-            None | Some(LineContent::Nameless) => "nothing".to_owned(),
+            Some(LineContent::External(fields)) => format!("{} around", fields.done.unwrap_or_default()),
+            None | Some(LineContent::NoServer) => "nothing".to_owned(),
         };
         assert_eq!(found, expected, "{line}");
     }

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use raft::{LogIndex, ServerId, Term};
 use sim::{Letter, Says, Sent};
 
-use crate::events::term_lists::Lists;
+use crate::events::term_lists::TermListCache;
 use crate::objects::json::{self, FoldedWord};
 
 /// The RPCs of Figure 2 and Figure 13.
@@ -23,7 +23,7 @@ pub(crate) struct Args<'a> {
     pub(crate) term: Option<Term>,
     pub(crate) says: Says,
     /// The fields of the content that are missing, or whose value isn't understood.
-    pub(crate) lacks: Vec<&'static str>,
+    pub(crate) missing: Vec<&'static str>,
 }
 
 /// The results of an RPC.
@@ -62,7 +62,7 @@ impl Rpc {
 }
 
 impl Args<'_> {
-    pub(crate) fn read<'a>(rpc: Rpc, object: &'a str, lists: &mut Lists) -> Option<Args<'a>> {
+    pub(crate) fn read<'a>(rpc: Rpc, object: &'a str, lists: &mut TermListCache) -> Option<Args<'a>> {
         let mut caller = None;
         let mut term = None;
         // The last entry of a candidate, the entry before the new ones, or the last one in a snapshot.
@@ -79,10 +79,10 @@ impl Args<'_> {
             "prevote" => pre_vote = value == "true",
             _ => {}
         });
-        let mut lacks = Vec::new();
+        let mut missing = Vec::new();
         let mut check = |is_known: bool, field| {
             if !is_known {
-                lacks.push(field);
+                missing.push(field);
             }
         };
         match rpc {
@@ -116,13 +116,13 @@ impl Args<'_> {
                 Says::InstallSnapshot { last_included_index: index, last_included_term: index_term }
             }
         };
-        is_complete.then_some(Args { caller, term, says, lacks })
+        is_complete.then_some(Args { caller, term, says, missing })
     }
 
     /// Whether the last entry that the request covers is unknown. A reply depends on nothing else.
-    fn lacks_last_new(&self) -> bool {
+    fn is_last_new_unknown(&self) -> bool {
         let decides = ["args.prevLogIndex", "args.entries", "args.lastIncludedIndex"];
-        self.lacks.iter().any(|field| decides.contains(field))
+        self.missing.iter().any(|field| decides.contains(field))
     }
 }
 
@@ -131,14 +131,19 @@ impl RpcResults {
         let mut reply = RpcResults::default();
         let is_complete = json::fields(object, |name, value| match name {
             "term" => reply.term = json::number(value).map(Term),
-            "votegranted" | "success" => reply.grants = json::truth(value),
+            "votegranted" | "success" => reply.grants = json::boolean(value),
             _ => {}
         });
         is_complete.then_some(reply)
     }
 
-    /// The message to this server, which also depends on the request. `lacks` gets the fields that are missing.
-    pub(crate) fn letter(&self, to: ServerId, args: &Args, lacks: &mut Vec<&'static str>) -> Option<Letter> {
+    /// The message to this server, which also depends on the request. `missing` gets the fields that are missing.
+    pub(crate) fn letter(
+        &self,
+        to: ServerId,
+        args: &Args,
+        missing: &mut Vec<&'static str>,
+    ) -> Option<Letter> {
         let asked = args.term?;
         // A server has at least the term of the request that it handles, so the program has left out a term of 0.
         let term = self.term.filter(|term| *term != Term::ZERO || asked == Term::ZERO);
@@ -156,11 +161,11 @@ impl RpcResults {
             }
             _ => return None,
         };
-        let known = lacks.len();
-        lacks.extend(result.filter(|_| self.grants.is_none()));
+        let known = missing.len();
+        missing.extend(result.filter(|_| self.grants.is_none()));
         // Only a server in the same term grants a request.
-        lacks.extend(Some("reply.term").filter(|_| term.is_none() && !granted));
-        let partial = known < lacks.len() || args.lacks_last_new();
+        missing.extend(Some("reply.term").filter(|_| term.is_none() && !granted));
+        let partial = known < missing.len() || args.is_last_new_unknown();
         Some(Letter { to, term: term.unwrap_or(asked), says, arrives: None, partial })
     }
 }
@@ -200,7 +205,7 @@ pub(crate) fn last_new(previous: LogIndex, entries: &Sent) -> LogIndex {
     LogIndex(previous.0.wrapping_add(new))
 }
 
-fn read_entries(value: &str, lists: &mut Lists) -> Option<Sent> {
+fn read_entries(value: &str, lists: &mut TermListCache) -> Option<Sent> {
     match json::number(value) {
         Some(count) => Some(Sent::Count(u32::try_from(count).unwrap_or(u32::MAX))),
         None => lists.terms(value).map(Sent::Terms),

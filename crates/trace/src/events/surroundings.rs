@@ -8,7 +8,7 @@ use crate::events::fields::Fields;
 use crate::objects::json;
 
 /// An event outside the servers.
-pub(crate) enum Around {
+pub(crate) enum External {
     /// A fault, in the scenario language, which this crate doesn't know.
     Fault(String),
     Client(EventKind),
@@ -17,12 +17,12 @@ pub(crate) enum Around {
 type Timed<T> = Vec<(Time, T)>;
 
 /// Parses an event outside the servers.
-pub(crate) fn read(fields: &Fields<'_>) -> Option<Around> {
+pub(crate) fn read(fields: &Fields<'_>) -> Option<External> {
     let done = fields.done.and_then(json::text)?;
     if fields.client.is_none() {
-        return Some(Around::Fault(done.into_owned()));
+        return Some(External::Fault(done.into_owned()));
     }
-    client(fields, &done).map(Around::Client)
+    client(fields, &done).map(External::Client)
 }
 
 /// A call, an answer, or that the client gave up.
@@ -42,13 +42,13 @@ fn client(fields: &Fields<'_>, done: &str) -> Option<EventKind> {
 }
 
 /// What happened around the servers of a run that began at this time: the faults, and then what clients saw.
-pub(crate) fn since(begin: Time, around: Vec<(Time, Around)>) -> (Timed<String>, Timed<EventKind>) {
+pub(crate) fn since(begin: Time, external: Vec<(Time, External)>) -> (Timed<String>, Timed<EventKind>) {
     let (mut faults, mut clients) = (Vec::new(), Vec::new());
-    for (at, what) in around {
+    for (at, what) in external {
         let at = Time::ZERO + at.since(begin);
         match what {
-            Around::Fault(fault) => faults.push((at, fault)),
-            Around::Client(event) => clients.push((at, event)),
+            External::Fault(fault) => faults.push((at, fault)),
+            External::Client(event) => clients.push((at, event)),
         }
     }
     (faults, clients)

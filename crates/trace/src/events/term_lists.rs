@@ -8,12 +8,12 @@ use crate::objects::json;
 
 /// An LRU cache of lists of terms. Most events repeat one of them, and a long log takes much memory.
 #[derive(Default)]
-pub(crate) struct Lists {
+pub(crate) struct TermListCache {
     recent: Vec<Arc<[Term]>>,
     new: Vec<Term>,
 }
 
-impl Lists {
+impl TermListCache {
     /// Reads a list of terms, or of entries with a term. Go writes an empty list as `null`.
     pub(crate) fn terms(&mut self, value: &str) -> Option<Arc<[Term]>> {
         self.new.clear();
@@ -31,21 +31,21 @@ impl Lists {
                 are_terms &= term.is_some();
                 self.new.push(term.unwrap_or_default());
             });
-        (is_list && are_terms).then(|| self.shared())
+        (is_list && are_terms).then(|| self.intern())
     }
 
     /// A shared copy of a list without its first item.
     pub(crate) fn without_first(&mut self, list: &[Term]) -> Arc<[Term]> {
         self.new.clear();
         self.new.extend(list.iter().skip(1));
-        self.shared()
+        self.intern()
     }
 
-    fn shared(&mut self) -> Arc<[Term]> {
+    fn intern(&mut self) -> Arc<[Term]> {
         /// Enough for the logs of a cluster and the messages between its servers.
         const MAX: usize = 16;
         match self.recent.iter().position(|list| **list == *self.new) {
-            Some(place) => self.recent[..=place].rotate_right(1),
+            Some(position) => self.recent[..=position].rotate_right(1),
             None => {
                 self.recent.truncate(MAX - 1);
                 self.recent.insert(0, self.new.as_slice().into());
@@ -61,8 +61,9 @@ mod tests {
 
     #[track_caller]
     fn check(value: &str, expected: Option<&[u64]>) {
-        let terms =
-            Lists::default().terms(value).map(|terms| terms.iter().map(|term| term.0).collect::<Vec<_>>());
+        let terms = TermListCache::default()
+            .terms(value)
+            .map(|terms| terms.iter().map(|term| term.0).collect::<Vec<_>>());
         assert_eq!(terms.as_deref(), expected, "{value}");
     }
 
@@ -81,7 +82,7 @@ mod tests {
 
     #[test]
     fn equal_lists_share_their_memory() {
-        let mut lists = Lists::default();
+        let mut lists = TermListCache::default();
         let [first, _, third] =
             ["[1, 1]", "[1]", "[1, 1]"].map(|value| lists.terms(value).expect("it is a list"));
         assert!(Arc::ptr_eq(&first, &third));

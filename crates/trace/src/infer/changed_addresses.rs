@@ -20,22 +20,23 @@ pub(crate) fn replace(
     let Some(order) = order(reports) else { return false };
     let logs: ServerSet = reports.iter().map(|report| report.server).collect();
     let ends = |server: ServerId| {
-        let mut own = order.iter().enumerate().filter(|(_, place)| reports[**place].server == server);
+        let mut own = order.iter().enumerate().filter(|(_, position)| reports[**position].server == server);
         let first = own.next();
-        first.map(|(first, place)| (first, *place, own.next_back().map_or(first, |(last, _)| last)))
+        first.map(|(first, position)| (first, *position, own.next_back().map_or(first, |(last, _)| last)))
     };
     let ends: Vec<_> = logs.iter().filter_map(|server| Some((server, ends(server)?))).collect();
     let (mut found, mut unclear, mut gone) = (Vec::new(), Vec::new(), ServerSet::EMPTY);
-    for (server, (first, place, _)) in &ends {
-        let start = &reports[*place];
+    for (server, (first, position, _)) in &ends {
+        let start = &reports[*position];
         // Otherwise, it has only lost the beginning of its log.
-        let is_known = || order[..*first].iter().any(|place| mentions(&reports[*place], handled, *server));
+        let is_known =
+            || order[..*first].iter().any(|position| mentions(&reports[*position], handled, *server));
         if is_known() {
             continue;
         }
         let before = || ends.iter().filter(|(_, (.., last))| last < first).map(|(server, _)| *server);
-        let goes_on = |old: &ServerId| {
-            let states = order[..*first].iter().rev().map(|place| &reports[*place]);
+        let continues = |old: &ServerId| {
+            let states = order[..*first].iter().rev().map(|position| &reports[*position]);
             let mut states = states.filter(|report| report.server == *old && report.after.term.is_some());
             // A new server starts in term 0.
             start.told == Told::Start
@@ -44,8 +45,8 @@ pub(crate) fn replace(
         };
         let host = |server: ServerId| names[index(server)].rsplit_once(':').map(|(host, _)| host);
         let same_host =
-            before().filter(|old| host(*old).is_some() && host(*old) == host(*server) && goes_on(old));
-        match only(same_host).or_else(|| only(before().filter(goes_on))) {
+            before().filter(|old| host(*old).is_some() && host(*old) == host(*server) && continues(old));
+        match only(same_host).or_else(|| only(before().filter(continues))) {
             Some(old) if !gone.contains(old) => {
                 gone.insert(old);
                 found.push((*server, old, start.line));
@@ -77,7 +78,7 @@ pub(crate) fn replace(
     !found.is_empty()
 }
 
-/// The places of the reports in time. `None` if nothing tells the order of different servers.
+/// The positions of the reports in time. `None` if nothing tells the order of different servers.
 fn order(reports: &[Report]) -> Option<Vec<usize>> {
     if reports.iter().all(|report| report.at != NO_TIME) {
         return Some(sorted_places(reports.iter().map(|report| report.at.as_micros())).collect());

@@ -10,7 +10,7 @@ use crate::output::remark::Remarks;
 
 /// What the log shows about the index of its first entry.
 #[derive(Default)]
-struct Signs {
+struct Evidence {
     /// The line of the first index -1.
     from_0: Option<u32>,
     /// Whether a log without entries ends there. Otherwise, it may only mean that nothing is committed.
@@ -39,33 +39,35 @@ pub(crate) fn count_from_1(
     handled: &mut [Handled],
     remarks: &mut Remarks,
 ) -> Option<&'static str> {
-    let mut signs = Signs::default();
+    let mut evidence = Evidence::default();
     for report in reports.iter() {
         let letter = match &report.told {
             Told::Send(letter) => Some(letter),
             Told::Handle { message, .. } => Some(&handled[message.0 as usize].letter),
             Told::Change | Told::Start => None,
         };
-        signs.note(report, letter);
+        evidence.note(report, letter);
     }
     // This shows how messages count, but not what a commit index of 0 means.
-    let has_other_signs = signs.from_0.is_some() || signs.from_1 || signs.fits_1 || signs.commits_number;
-    let first = signs.fits_0.or(signs.sends_index.filter(|_| signs.has_list));
-    let fits_0 = first.filter(|_| !has_other_signs && !signs.from_2);
-    signs.from_0 = signs.from_0.or(fits_0);
+    let has_other_evidence =
+        evidence.from_0.is_some() || evidence.from_1 || evidence.fits_1 || evidence.commits_number;
+    let first = evidence.fits_0.or(evidence.sends_index.filter(|_| evidence.has_list));
+    let fits_0 = first.filter(|_| !has_other_evidence && !evidence.from_2);
+    evidence.from_0 = evidence.from_0.or(fits_0);
     let is_unclear = fits_0.is_some()
-        || signs.from_0.is_some() && (signs.from_1 || signs.commits_number && !signs.ends_before_0);
+        || evidence.from_0.is_some()
+            && (evidence.from_1 || evidence.commits_number && !evidence.ends_before_0);
     let mut taken = None;
-    let change: fn(&mut LogIndex) = match signs {
-        Signs { from_0: Some(line), .. } if is_unclear => {
+    let change: fn(&mut LogIndex) = match evidence {
+        Evidence { from_0: Some(line), .. } if is_unclear => {
             remarks.add(line, Unclear::FirstIndex);
             |index| *index = LogIndex::ZERO
         }
-        Signs { from_0: Some(_), .. } => {
+        Evidence { from_0: Some(_), .. } => {
             taken = Some("indexes count from 0");
             |index| index.0 = index.0.wrapping_add(1)
         }
-        Signs { from_1: false, from_2: true, has_placeholder: true, .. } => {
+        Evidence { from_1: false, from_2: true, has_placeholder: true, .. } => {
             taken = Some("the first entry of each log is a placeholder with index 1");
             |index| index.0 = index.0.saturating_sub(1)
         }
@@ -92,7 +94,7 @@ pub(crate) fn count_from_1(
     taken
 }
 
-impl Signs {
+impl Evidence {
     fn note(&mut self, report: &Report, letter: Option<&Letter>) {
         let Seen { log, commit, .. } = &report.after;
         let last = match log {
@@ -147,8 +149,8 @@ impl Signs {
         };
         let Says::AppendEntries { prev_log_index, prev_log_term, entries: new, .. } = says else { return };
         let new = if let Sent::Terms(terms) = new { &terms[..] } else { &[] };
-        let has = |place: Option<u64>| {
-            let rest = place.and_then(|place| entries(terms).get(place as usize..)?.split_first());
+        let has = |position: Option<u64>| {
+            let rest = position.and_then(|position| entries(terms).get(position as usize..)?.split_first());
             rest.is_some_and(|(previous, rest)| previous == prev_log_term && rest.starts_with(new))
         };
         let index = prev_log_index.0;

@@ -6,17 +6,22 @@ use sim::{Report, Says, SeenLog, Told};
 use crate::events::rpc::last_new;
 use crate::order::merge::Handled;
 
-/// Whether the server in the report at this place has committed an entry that it has never had. Its last list had all entries,
+/// Whether the server in `reports[position]` has committed an entry that it has never had. Its last list had all entries,
 /// and so many.
 ///
 /// It can only have got such an entry in a line that is missing, or with its leader's snapshot, which programs may not log.
-pub(crate) fn commits_what_it_lacks(reports: &[Report], handled: &[Handled], place: usize, had: u64) -> bool {
-    let report = &reports[place];
+pub(crate) fn commits_missing_entry(
+    reports: &[Report],
+    handled: &[Handled],
+    position: usize,
+    had: u64,
+) -> bool {
+    let report = &reports[position];
     let Told::Handle { message, grants: Some(true) } = report.told else { return false };
     let Handled { from: leader, letter } = &handled[message.0 as usize];
     let Says::AppendEntries { prev_log_index, entries, .. } = &letter.says else { return false };
     let last_new = last_new(*prev_log_index, entries);
-    let lacks = had < prev_log_index.0 || Some(LogIndex(had).max(last_new)) < report.after.commit;
+    let missing = had < prev_log_index.0 || Some(LogIndex(had).max(last_new)) < report.after.commit;
     // The leader still lists all its entries, so it has had no snapshot to send.
     let is_whole = |later: &Report| {
         list(later).is_some_and(|terms| {
@@ -27,19 +32,24 @@ pub(crate) fn commits_what_it_lacks(reports: &[Report], handled: &[Handled], pla
         |later: &&Report| later.server == *leader && report.at <= later.at && later.after.log.is_some();
     !letter.partial
         && is_short(report)
-        && lacks
-        && is_gapless(reports, place)
-        && reports[place..].iter().find(is_later).is_some_and(is_whole)
+        && missing
+        && is_gapless(reports, position)
+        && reports[position..].iter().find(is_later).is_some_and(is_whole)
 }
 
-/// Whether the server in the report at this place restarts with an empty list that is its whole log. `has_start` is whether
+/// Whether the server in `reports[position]` restarts with an empty list that is its whole log. `has_start` is whether
 /// the line says that the list begins at the start of the log.
-pub(crate) fn restarts_empty(reports: &[Report], handled: &[Handled], place: usize, has_start: bool) -> bool {
-    let report = &reports[place];
+pub(crate) fn restarts_empty(
+    reports: &[Report],
+    handled: &[Handled],
+    position: usize,
+    has_start: bool,
+) -> bool {
+    let report = &reports[position];
     if report.told != Told::Start || !list(report).is_some_and(<[Term]>::is_empty) {
         return false;
     }
-    let own = reports[place + 1..].iter().filter(|later| later.server == report.server);
+    let own = reports[position + 1..].iter().filter(|later| later.server == report.server);
     let mut life = own.take_while(|later| later.told != Told::Start);
     // “logStart” may be a constant that was copied with the logging function, so nothing else may look like a snapshot.
     if has_start && report.after.commit == Some(LogIndex::ZERO) && !life.clone().any(is_short) {
@@ -69,16 +79,16 @@ fn list(report: &Report) -> Option<&[Term]> {
 }
 
 /// Whether the numbers show that no event is missing since the server's last list.
-fn is_gapless(reports: &[Report], place: usize) -> bool {
-    let Report { server, number: Some(to), .. } = reports[place] else { return false };
+fn is_gapless(reports: &[Report], position: usize) -> bool {
+    let Report { server, number: Some(to), .. } = reports[position] else { return false };
     let is_event = |report: &Report| report.number.is_some() || !matches!(report.told, Told::Send(_));
-    let Some(last) = reports[..place].iter().rposition(|other| other.server == server && is_event(other))
+    let Some(last) = reports[..position].iter().rposition(|other| other.server == server && is_event(other))
     else {
         return false;
     };
     let Some(from) = reports[last].number.filter(|_| list(&reports[last]).is_some()) else { return false };
     let are_shared = || {
-        let numbers: Vec<u64> = reports[..=place].iter().filter_map(|report| report.number).collect();
+        let numbers: Vec<u64> = reports[..=position].iter().filter_map(|report| report.number).collect();
         numbers.is_sorted_by(|one, next| one < next)
             && numbers.iter().filter(|number| (from..to).contains(number)).count() as u64 == to - from
     };

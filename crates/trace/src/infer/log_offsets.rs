@@ -6,8 +6,8 @@ use raft::{LogIndex, ServerId, Term};
 use sim::{Report, SeenLog, Told};
 
 use crate::Unclear;
-use crate::events::term_lists::Lists;
-use crate::infer::hidden_snapshots::{commits_what_it_lacks, restarts_empty};
+use crate::events::term_lists::TermListCache;
+use crate::infer::hidden_snapshots::{commits_missing_entry, restarts_empty};
 use crate::objects::json::BEFORE_0;
 use crate::order::merge::{Handled, index};
 use crate::output::remark::Remarks;
@@ -31,26 +31,26 @@ struct ListKnowledge {
 pub(crate) fn name_entries(
     reports: &mut [Report],
     handled: &[Handled],
-    lists: &mut Lists,
+    lists: &mut TermListCache,
     remarks: &mut Remarks,
 ) {
     let mut servers: Vec<ListKnowledge> = Vec::new();
     servers.resize_with(usize::from(ServerId::MAX), ListKnowledge::default);
     // Until then, the field may have been forgotten when the logging function was copied.
-    let tells_starts = reports.iter().any(|report| {
+    let has_log_starts = reports.iter().any(|report| {
         matches!(&report.after.log, Some(SeenLog::Rest { after, .. }) if ![LogIndex::ZERO, BEFORE_0].contains(after))
     });
     let has_start: Vec<bool> =
         reports.iter().map(|report| matches!(report.after.log, Some(SeenLog::Rest { .. }))).collect();
     for Report { server, line, after, .. } in reports.iter_mut() {
-        let (is_told, terms) = match &after.log {
+        let (has_log_start, terms) = match &after.log {
             Some(SeenLog::Rest { after: LogIndex::ZERO | BEFORE_0, terms }) => (true, terms.clone()),
             Some(SeenLog::Terms(terms)) => (false, terms.clone()),
             _ => continue,
         };
         let known = &mut servers[index(*server)].has_placeholder;
         *known = Some(*known == Some(true) || terms.first() == Some(&Term::ZERO));
-        after.log = (is_told || !tells_starts).then_some(SeenLog::Terms(terms));
+        after.log = (has_log_start || !has_log_starts).then_some(SeenLog::Terms(terms));
         if after.log.is_none() {
             remarks.add(*line, Unclear::LogStart);
         }
@@ -59,27 +59,29 @@ pub(crate) fn name_entries(
     let usual = servers.iter().find_map(|known| known.has_placeholder);
     let has_plain_rest = has_plain_rest(reports);
     let mut is_cut = false;
-    for place in 0..reports.len() {
-        let known = &mut servers[index(reports[place].server)];
-        if !tells_starts
+    for position in 0..reports.len() {
+        let known = &mut servers[index(reports[position].server)];
+        if !has_log_starts
             && !is_cut
             && known.last.is_some()
-            && restarts_empty(reports, handled, place, has_start[place])
+            && restarts_empty(reports, handled, position, has_start[position])
         {
             // What it has had before says nothing about its lists from now on.
             (known.commit, known.last) = (None, None);
         }
-        known.commit = known.commit.max(reports[place].after.commit);
-        if !tells_starts
+        known.commit = known.commit.max(reports[position].after.commit);
+        if !has_log_starts
             && !is_cut
             && !known.commits_wrongly
             && let Some([_, last]) = &known.last
         {
-            known.commits_wrongly = commits_what_it_lacks(reports, handled, place, last.len() as u64);
+            known.commits_wrongly = commits_missing_entry(reports, handled, position, last.len() as u64);
         }
-        let Report { line, told, after, .. } = &mut reports[place];
+        let Report { line, told, after, .. } = &mut reports[position];
         let log = match &after.log {
-            Some(SeenLog::Terms(terms)) if tells_starts => Some(SeenLog::Terms(known.entries(terms, lists))),
+            Some(SeenLog::Terms(terms)) if has_log_starts => {
+                Some(SeenLog::Terms(known.entries(terms, lists)))
+            }
             Some(SeenLog::Terms(terms)) => {
                 let entries = known.whole(terms, told, lists);
                 // Servers take snapshots at about the same time.
@@ -127,7 +129,12 @@ fn has_plain_rest(reports: &[Report]) -> bool {
 
 impl ListKnowledge {
     /// All entries of the log, unless a snapshot has replaced some.
-    fn whole(&mut self, written: &Arc<[Term]>, told: &Told, lists: &mut Lists) -> Option<Arc<[Term]>> {
+    fn whole(
+        &mut self,
+        written: &Arc<[Term]>,
+        told: &Told,
+        lists: &mut TermListCache,
+    ) -> Option<Arc<[Term]>> {
         let entries = self.entries(written, lists);
         let is_short = self.commit.is_some_and(|commit| (entries.len() as u64) < commit.0);
         let is_short = is_short && !self.commits_wrongly && self.may_follow_snapshot(&entries);
@@ -141,7 +148,7 @@ impl ListKnowledge {
     }
 
     /// A list without its placeholder.
-    fn entries(&self, written: &Arc<[Term]>, lists: &mut Lists) -> Arc<[Term]> {
+    fn entries(&self, written: &Arc<[Term]>, lists: &mut TermListCache) -> Arc<[Term]> {
         match &self.last {
             Some([last, entries]) if Arc::ptr_eq(last, written) => entries.clone(),
             _ if written.first() == Some(&Term::ZERO) => lists.without_first(written),
@@ -154,8 +161,9 @@ impl ListKnowledge {
     fn may_follow_snapshot(&self, entries: &[Term]) -> bool {
         let Some([_, last]) = &self.last else { return true };
         let committed = self.commit.map_or(u64::MAX, |commit| commit.0).min(last.len() as u64) as usize;
-        let goes_on = |start: usize| last[start..committed].iter().zip(entries).all(|(old, new)| old == new);
-        (1..committed).any(goes_on)
+        let continues =
+            |start: usize| last[start..committed].iter().zip(entries).all(|(old, new)| old == new);
+        (1..committed).any(continues)
             || entries.first().is_none_or(|first| last[..committed].last() <= Some(first))
     }
 

@@ -16,7 +16,7 @@ pub(crate) fn runs(reports: &[Report]) -> Option<Vec<u32>> {
         None => !has_times,
     };
     if are_joined(reports) {
-        let runs = lives(reports);
+        let runs = runs_by_server(reports);
         if ignores_time(&runs) {
             return runs;
         }
@@ -27,13 +27,13 @@ pub(crate) fn runs(reports: &[Report]) -> Option<Vec<u32>> {
 
 /// The number of each report's run if the reports happened in this order, or `None` if there is only one.
 fn runs_in(reports: &[Report], order: Vec<u32>) -> Option<Vec<u32>> {
-    let others = others_that_go_on(reports, &order);
+    let others = continuing_servers(reports, &order);
     let mut others = others.into_iter().rev().peekable();
     let mut runs = vec![0; reports.len()];
     let (mut run, mut seen, mut has_moved_on) = (0, ServerSet::EMPTY, ServerSet::EMPTY);
-    for place in order {
-        let Report { server, after, .. } = &reports[place as usize];
-        if let Some((_, others)) = others.next_if(|(start, _)| *start == place)
+    for position in order {
+        let Report { server, after, .. } = &reports[position as usize];
+        if let Some((_, others)) = others.next_if(|(start, _)| *start == position)
             && has_moved_on.contains(*server)
             && others.intersection(seen).is_empty()
         {
@@ -44,7 +44,7 @@ fn runs_in(reports: &[Report], order: Vec<u32>) -> Option<Vec<u32>> {
         if after.term > Some(Term::ZERO) {
             has_moved_on.insert(*server);
         }
-        runs[place as usize] = run;
+        runs[position as usize] = run;
     }
     (run != 0).then_some(runs)
 }
@@ -75,7 +75,7 @@ fn are_joined(reports: &[Report]) -> bool {
 }
 
 /// The runs in a log that is grouped by server: how often each has started in term 0 again. All must do so equally often.
-fn lives(reports: &[Report]) -> Option<Vec<u32>> {
+fn runs_by_server(reports: &[Report]) -> Option<Vec<u32>> {
     let mut runs = Vec::with_capacity(reports.len());
     let mut last = None;
     for block in reports.chunk_by(|one, other| one.server == other.server) {
@@ -112,34 +112,34 @@ fn is_fresh(report: &Report) -> bool {
     report.told == Told::Start && report.after.term == Some(Term::ZERO)
 }
 
-/// The places of the reports, by time.
+/// The positions of the reports, by time.
 fn in_order(reports: &[Report]) -> Vec<u32> {
     let order = by_time(reports).unwrap_or_else(|| (0..reports.len() as u32).collect());
     // A clock that goes back doesn't change the order of its server's events.
     let mut now = vec![Time::ZERO; usize::from(ServerId::MAX)];
     let mut times = vec![Time::ZERO; reports.len()];
-    for place in &order {
-        let Report { server, at, .. } = &reports[*place as usize];
+    for position in &order {
+        let Report { server, at, .. } = &reports[*position as usize];
         let now = &mut now[index(*server)];
         *now = (*now).max(*at);
-        times[*place as usize] = *now;
+        times[*position as usize] = *now;
     }
-    sorted_places(order.iter().map(|place| times[*place as usize].as_micros()))
+    sorted_places(order.iter().map(|position| times[*position as usize].as_micros()))
         .map(|number| order[number])
         .collect()
 }
 
 /// For each start in term 0, last one first, the servers that do something else next.
-fn others_that_go_on(reports: &[Report], order: &[u32]) -> Vec<(u32, ServerSet)> {
-    let mut go_on = ServerSet::EMPTY;
+fn continuing_servers(reports: &[Report], order: &[u32]) -> Vec<(u32, ServerSet)> {
+    let mut continuing = ServerSet::EMPTY;
     let mut starts = Vec::new();
-    for place in order.iter().rev() {
-        let report = &reports[*place as usize];
-        go_on = go_on.without(report.server);
+    for position in order.iter().rev() {
+        let report = &reports[*position as usize];
+        continuing = continuing.without(report.server);
         if is_fresh(report) {
-            starts.push((*place, go_on));
+            starts.push((*position, continuing));
         } else {
-            go_on.insert(report.server);
+            continuing.insert(report.server);
         }
     }
     starts

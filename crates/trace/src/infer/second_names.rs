@@ -20,12 +20,12 @@ pub(crate) fn replace(
     remarks: &mut Remarks,
 ) -> bool {
     let logs: ServerSet = reports.iter().map(|report| report.server).collect();
-    let styles: Vec<String> = names.iter().map(|name| style(name)).collect();
+    let shapes: Vec<String> = names.iter().map(|name| shape(name)).collect();
     let all = || (1..=names.len() as u8).map(ServerId::new);
     let is_second = |server: ServerId| {
         ids[index(server)].is_some()
             && !logs.contains(server)
-            && logs.iter().all(|log| styles[index(log)] != styles[index(server)])
+            && logs.iter().all(|log| shapes[index(log)] != shapes[index(server)])
     };
     let seconds: Vec<ServerId> = all().filter(|server| is_second(*server)).collect();
     if seconds.is_empty() {
@@ -44,7 +44,7 @@ pub(crate) fn replace(
         seconds.into_iter().map(|second| (second, find(second))).collect();
     match_rest(&mut owners, logs, |server| ids[index(server)]);
     if owners.iter().any(|(_, server)| server.is_none()) {
-        doubt_members(reports);
+        mark_members_unknown(reports);
     }
     let mut found = Vec::new();
     for (second, server) in owners {
@@ -67,7 +67,7 @@ pub(crate) fn replace(
 }
 
 /// Says that the members may change, so that no majority is certain. Otherwise, a server with two names would count twice.
-pub(crate) fn doubt_members(reports: &mut [Report]) {
+pub(crate) fn mark_members_unknown(reports: &mut [Report]) {
     let voters = reports.iter().map(|report| report.server).collect();
     if let Some(first) = reports.first_mut() {
         first.after.members.get_or_insert(Membership { voters, ..Membership::default() });
@@ -119,24 +119,24 @@ fn match_rest(
 }
 
 /// The shape of a name: `a-0.a` for `raft-1.svc`.
-pub(crate) fn style(name: &str) -> String {
-    let mut style = String::new();
-    for letter in name.chars() {
-        let kind = match letter {
+pub(crate) fn shape(name: &str) -> String {
+    let mut shape = String::new();
+    for c in name.chars() {
+        let kind = match c {
             '0'..='9' => '0',
-            _ if letter.is_alphabetic() => 'a',
-            _ => letter,
+            _ if c.is_alphabetic() => 'a',
+            _ => c,
         };
-        if !style.ends_with(kind) {
-            style.push(kind);
+        if !shape.ends_with(kind) {
+            shape.push(kind);
         }
     }
-    style
+    shape
 }
 
 /// The number in a name that has only one.
 pub(crate) fn only_number(name: &str) -> Option<u64> {
-    only(name.split(|letter: char| !letter.is_ascii_digit()).filter_map(|digits| digits.parse().ok()))
+    only(name.split(|c: char| !c.is_ascii_digit()).filter_map(|digits| digits.parse().ok()))
 }
 
 /// The item, if all are equal.

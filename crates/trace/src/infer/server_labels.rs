@@ -4,7 +4,7 @@ use raft::{ServerId, ServerSet};
 use sim::Report;
 
 use crate::Unclear;
-use crate::infer::second_names::{mentions, only, only_number, own_votes, style};
+use crate::infer::second_names::{mentions, only, only_number, own_votes, shape};
 use crate::order::merge::{Handled, index};
 use crate::output::remark::Remarks;
 
@@ -19,8 +19,8 @@ pub(crate) fn replace(
     remarks: &mut Remarks,
 ) -> bool {
     let logs: ServerSet = reports.iter().map(|report| report.server).collect();
-    let styles: Vec<String> = names.iter().map(|name| style(name)).collect();
-    if logs.iter().all(|server| Some(server) == logs.iter().next() || is_alike(&styles, server, logs)) {
+    let shapes: Vec<String> = names.iter().map(|name| shape(name)).collect();
+    if logs.iter().all(|server| Some(server) == logs.iter().next() || is_alike(&shapes, server, logs)) {
         return false;
     }
     let is_mentioned = |server: &ServerId| reports.iter().any(|report| mentions(report, handled, *server));
@@ -30,7 +30,7 @@ pub(crate) fn replace(
     let known = if all.is_empty() { logs } else { mentioned };
     let Some(usual) = known.iter().next() else { return false };
     let is_label =
-        |server: &ServerId| !mentioned.contains(*server) && styles[index(*server)] != styles[index(usual)];
+        |server: &ServerId| !mentioned.contains(*server) && shapes[index(*server)] != shapes[index(usual)];
     let labels: ServerSet = logs.iter().filter(is_label).collect();
     let mut dropped = ServerSet::EMPTY;
     for label in labels.iter() {
@@ -63,8 +63,8 @@ pub(crate) fn replace(
 }
 
 /// Whether a name looks like the first one.
-fn is_alike(styles: &[String], server: ServerId, logs: ServerSet) -> bool {
-    logs.iter().next().is_some_and(|first| styles[index(first)] == styles[index(server)])
+fn is_alike(shapes: &[String], server: ServerId, logs: ServerSet) -> bool {
+    logs.iter().next().is_some_and(|first| shapes[index(first)] == shapes[index(server)])
 }
 
 #[cfg(test)]

@@ -16,7 +16,7 @@ pub struct Opened {
 struct FileSet {
     /// The indexes of the files, in order.
     files: Vec<usize>,
-    survey: FileOutline,
+    outline: FileOutline,
     /// All servers that they mention.
     servers: Vec<String>,
     /// Whether lines say where runs begin.
@@ -42,7 +42,7 @@ struct FileSet {
 /// ```
 #[must_use]
 pub fn read_files(files: &[(&str, &[u8])], names: &Names) -> Vec<Opened> {
-    let mut parts: Vec<FileSet> = (0..files.len()).map(|place| FileSet::read(files, place, names)).collect();
+    let mut parts: Vec<FileSet> = (0..files.len()).map(|index| FileSet::read(files, index, names)).collect();
     if 1 < files.len() {
         join_rotated(&mut parts, files);
         while let Some((one, other)) = pair(&parts, FileSet::belongs_to) {
@@ -72,14 +72,14 @@ fn join_rotated(parts: &mut Vec<FileSet>, files: &[(&str, &[u8])]) {
             std::mem::take(parts).into_iter().partition(|part| name(part).0 == stem);
         *parts = rest;
         let mut ordered: Vec<FileSet> = Vec::new();
-        while let Some(oldest) = (0..same.len()).min_by_key(|place| name(&same[*place]).1) {
+        while let Some(oldest) = (0..same.len()).min_by_key(|index| name(&same[*index]).1) {
             ordered.push(same.remove(oldest));
         }
-        let go_on = ordered
-            .windows(2)
-            .all(|pair| pair.iter().all(|part| part.file.is_ok()) && pair[1].survey.follows(&pair[0].survey));
+        let continuing = ordered.windows(2).all(|pair| {
+            pair.iter().all(|part| part.file.is_ok()) && pair[1].outline.follows(&pair[0].outline)
+        });
         let mut ordered = ordered.into_iter();
-        if go_on && let Some(mut first) = ordered.next() {
+        if continuing && let Some(mut first) = ordered.next() {
             ordered.by_ref().for_each(|next| first.add(next, "they are parts of one log"));
             done.push(first);
         }
@@ -94,7 +94,7 @@ fn rotated(name: &str) -> (&str, i64) {
     let is_date = |suffix: &str| suffix.starts_with("20") && 8 <= suffix.len();
     let split = name.rsplit_once('.').or_else(|| name.rsplit_once('-'));
     let Some((stem, suffix)) = split else { return (name, i64::MAX) };
-    let digits: String = suffix.chars().filter(|letter| *letter != '-').collect();
+    let digits: String = suffix.chars().filter(|c| *c != '-').collect();
     match digits.parse::<i64>() {
         Ok(date) if is_date(&digits) => (stem, date),
         // The highest number is the oldest part.
@@ -104,23 +104,23 @@ fn rotated(name: &str) -> (&str, i64) {
 }
 
 impl FileSet {
-    fn read(files: &[(&str, &[u8])], place: usize, names: &Names) -> FileSet {
+    fn read(files: &[(&str, &[u8])], index: usize, names: &Names) -> FileSet {
         let mut reader = Reader::with_names(names.clone());
-        reader.push(files[place].1);
-        let (file, survey) = reader.finish_with_survey();
+        reader.push(files[index].1);
+        let (file, outline) = reader.finish_with_outline();
         let runs = file.as_ref().map_or(&[][..], |file| &file.runs);
         let servers = runs.iter().flat_map(|run| run.servers.iter().cloned()).collect();
         let has_runs = runs.iter().any(|run| run.name.is_some());
-        FileSet { files: vec![place], survey, servers, has_runs, file, why: "" }
+        FileSet { files: vec![index], outline, servers, has_runs, file, why: "" }
     }
 
     /// Whether two parts have different servers of one cluster at the same time.
     fn belongs_to(&self, other: &FileSet) -> bool {
         let is_run = |part: &FileSet| part.file.is_err() || part.has_runs;
-        if is_run(self) || is_run(other) || self.survey.shares_writers(&other.survey) {
+        if is_run(self) || is_run(other) || self.outline.shares_writers(&other.outline) {
             return false;
         }
-        let is_same_time = match (self.survey.span, other.survey.span) {
+        let is_same_time = match (self.outline.span, other.outline.span) {
             (Some((begin, end)), Some((next, last))) => begin <= last && next <= end,
             _ => true,
         };
@@ -132,7 +132,7 @@ impl FileSet {
 
     fn add(&mut self, later: FileSet, why: &'static str) {
         self.files.extend(later.files);
-        self.survey.add(&later.survey);
+        self.outline.add(&later.outline);
         self.servers.extend(later.servers);
         self.has_runs |= later.has_runs;
         self.why = why;
@@ -140,7 +140,7 @@ impl FileSet {
 
     fn finish(self, files: &[(&str, &[u8])], names: &Names, several: bool) -> Vec<Opened> {
         let named =
-            |places: &[usize]| places.iter().map(|place| files[*place].0.to_owned()).collect::<Vec<_>>();
+            |indexes: &[usize]| indexes.iter().map(|index| files[*index].0.to_owned()).collect::<Vec<_>>();
         if let [_] = self.files[..] {
             let mut file = self.file;
             if several && let Ok(file) = &mut file {
@@ -149,8 +149,8 @@ impl FileSet {
             return vec![Opened { names: named(&self.files), file }];
         }
         let mut reader = Reader::with_names(names.clone());
-        for place in &self.files {
-            let (name, bytes) = files[*place];
+        for index in &self.files {
+            let (name, bytes) = files[*index];
             reader.begin_file(name);
             reader.push(bytes);
         }

@@ -7,7 +7,7 @@ use formats::utf16::Transcoder;
 /// Collects chunks, which may be cut anywhere.
 pub(crate) struct Lines {
     /// The maximum length of a line. The rest of a longer one is dropped.
-    longest: usize,
+    max_bytes: usize,
     transcoder: Transcoder,
     /// The beginning of the current line.
     line: Vec<u8>,
@@ -16,7 +16,7 @@ pub(crate) struct Lines {
 impl Default for Lines {
     fn default() -> Lines {
         // A program may write all its events as one list.
-        Lines { longest: 1 << 28, transcoder: Transcoder::default(), line: Vec::new() }
+        Lines { max_bytes: 1 << 28, transcoder: Transcoder::default(), line: Vec::new() }
     }
 }
 
@@ -51,8 +51,8 @@ impl Lines {
     }
 
     fn keep(&mut self, bytes: &[u8]) {
-        let room = self.longest - self.line.len();
-        self.line.extend_from_slice(&bytes[..bytes.len().min(room)]);
+        let bytes_left = self.max_bytes - self.line.len();
+        self.line.extend_from_slice(&bytes[..bytes.len().min(bytes_left)]);
     }
 }
 
@@ -75,7 +75,7 @@ fn without_colors(line: &str) -> String {
     let mut parts = line.split("\x1b[");
     let mut plain = parts.next().unwrap_or_default().to_owned();
     for part in parts {
-        let code = part.find(|letter: char| ('@'..='~').contains(&letter)).map_or(part.len(), |end| end + 1);
+        let code = part.find(|c: char| ('@'..='~').contains(&c)).map_or(part.len(), |end| end + 1);
         plain.push_str(&part[code..]);
     }
     plain
@@ -135,7 +135,7 @@ mod tests {
 
     #[test]
     fn the_end_of_a_very_long_line_is_dropped() {
-        let (mut lines, mut found) = (Lines { longest: 5, ..Lines::default() }, Vec::new());
+        let (mut lines, mut found) = (Lines { max_bytes: 5, ..Lines::default() }, Vec::new());
         for chunk in ["abc", "def", "ghi\nj"] {
             lines.push(chunk.as_bytes(), &mut |line| found.push(line.to_owned()));
         }

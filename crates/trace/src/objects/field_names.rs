@@ -242,20 +242,20 @@ fn at_path<'a>(object: &'a str, path: &str) -> Option<&'a str> {
 
 /// Whether two names differ only in their case and in `_`, `-` and spaces.
 pub(crate) fn is_same(one: &str, other: &str) -> bool {
-    let letters = |name: &str| -> String {
-        name.chars().filter(|letter| !"_- ".contains(*letter)).flat_map(char::to_lowercase).collect()
+    let folded = |name: &str| -> String {
+        name.chars().filter(|c| !"_- ".contains(*c)).flat_map(char::to_lowercase).collect()
     };
-    !one.is_empty() && letters(one) == letters(other)
+    !one.is_empty() && folded(one) == folded(other)
 }
 
 /// A text as JSON.
 fn quoted(text: &str) -> String {
     let mut quoted = String::from("\"");
-    for letter in text.chars() {
-        match letter {
-            '"' | '\\' => quoted.extend(['\\', letter]),
-            _ if letter < ' ' => drop(write!(quoted, "\\u{:04x}", u32::from(letter))),
-            _ => quoted.push(letter),
+    for c in text.chars() {
+        match c {
+            '"' | '\\' => quoted.extend(['\\', c]),
+            _ if c < ' ' => drop(write!(quoted, "\\u{:04x}", u32::from(c))),
+            _ => quoted.push(c),
         }
     }
     quoted + "\""

@@ -11,7 +11,7 @@ use serde_json::value::RawValue;
 
 /// A word in lower case without `_`, `-` and spaces, so that `currentTerm` and `current_term` are the same.
 pub(crate) struct FoldedWord {
-    letters: [u8; FoldedWord::MAX],
+    bytes: [u8; FoldedWord::MAX],
     length: usize,
 }
 
@@ -20,14 +20,14 @@ impl FoldedWord {
     const MAX: usize = 28;
 
     pub(crate) fn new(text: &str) -> FoldedWord {
-        let mut word = FoldedWord { letters: [0; FoldedWord::MAX], length: 0 };
-        for letter in text.bytes() {
-            match letter {
+        let mut word = FoldedWord { bytes: [0; FoldedWord::MAX], length: 0 };
+        for byte in text.bytes() {
+            match byte {
                 b'_' | b'-' | b' ' => continue,
-                _ if word.length < FoldedWord::MAX && letter.is_ascii() => {}
+                _ if word.length < FoldedWord::MAX && byte.is_ascii() => {}
                 _ => return FoldedWord { length: 0, ..word },
             }
-            word.letters[word.length] = letter.to_ascii_lowercase();
+            word.bytes[word.length] = byte.to_ascii_lowercase();
             word.length += 1;
         }
         word
@@ -38,7 +38,7 @@ impl Deref for FoldedWord {
     type Target = str;
 
     fn deref(&self) -> &str {
-        str::from_utf8(&self.letters[..self.length]).unwrap_or_default()
+        str::from_utf8(&self.bytes[..self.length]).unwrap_or_default()
     }
 }
 
@@ -69,7 +69,7 @@ pub(crate) struct JsonError {
 }
 
 /// The syntax error in an object, if it has one.
-pub(crate) fn fault(object: &str) -> Option<JsonError> {
+pub(crate) fn syntax_error(object: &str) -> Option<JsonError> {
     let mut deserializer = serde_json::Deserializer::from_str(object);
     let error = IgnoredAny::deserialize(&mut deserializer).err()?;
     let text = error.to_string();
@@ -113,7 +113,7 @@ pub(crate) fn log_term(value: &str) -> Option<Term> {
 }
 
 /// A boolean.
-pub(crate) fn truth(value: &str) -> Option<bool> {
+pub(crate) fn boolean(value: &str) -> Option<bool> {
     match value {
         "true" => Some(true),
         "false" => Some(false),

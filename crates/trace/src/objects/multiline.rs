@@ -3,7 +3,7 @@
 use crate::objects::json;
 
 /// An object whose end is in a later line.
-pub(crate) struct Spread {
+pub(crate) struct MultilineObject {
     /// Its first line.
     pub(crate) line: u32,
     pub(crate) text: String,
@@ -17,24 +17,24 @@ pub(crate) struct Spread {
 
 /// What a line does to the object.
 pub(crate) enum Continuation {
-    GoesOn,
+    Continues,
     Ends,
     /// The line doesn't belong to it.
     Breaks,
 }
 
-impl Spread {
+impl MultilineObject {
     /// The object that begins at the end of this line. Other programs put a value after the brace.
-    pub(crate) fn begin(number: u32, line: &str) -> Option<Spread> {
+    pub(crate) fn begin(number: u32, line: &str) -> Option<MultilineObject> {
         let start = line.strip_suffix('{')?.len();
-        Some(Spread { line: number, text: line.to_owned(), start, count: 1, depth: 1 })
+        Some(MultilineObject { line: number, text: line.to_owned(), start, count: 1, depth: 1 })
     }
 
     pub(crate) fn add(&mut self, line: &str) -> Continuation {
         let first = line.trim_start();
         // Another thread's event can come in between. Inside an object, each line begins with a name.
         let may_follow = if self.depth == 1 { "\"}," } else { "\"}],{[-0123456789tfn" };
-        if !first.starts_with(|letter| may_follow.contains(letter)) || !self.count_braces(first) {
+        if !first.starts_with(|c| may_follow.contains(c)) || !self.count_braces(first) {
             return Continuation::Breaks;
         }
         self.text.push('\n');
@@ -44,19 +44,19 @@ impl Spread {
             return Continuation::Ends;
         }
         // Checking rarely takes no time, and finds lines that only look as if they belonged to it.
-        let is_damaged = || json::fault(&self.text[self.start..]).is_some_and(|fault| !fault.is_cut);
+        let is_damaged = || json::syntax_error(&self.text[self.start..]).is_some_and(|error| !error.is_cut);
         if 4 < self.count && self.count.is_power_of_two() && is_damaged() {
             Continuation::Breaks
         } else {
-            Continuation::GoesOn
+            Continuation::Continues
         }
     }
 
     /// Updates the depth. Returns false if a string is unterminated.
     fn count_braces(&mut self, line: &str) -> bool {
         let (mut is_text, mut is_escaped) = (false, false);
-        for letter in line.bytes() {
-            match letter {
+        for byte in line.bytes() {
+            match byte {
                 _ if is_escaped => is_escaped = false,
                 b'\\' => is_escaped = is_text,
                 b'"' => is_text = !is_text,

@@ -4,18 +4,18 @@ use raft::{Duration, ServerSet, Time};
 use sim::{MessageId, Report, Told};
 
 use crate::order::merge::{Handled, Merge, Merged};
-use crate::order::missing_sends::add_sendings;
+use crate::order::missing_sends::add_sends;
 
 /// The time between two events without times.
 const STEP: Duration = Duration::from_millis(1);
 
 /// Returns the reports in order, together with those for messages whose sending isn't in the log.
 ///
-/// Before, the reports are in the order of the lines, and the id of a handled message is its place in `handled`.
+/// Before, the reports are in the order of the lines, and the id of a handled message is its position in `handled`.
 pub(crate) fn in_order(mut reports: Vec<Report>, handled: Vec<Handled>, is_timed: bool) -> Vec<Report> {
     let Merged { order, mut partners } = Merge::new(&reports, &handled, is_timed).run();
     set_times(&mut reports, &order, is_timed);
-    let order = add_sendings(&mut reports, handled, order, &mut partners);
+    let order = add_sends(&mut reports, handled, order, &mut partners);
     number_messages(&mut reports, &order, &partners);
     arrange(&mut reports, order);
     reports
@@ -27,8 +27,8 @@ fn set_times(reports: &mut [Report], order: &[u32], is_timed: bool) {
     let mut now = Time::ZERO;
     let mut line = reports[order[0] as usize].line;
     let line_counts = !is_timed && is_in_order(reports, order);
-    for place in order {
-        let report = &mut reports[*place as usize];
+    for position in order {
+        let report = &mut reports[*position as usize];
         if is_timed {
             report.clock = Time::ZERO + report.at.since(first);
             now = now.max(report.clock);
@@ -54,14 +54,14 @@ fn is_in_order(reports: &[Report], order: &[u32]) -> bool {
 fn number_messages(reports: &mut [Report], order: &[u32], partners: &[u32]) {
     let mut ids = vec![0; reports.len()];
     let mut sent = 0;
-    for place in order {
-        let place = *place as usize;
-        let partner = partners[place] as usize;
+    for position in order {
+        let position = *position as usize;
+        let partner = partners[position] as usize;
         let arrival = reports.get(partner).map(|report| report.at);
-        match &mut reports[place].told {
+        match &mut reports[position].told {
             Told::Send(letter) => {
                 sent += 1;
-                ids[place] = sent;
+                ids[position] = sent;
                 letter.arrives = arrival;
             }
             Told::Handle { message, .. } => *message = MessageId(ids[partner]),
@@ -73,14 +73,14 @@ fn number_messages(reports: &mut [Report], order: &[u32], partners: &[u32]) {
 /// Moves the reports into this order.
 fn arrange(reports: &mut [Report], mut order: Vec<u32>) {
     for start in 0..order.len() {
-        let mut place = start;
+        let mut position = start;
         loop {
-            let source = std::mem::replace(&mut order[place], place as u32) as usize;
+            let source = std::mem::replace(&mut order[position], position as u32) as usize;
             if source == start {
                 break;
             }
-            reports.swap(place, source);
-            place = source;
+            reports.swap(position, source);
+            position = source;
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::order::merge::index;
 /// The time of an event that has none.
 pub(crate) const NO_TIME: Time = Time::from_micros(u64::MAX);
 
-/// The places of the reports, so that time goes on for each server. `None` if it already does, or if a time is missing.
+/// The positions of the reports, so that time goes on for each server. `None` if it already does, or if a time is missing.
 ///
 /// A clock can also go back within a file, or when its server restarts. Then the order of the lines is right.
 pub(crate) fn by_time(reports: &[Report]) -> Option<Vec<u32>> {
@@ -23,17 +23,18 @@ pub(crate) fn by_time(reports: &[Report]) -> Option<Vec<u32>> {
     if !goes_back {
         return None;
     }
-    let places = by_line(reports);
+    let positions = by_line(reports);
     let mut servers: Vec<Vec<u32>> = vec![Vec::new(); usize::from(ServerId::MAX)];
-    let server = |place: u32| index(reports[place as usize].server);
-    for place in &places {
-        servers[server(*place)].push(*place);
+    let server = |position: u32| index(reports[position as usize].server);
+    for position in &positions {
+        servers[server(*position)].push(*position);
     }
-    let mut sorted: Vec<_> = servers.iter().map(|places| sort_files(reports, places).into_iter()).collect();
-    places.into_iter().map(|place| sorted[server(place)].next()).collect()
+    let mut sorted: Vec<_> =
+        servers.iter().map(|positions| sort_files(reports, positions).into_iter()).collect();
+    positions.into_iter().map(|position| sorted[server(position)].next()).collect()
 }
 
-/// The places of the reports. If most lines are older than the one before, the last line is first.
+/// The positions of the reports. If most lines are older than the one before, the last line is first.
 fn by_line(reports: &[Report]) -> Vec<u32> {
     let mut next = 0;
     let mut lines: Vec<_> = reports
@@ -63,36 +64,36 @@ fn sort(files: &mut [FileEvents<'_>], key: &dyn Fn(&FileEvents<'_>) -> u64) {
 }
 
 /// The events of a server, in order. Where time goes back, another file may begin.
-fn sort_files(reports: &[Report], places: &[u32]) -> Vec<u32> {
-    let time = |place: u32| reports[place as usize].at;
+fn sort_files(reports: &[Report], positions: &[u32]) -> Vec<u32> {
+    let time = |position: u32| reports[position as usize].at;
     let mut files: Vec<FileEvents<'_>> =
-        places.chunk_by(|one, other| time(*one) <= time(*other)).enumerate().collect();
+        positions.chunk_by(|one, other| time(*one) <= time(*other)).enumerate().collect();
     sort(&mut files, &|(_, file)| time(file[0]).as_micros());
     // Files don't overlap.
     let mut end = Time::ZERO;
     let mut sorted = Vec::new();
-    for (place, file) in files {
+    for (position, file) in files {
         let (first, last) = (time(file[0]), time(file[file.len() - 1]));
         if sorted.is_empty() || end <= first {
             sorted.push(Vec::new());
         }
         end = end.max(last);
-        sorted.last_mut().expect("it has one").push((place, file));
+        sorted.last_mut().expect("it has one").push((position, file));
     }
     for parts in &mut sorted {
-        sort(parts, &|(place, _)| *place as u64);
+        sort(parts, &|(position, _)| *position as u64);
     }
     let sorted: Vec<u32> = sorted.into_iter().flatten().flat_map(|(_, part)| part).copied().collect();
     // Only the clock went back if the term would otherwise do so.
-    if terms_increase(reports, places) && !terms_increase(reports, &sorted) {
-        places.to_vec()
+    if terms_increase(reports, positions) && !terms_increase(reports, &sorted) {
+        positions.to_vec()
     } else {
         sorted
     }
 }
 
-fn terms_increase(reports: &[Report], places: &[u32]) -> bool {
-    places.iter().filter_map(|place| reports[*place as usize].after.term).is_sorted()
+fn terms_increase(reports: &[Report], positions: &[u32]) -> bool {
+    positions.iter().filter_map(|position| reports[*position as usize].after.term).is_sorted()
 }
 
 #[cfg(test)]

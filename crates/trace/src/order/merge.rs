@@ -35,7 +35,7 @@ type StageAndIndex = (ElectionStage, LogIndex);
 
 /// Messages with the same sender, receiver and content.
 #[derive(Clone, Copy)]
-struct Alike {
+struct MessageGroup {
     /// How many sendings and handlings are left.
     to_send: u32,
     to_handle: u32,
@@ -60,28 +60,28 @@ pub(crate) struct Merge<'a> {
     /// Whether each event has a number of its own, so that its program has seen all servers.
     is_counted: bool,
     queues: Vec<Queue>,
-    /// For each report, the place in `messages`.
-    kinds: Vec<u32>,
-    messages: Vec<Alike>,
+    /// For each report, the position in `messages`.
+    group_ids: Vec<u32>,
+    messages: Vec<MessageGroup>,
     below: Vec<u32>,
     merged: Merged,
 }
 
 /// The result of a merge.
 pub(crate) struct Merged {
-    /// The places of the reports.
+    /// The positions of the reports.
     pub(crate) order: Vec<u32>,
-    /// For each handling the place of the sending, and the other way round.
+    /// For each handling the position of the sending, and the other way round.
     pub(crate) partners: Vec<u32>,
 }
 
 impl<'a> Merge<'a> {
     pub(crate) fn new(reports: &'a [Report], handled: &'a [Handled], is_timed: bool) -> Merge<'a> {
         let mut queues: Vec<Queue> = Vec::new();
-        for (place, report) in reports.iter().enumerate() {
+        for (position, report) in reports.iter().enumerate() {
             let server = index(report.server);
             queues.resize_with(queues.len().max(server + 1), Queue::default);
-            queues[server].reports.push(place as u32);
+            queues[server].reports.push(position as u32);
             let queue = &mut queues[server];
             if queue.advance(&report.after) {
                 queue.progress.push(queue.reached);
@@ -90,21 +90,21 @@ impl<'a> Merge<'a> {
         for queue in &mut queues {
             queue.reached = StageAndIndex::default();
         }
-        let (kinds, messages) = alike(reports, handled);
+        let (group_ids, messages) = group_messages(reports, handled);
         let merged = Merged { order: Vec::with_capacity(reports.len()), partners: vec![NONE; reports.len()] };
         let below = vec![NONE; reports.len()];
         let is_counted = are_counted_together(reports);
-        Merge { reports, handled, is_timed, is_counted, queues, kinds, messages, below, merged }
+        Merge { reports, handled, is_timed, is_counted, queues, group_ids, messages, below, merged }
     }
 
     pub(crate) fn run(mut self) -> Merged {
         while let Some(server) = self.next() {
             let line = self.head(server).map(|(_, report)| report.line);
             // A server replies right after it has handled a request.
-            while let Some((place, report)) =
+            while let Some((position, report)) =
                 self.head(server).filter(|(_, report)| Some(report.line) == line)
             {
-                self.take(server, place, report);
+                self.take(server, position, report);
             }
         }
         self.merged
@@ -112,8 +112,8 @@ impl<'a> Merge<'a> {
 
     fn head(&self, server: usize) -> Option<(usize, &'a Report)> {
         let queue = &self.queues[server];
-        let place = *queue.reports.get(queue.next)? as usize;
-        Some((place, &self.reports[place]))
+        let position = *queue.reports.get(queue.next)? as usize;
+        Some((position, &self.reports[position]))
     }
 
     /// The server whose report is next: the earliest one that doesn't have to wait.
@@ -122,8 +122,8 @@ impl<'a> Merge<'a> {
         loop {
             let keys = (0..self.queues.len()).filter_map(|server| self.key(server));
             let key = keys.filter(|key| after.is_none_or(|after| after < *key)).min()?;
-            let (_, place) = key;
-            let server = index(self.reports[place].server);
+            let (_, position) = key;
+            let server = index(self.reports[position].server);
             if self.can_continue(server) {
                 return Some(server);
             }
@@ -132,8 +132,8 @@ impl<'a> Merge<'a> {
     }
 
     fn key(&self, server: usize) -> Option<(Time, usize)> {
-        let (place, report) = self.head(server)?;
-        Some((if self.is_timed { report.at } else { Time::ZERO }, place))
+        let (position, report) = self.head(server)?;
+        Some((if self.is_timed { report.at } else { Time::ZERO }, position))
     }
 
     /// Where servers wait for each other, one of them has to continue: rather one that waits for a guess.
@@ -155,9 +155,9 @@ impl<'a> Merge<'a> {
     }
 
     fn wait(&self, server: usize) -> Option<Wait> {
-        let (place, report) = self.head(server)?;
+        let (position, report) = self.head(server)?;
         let Told::Handle { message, .. } = report.told else { return None };
-        let alike = self.messages[self.kinds[place] as usize];
+        let alike = self.messages[self.group_ids[position] as usize];
         let Handled { from, letter } = &self.handled[message.0 as usize];
         if alike.latest != NONE {
             return None;
@@ -179,26 +179,31 @@ impl<'a> Merge<'a> {
         is_missing.then_some(Wait { cause: *from, is_certain: false })
     }
 
-    fn take(&mut self, server: usize, place: usize, report: &Report) {
-        self.merged.order.push(place as u32);
+    fn take(&mut self, server: usize, position: usize, report: &Report) {
+        self.merged.order.push(position as u32);
         let queue = &mut self.queues[server];
         queue.next += 1;
         queue.advance(&report.after);
         let partners = &mut self.merged.partners;
         match report.told {
             Told::Send(_) => {
-                let alike = &mut self.messages[self.kinds[place] as usize];
-                self.below[place] = alike.latest;
-                *alike = Alike { to_send: alike.to_send - 1, latest: place as u32, was_sent: true, ..*alike };
+                let alike = &mut self.messages[self.group_ids[position] as usize];
+                self.below[position] = alike.latest;
+                *alike = MessageGroup {
+                    to_send: alike.to_send - 1,
+                    latest: position as u32,
+                    was_sent: true,
+                    ..*alike
+                };
             }
             Told::Handle { .. } => {
-                let alike = &mut self.messages[self.kinds[place] as usize];
+                let alike = &mut self.messages[self.group_ids[position] as usize];
                 alike.to_handle -= 1;
                 if alike.latest != NONE {
                     let sending = alike.latest as usize;
                     alike.latest = self.below[sending];
-                    partners[sending] = place as u32;
-                    partners[place] = sending as u32;
+                    partners[sending] = position as u32;
+                    partners[position] = sending as u32;
                 }
             }
             Told::Change | Told::Start => {}
@@ -229,15 +234,15 @@ fn are_counted_together(reports: &[Report]) -> bool {
     !numbers.is_empty() && numbers.windows(2).all(|pair| pair[0] < pair[1])
 }
 
-/// Groups the messages. Returns the place of each report's group, and the groups.
-fn alike(reports: &[Report], handled: &[Handled]) -> (Vec<u32>, Vec<Alike>) {
+/// Groups the messages. Returns the position of each report's group, and the groups.
+fn group_messages(reports: &[Report], handled: &[Handled]) -> (Vec<u32>, Vec<MessageGroup>) {
     let digest = |from: ServerId, letter: &Letter| {
         let mut hasher = DefaultHasher::new();
         (from, letter).hash(&mut hasher);
         hasher.finish()
     };
     let mut messages: Vec<(u64, u32)> = Vec::with_capacity(reports.len());
-    for (place, report) in reports.iter().enumerate() {
+    for (position, report) in reports.iter().enumerate() {
         let digest = match &report.told {
             Told::Send(letter) => digest(report.server, letter),
             Told::Handle { message, .. } => {
@@ -246,24 +251,24 @@ fn alike(reports: &[Report], handled: &[Handled]) -> (Vec<u32>, Vec<Alike>) {
             }
             Told::Change | Told::Start => continue,
         };
-        messages.push((digest, place as u32));
+        messages.push((digest, position as u32));
     }
     messages.sort_unstable();
 
-    let mut kinds = vec![NONE; reports.len()];
+    let mut group_ids = vec![NONE; reports.len()];
     let mut groups = Vec::new();
     for group in messages.chunk_by(|(one, _), (other, _)| one == other) {
-        let mut alike = Alike { to_send: 0, to_handle: 0, latest: NONE, was_sent: false };
-        for (_, place) in group {
-            kinds[*place as usize] = groups.len() as u32;
-            match reports[*place as usize].told {
+        let mut alike = MessageGroup { to_send: 0, to_handle: 0, latest: NONE, was_sent: false };
+        for (_, position) in group {
+            group_ids[*position as usize] = groups.len() as u32;
+            match reports[*position as usize].told {
                 Told::Send(_) => alike.to_send += 1,
                 _ => alike.to_handle += 1,
             }
         }
         groups.push(alike);
     }
-    (kinds, groups)
+    (group_ids, groups)
 }
 
 pub(crate) fn index(server: ServerId) -> usize {

@@ -8,53 +8,53 @@ use crate::order::election_stage::ElectionStage;
 use crate::order::merge::{Handled, NONE, index};
 
 /// The maximum latency of a message whose sending isn't in the log.
-const LATENCY: Duration = Duration::from_millis(20);
+const MAX_LATENCY: Duration = Duration::from_millis(20);
 
 /// How many requests a server may have handled since the one that a reply belongs to.
-const MEMORY: usize = 100;
+const MAX_LOOKBACK: usize = 100;
 
-/// A time, and the next place in the order.
-type TimeAndPlace = (Time, u32);
+/// A time, and the next position in the order.
+type TimeAndPosition = (Time, u32);
 
 /// What a server did, as far as it tells when it sent a message.
 #[derive(Default)]
-struct SenderPast {
-    stays: Vec<Stay>,
+struct SenderHistory {
+    periods: Vec<StagePeriod>,
     /// Requests that it handled, but the log doesn't have its reply.
-    unanswered: Vec<(u32, TimeAndPlace)>,
+    unanswered: Vec<(u32, TimeAndPosition)>,
 }
 
 /// The time in which a server could send the same kinds of messages.
-struct Stay {
+struct StagePeriod {
     stage: ElectionStage,
     since: Time,
     /// Its last report.
-    until: TimeAndPlace,
+    until: TimeAndPosition,
 }
 
 /// Adds a report for each message that was handled, but isn't sent in the log. Returns the new order.
-pub(crate) fn add_sendings(
+pub(crate) fn add_sends(
     reports: &mut Vec<Report>,
     handled: Vec<Handled>,
     order: Vec<u32>,
     partners: &mut Vec<u32>,
 ) -> Vec<u32> {
-    let mut pasts: Vec<SenderPast> = Vec::new();
-    pasts.resize_with(usize::from(ServerId::MAX), SenderPast::default);
-    let mut sendings: Vec<(TimeAndPlace, u32)> = Vec::new();
-    for (next, place) in (1..).zip(&order) {
-        let place = *place as usize;
-        let Report { at, line, server, ref told, ref after, .. } = reports[place];
-        pasts[index(server)].add(after, (at, next));
+    let mut histories: Vec<SenderHistory> = Vec::new();
+    histories.resize_with(usize::from(ServerId::MAX), SenderHistory::default);
+    let mut sends: Vec<(TimeAndPosition, u32)> = Vec::new();
+    for (next, position) in (1..).zip(&order) {
+        let position = *position as usize;
+        let Report { at, line, server, ref told, ref after, .. } = reports[position];
+        histories[index(server)].add(after, (at, next));
         let &Told::Handle { message, .. } = told else { continue };
         let Handled { from, letter } = &handled[message.0 as usize];
 
-        let has_reply = reports.get(place + 1).is_some_and(|report| report.line == line);
+        let has_reply = reports.get(position + 1).is_some_and(|report| report.line == line);
         if is_request(&letter.says) && !has_reply {
-            pasts[index(server)].unanswered.push((place as u32, (at, next)));
+            histories[index(server)].unanswered.push((position as u32, (at, next)));
         }
-        if partners[place] == NONE {
-            let past = &mut pasts[index(*from)];
+        if partners[position] == NONE {
+            let history = &mut histories[index(*from)];
             let answers = |request: u32| match reports[request as usize].told {
                 Told::Handle { message, .. } => {
                     let request = &handled[message.0 as usize];
@@ -62,22 +62,22 @@ pub(crate) fn add_sendings(
                 }
                 _ => false,
             };
-            let sending = match past.take_request(answers) {
+            let sending = match history.take_request(answers) {
                 Some((_, moment)) => moment,
-                None => past.sending(ElectionStage::of_sender(letter).1, at),
+                None => history.sending(ElectionStage::of_sender(letter).1, at),
             };
-            sendings.push((sending, place as u32));
+            sends.push((sending, position as u32));
         }
     }
-    sendings.sort_unstable();
+    sends.sort_unstable();
 
-    reports.reserve_exact(sendings.len());
-    partners.reserve_exact(sendings.len());
-    let mut all = Vec::with_capacity(order.len() + sendings.len());
-    let mut sendings = sendings.into_iter().peekable();
-    for (next, place) in (0..).zip(order) {
-        let now = (reports[place as usize].at, next);
-        while let Some(((at, _), handling)) = sendings.next_if(|(moment, _)| *moment <= now) {
+    reports.reserve_exact(sends.len());
+    partners.reserve_exact(sends.len());
+    let mut all = Vec::with_capacity(order.len() + sends.len());
+    let mut sends = sends.into_iter().peekable();
+    for (next, position) in (0..).zip(order) {
+        let now = (reports[position as usize].at, next);
+        while let Some(((at, _), handling)) = sends.next_if(|(moment, _)| *moment <= now) {
             let Report { line, ref told, .. } = reports[handling as usize];
             let Told::Handle { message, .. } = told else { continue };
             let Handled { from, letter } = &handled[message.0 as usize];
@@ -88,35 +88,35 @@ pub(crate) fn add_sendings(
             partners.push(handling);
             reports.push(Report::new(at, line, server, told, Seen::default()));
         }
-        all.push(place);
+        all.push(position);
     }
     all
 }
 
-impl SenderPast {
-    fn add(&mut self, seen: &Seen, until: TimeAndPlace) {
-        let before = self.stays.last().map(|stay| stay.stage);
+impl SenderHistory {
+    fn add(&mut self, seen: &Seen, until: TimeAndPosition) {
+        let before = self.periods.last().map(|period| period.stage);
         let stage = before.unwrap_or_default().after(seen);
-        match self.stays.last_mut() {
-            Some(stay) if stay.stage == stage => stay.until = until,
-            _ => self.stays.push(Stay { stage, since: until.0, until }),
+        match self.periods.last_mut() {
+            Some(period) if period.stage == stage => period.until = until,
+            _ => self.periods.push(StagePeriod { stage, since: until.0, until }),
         }
     }
 
     /// The last request that a reply fits.
-    fn take_request(&mut self, answers: impl Fn(u32) -> bool) -> Option<(u32, TimeAndPlace)> {
-        let recent = self.unanswered.len().saturating_sub(MEMORY);
-        let place = self.unanswered[recent..].iter().rposition(|(request, _)| answers(*request))?;
-        Some(self.unanswered.remove(recent + place))
+    fn take_request(&mut self, answers: impl Fn(u32) -> bool) -> Option<(u32, TimeAndPosition)> {
+        let recent = self.unanswered.len().saturating_sub(MAX_LOOKBACK);
+        let position = self.unanswered[recent..].iter().rposition(|(request, _)| answers(*request))?;
+        Some(self.unanswered.remove(recent + position))
     }
 
     /// When it sent a message that was handled at this time: after its last report, and shortly before.
-    fn sending(&self, last: ElectionStage, handled: Time) -> TimeAndPlace {
+    fn sending(&self, last: ElectionStage, handled: Time) -> TimeAndPosition {
         // A late message was sent before the server went on.
-        let later = self.stays.partition_point(|stay| stay.stage <= last);
-        let latest = self.stays.get(later).map_or(handled, |stay| stay.since);
-        let (earliest, next) = self.stays[..later].last().map_or((Time::ZERO, 0), |stay| stay.until);
-        (earliest.max(latest - LATENCY), next)
+        let later = self.periods.partition_point(|period| period.stage <= last);
+        let latest = self.periods.get(later).map_or(handled, |period| period.since);
+        let (earliest, next) = self.periods[..later].last().map_or((Time::ZERO, 0), |period| period.until);
+        (earliest.max(latest - MAX_LATENCY), next)
     }
 }
 

@@ -117,10 +117,10 @@ impl Run {
         let mut rest = text;
         while let Some((before, word)) = rest.find('S').map(|start| rest.split_at(start)) {
             named.push_str(before);
-            let digits = word[1..].find(|letter: char| !letter.is_ascii_digit()).unwrap_or(word.len() - 1);
+            let digits = word[1..].find(|c: char| !c.is_ascii_digit()).unwrap_or(word.len() - 1);
             let (server, after) = word.split_at(1 + digits);
-            let place = server[1..].parse().ok().and_then(|number: usize| number.checked_sub(1));
-            match place.and_then(|place| self.servers.get(place)).filter(|_| self.has_own_names()) {
+            let index = server[1..].parse().ok().and_then(|number: usize| number.checked_sub(1));
+            match index.and_then(|index| self.servers.get(index)).filter(|_| self.has_own_names()) {
                 Some(name) if name.parse::<u64>().is_err() => named.push_str(name),
                 Some(number) => {
                     let starts = named.is_empty() || named.ends_with(". ");

@@ -199,7 +199,7 @@ impl Remarks {
     pub(crate) fn add_all(&mut self, line: u32, count: u32, unclear: Unclear) {
         let known = self.all.iter().position(|remark| remark.unclear == unclear);
         match known {
-            Some(place) => self.all[place].count += count,
+            Some(position) => self.all[position].count += count,
             None if self.all.len() < Remarks::MAX => self.all.push(Remark { unclear, count, line }),
             None => {}
         }

@@ -6,7 +6,7 @@ use crate::input::file_outline::FileOutline;
 use crate::objects::found_fields::FoundFields;
 use crate::objects::json;
 use crate::objects::json::JsonError;
-use crate::objects::multiline::{Continuation, Spread};
+use crate::objects::multiline::{Continuation, MultilineObject};
 use crate::objects::wrapped::{self, Wrapped};
 use crate::output::problem;
 use crate::output::remark::Remarks;
@@ -32,14 +32,14 @@ pub(crate) struct Runs {
     pub(crate) names: Names,
     pub(crate) fields: FoundFields,
     /// An object whose end is in a later line.
-    spread: Option<Spread>,
+    multiline: Option<MultilineObject>,
     parts: Vec<UnfinishedText>,
     /// The Go package of the current line.
     source: String,
     pub(crate) taken: Vec<String>,
     /// Where each further file begins.
     pub(crate) sources: Vec<Source>,
-    pub(crate) survey: FileOutline,
+    pub(crate) outline: FileOutline,
 }
 
 /// A text inside JSON whose end is in a later line.
@@ -75,39 +75,39 @@ impl Runs {
 
     /// Takes a line, which may belong to an object that began before.
     fn take_text(&mut self, line: &str) {
-        let Some(mut spread) = self.spread.take() else { return self.take_whole(line) };
-        match spread.add(line) {
-            Continuation::GoesOn => self.spread = Some(spread),
+        let Some(mut multiline) = self.multiline.take() else { return self.take_whole(line) };
+        match multiline.add(line) {
+            Continuation::Continues => self.multiline = Some(multiline),
             Continuation::Ends => {
                 let (now, skipped) = (self.lines, self.skipped);
-                self.lines = spread.line;
-                self.take_whole(&spread.text);
+                self.lines = multiline.line;
+                self.take_whole(&multiline.text);
                 self.lines = now;
                 if skipped < self.skipped {
-                    self.skipped += spread.count - 1;
+                    self.skipped += multiline.count - 1;
                 } else {
                     self.note("events span several lines");
                 }
             }
             Continuation::Breaks => {
-                self.give_up(&spread);
+                self.flush_unfinished(&multiline);
                 self.take_whole(line);
             }
         }
     }
 
     /// Takes the lines of an object without an end as they are.
-    fn give_up(&mut self, spread: &Spread) {
+    fn flush_unfinished(&mut self, multiline: &MultilineObject) {
         let now = self.lines;
-        for (line, text) in (spread.line..).zip(spread.text.split('\n')) {
+        for (line, text) in (multiline.line..).zip(multiline.text.split('\n')) {
             self.lines = line;
             match recognize::read(text) {
                 Some(_) => self.take_whole(text),
                 None => self.skip(text),
             }
         }
-        self.lines = spread.line;
-        self.note_fault(&spread.text);
+        self.lines = multiline.line;
+        self.note_syntax_error(&multiline.text);
         self.lines = now;
     }
 
@@ -125,7 +125,7 @@ impl Runs {
             LineContent::Title(name) => self.start_titled(name),
             LineContent::Event(event) => {
                 self.fields.note(line);
-                self.note_fault(before);
+                self.note_syntax_error(before);
                 self.take_event(&event);
                 let has_one_group = self.take_rest(after, event.group());
                 if has_one_group {
@@ -134,16 +134,16 @@ impl Runs {
                     self.current.kept.drop_line(self.lines);
                 }
             }
-            LineContent::Around(fields) => {
+            LineContent::External(fields) => {
                 self.current.line = self.lines;
                 let at = self.current.time(fields.time);
                 self.current.value("done", fields.done, |draft, _| {
-                    draft.around.push((at, surroundings::read(&fields)?));
+                    draft.external.push((at, surroundings::read(&fields)?));
                     Some(())
                 });
                 self.current.kept.add(self.lines, line);
             }
-            LineContent::Nameless => {
+            LineContent::NoServer => {
                 self.fields.note(line);
                 self.skipped += 1;
                 self.current.remarks.add(self.lines, Unclear::NoServer);
@@ -156,8 +156,8 @@ impl Runs {
         if let Some(wrapped) = wrapped::read(line) {
             return self.take_wrapped(wrapped);
         }
-        self.spread = Spread::begin(self.lines, line);
-        if self.spread.is_none() {
+        self.multiline = MultilineObject::begin(self.lines, line);
+        if self.multiline.is_none() {
             self.fields.note(line);
             self.skip(line);
         }
@@ -165,8 +165,8 @@ impl Runs {
 
     fn take_wrapped(&mut self, Wrapped { package, stream, text, time, is_cut }: Wrapped<'_>) {
         let is_same = |part: &UnfinishedText| part.package == package && part.stream == stream;
-        let place = self.parts.iter().position(is_same);
-        let begun = place.map(|place| self.parts.swap_remove(place).text).unwrap_or_default();
+        let position = self.parts.iter().position(is_same);
+        let begun = position.map(|position| self.parts.swap_remove(position).text).unwrap_or_default();
         let (package, text) = (package.into_owned(), begun + &text);
         if is_cut {
             return self.parts.push(UnfinishedText { package, stream: stream.into_owned(), text });
@@ -183,8 +183,8 @@ impl Runs {
 
     /// Flushes unfinished objects and strings at EOF.
     pub(crate) fn end_file(&mut self) {
-        if let Some(spread) = self.spread.take() {
-            self.give_up(&spread);
+        if let Some(multiline) = self.multiline.take() {
+            self.flush_unfinished(&multiline);
         }
         for UnfinishedText { package, text, .. } in std::mem::take(&mut self.parts) {
             self.source = package;
@@ -207,33 +207,33 @@ impl Runs {
         let mut has_one_group = true;
         while let Some(Recognized { what: LineContent::Event(event), before, after }) = recognize::read(rest)
         {
-            self.note_fault(before);
+            self.note_syntax_error(before);
             self.take_event(&event);
             has_one_group &= event.group() == group;
             rest = after;
         }
-        self.note_fault(rest);
+        self.note_syntax_error(rest);
         has_one_group
     }
 
     fn skip(&mut self, line: &str) {
         self.skipped += 1;
-        if let Some(fault) = self.note_fault(line).filter(|_| self.damaged.is_none()) {
-            let why = format!("{} at character {}", fault.what, fault.column);
+        if let Some(error) = self.note_syntax_error(line).filter(|_| self.damaged.is_none()) {
+            let why = format!("{} at character {}", error.what, error.column);
             self.damaged = Some(Damage { line: self.lines, why });
         }
     }
 
     /// Notes an event in this text that isn't valid JSON. One without an end is only a problem if others follow in the
     /// same run.
-    fn note_fault(&mut self, text: &str) -> Option<JsonError> {
-        let fault = recognize::fault(text)?;
-        if fault.is_cut {
+    fn note_syntax_error(&mut self, text: &str) -> Option<JsonError> {
+        let error = recognize::syntax_error(text)?;
+        if error.is_cut {
             self.cut = Some(self.lines);
             return None;
         }
-        self.current.remarks.add(self.lines, Unclear::Damaged(fault.what.clone()));
-        Some(fault)
+        self.current.remarks.add(self.lines, Unclear::Damaged(error.what.clone()));
+        Some(error)
     }
 
     fn take_event(&mut self, event: &LoggedEvent) {
@@ -249,7 +249,7 @@ impl Runs {
         if let Some((field, _)) = group.as_ref().and_then(|group| group.split_once(' ')) {
             self.note(&format!("“{field}” is the Raft group"));
         }
-        self.current.go_to(&self.source, group);
+        self.current.switch_to(&self.source, group);
         if let Some(server) = event.starts_afresh() {
             self.current.start_afresh(&server);
         }
@@ -258,7 +258,7 @@ impl Runs {
         }
         event.add_to(&mut self.current, self.lines);
         if let Some(report) = self.current.reports.last() {
-            self.survey.note(event, report.at);
+            self.outline.note(event, report.at);
         }
     }
 

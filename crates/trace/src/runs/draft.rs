@@ -5,8 +5,8 @@ use sim::{Letter, MessageId, Report, Told, Trace};
 
 use crate::events::commands::Commands;
 use crate::events::etcd::known::EtcdServer;
-use crate::events::surroundings::{self, Around};
-use crate::events::term_lists::Lists;
+use crate::events::surroundings::{self, External};
+use crate::events::term_lists::TermListCache;
 use crate::events::time::TimeReader;
 use crate::infer::first_index::count_from_1;
 use crate::infer::log_offsets::name_entries;
@@ -33,15 +33,15 @@ pub(crate) struct Draft {
     /// Whether a server started in term 0 again. Then other runs may begin.
     may_have_runs: bool,
     pub(crate) servers: NamedServers,
-    /// In the order of the lines. The id of a handled message is its place in `handled`.
+    /// In the order of the lines. The id of a handled message is its position in `handled`.
     pub(crate) reports: Vec<Report>,
     handled: Vec<Handled>,
     /// What happened around the servers. If the file has several runs without names, nobody knows to which it belongs.
-    pub(crate) around: Vec<(Time, Around)>,
+    pub(crate) external: Vec<(Time, External)>,
     clock: TimeReader,
     /// The first event without a time, and their number.
     untimed: Option<(u32, u32)>,
-    pub(crate) lists: Lists,
+    pub(crate) lists: TermListCache,
     pub(crate) commands: Commands,
     /// The line that is being read.
     pub(crate) line: u32,
@@ -51,7 +51,7 @@ pub(crate) struct Draft {
     /// Servers, and by which other names they call themselves.
     pub(crate) claims: Vec<(ServerId, ServerId)>,
     /// For traces of etcd/raft.
-    pub(crate) known: Vec<EtcdServer>,
+    pub(crate) etcd_servers: Vec<EtcdServer>,
 }
 
 impl Draft {
@@ -133,7 +133,7 @@ impl Draft {
     pub(crate) fn finish(mut self) -> Result<Vec<Run>, Problem> {
         self.note_untimed();
         // The names in etcd's traces are all of the same kind.
-        if self.known.is_empty() {
+        if self.etcd_servers.is_empty() {
             self.unite_names();
         }
         let runs = if self.may_have_runs { run_starts::runs(&self.reports) } else { None };
@@ -160,12 +160,12 @@ impl Draft {
         if !has_labels && !has_moved && !has_seconds {
             return;
         }
-        let (size, around) = (self.servers.size, std::mem::take(&mut self.around));
+        let (size, external) = (self.servers.size, std::mem::take(&mut self.external));
         let (name, source, group) = (self.name.take(), std::mem::take(&mut self.source), self.group.take());
         let (is_one_run, may_have_runs, runs) =
             (self.is_one_run, self.may_have_runs, vec![0; self.reports.len()]);
         let united = std::mem::take(self).split(&runs, &names).pop().unwrap_or_default();
-        *self = Draft { name, is_one_run, may_have_runs, source, group, around, ..united };
+        *self = Draft { name, is_one_run, may_have_runs, source, group, external, ..united };
         self.servers.size = size;
     }
 
@@ -236,14 +236,23 @@ impl Draft {
     fn finish_run(self, servers: Vec<String>, ids: &[Option<ServerId>]) -> Run {
         let commands = self.commands;
         let Draft {
-            name, mut reports, mut handled, around, clock, mut lists, kept, mut remarks, known, ..
+            name,
+            mut reports,
+            mut handled,
+            external,
+            clock,
+            mut lists,
+            kept,
+            mut remarks,
+            etcd_servers,
+            ..
         } = self;
         if let Some(order) = by_time(&reports) {
-            reports = order.into_iter().map(|place| reports[place as usize].clone()).collect();
+            reports = order.into_iter().map(|position| reports[position as usize].clone()).collect();
         }
         // etcd/raft always counts from 1, and never lists its entries.
         let mut taken: Vec<&str> = clock.taken().into_iter().collect();
-        if known.is_empty() {
+        if etcd_servers.is_empty() {
             taken.extend(count_from_1(&mut reports, &mut handled, &mut remarks));
             name_entries(&mut reports, &handled, &mut lists, &mut remarks);
         }
@@ -259,7 +268,7 @@ impl Draft {
         }
         let is_timed = reports.iter().all(|report| report.at != NO_TIME);
         let begin = reports.iter().map(|report| report.at).min().unwrap_or_default();
-        let (faults, clients) = surroundings::since(begin, around);
+        let (faults, clients) = surroundings::since(begin, external);
         let commands = commands.finish(&reports, &handled);
         let trace = Trace::new(in_order(reports, handled, is_timed));
         let trace = trace.with_surroundings(clients).with_commands(commands);

@@ -33,7 +33,7 @@ impl DerefMut for GroupDrafts {
 
 impl GroupDrafts {
     /// Continues with the run of this group.
-    pub(crate) fn go_to(&mut self, source: &str, group: Option<String>) {
+    pub(crate) fn switch_to(&mut self, source: &str, group: Option<String>) {
         let is_it = |draft: &Draft| draft.source == source && draft.group == group;
         if is_it(self) {
             return;

@@ -8,14 +8,14 @@ use crate::objects::json::{self, JsonError};
 pub(crate) struct KeptLines {
     lines: Vec<LogLine>,
     /// How many bytes still fit.
-    room: usize,
+    bytes_left: usize,
     /// The last line that was dropped.
     dropped: Option<u32>,
 }
 
 impl Default for KeptLines {
     fn default() -> KeptLines {
-        KeptLines { lines: Vec::new(), room: KeptLines::MAX, dropped: None }
+        KeptLines { lines: Vec::new(), bytes_left: KeptLines::MAX, dropped: None }
     }
 }
 
@@ -29,24 +29,24 @@ impl KeptLines {
 
     /// Notes that another run may begin, which has room of its own.
     pub(crate) fn expect_run(&mut self) {
-        self.room += KeptLines::MAX;
+        self.bytes_left += KeptLines::MAX;
     }
 
     pub(crate) fn add(&mut self, number: u32, line: &str) {
         let text = &line[line.find('{').unwrap_or_default()..];
-        let fits = text.len() <= KeptLines::MAX_LINE && text.len() + KeptLines::VERB <= self.room;
+        let fits = text.len() <= KeptLines::MAX_LINE && text.len() + KeptLines::VERB <= self.bytes_left;
         if !fits {
             return self.drop_line(number);
         }
-        self.room -= text.len() + KeptLines::VERB;
+        self.bytes_left -= text.len() + KeptLines::VERB;
         // Between the values of an object, a line end is only a space.
-        let text = text.replace(|letter| letter < ' ', " ");
+        let text = text.replace(|c| c < ' ', " ");
         self.lines.push(LogLine { number, text: text.trim_end().into() });
     }
 
     /// Notes that this line can't be kept.
     pub(crate) fn drop_line(&mut self, number: u32) {
-        *self = KeptLines { lines: Vec::new(), room: 0, dropped: Some(number) };
+        *self = KeptLines { lines: Vec::new(), bytes_left: 0, dropped: Some(number) };
     }
 
     /// Only these lines, which are in order.
@@ -55,7 +55,7 @@ impl KeptLines {
         let dropped = self.dropped.filter(|dropped| numbers.first() <= Some(dropped));
         KeptLines {
             lines: self.lines.iter().filter(is_part).cloned().collect(),
-            room: KeptLines::MAX,
+            bytes_left: KeptLines::MAX,
             dropped,
         }
     }
@@ -82,7 +82,7 @@ pub(crate) fn no_event(text: &str) -> LineProblem {
     if text.starts_with('{') && !text.trim_end().ends_with('}') {
         return LineProblem { at: text.len(), problem: "the JSON object is not complete".to_owned() };
     }
-    match json::fault(&text[start..]).filter(|fault| text.starts_with('{') && !fault.is_cut) {
+    match json::syntax_error(&text[start..]).filter(|error| text.starts_with('{') && !error.is_cut) {
         Some(JsonError { what, column, .. }) => {
             LineProblem { at: column.saturating_sub(1), problem: format!("this is not valid JSON: {what}") }
         }

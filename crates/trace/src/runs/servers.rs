@@ -43,14 +43,14 @@ impl NamedServers {
     /// The server that got a vote. Where servers count from 1, a vote for 0 is no vote, so this doesn't prove that
     /// there is such a server.
     pub(crate) fn voted_for(&mut self, name: &str) -> ServerId {
-        let place = self.known.iter().position(|server| server.name == name).unwrap_or_else(|| {
+        let position = self.known.iter().position(|server| server.name == name).unwrap_or_else(|| {
             // `finish` rejects so many servers anyway.
             if self.known.len() < usize::from(ServerId::MAX) {
                 self.known.push(NamedServer { name: name.to_owned(), is_certain: false, term: Term::ZERO });
             }
             self.known.len() - 1
         });
-        ServerId::new(place as u8 + 1)
+        ServerId::new(position as u8 + 1)
     }
 
     /// Notes that the server is in this term.
@@ -95,9 +95,9 @@ impl NamedServers {
     ) -> Result<(Vec<String>, Vec<Option<ServerId>>), Problem> {
         let servers = self.known.iter().filter(|server| self.is_server(server)).count();
         let silent = self.size.unwrap_or(0).saturating_sub(servers as u64).min(64) as usize;
-        let is_crowd = MAX < servers + silent;
-        let (names, ids) = self.numbered(if is_crowd { 0 } else { silent });
-        if is_crowd { Err(Problem::TooManyServers { run: run.clone(), names }) } else { Ok((names, ids)) }
+        let is_too_many = MAX < servers + silent;
+        let (names, ids) = self.numbered(if is_too_many { 0 } else { silent });
+        if is_too_many { Err(Problem::TooManyServers { run: run.clone(), names }) } else { Ok((names, ids)) }
     }
 
     /// The names and numbers of [`NamedServers::finish`], with `silent` servers that never occur, and without a limit.
@@ -108,8 +108,11 @@ impl NamedServers {
             names.push(unused(&names));
         }
         names.sort_by(|a, b| natural(a, b));
-        let place = |server: &NamedServer| names.iter().position(|name| *name == server.name);
-        let ids = self.known.iter().map(|server| place(server).map(|place| ServerId::new(place as u8 + 1)));
+        let position = |server: &NamedServer| names.iter().position(|name| *name == server.name);
+        let ids = self
+            .known
+            .iter()
+            .map(|server| position(server).map(|position| ServerId::new(position as u8 + 1)));
         let ids = ids.collect();
         (names, ids)
     }
@@ -132,7 +135,7 @@ impl NamedServers {
 /// A name for a server that never occurs, such as `n3` beside `n1` and `n2`.
 fn unused(names: &[String]) -> String {
     let example = names.first().map_or("", String::as_str);
-    let prefix = example.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let prefix = example.trim_end_matches(|c: char| c.is_ascii_digit());
     let prefix = if prefix.len() == example.len() { "S" } else { prefix };
     let first = if names.contains(&format!("{prefix}0")) { 0 } else { 1 };
     let mut free = (first..).map(|number| format!("{prefix}{number}")).filter(|name| !names.contains(name));
@@ -159,8 +162,8 @@ fn natural(a: &str, b: &str) -> Ordering {
 
 /// The digits at the beginning, or everything before the next digit.
 fn piece(text: &str) -> (&str, &str) {
-    let is_number = text.starts_with(|letter: char| letter.is_ascii_digit());
-    let end = text.find(|letter: char| letter.is_ascii_digit() != is_number).unwrap_or(text.len());
+    let is_number = text.starts_with(|c: char| c.is_ascii_digit());
+    let end = text.find(|c: char| c.is_ascii_digit() != is_number).unwrap_or(text.len());
     text.split_at(end)
 }
 

@@ -32,7 +32,7 @@ pub(crate) enum Numbers {
 pub(crate) fn run(seed: u64, kind: Kind) -> Vec<String> {
     let mut dice = Dice::keyed(seed, &[1]);
     let mut world = World::new(setup(seed, kind, &mut dice)).expect("the defaults work");
-    let mut scribe = Scribe { kind, ..Scribe::default() };
+    let mut scribe = TraceWriter { kind, ..TraceWriter::default() };
     let mut out = Vec::new();
     for (most, set) in [
         (150, LinkAction::SetLoss as fn(Permille) -> LinkAction),
@@ -105,7 +105,7 @@ fn change(change: Change) -> Action {
 }
 
 #[derive(Default)]
-struct Scribe {
+struct TraceWriter {
     kind: Kind,
     lines: Vec<String>,
     counts: BTreeMap<u8, u64>,
@@ -118,12 +118,12 @@ struct Scribe {
     now: Time,
 }
 
-impl Scribe {
+impl TraceWriter {
     fn note(&mut self, world: &World, happened: &[Event]) {
         if self.now < world.now() {
             self.now = world.now();
             for request in std::mem::take(&mut self.open) {
-                self.tell(world, request.to, &format!(",{}", rpc(&request)));
+                self.write_event(world, request.to, &format!(",{}", rpc(&request)));
             }
         }
         for event in happened {
@@ -134,7 +134,7 @@ impl Scribe {
                 EventKind::Arrived { id, packet: Packet::Raft(message) } => {
                     if let Some(request) = self.answered.get(id).cloned() {
                         let (rpc, reply) = (rpc(&request), reply(message));
-                        self.tell(
+                        self.write_event(
                             world,
                             message.to,
                             &format!(",{rpc},{reply},\"from\":{}", message.from.number()),
@@ -147,13 +147,17 @@ impl Scribe {
                     } else if let Some(place) = self.open.iter().position(|request| answers(message, request))
                     {
                         let request = self.open.remove(place);
-                        self.tell(world, message.from, &format!(",{},{}", rpc(&request), reply(message)));
+                        self.write_event(
+                            world,
+                            message.from,
+                            &format!(",{},{}", rpc(&request), reply(message)),
+                        );
                         self.answered.insert(*id, request);
                     }
                 }
                 EventKind::Explained { server, reason: Reason::Started { .. } } => {
                     self.open.retain(|request| request.to != *server);
-                    self.tell(world, *server, ",\"event\":\"start\"");
+                    self.write_event(world, *server, ",\"event\":\"start\"");
                 }
                 _ => {}
             }
@@ -162,12 +166,12 @@ impl Scribe {
             let handles = self.open.iter().any(|request| request.to == host.id());
             let state = state(world, host.id(), self.kind);
             if host.server().is_some() && !handles && self.told.get(&host.id()) != Some(&state) {
-                self.tell(world, host.id(), "");
+                self.write_event(world, host.id(), "");
             }
         }
     }
 
-    fn tell(&mut self, world: &World, server: ServerId, event: &str) {
+    fn write_event(&mut self, world: &World, server: ServerId, event: &str) {
         if world.server(server).is_none() {
             return;
         }

@@ -50,7 +50,7 @@ impl EtcdDisk {
     }
 
     /// A message has arrived, so the state that it shows was written.
-    pub(super) fn is_shown(&mut self, message: &EtcdMessage, to: ServerId) {
+    pub(super) fn mark_durable(&mut self, message: &EtcdMessage, to: ServerId) {
         while let Some(EtcdDiskState { term: Some(term), voted_for, log, .. }) = self.states.front()
             && (*term < message.term
                 || *term == message.term

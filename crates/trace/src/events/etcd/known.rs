@@ -42,7 +42,7 @@ struct OpenReport {
 
 /// A request whose reply isn't in the trace.
 struct Unanswered {
-    /// The place of its report.
+    /// The position of its report.
     report: usize,
     request: Request,
     /// Whether the server has another entry where the new ones begin.
@@ -82,7 +82,7 @@ impl EtcdServer {
         if state.term < self.state.term { Seen::default() } else { state }
     }
 
-    /// The report at this place gets its state from a later event.
+    /// The report at this position gets its state from a later event.
     pub(super) fn wait(&mut self, report: usize, request: Option<Request>) {
         self.open = Some(OpenReport { report, request });
     }
@@ -170,11 +170,11 @@ impl EtcdServer {
     }
 
     /// A message from this server has arrived.
-    pub(super) fn is_heard(&mut self, message: &EtcdMessage, to: ServerId) {
-        self.disk.is_shown(message, to);
+    pub(super) fn on_delivered(&mut self, message: &EtcdMessage, to: ServerId) {
+        self.disk.mark_durable(message, to);
     }
 
-    /// The place of a request that this server can't have accepted, although the leader has received such a reply.
+    /// The position of a request that this server can't have accepted, although the leader has received such a reply.
     pub(super) fn false_reply(&self, reply: &EtcdMessage, to: ServerId) -> Option<usize> {
         let mut requests = self.unanswered.iter().filter(|Unanswered { request, .. }| {
             request.from == to && request.term == reply.term && reply.confirms() == Some(request.last)

@@ -48,7 +48,7 @@ impl<'a> EtcdMessage<'a> {
     }
 
     /// The sender and the receiver. Servers send messages to themselves, too.
-    pub(super) fn ends(&self, servers: &mut NamedServers) -> Option<(ServerId, ServerId)> {
+    pub(super) fn endpoints(&self, servers: &mut NamedServers) -> Option<(ServerId, ServerId)> {
         Some((servers.id(self.from.as_deref()?), servers.id(self.to.as_deref()?)))
     }
 

@@ -1,10 +1,10 @@
 //! The situation of an incident, as far as our cluster can be put into it.
 
-use crate::wall::Millis;
+use crate::time::Millis;
 
 /// A fault to inject into the simulated cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Mishap {
+pub(crate) enum Fault {
     Crash(usize),
     Pause(usize),
     /// Each write takes this long.
@@ -14,7 +14,7 @@ pub(crate) enum Mishap {
 
 /// The cluster and the faults that reproduce an incident.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Staging {
+pub(crate) struct ReplaySetup {
     pub(crate) servers: usize,
     pub(crate) leader: usize,
     /// The minimum election timeout. The maximum is twice that, in all these systems.
@@ -23,5 +23,5 @@ pub(crate) struct Staging {
     pub(crate) is_timeout_logged: bool,
     pub(crate) pre_vote: bool,
     /// The faults, each with its start and end.
-    pub(crate) mishaps: Vec<(Mishap, Millis, Millis)>,
+    pub(crate) faults: Vec<(Fault, Millis, Millis)>,
 }

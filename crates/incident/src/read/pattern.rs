@@ -1,7 +1,7 @@
 //! Parses a line that matches a pattern.
 
-use crate::clue::{Clue, ClueKind, Silence};
-use crate::wall::{Millis, go_duration};
+use crate::clue::{Clue, ClueKind, LinkError};
+use crate::time::{Millis, go_duration};
 
 /// The implementations of Raft whose logs are read.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -21,7 +21,7 @@ pub(super) enum Mention<'a> {
 }
 
 /// A substring to look for, and the handler that parses a line with it.
-pub(super) type Wording = (&'static str, fn(&mut Hit<'_>) -> Option<()>);
+pub(super) type Pattern = (&'static str, fn(&mut Hit<'_>) -> Option<()>);
 
 /// A line that matches a pattern, and what is parsed from it.
 pub(super) struct Hit<'a> {
@@ -41,13 +41,13 @@ pub(super) struct Hit<'a> {
 
 impl<'a> Hit<'a> {
     /// Adds a clue about the server itself.
-    pub(super) fn says(&mut self, kind: ClueKind, term: Option<u64>) -> Option<()> {
+    pub(super) fn add(&mut self, kind: ClueKind, term: Option<u64>) -> Option<()> {
         self.clues.push(Clue { kind, other: None, term });
         Some(())
     }
 
     /// Adds a clue about another server.
-    pub(super) fn about(&mut self, kind: ClueKind, other: &'a str, term: Option<u64>) -> Option<()> {
+    pub(super) fn add_about(&mut self, kind: ClueKind, other: &'a str, term: Option<u64>) -> Option<()> {
         (!matches!(other, "" | "0"))
             .then(|| self.clues.push(Clue { kind, other: Some(Mention::Id(other)), term }))
     }
@@ -75,7 +75,7 @@ pub(super) fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     text.match_indices(name).find_map(|(at, _)| {
         let is_whole = !text[..at].ends_with(|c: char| c.is_alphanumeric() || "-_".contains(c));
         let rest = &text[at + name.len()..];
-        let value = ["\": ", "\":", "\"=", "="].iter().find_map(|sign| rest.strip_prefix(sign));
+        let value = ["\": ", "\":", "\"=", "="].iter().find_map(|separator| rest.strip_prefix(separator));
         value.filter(|_| is_whole).map(|value| match value.as_bytes() {
             [b'"', ..] => value[1..].split('"').next().unwrap_or_default(),
             [b'{', ..] => value.split_inclusive('}').next().unwrap_or_default(),
@@ -99,16 +99,16 @@ pub(super) fn number(text: &str) -> Option<u64> {
 }
 
 /// What an error of Go's network library means. A server that gives up a connection itself proves nothing.
-pub(super) fn silence(error: &str) -> Option<Silence> {
+pub(super) fn link_error(error: &str) -> Option<LinkError> {
     let has = |words: &[&str]| words.iter().any(|words| error.contains(words));
     Some(match () {
         () if has(&["canceled", "use of closed", "transport shutdown", "permanently removed"]) => {
             return None;
         }
-        () if has(&["refused"]) => Silence::Refused,
-        () if has(&["timeout", "deadline", "timed out"]) => Silence::Timeout,
-        () if has(&["EOF", "reset by peer"]) && !has(&["dial"]) => Silence::Closed,
-        () => Silence::Other,
+        () if has(&["refused"]) => LinkError::Refused,
+        () if has(&["timeout", "deadline", "timed out"]) => LinkError::Timeout,
+        () if has(&["EOF", "reset by peer"]) && !has(&["dial"]) => LinkError::Closed,
+        () => LinkError::Other,
     })
 }
 
