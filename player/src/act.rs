@@ -1,11 +1,13 @@
 //! Actions of the visitor on the world.
+//!
+//! [`Player::check`] asks the simulation whether an action is possible, so that each rule is implemented once.
 
 use raft::{Change, ChangeRefusal, Leader, ServerId, State, TransferRefusal};
 use scenario::Instruction;
 use sim::{ClusterAction, Host, Operation, Refused, World};
 
 use crate::Player;
-use crate::caption::last_step;
+use crate::caption::describe_last_step;
 use crate::changed::Changed;
 use crate::event::{Dropped, PlayerEvent};
 use crate::refusal::Unavailable;
@@ -17,12 +19,12 @@ impl Player {
     /// # Errors
     ///
     /// The reason why it can't be carried out, or why the world or the leader would reject it.
-    pub fn check(&self, deed: Result<sim::Action, Unavailable>) -> Result<(), Unavailable> {
-        let deed = deed?;
-        let checked = self.world().check(&deed).map_err(Unavailable::World);
+    pub fn check(&self, action: Result<sim::Action, Unavailable>) -> Result<(), Unavailable> {
+        let action = action?;
+        let checked = self.world().check(&action).map_err(Unavailable::World);
         checked
-            .and_then(|()| self.check_leader(&deed))
-            .map_err(|refusal| advised(refusal, &deed, self.world()))
+            .and_then(|()| self.check_leader(&action))
+            .map_err(|refusal| with_feasible_advice(refusal, &action, self.world()))
     }
 
     /// The leader may reject what only a leader can do.
@@ -45,11 +47,11 @@ impl Player {
         }
     }
 
-    /// Carries out an action on the world, or tells why that is not possible. True if it was tried.
-    pub fn act_if_possible(&mut self, deed: Result<sim::Action, Unavailable>) -> bool {
-        match deed {
-            Ok(deed) => {
-                self.act(deed);
+    /// Carries out an action on the world, or reports why that is not possible. True if it was tried.
+    pub fn act_if_possible(&mut self, action: Result<sim::Action, Unavailable>) -> bool {
+        match action {
+            Ok(action) => {
+                self.act(action);
                 true
             }
             Err(refusal) => {
@@ -72,7 +74,7 @@ impl Player {
     /// Carries out an action that can be undone, or tells why that is not possible.
     pub fn act(&mut self, action: sim::Action) {
         if let Err(refused) = self.act_all([action.clone()]) {
-            self.notify(advised(Unavailable::World(refused), &action, self.world()).sentence());
+            self.notify(with_feasible_advice(Unavailable::World(refused), &action, self.world()).sentence());
         }
     }
 
@@ -92,21 +94,21 @@ impl Player {
         }
         self.stop();
         let (here, before) = (self.here(), self.world().clone());
-        let result = actions.into_iter().try_for_each(|action| self.act_unseen(action));
+        let result = actions.into_iter().try_for_each(|action| self.act_without_undo(action));
         let is_done = before.events() < self.world().events();
         if is_done {
-            self.undo.did(here);
+            self.undo.record(here);
             self.changed = Changed::since(before);
         }
         if is_done {
-            self.caption.follow(self.run.feed());
-            self.caption.answer(last_step(&self.run));
+            self.caption.sync(self.run.feed());
+            self.caption.announce_result(describe_last_step(&self.run));
         }
         result
     }
 
     /// Carries out an action that the visitor doesn't undo. In the past it creates a branch.
-    pub(crate) fn act_unseen(&mut self, action: sim::Action) -> Result<(), sim::Refused> {
+    pub(crate) fn act_without_undo(&mut self, action: sim::Action) -> Result<(), sim::Refused> {
         let dropped = Dropped::by(&action, self.world());
         self.run.act(action)?;
         self.events.extend(dropped.map(PlayerEvent::Dropped));
@@ -114,9 +116,9 @@ impl Player {
     }
 }
 
-/// The same refusal, or another one if its advice can't be followed: without a majority, no leader can be elected, and
+/// Returns `refusal`, or another one if its advice can't be followed: without a majority, no leader can be elected, and
 /// nothing is committed.
-fn advised(refusal: Unavailable, deed: &sim::Action, world: &World) -> Unavailable {
+fn with_feasible_advice(refusal: Unavailable, action: &sim::Action, world: &World) -> Unavailable {
     let (sides, is_split) = (sides(world), decides(world, all_of(world)));
     let decides =
         if sides.is_empty() { is_split } else { sides.into_iter().any(|side| decides(world, side)) };
@@ -151,7 +153,7 @@ fn advised(refusal: Unavailable, deed: &sim::Action, world: &World) -> Unavailab
         Unavailable::Change { because, .. } if needs_entry(because) && !decides => {
             "The leader can't commit anything, because too few voters run. Restart or resume a server first".into()
         }
-        Unavailable::Change { because: ChangeRefusal::NotCaughtUp, .. } => match newcomer(deed, world) {
+        Unavailable::Change { because: ChangeRefusal::NotCaughtUp, .. } => match new_voter(action, world) {
             Some(host) if host.server().is_none() => Unavailable::World(Refused::IsCrashed(host.id())),
             Some(host) if host.is_paused() => Unavailable::World(Refused::IsPaused(host.id())),
             _ => refusal,
@@ -161,8 +163,8 @@ fn advised(refusal: Unavailable, deed: &sim::Action, world: &World) -> Unavailab
 }
 
 /// The server that would get a vote.
-fn newcomer<'a>(deed: &sim::Action, world: &'a World) -> Option<&'a Host> {
-    match deed {
+fn new_voter<'a>(action: &sim::Action, world: &'a World) -> Option<&'a Host> {
+    match action {
         sim::Action::Cluster(ClusterAction::ChangeMembership {
             change: Change::AddVoter(server), ..
         }) => world.host(*server),

@@ -11,17 +11,17 @@ use crate::Player;
 use crate::changed::Changed;
 use crate::event::PlayerEvent;
 use crate::playback::Motion;
-use crate::reading::{Played, Reading};
+use crate::reading::{OpenScenario, Reading};
 use crate::run::{fresh, start_of};
 use crate::selection::Selected;
 
 /// What the visitor returns to after a lesson.
 #[derive(Default)]
-pub(crate) struct Before {
+pub(crate) struct SavedFreePlay {
     /// The setup of free play.
-    pub(crate) free: Option<Setup>,
+    pub(crate) setup: Option<Setup>,
     /// How often clients will send requests automatically, once the visitor has all tools.
-    pub(crate) load: Option<Duration>,
+    pub(crate) load_interval: Option<Duration>,
 }
 
 impl Player {
@@ -31,7 +31,7 @@ impl Player {
         self.begin_reading(run, reading);
     }
 
-    /// The same, if the scenario has this text.
+    /// Starts another run, whose scenario has this source text.
     pub fn begin_with_text(&mut self, run: Experiment, text: Rc<str>) {
         self.begin_reading(run, Reading::with_text(text));
     }
@@ -41,23 +41,23 @@ impl Player {
         self.release();
         let server = self.selected_server().filter(|server| run.world().host(*server).is_some());
         (self.selection, self.changed) = (server.map(Selected::Server), Changed::default());
-        self.change_run(run, reading);
+        self.replace_run(run, reading);
     }
 
-    /// The same for a run that is reopened at the cursor.
+    /// Starts a run that is reopened at its cursor, so that its past stays reachable.
     pub(crate) fn reopen(&mut self, run: Experiment) {
         let start = start_of(&run);
         self.begin(run);
         self.start = start;
     }
 
-    /// Replaces the run, forgets what belonged to the one from before, and returns that one.
-    pub(crate) fn change_run(&mut self, run: Experiment, reading: Reading) -> Experiment {
+    /// Replaces the run, resets the state that belonged to the old one, and returns the old one.
+    pub(crate) fn replace_run(&mut self, run: Experiment, reading: Reading) -> Experiment {
         (self.start, self.runs, self.reading) = (run.moment(), self.runs + 1, reading);
         (self.undo, self.branches, self.spotlight, self.cell, self.asked) = Default::default();
-        (self.playback.left_over, self.playback.quiet_us) = (0, 0);
-        self.playback.rest();
-        self.caption = self.caption.anew();
+        (self.playback.remainder, self.playback.quiet_us) = (0, 0);
+        self.playback.reset_reading_time();
+        self.caption = self.caption.for_next_run();
         self.events.push(PlayerEvent::RunBegan);
         std::mem::replace(&mut self.run, run)
     }
@@ -70,17 +70,17 @@ impl Player {
     }
 
     /// Starts a scenario, paused.
-    pub(crate) fn begin_whole(&mut self, scenario: Scenario, played: Option<Played>) {
+    pub(crate) fn begin_full_scenario(&mut self, scenario: Scenario, opened: Option<OpenScenario>) {
         let run = match Experiment::new(scenario) {
             Ok(run) => run,
             Err(error) => return self.notify(error.to_string()),
         };
         if !self.has_scenario() {
-            self.begin.free = Some(self.world().setup().clone());
+            self.begin.setup = Some(self.world().setup().clone());
         }
         let before = self.reading.text().cloned();
-        match played {
-            Some(played) => self.begin_reading(run, Reading { played: Some(played), ..Reading::default() }),
+        match opened {
+            Some(opened) => self.begin_reading(run, Reading { opened: Some(opened), ..Reading::default() }),
             None => self.begin(run),
         }
         self.events.push(PlayerEvent::Opened(before));
@@ -90,8 +90,8 @@ impl Player {
     /// Begins the open scenario again, with the visitor's answers, but without their changes.
     pub(crate) fn begin_without_changes(&mut self) {
         let scenario = self.run.scenario().clone();
-        let (played, answers) = (self.reading.played.clone(), std::mem::take(&mut self.reading.answers));
-        self.begin_whole(scenario, played);
+        let (opened, answers) = (self.reading.opened.clone(), std::mem::take(&mut self.reading.answers));
+        self.begin_full_scenario(scenario, opened);
         self.reading.answers = answers;
     }
 }

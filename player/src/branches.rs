@@ -8,7 +8,7 @@ use raft::Time;
 use sim::{Branch, BranchError, BranchId, Target};
 
 use crate::Player;
-use crate::run::Spot;
+use crate::run::BranchMoment;
 use crate::undo::Undo;
 
 pub use compare::SideBySide;
@@ -17,18 +17,18 @@ pub use without::NO_FLAW;
 impl Player {
     /// Returns to the moment before the visitor's latest action.
     pub fn undo(&mut self) {
-        self.retrace(Undo::back);
+        self.undo_or_redo(Undo::back);
     }
 
     /// Returns to the moment before the latest undo.
     pub fn redo(&mut self) {
-        self.retrace(Undo::forward);
+        self.undo_or_redo(Undo::forward);
     }
 
-    fn retrace(&mut self, way: fn(&mut Undo, Spot) -> Option<Spot>) {
+    fn undo_or_redo(&mut self, pop: fn(&mut Undo, BranchMoment) -> Option<BranchMoment>) {
         self.stop();
         let here = self.here();
-        if let Some(Spot { branch, moment }) = way(&mut self.undo, here) {
+        if let Some(BranchMoment { branch, moment }) = pop(&mut self.undo, here) {
             self.go(Destination::On(branch, Target::Moment(moment)));
         }
     }
@@ -53,7 +53,7 @@ impl Player {
         self.run.history().branches().iter().find(|known| known.id() == branch)
     }
 
-    /// Renames a branch, or tells why that is not possible.
+    /// Renames a branch, or reports why that is not possible.
     pub fn rename(&mut self, branch: BranchId, name: &str) {
         let name = name.trim();
         if !name.is_empty()
@@ -63,7 +63,7 @@ impl Player {
         }
     }
 
-    /// Deletes a branch, or tells why that is not possible.
+    /// Deletes a branch, or reports why that is not possible.
     pub fn delete(&mut self, branch: BranchId) {
         if let Err(error) = self.run.delete(branch) {
             return self.notify(self.refusal_of(error));

@@ -8,7 +8,7 @@ use sim::{Action, EventKind};
 
 use crate::text;
 
-pub(crate) use events::{arrived, last_step, sentence_at, words_at};
+pub(crate) use events::{arrived, describe_last_step, headline_at, sentence_at};
 
 /// The caption above the stage, and what is announced.
 #[derive(Default)]
@@ -24,11 +24,11 @@ pub struct Caption {
     /// The number of announcements. The same words can be announced twice.
     times_spoken: u64,
     /// The most important pending announcement, with its weight.
-    unspoken: Option<(Weight, String)>,
+    pending: Option<(Weight, String)>,
     /// The wall-clock time since the last announcement.
     silent_us: u64,
     /// The number of feed items that were processed.
-    heard: u64,
+    processed: u64,
 }
 
 /// How much a screen reader announces.
@@ -71,21 +71,21 @@ impl Verbosity {
 }
 
 /// The time before a less important caption may replace this one, so that it can be read.
-const READING_US: u64 = 1_600_000;
+const MIN_READING_US: u64 = 1_600_000;
 /// With more frequent announcements a screen reader never finishes a sentence.
-const SPEAKING_US: u64 = 3_000_000;
+const MIN_ANNOUNCEMENT_GAP_US: u64 = 3_000_000;
 /// A busy cluster commits all the time, so commits are announced less often.
-const RESTING_US: u64 = 12_000_000;
+const MIN_ROUTINE_GAP_US: u64 = 12_000_000;
 
 impl Caption {
-    /// The caption of another run.
-    pub(crate) fn anew(&self) -> Caption {
+    /// An empty caption with the same verbosity.
+    pub(crate) fn for_next_run(&self) -> Caption {
         Caption { say: self.say, ..Caption::default() }
     }
 
     /// Chooses how much a screen reader announces.
     pub fn choose(&mut self, say: Verbosity) {
-        (self.say, self.unspoken) = (say, None);
+        (self.say, self.pending) = (say, None);
     }
 
     /// The current caption.
@@ -104,94 +104,94 @@ impl Caption {
     }
 
     /// Processes new feed items; after going back, shows the latest one at that time.
-    pub(crate) fn follow(&mut self, feed: &Feed) {
-        if feed.count() < self.heard {
-            self.arrive(feed);
-        } else if self.heard < feed.count() {
-            for item in feed.since(self.heard, false) {
-                let Some(told) = sentence(item) else {
+    pub(crate) fn sync(&mut self, feed: &Feed) {
+        if feed.count() < self.processed {
+            self.show_latest(feed);
+        } else if self.processed < feed.count() {
+            for item in feed.since(self.processed, false) {
+                let Some(sentence) = sentence(item) else {
                     continue;
                 };
-                self.hear(weight_for_ears(item, &told), &told);
-                let stays = |now: &Sentence| told.weight < now.weight && self.shown_us < READING_US;
+                self.queue_announcement(spoken_weight(item, &sentence), &sentence);
+                let stays = |now: &Sentence| sentence.weight < now.weight && self.shown_us < MIN_READING_US;
                 if self.shown.as_ref().is_some_and(stays) {
-                    self.waiting = Some(told);
+                    self.waiting = Some(sentence);
                 } else {
-                    (self.shown, self.waiting, self.shown_us) = (Some(told), None, 0);
+                    (self.shown, self.waiting, self.shown_us) = (Some(sentence), None, 0);
                 }
             }
         }
-        self.heard = feed.count();
+        self.processed = feed.count();
     }
 
     /// After a jump, shows the latest item at that moment.
-    pub(crate) fn arrive(&mut self, feed: &Feed) {
+    pub(crate) fn show_latest(&mut self, feed: &Feed) {
         (self.shown, self.waiting) = (feed.latest(false).find_map(sentence), None);
-        self.shown_us = READING_US;
+        self.shown_us = MIN_READING_US;
     }
 
     /// Wall-clock time has passed: captions expire, and the next announcement may be due.
-    pub(crate) fn pass(&mut self, elapsed_us: u64) {
+    pub(crate) fn tick(&mut self, elapsed_us: u64) {
         self.shown_us += elapsed_us;
         self.silent_us += elapsed_us;
         let is_due = |(weight, _): &(Weight, String)| {
             let is_urgent = Weight::Turn <= *weight || self.say == Verbosity::Everything;
-            (if is_urgent { SPEAKING_US } else { RESTING_US }) <= self.silent_us
+            (if is_urgent { MIN_ANNOUNCEMENT_GAP_US } else { MIN_ROUTINE_GAP_US }) <= self.silent_us
         };
-        if self.unspoken.as_ref().is_some_and(is_due) {
+        if self.pending.as_ref().is_some_and(is_due) {
             self.announce();
         }
     }
 
     /// Time has stopped: nothing has to wait any more. The caption is about the latest event, as after a jump to this
     /// moment.
-    pub(crate) fn speak(&mut self) {
+    pub(crate) fn flush(&mut self) {
         if self.waiting.is_some() {
-            (self.shown, self.shown_us) = (self.waiting.take(), READING_US);
+            (self.shown, self.shown_us) = (self.waiting.take(), MIN_READING_US);
         }
         self.announce();
     }
 
     /// Announces the most important pending item.
     fn announce(&mut self) {
-        if let Some((_, words)) = self.unspoken.take() {
-            self.utter(words);
+        if let Some((_, words)) = self.pending.take() {
+            self.announce_now(words);
         }
     }
 
     /// Announces the result of a visitor's action, however unimportant.
-    pub(crate) fn answer(&mut self, words: String) {
-        self.unspoken = None;
+    pub(crate) fn announce_result(&mut self, words: String) {
+        self.pending = None;
         if self.say != Verbosity::Nothing {
-            self.utter(words);
+            self.announce_now(words);
         }
     }
 
-    fn utter(&mut self, words: String) {
+    fn announce_now(&mut self, words: String) {
         self.spoken = words;
         self.times_spoken += 1;
         self.silent_us = 0;
     }
 
     /// Keeps the most important pending announcement, and the latest of equals.
-    fn hear(&mut self, weight: Weight, told: &Sentence) {
+    fn queue_announcement(&mut self, weight: Weight, sentence: &Sentence) {
         let is_less = |(kept, _): &(Weight, String)| weight < *kept;
-        if self.say.admits(weight) && !self.unspoken.as_ref().is_some_and(is_less) {
-            self.unspoken = Some((weight, told.headline.clone()));
+        if self.say.admits(weight) && !self.pending.as_ref().is_some_and(is_less) {
+            self.pending = Some((weight, sentence.headline.clone()));
         }
     }
 }
 
 /// The weight of a sentence for listeners. What a scenario does to messages and links only sets the scene,
 /// so it weighs less.
-fn weight_for_ears(item: &Item, told: &Sentence) -> Weight {
+fn spoken_weight(item: &Item, sentence: &Sentence) -> Weight {
     match &item.news {
         News::Happened(event)
             if matches!(event.kind, EventKind::Acted(Action::Message(..) | Action::Links(..))) =>
         {
             Weight::Step
         }
-        _ => told.weight,
+        _ => sentence.weight,
     }
 }
 
@@ -231,7 +231,7 @@ mod tests {
         player.act(on_s1(ServerAction::Restart));
         let restart = player.caption.shown.clone();
         assert_ne!(restart, crash);
-        player.caption.pass(READING_US);
+        player.caption.tick(MIN_READING_US);
         player.send(None);
         assert_ne!(player.caption.shown, restart);
     }
@@ -241,12 +241,12 @@ mod tests {
         let Player { mut caption, mut run, .. } = crashed();
         let first = caption.spoken().to_owned();
         assert_ne!(first, "", "actions are announced at once");
-        caption.pass(READING_US);
+        caption.tick(MIN_READING_US);
         run.act(on_s1(ServerAction::Restart)).unwrap();
-        caption.follow(run.feed());
-        caption.pass(SPEAKING_US - READING_US - 1);
+        caption.sync(run.feed());
+        caption.tick(MIN_ANNOUNCEMENT_GAP_US - MIN_READING_US - 1);
         assert_eq!(caption.spoken(), first);
-        caption.pass(1);
+        caption.tick(1);
         assert_ne!(caption.spoken(), first);
     }
 

@@ -19,21 +19,21 @@ impl Changed {
 
     /// Whether anything about a server has changed, apart from timers.
     pub fn server(&self, now: &Host) -> bool {
-        self.is_news(now, seen)
+        self.differs(now, visible_state)
     }
 
     /// Whether an entry is new in a server's log, or newly committed there.
     pub fn entry(&self, now: &Host, index: LogIndex) -> bool {
-        self.is_news(now, |host| (host.log().term_at(index), index <= committed(host)))
+        self.differs(now, |host| (host.log().term_at(index), index <= committed(host)))
     }
 
-    fn is_news<T: PartialEq>(&self, now: &Host, of: impl Fn(&Host) -> T) -> bool {
+    fn differs<T: PartialEq>(&self, now: &Host, of: impl Fn(&Host) -> T) -> bool {
         self.before(now.id()).is_some_and(|before| of(before) != of(now))
     }
 }
 
 /// The visible state of a server.
-fn seen(host: &Host) -> impl PartialEq + use<> {
+fn visible_state(host: &Host) -> impl PartialEq + use<> {
     let running = host.server().map(|server| {
         let votes = match server.role() {
             Role::Candidate(candidate) => Some((candidate.granted(), candidate.refused())),

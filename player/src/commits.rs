@@ -13,7 +13,7 @@ pub struct Commits<'a> {
 }
 
 impl<'a> Commits<'a> {
-    /// At the cursor.
+    /// The committed entries at the cursor of a run.
     pub fn of(experiment: &'a Experiment) -> Commits<'a> {
         Commits { world: experiment.world(), judges: experiment.judges() }
     }

@@ -13,7 +13,8 @@ pub(crate) struct Coursework {
     pub(crate) code: MakeCode,
 }
 
-/// From the name of the lesson, the student, the text, the run, and the answer to the question in each line.
+/// Makes a completion code from the name of the lesson, the student, the text, the run, and the answer to the question in
+/// each line.
 type MakeCode = fn(&str, &Number, &str, &Experiment, &dyn Fn(u32) -> Option<QuizAnswer>) -> Option<String>;
 
 const COURSEWORK: &Coursework = &Coursework {
@@ -31,7 +32,7 @@ pub fn link_homework() {
     LINKED.get_or_init(|| COURSEWORK);
 }
 
-/// The code for a student who has enrolled.
+/// The homework functions. Only call this once a student has enrolled.
 pub(crate) fn coursework() -> &'static Coursework {
     if cfg!(feature = "split") {
         LINKED.get().expect("it is linked before a student enrolls")

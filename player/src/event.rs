@@ -1,4 +1,4 @@
-//! What a player tells those who show it.
+//! The events that a player emits for its views.
 
 use std::rc::Rc;
 
@@ -26,9 +26,10 @@ pub enum PlayerEvent {
     Dropped(Dropped),
     /// A typed statement has ended.
     Concluded(StatementResult),
-    /// The order with this number has ended, with its results or an error.
+    /// The host request with this number has ended, with its results or an error.
     Answered(u64, Result<Vec<String>, String>),
-    /// The visitor wants these statements to happen to a learner's servers; see [`Player::show_guests`](crate::Player::show_guests).
+    /// The visitor wants these statements to happen to a learner's servers; see
+    /// [`Player::show_guests`](crate::Player::show_guests).
     AskedOfGuests(Vec<String>),
     /// The visitor has finished a lesson.
     Learned,
@@ -79,7 +80,7 @@ pub enum SessionSource {
     File,
     /// This tab, before the page was reloaded.
     Reload,
-    /// The same element, before it was removed from the host page and put back. It can't have been changed.
+    /// This element, before it was removed from the host page and put back. It can't have been changed.
     Return,
     /// The host page, which may do everything.
     Page,

@@ -1,4 +1,4 @@
-//! What follows from a frame, and from each change.
+//! The update for each frame, and the one after each change.
 
 mod fast_forward;
 
@@ -11,25 +11,25 @@ use crate::event::PlayerEvent;
 use crate::playback::{Motion, Recipient};
 use crate::run::MAX_EVENTS_PER_FRAME;
 
-/// After an hour in the background, a tab continues where it was. Between two frames the program may rest.
+/// After an hour in the background, a tab continues where it was. Between two frames the program may be idle.
 const MAX_FRAME_US: u64 = 250_000;
 
 impl Player {
-    /// Continues whatever moves, because this much wall-clock time has passed. `see` gets each event of playback.
-    pub fn frame(&mut self, elapsed_us: u64, see: &mut dyn FnMut(&Experiment)) {
-        self.playback.passes = None;
+    /// Continues whatever moves, because this much wall-clock time has passed. `on_step` gets each event of playback.
+    pub fn frame(&mut self, elapsed_us: u64, on_step: &mut dyn FnMut(&Experiment)) {
+        self.playback.time_passes = None;
         if self.is_opening() {
-            self.go_on_opening();
-        } else if !self.follow_drag() {
+            self.continue_opening();
+        } else if !self.apply_drag() {
             match std::mem::take(&mut self.playback.motion) {
-                Motion::Jumping(jump) => self.jump_on(*jump),
-                Motion::Seeking => self.seek_on(),
-                Motion::Running(running) => self.run_on(running),
-                Motion::Repeating(redo) => self.repeat_on(redo),
+                Motion::Jumping(jump) => self.continue_jump(*jump),
+                Motion::Seeking => self.continue_seek(),
+                Motion::Running(running) => self.continue_statement(running),
+                Motion::Repeating(redo) => self.continue_replay(redo),
                 rest => {
                     self.playback.motion = rest;
                     if self.is_moving() {
-                        self.live(elapsed_us.min(MAX_FRAME_US), see);
+                        self.advance_playback(elapsed_us.min(MAX_FRAME_US), on_step);
                     }
                 }
             }
@@ -39,30 +39,30 @@ impl Player {
     /// Plays for any length of time, to continue from the moment that a picture shows.
     pub fn catch_up(&mut self, elapsed_us: u64) {
         if self.is_playing() && 0 < elapsed_us {
-            self.live(elapsed_us, &mut |_| {});
+            self.advance_playback(elapsed_us, &mut |_| {});
         }
     }
 
-    fn live(&mut self, elapsed_us: u64, see: &mut dyn FnMut(&Experiment)) {
-        self.caption.pass(elapsed_us);
-        self.playback.passes = Some(false);
+    fn advance_playback(&mut self, elapsed_us: u64, on_step: &mut dyn FnMut(&Experiment)) {
+        self.caption.tick(elapsed_us);
+        self.playback.time_passes = Some(false);
         if self.stops_at_question() || self.waits_for_reader(elapsed_us) {
             return;
         }
-        let elapsed_us = self.hurry(elapsed_us);
-        let (virtual_us, left_over) = self.speed().virtual_us(elapsed_us, self.playback.left_over);
-        self.playback.left_over = left_over;
-        let (until, said) =
+        let elapsed_us = self.fast_forwarded_us(elapsed_us);
+        let (virtual_us, remainder) = self.speed().virtual_us(elapsed_us, self.playback.remainder);
+        self.playback.remainder = remainder;
+        let (until, last_sentence) =
             (self.world().now() + Duration::from_micros(virtual_us), self.run.last(Landmark::Sentence));
         // What doesn't fit into this frame follows in the next one.
         let ran = self.run.run(until, MAX_EVENTS_PER_FRAME, |run| {
-            see(run);
-            run.last(Landmark::Sentence) != said
+            on_step(run);
+            run.last(Landmark::Sentence) != last_sentence
         });
         if ran == Ran::Stopped {
-            self.come_to_sentence();
+            self.on_step_reached();
         } else {
-            self.playback.passes = Some(true);
+            self.playback.time_passes = Some(true);
         }
         self.changed = Changed::default();
     }
@@ -75,7 +75,7 @@ impl Player {
     /// Whether the latest frame has played, and time still passed at its end. `None` if it hasn't, or if something else has
     /// happened since.
     pub fn time_passes(&self) -> Option<bool> {
-        self.playback.passes
+        self.playback.time_passes
     }
 
     /// Whether it plays so slowly that single messages are visible.
@@ -84,25 +84,25 @@ impl Player {
         plays && self.speed().is_readable() && !self.is_hurrying()
     }
 
-    /// Brings everything up to date that depends on the run, and goes on with the orders. It follows each change.
+    /// Brings everything up to date that depends on the run, and continues the host requests. Call it after each change.
     pub fn settle(&mut self) {
-        self.follow_selection();
+        self.sync_selection();
         while !self.is_under_way()
             && !self.is_opening()
             && let Some(statement) = self.host_requests.next_statement()
         {
-            self.set_out_on(statement, Recipient::HostRequest);
-            self.follow_selection();
+            self.start_statement(statement, Recipient::HostRequest);
+            self.sync_selection();
         }
-        self.events.append(&mut self.host_requests.answers);
-        self.opening.follow(self.runs);
-        self.caption.follow(self.run.feed());
-        self.spotlight.follow(&self.run);
-        self.follow_comparison();
-        self.follow_answer();
-        self.follow_task();
-        self.follow_progress();
-        self.follow_homework();
+        self.events.append(&mut self.host_requests.replies);
+        self.opening.sync(self.runs);
+        self.caption.sync(self.run.feed());
+        self.spotlight.sync(&self.run);
+        self.sync_comparison();
+        self.sync_answer();
+        self.sync_task();
+        self.sync_progress();
+        self.sync_homework();
     }
 
     /// What has happened since the last call, oldest first.

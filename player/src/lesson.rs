@@ -1,4 +1,7 @@
 //! What a reader does with a lesson: open it, go through its steps, answer, and try things.
+//!
+//! Nothing that visitors do to the cluster ends a lesson, because a beginner can't repair a run. *Try it* gives beginners a
+//! cluster of their own (`trial`), and if a line fails after the visitor's changes, *Next* continues without them.
 
 mod answers;
 mod open;
@@ -17,7 +20,7 @@ use crate::progress::Reviewed;
 pub use open::lesson_given;
 pub use scenes::ClickAction;
 
-/// The reader, from lesson to lesson.
+/// The reader's state that outlives a lesson.
 #[derive(Default)]
 pub(crate) struct Learner {
     /// The level of each kind of practice question.

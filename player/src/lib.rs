@@ -1,8 +1,8 @@
 //! A run that can be watched, moved through and acted on, with a lesson in it.
 //!
 //! A [`Player`] knows no browser and no panels, so a page, a dialog and a test can each have one. Change it, call
-//! [`Player::settle`], and read its [`PlayerEvent`]s. Wall-clock time arrives through [`Player::frame`], so what happens never depends
-//! on the frame rate.
+//! [`Player::settle`], and read its [`PlayerEvent`]s. Wall-clock time arrives through [`Player::frame`], so what happens
+//! never depends on the frame rate.
 //!
 //! ```
 //! use player::Player;
@@ -15,7 +15,31 @@
 //! }
 //! ```
 //!
-//! Each module has its own methods of the player. `ARCHITECTURE.md` lists them in the order in which they use each other.
+//! The page has a player, and so do the Embed dialog, which looks for a moment, and the help, which draws its symbols. This
+//! crate isn't in `crates/`, because its public items may change.
+//!
+//! # Modules
+//!
+//! A player has an [`Experiment`], the state of playback, undo, the position in a lesson, queued statements, and what a
+//! session keeps. Each module adds its own methods to it. None calls a module above it in this table, and
+//! `tests/architecture.rs` checks that there are no cycles.
+//!
+//! | module | content |
+//! | --- | --- |
+//! | `frame` | the update for each frame, and the one after each change |
+//! | `opening`, `session` | opening sessions and logs over several frames; what a session keeps besides the run |
+//! | `lesson` | opening a lesson, its steps, answers, practice, reviews, and *Try it* |
+//! | `seek`, `begin` | going to a place that a host page names; beginning another run |
+//! | `act`, `branches`, `selection`, `spotlight` | acting on the world; other branches; what is selected, and explained |
+//! | `reading` | where the reader is in the open scenario, and what was answered |
+//! | `playback` | playing, jumping, and statements that take time |
+//! | `host_requests`, `undo`, `caption`, `notices`, `progress`, `request`, `run` | state that the other modules change |
+//!
+//! # Invariants
+//!
+//! - [`Player::settle`] follows each change, so that no module has to know what depends on it.
+//! - What can't be seen from the state afterwards is a [`PlayerEvent`], so that the player calls no feature of the page.
+//! - A frame only says how far time may advance, within limits. So a slow computer shows the same history.
 
 mod act;
 mod begin;
@@ -94,7 +118,7 @@ pub struct Player {
     pub asked: Option<scenario::Question>,
     /// The visitor's next request.
     pub request: NextRequest,
-    /// What the visitor is told.
+    /// The notices for the visitor.
     pub notices: Notices,
     /// What has just happened, in words.
     pub caption: Caption,
@@ -104,7 +128,7 @@ pub struct Player {
     pub reading: Reading,
     /// What the visitor has learned.
     pub progress: LearningProgress,
-    begin: begin::Before,
+    begin: begin::SavedFreePlay,
     branches: Option<Box<SideBySide>>,
     lesson: lesson::Learner,
     opening: opening::LoadState,

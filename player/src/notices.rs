@@ -1,4 +1,4 @@
-//! Notices for the visitor. They answer what the visitor did last, so they go with the next thing that is done.
+//! Notices for the visitor. They answer what the visitor did last, so the next action removes them.
 
 use crate::Player;
 use crate::refusal::Unavailable;
@@ -18,9 +18,9 @@ pub struct Notice {
 /// How long a notice stays unless the visitor dismisses it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Until {
-    /// With the next thing that the visitor does.
-    NextDeed,
-    /// The same, but an error in what was typed stays until it is corrected.
+    /// Until the visitor's next action.
+    NextAction,
+    /// Until the next action, but an error in what was typed stays until it is corrected.
     Corrected(Unavailable),
     /// It stays, such as a notice about a wrong setting in the address.
     Dismissed,
@@ -36,7 +36,7 @@ const MAX_NOTICES: usize = 6;
 pub struct Notices {
     list: Vec<Notice>,
     /// The number of notices so far.
-    told: u64,
+    count: u64,
 }
 
 impl Notices {
@@ -47,30 +47,30 @@ impl Notices {
 
     /// The number of notices so far.
     pub fn told(&self) -> u64 {
-        self.told
+        self.count
     }
 
-    /// The latest one, if there were that many before it.
-    pub fn since(&self, told: u64) -> Option<&Notice> {
-        self.list.last().filter(|notice| told < notice.id)
+    /// The latest notice, if it came after the first `count` notices.
+    pub fn since(&self, count: u64) -> Option<&Notice> {
+        self.list.last().filter(|notice| count < notice.id)
     }
 
-    /// Drops those after the first ones, which were about a dialog.
-    pub fn drop_since(&mut self, told: u64) {
-        self.list.retain(|notice| notice.id <= told);
+    /// Drops the notices after the first `count`, such as those about a dialog.
+    pub fn drop_since(&mut self, count: u64) {
+        self.list.retain(|notice| notice.id <= count);
     }
 
-    /// Drops the one about a run that may differ, because another one says more.
-    pub(crate) fn drop_doubts(&mut self) {
+    /// Drops the notice about a run that may differ, because another one says more.
+    pub(crate) fn drop_version_warning(&mut self) {
         self.list.retain(|notice| !notice.text.ends_with(MAY_DIFFER));
     }
 
-    /// Drops all of them.
+    /// Drops all notices.
     pub fn clear(&mut self) {
         self.list.clear();
     }
 
-    /// Drops one.
+    /// Drops the notice with this id.
     pub fn dismiss(&mut self, id: u64) {
         self.list.retain(|notice| notice.id != id);
     }
@@ -79,44 +79,44 @@ impl Notices {
 impl Player {
     /// Reports a failure.
     pub fn notify(&mut self, text: String) {
-        self.note(text, true, Until::NextDeed);
+        self.push_notice(text, true, Until::NextAction);
     }
 
     /// Reports a success or a new state.
     pub fn inform(&mut self, text: &str) {
-        self.note(text.to_owned(), false, Until::NextDeed);
+        self.push_notice(text.to_owned(), false, Until::NextAction);
     }
 
-    /// Tells why something is not available.
+    /// Reports why something is not available.
     pub fn refuse(&mut self, why: Unavailable) {
-        self.note(why.sentence(), true, Until::Corrected(why));
+        self.push_notice(why.sentence(), true, Until::Corrected(why));
     }
 
-    fn note(&mut self, text: String, is_error: bool, until: Until) {
+    fn push_notice(&mut self, text: String, is_error: bool, until: Until) {
         self.notices.list.retain(|notice| notice.text != text);
         if self.notices.list.len() == MAX_NOTICES {
             self.notices.list.remove(0);
         }
-        self.notices.told += 1;
-        self.notices.list.push(Notice { id: self.notices.told, text, is_error, until });
+        self.notices.count += 1;
+        self.notices.list.push(Notice { id: self.notices.count, text, is_error, until });
     }
 
     /// Shows what the sender of a link has written. The visitor may want to read it again after trying something.
-    pub(crate) fn pass_on(&mut self, text: String) {
-        self.note(text, false, Until::Dismissed);
+    pub(crate) fn show_sender_note(&mut self, text: String) {
+        self.push_notice(text, false, Until::Dismissed);
     }
 
     /// Reports a wrong setting, which stays wrong whatever the visitor does.
     pub fn warn(&mut self, text: String) {
-        self.note(text, true, Until::Dismissed);
+        self.push_notice(text, true, Until::Dismissed);
     }
 
-    /// The visitor has done something, so the notices up to this number go, unless they are still true.
-    pub fn drop_notices(&mut self, told: u64) {
+    /// Drops the first `count` notices after an action of the visitor, unless they are still true.
+    pub fn drop_notices(&mut self, count: u64) {
         let is_request_wrong = self.request.error().is_some();
         self.notices.list.retain(|notice| match notice.until {
             Until::Corrected(Unavailable::Request) if is_request_wrong => true,
-            Until::NextDeed | Until::Corrected(_) => told < notice.id,
+            Until::NextAction | Until::Corrected(_) => count < notice.id,
             Until::Dismissed => true,
         });
     }

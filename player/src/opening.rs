@@ -1,4 +1,7 @@
 //! Opening sessions and logs, which takes several frames.
+//!
+//! A link or file replaces the current run only after its replay is complete, so that a broken link doesn't cost visitors
+//! their work.
 
 mod guests;
 mod log;
@@ -12,7 +15,7 @@ use scenario::Instruction;
 use crate::Player;
 use crate::event::SessionSource;
 use crate::notices::MAY_DIFFER;
-use crate::run::EVENTS_PER_FRAME_OF_OPENING;
+use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 use crate::seek::StartPosition;
 use crate::text::seconds;
 
@@ -21,8 +24,8 @@ pub use log::{FilePart, IncomingLog, OpenLog, WrongDecision, broken_guarantee, m
 /// What is being opened, and the log that is open.
 #[derive(Default)]
 pub(crate) struct LoadState {
-    /// The run that all this belongs to.
-    of_run: u64,
+    /// The number of the run that this state belongs to.
+    run_number: u64,
     /// The session that is being opened.
     session: Option<Box<dyn InProgress>>,
     incoming: Option<Box<dyn InProgress>>,
@@ -58,7 +61,7 @@ impl InProgress for SessionReplay {
     }
 
     fn advance(mut self: Box<Self>, player: &mut Player) {
-        match self.opening.go_on(EVENTS_PER_FRAME_OF_OPENING) {
+        match self.opening.go_on(MAX_EVENTS_PER_LOADING_FRAME) {
             Ok(false) => player.opening.session = Some(self),
             Ok(true) => player.show_session(*self),
             Err(error) => player.refuse_to_open(self.source, &error.to_string()),
@@ -67,10 +70,10 @@ impl InProgress for SessionReplay {
 }
 
 impl LoadState {
-    /// Another run ends all of it.
-    pub(crate) fn follow(&mut self, run: u64) {
-        if self.of_run != run {
-            *self = LoadState { of_run: run, start: self.start.take(), ..LoadState::default() };
+    /// Resets the state if another run has begun.
+    pub(crate) fn sync(&mut self, run: u64) {
+        if self.run_number != run {
+            *self = LoadState { run_number: run, start: self.start.take(), ..LoadState::default() };
         }
     }
 }
@@ -102,36 +105,36 @@ impl Player {
         (self.opening.session, self.opening.incoming) = (None, None);
     }
 
-    /// Opens a session, or tells why that is not possible. A short one opens at once.
+    /// Opens a session, or reports why that is not possible. A short one opens at once.
     pub fn open_session(&mut self, source: SessionSource, session: Session) {
         let view = session.view.clone();
         self.stop();
-        self.opening.follow(self.runs);
+        self.opening.sync(self.runs);
         match Opening::new(session) {
             Ok(opening) => self.opening.session = Some(Box::new(SessionReplay { source, opening, view })),
             Err(error) => return self.refuse_to_open(source, &error.to_string()),
         }
-        self.go_on_opening();
+        self.continue_opening();
     }
 
     /// Continues opening.
-    pub(crate) fn go_on_opening(&mut self) {
+    pub(crate) fn continue_opening(&mut self) {
         if let Some(opening) = self.opening.session.take().or_else(|| self.opening.incoming.take()) {
             opening.advance(self);
         }
     }
 
     fn show_session(&mut self, SessionReplay { source, opening, view }: SessionReplay) {
-        let told = opening.has_changed().then(|| updated(source, opening.skipped()));
-        // Orders that wait for the session run there.
+        let warning = opening.has_changed().then(|| version_warning(source, opening.skipped()));
+        // Host requests that wait for the session run there.
         let host_requests = std::mem::take(&mut self.host_requests);
         self.reopen(opening.finish());
         self.host_requests = host_requests;
         let notices = self.notices.told();
         self.view_as(view, source);
         self.arrive(None);
-        match told {
-            Some(told) => self.inform(&told),
+        match warning {
+            Some(warning) => self.inform(&warning),
             // The sender's note says more.
             None if source.is_again() || notices < self.notices.told() => {}
             None if self.is_simple() => self.inform("You opened a shared moment"),
@@ -143,7 +146,7 @@ impl Player {
         }
     }
 
-    /// Tells why a session can't be opened.
+    /// Reports why a session can't be opened.
     pub fn refuse_to_open(&mut self, source: SessionSource, error: &str) {
         let what = match source {
             SessionSource::Link | SessionSource::Page => "this link",
@@ -155,8 +158,8 @@ impl Player {
     }
 }
 
-/// Tells that the run may differ from the original, and which actions were skipped.
-fn updated(source: SessionSource, skipped: &[(Time, Instruction)]) -> String {
+/// A warning that the run may differ from the original, and which actions were skipped.
+fn version_warning(source: SessionSource, skipped: &[(Time, Instruction)]) -> String {
     let since = match source {
         SessionSource::Link | SessionSource::Page => "this link was made",
         SessionSource::File => "this file was saved",

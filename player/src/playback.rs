@@ -16,24 +16,24 @@ pub(crate) struct Playback {
     pub(crate) motion: Motion,
     speed: Speed,
     /// Fractions of a virtual microsecond that are left over.
-    pub(crate) left_over: u64,
+    pub(crate) remainder: u64,
     /// For how long nothing has happened, in wall-clock time.
     pub(crate) quiet_us: u64,
-    /// Whether time still passed at the end of the latest frame, or stood still for the reader. The next frame tells it if
-    /// something else has happened since.
-    pub(crate) passes: Option<bool>,
+    /// Whether time still passed at the end of the latest frame, or stood still for the reader. `None` if something else has
+    /// happened since.
+    pub(crate) time_passes: Option<bool>,
     /// Whether playback waits for something else, such as a dialog.
     is_waiting: bool,
     /// The wall-clock time that the reader has had for this step, or that has passed since the previous one.
     pub(crate) waited_us: u64,
     /// Whether it plays to the answer of a question. That ends when it is started or stopped in another way.
-    pub(crate) is_to_answer: bool,
+    pub(crate) plays_to_answer: bool,
 }
 
 impl Playback {
-    /// The reader is at another place, and needs time again.
-    pub(crate) fn rest(&mut self) {
-        (self.waited_us, self.is_to_answer) = (0, false);
+    /// Restarts the reading time, because the reader is at another step.
+    pub(crate) fn reset_reading_time(&mut self) {
+        (self.waited_us, self.plays_to_answer) = (0, false);
     }
 }
 
@@ -60,6 +60,6 @@ impl Player {
 
     /// Sets the playback speed.
     pub fn set_speed(&mut self, speed: Speed) {
-        (self.playback.speed, self.playback.left_over) = (speed, 0);
+        (self.playback.speed, self.playback.remainder) = (speed, 0);
     }
 }

@@ -1,4 +1,7 @@
 //! The lessons that the visitor has finished, and their first answers. They stay in the visitor's browser.
+//!
+//! The date comes from outside ([`Reviews::today`]), so that tests can skip days. Stored lines that are unknown are ignored,
+//! so that older versions can open newer progress.
 
 mod record;
 mod review;
@@ -59,7 +62,7 @@ impl LearningProgress {
         done().find(|done| done.missed).or_else(|| done().next()).map(|done| done.lesson)
     }
 
-    /// As stored in the browser, or in a file.
+    /// The progress as text, as it is stored in the browser, or in a file.
     pub fn text(&self) -> String {
         let missed = |done: &Done| if done.missed { MISSED } else { "" };
         let done = self.done.iter().map(|done| format!("{DONE}{}{}\n", done.lesson.name, missed(done)));
@@ -82,7 +85,7 @@ impl LearningProgress {
             if let Some(lesson) = Lesson::named(name) {
                 self.finish(lesson, name != line);
                 // Earlier versions kept no dates, and one result for all questions. It counts as yesterday's.
-                for question in (0..lesson.questions()).map(|place| Reviewed::Question(lesson, place)) {
+                for question in (0..lesson.questions()).map(|index| Reviewed::Question(lesson, index)) {
                     if !self.reviews.knows(question) {
                         self.reviews.answer(question, name == line, self.reviews.today.saturating_sub(1));
                     }
@@ -95,14 +98,14 @@ impl LearningProgress {
         self.reviews.answer(question, is_right, self.reviews.today);
     }
 
-    /// A kind of practice comes back once an answer was wrong.
-    pub(crate) fn practised(&mut self, kind: Practice, is_right: bool) {
+    /// Records a practice answer. A kind of practice comes back once an answer was wrong.
+    pub(crate) fn record_practice(&mut self, kind: Practice, is_right: bool) {
         if !is_right || self.reviews.knows(Reviewed::Practice(kind)) {
             self.answered(Reviewed::Practice(kind), is_right);
         }
     }
 
-    /// The latest lesson comes last.
+    /// Marks a lesson as finished. The latest one comes last.
     pub(crate) fn finish(&mut self, lesson: &'static Lesson, missed: bool) {
         self.done.retain(|known| known.lesson != lesson);
         self.done.push(Done { lesson, missed });
@@ -139,7 +142,7 @@ mod tests {
         let mut progress = LearningProgress::default();
         progress.reviews.today = 100;
         progress.add("raft-progress 1\ndone basics-1-crash\ndone basics-2-majority missed\n");
-        let [right, wrong] = [0, 1].map(|place| Reviewed::Question(&LESSONS[place], 0));
+        let [right, wrong] = [0, 1].map(|index| Reviewed::Question(&LESSONS[index], 0));
         assert_eq!(progress.reviews.due(), [wrong]);
         let mut moved = LearningProgress::default();
         moved.reviews.today = 105;

@@ -1,6 +1,6 @@
 //! The open scenario, the position in it, and the answers to its questions.
 
-mod hand_in;
+mod completion;
 mod position;
 mod questions;
 mod text;
@@ -19,8 +19,8 @@ use crate::caption::Caption;
 use crate::progress::Reviewed;
 use crate::undo::Undo;
 
-pub use hand_in::BETWEEN_ANSWERS;
-pub(crate) use hand_in::SHOWN;
+pub use completion::BETWEEN_ANSWERS;
+pub(crate) use completion::SHOWN;
 pub use position::Prompt;
 pub use questions::ANSWER_FIRST;
 
@@ -28,11 +28,11 @@ pub use questions::ANSWER_FIRST;
 #[derive(Default)]
 pub struct Reading {
     pub(crate) phase: Phase,
-    pub(crate) played: Option<Played>,
+    pub(crate) opened: Option<OpenScenario>,
     /// The selected step, if there are several at this moment.
     pub(crate) chosen: Option<(Moment, usize)>,
     /// The moment whose steps the reader has finished during auto-play.
-    pub(crate) read: Option<Moment>,
+    pub(crate) finished_at: Option<Moment>,
     /// The answers to the questions.
     pub(crate) answers: Answers,
     /// The completion code, once the lesson is over, and what it says about the task.
@@ -48,19 +48,19 @@ pub struct Reading {
 pub(crate) enum Phase {
     /// It stops at each step.
     #[default]
-    ByHand,
+    Manual,
     /// It plays from step to step, with time to read each one.
-    OnItsOwn,
+    AutoPlay,
 
     /// It waits while the visitor tries a question with a cluster of their own.
-    Trying(Box<Detour>),
+    Trying(Box<SuspendedLesson>),
     /// It is over, and the visitor plays on with its cluster.
-    PlaysOn,
+    FreePlay,
 }
 
 /// A scenario as it was opened.
 #[derive(Clone, Default)]
-pub(crate) struct Played {
+pub(crate) struct OpenScenario {
     /// Its name, if it is a lesson.
     pub(crate) name: Option<&'static str>,
     pub(crate) text: Rc<str>,
@@ -73,35 +73,35 @@ pub(crate) struct Played {
     /// The student whose variant it is.
     pub(crate) student: Option<Number>,
     /// Its name in completion codes, if it is a lecturer's own scenario.
-    pub(crate) own: Option<String>,
+    pub(crate) custom_name: Option<String>,
 }
 
-impl Played {
+impl OpenScenario {
     /// For a scenario without a text of its own, such as one from a link.
-    fn printed(scenario: &Scenario) -> Played {
+    fn printed(scenario: &Scenario) -> OpenScenario {
         let text = scenario.to_string();
         let read = Scenario::parse(&text).ok();
         let numbers = read.map(|read| read.lines.iter().map(|line| line.number).collect());
-        Played { text: text.into(), numbers, ..Played::default() }
+        OpenScenario { text: text.into(), numbers, ..OpenScenario::default() }
     }
 }
 
 impl Reading {
     /// The beginning of a run whose scenario has this text.
     pub(crate) fn with_text(text: Rc<str>) -> Reading {
-        Reading { played: Some(Played { text, ..Played::default() }), ..Reading::default() }
+        Reading { opened: Some(OpenScenario { text, ..OpenScenario::default() }), ..Reading::default() }
     }
 
     /// The beginning of a run. Its scenario is printed, because it may have been opened without a text.
     pub(crate) fn of(run: &Experiment) -> Reading {
         let scenario = run.scenario();
-        let played = (!scenario.lines.is_empty()).then(|| Played::printed(scenario));
-        Reading { played, ..Reading::default() }
+        let opened = (!scenario.lines.is_empty()).then(|| OpenScenario::printed(scenario));
+        Reading { opened, ..Reading::default() }
     }
 
     /// Whether auto-play is on.
     pub fn is_on_its_own(&self) -> bool {
-        matches!(self.phase, Phase::OnItsOwn)
+        matches!(self.phase, Phase::AutoPlay)
     }
 
     /// The servers that the reader has chosen so far, if the answer can be several.
@@ -114,34 +114,34 @@ impl Reading {
         &self.answers.typed
     }
 
-    /// Whether the visitor plays with its cluster, and it doesn't lead.
-    pub(crate) fn is_played_on(&self) -> bool {
-        matches!(self.phase, Phase::Trying(_) | Phase::PlaysOn)
+    /// Whether the visitor plays freely with the lesson's cluster.
+    pub(crate) fn is_free_play(&self) -> bool {
+        matches!(self.phase, Phase::Trying(_) | Phase::FreePlay)
     }
 
     /// The text of the open scenario.
     pub fn text(&self) -> Option<&Rc<str>> {
-        self.played.as_ref().map(|played| &played.text)
+        self.opened.as_ref().map(|opened| &opened.text)
     }
 
-    /// The same, if it is not a lesson.
+    /// The text of the open scenario, unless it is a lesson.
     pub fn own_text(&self) -> Option<&str> {
-        self.played.as_ref().filter(|played| played.name.is_none()).map(|played| &*played.text)
+        self.opened.as_ref().filter(|opened| opened.name.is_none()).map(|opened| &*opened.text)
     }
 
     /// Whether the open scenario explains the arcs around the servers.
     pub fn explains_timers(&self) -> bool {
-        self.played.as_ref().is_some_and(|played| played.text.contains(" arc"))
+        self.opened.as_ref().is_some_and(|opened| opened.text.contains(" arc"))
     }
 
     /// What the reader knows at the end of the open scenario; empty if it doesn't say.
     pub fn known(&self) -> String {
-        self.played.as_ref().map_or_else(String::new, |played| lessons::known(&played.text))
+        self.opened.as_ref().map_or_else(String::new, |opened| lessons::known(&opened.text))
     }
 
     /// A one-line description of the open scenario; empty if it has none.
     pub fn about(&self) -> &str {
-        self.played.as_ref().map_or("", |played| lessons::about(&played.text))
+        self.opened.as_ref().map_or("", |opened| lessons::about(&opened.text))
     }
 }
 
@@ -190,7 +190,7 @@ impl Answers {
 }
 
 /// The lesson that waits, and the question that the visitor tries.
-pub(crate) struct Detour {
+pub(crate) struct SuspendedLesson {
     pub(crate) run: Experiment,
     pub(crate) start: Moment,
     pub(crate) reading: Reading,

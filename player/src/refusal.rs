@@ -12,7 +12,7 @@ pub const LOCKED: &str = "This page does not allow that";
 /// Why something is not available. The sentence is only made when it is needed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unavailable {
-    /// For a reason of the page itself.
+    /// A reason of the page itself, with its message.
     Said(&'static str),
     /// The request is invalid.
     Request,

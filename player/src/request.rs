@@ -34,7 +34,7 @@ impl NextRequest {
         Operation::parse(&self.text).map_err(|_| Unavailable::Request)
     }
 
-    /// Sending it to a server, or to the one that the client believes to be the leader.
+    /// The action that sends it to a server, or to the one that the client believes to be the leader.
     ///
     /// # Errors
     ///
@@ -43,7 +43,7 @@ impl NextRequest {
         Ok(self.ask_for(via, self.operation()?))
     }
 
-    /// The same for another request of its client.
+    /// The action by which this client sends another operation.
     pub fn ask_for(&self, via: Option<ServerId>, operation: Operation) -> sim::Action {
         sim::Action::Cluster(ClusterAction::Request { client: self.client, via, operation })
     }

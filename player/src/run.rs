@@ -6,16 +6,16 @@ use sim::{BranchError, BranchId, ClusterAction, Host, Moment, Operation, Setup, 
 
 use crate::Player;
 
-/// A longer frame is cut short: playback slows down, and a long jump takes several frames. This is just
+/// The event budget of a frame. Beyond it, playback slows down, and a long jump takes several frames. This is just
 /// enough to go from a snapshot to any moment before the next one.
 pub(crate) const MAX_EVENTS_PER_FRAME: u64 = 4_200;
-/// The same for opening a session, for jumps to a named place, and before the first rendering. These show
+/// The event budget of a frame for opening a session, for jumps to a named place, and before the first rendering. These show
 /// their progress, so a frame may take longer.
-pub(crate) const EVENTS_PER_FRAME_OF_OPENING: u64 = 30_000;
+pub(crate) const MAX_EVENTS_PER_LOADING_FRAME: u64 = 30_000;
 
 /// A moment of a branch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Spot {
+pub(crate) struct BranchMoment {
     /// The branch.
     pub(crate) branch: BranchId,
     /// The moment.
@@ -23,7 +23,7 @@ pub(crate) struct Spot {
 }
 
 /// The time before the first election. At 1/50 this takes a second.
-const PRELUDE: Duration = Duration::from_millis(20);
+const LEAD_IN: Duration = Duration::from_millis(20);
 
 /// A run shortly before its first event, so that the visitor does not have to wait.
 pub fn fresh(setup: Setup) -> Experiment {
@@ -31,7 +31,7 @@ pub fn fresh(setup: Setup) -> Experiment {
         unreachable!("the options allow only setups that work")
     };
     if let Some(first) = run.next_at() {
-        run.rest_until(first - PRELUDE);
+        run.rest_until(first - LEAD_IN);
     }
     run
 }
@@ -87,7 +87,7 @@ impl Player {
     }
 
     /// Starts a jump, but not to before the beginning.
-    pub(crate) fn aim(&mut self, destination: Destination) -> Result<(), BranchError> {
+    pub(crate) fn set_destination(&mut self, destination: Destination) -> Result<(), BranchError> {
         self.run.set_out(match destination {
             Destination::Beginning => Destination::Moment(self.beginning()),
             Destination::Time(time) => Destination::Time(time.max(self.beginning().at)),
@@ -96,8 +96,8 @@ impl Player {
     }
 
     /// The branch and the moment of the cursor.
-    pub(crate) fn here(&self) -> Spot {
-        Spot { branch: self.run.branch().id(), moment: self.run.moment() }
+    pub(crate) fn here(&self) -> BranchMoment {
+        BranchMoment { branch: self.run.branch().id(), moment: self.run.moment() }
     }
 
     /// The seed of this run.

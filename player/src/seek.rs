@@ -9,12 +9,12 @@ use raft::{Duration, Time};
 use crate::Player;
 use crate::playback::Motion;
 use crate::reading::Phase;
-use crate::run::EVENTS_PER_FRAME_OF_OPENING;
+use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 
 pub use pin::Pin;
 pub use place::Place;
 
-/// Going further would take half a minute on a slow machine.
+/// The maximum number of events to simulate. Going further would take half a minute on a slow machine.
 const MAX_EVENTS: u64 = if cfg!(test) { 150_000 } else { 2_000_000 };
 /// No scenario takes longer, because a statement that waits for more than a day does not parse.
 const MAX_DURATION: Duration = Duration::from_millis(100 * 24 * 60 * 60 * 1_000);
@@ -44,19 +44,19 @@ enum SeekTarget {
     },
 }
 
-/// A jump to such a place.
+/// A jump to a place that the host page has named.
 pub(crate) struct Seek {
-    sought: SeekTarget,
+    target: SeekTarget,
     from: Time,
     start: StartPosition,
-    /// Whether it must get there whatever was done by hand since the start.
-    is_later: bool,
+    /// Whether it must get there, even if that discards what was done by hand since the start.
+    discards_changes: bool,
 }
 
 impl Seek {
     /// The progress in percent.
     fn percent(&self, run: &Experiment) -> u64 {
-        let (come, all) = match self.sought {
+        let (done, total) = match self.target {
             SeekTarget::Beginning | SeekTarget::End => (0, 1),
             SeekTarget::Time(time) => {
                 let since = |time: Time| time.as_micros().saturating_sub(self.from.as_micros());
@@ -67,7 +67,7 @@ impl Seek {
                 (line.map_or(0, |line| line.number.into()), u64::from(own))
             }
         };
-        (come * 100 / all.max(1)).min(100)
+        (done * 100 / total.max(1)).min(100)
     }
 }
 
@@ -106,54 +106,54 @@ impl Player {
     /// Goes to a place and pauses there.
     pub fn seek(&mut self, place: Place) {
         self.set_playing(false);
-        self.set_out_for_place(StartPosition { place: Some(place), ..StartPosition::default() }, true);
+        self.start_seek(StartPosition { place: Some(place), ..StartPosition::default() }, true);
     }
 
     /// Goes to where the run starts.
     pub fn start_at(&mut self, start: StartPosition) {
-        self.set_out_for_place(start, false);
+        self.start_seek(start, false);
     }
 
-    fn set_out_for_place(&mut self, start: StartPosition, is_later: bool) {
+    fn start_seek(&mut self, start: StartPosition, discards_changes: bool) {
         let Some(place) = start.place else {
-            return self.be_at_start(&start);
+            return self.finish_seek(&start);
         };
         self.playback.motion = Motion::Paused;
-        let set_out = self.find(place).and_then(|sought| {
+        let started = self.find(place).and_then(|target| {
             let end = self.run.end().at;
-            let destination = match sought {
+            let destination = match target {
                 SeekTarget::Beginning | SeekTarget::Line { .. } => Destination::Beginning,
                 SeekTarget::Time(time) if time < end => Destination::Time(time),
                 SeekTarget::End | SeekTarget::Time(_) => Destination::End,
             };
-            self.aim(destination).map(|()| sought).map_err(|error| error.to_string())
+            self.set_destination(destination).map(|()| target).map_err(|error| error.to_string())
         });
-        match set_out {
-            Ok(sought) => {
-                self.seek = Some(Seek { sought, from: self.beginning().at, start, is_later });
-                self.seek_on();
+        match started {
+            Ok(target) => {
+                self.seek = Some(Seek { target, from: self.beginning().at, start, discards_changes });
+                self.continue_seek();
             }
             Err(error) => self.notify(error),
         }
     }
 
     /// Continues the jump for one frame.
-    pub(crate) fn seek_on(&mut self) {
+    pub(crate) fn continue_seek(&mut self) {
         let Some(seek) = self.seek.take() else { return };
-        match go_on_to(&mut self.run, seek.sought) {
+        match advance_to(&mut self.run, seek.target) {
             Ok(false) => (self.playback.motion, self.seek) = (Motion::Seeking, Some(seek)),
             Ok(true) => {
                 self.arrive(None);
                 let now = self.world().now();
-                let is_now = seek.is_later && seek.sought == SeekTarget::Time(now);
-                match is_now.then(|| self.done_by_hand().find(|moment| moment.at == now)).flatten() {
+                let is_now = seek.discards_changes && seek.target == SeekTarget::Time(now);
+                match is_now.then(|| self.manual_actions().find(|moment| moment.at == now)).flatten() {
                     Some(before) => self.go(Destination::Moment(before)),
-                    None => self.be_at_start(&seek.start),
+                    None => self.finish_seek(&seek.start),
                 }
             }
-            Err(_) if seek.is_later && self.is_off_course() => {
+            Err(_) if seek.discards_changes && self.is_off_course() => {
                 self.begin_without_changes();
-                self.set_out_for_place(seek.start, true);
+                self.start_seek(seek.start, true);
             }
             Err(error) => {
                 self.notify(error);
@@ -162,28 +162,28 @@ impl Player {
         }
     }
 
-    fn be_at_start(&mut self, start: &StartPosition) {
+    fn finish_seek(&mut self, start: &StartPosition) {
         let differences = start.pin.and_then(|pin| pin.differences(&Pin::of(self.world())));
         if let Some(differences) = differences {
             // This notice says more than the one about the link.
-            self.notices.drop_doubts();
+            self.notices.drop_version_warning();
             self.notify(differences);
         }
         if start.plays {
             self.set_playing(true);
             if self.has_scenario() {
-                self.reading.phase = Phase::OnItsOwn;
+                self.reading.phase = Phase::AutoPlay;
             }
         }
     }
 }
 
 /// Continues the jump; true once it has arrived. A jump that was already under way comes first.
-fn go_on_to(run: &mut Experiment, sought: SeekTarget) -> Result<bool, String> {
-    if run.go_on(EVENTS_PER_FRAME_OF_OPENING) == Arrival::Underway {
+fn advance_to(run: &mut Experiment, target: SeekTarget) -> Result<bool, String> {
+    if run.go_on(MAX_EVENTS_PER_LOADING_FRAME) == Arrival::Underway {
         return Ok(false);
     }
-    let (until, line) = match sought {
+    let (until, line) = match target {
         SeekTarget::Beginning | SeekTarget::End => return Ok(true),
         SeekTarget::Time(time) => (time, None),
         SeekTarget::Line { own, .. } => (run.world().now() + MAX_DURATION, Some(own)),
@@ -192,9 +192,9 @@ fn go_on_to(run: &mut Experiment, sought: SeekTarget) -> Result<bool, String> {
     let is_over = |run: &Experiment| begins(run) || line.is_some() && run.director().has_ended();
     let ran = match is_over(run) {
         true => Ran::Stopped,
-        false => run.run(until, EVENTS_PER_FRAME_OF_OPENING, is_over),
+        false => run.run(until, MAX_EVENTS_PER_LOADING_FRAME, is_over),
     };
-    match (ran, sought) {
+    match (ran, target) {
         (Ran::OutOfSteps, _) if run.world().events() < MAX_EVENTS => Ok(false),
         (Ran::OutOfSteps, _) => {
             Err(format!("this moment is more than {MAX_EVENTS} events after the beginning, which is too far"))
@@ -233,8 +233,8 @@ mod tests {
             player.frame(0, &mut |_| {});
             player.settle();
         }
-        let told = &player.notices.list()[0].text;
-        assert_eq!(told, "this moment is more than 150000 events after the beginning, which is too far");
+        let notice = &player.notices.list()[0].text;
+        assert_eq!(notice, "this moment is more than 150000 events after the beginning, which is too far");
         assert!(!player.has_past());
     }
 }

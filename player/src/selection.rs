@@ -65,7 +65,7 @@ impl Player {
     }
 
     /// A message is no longer selected once it is gone.
-    pub(crate) fn follow_selection(&mut self) {
+    pub(crate) fn sync_selection(&mut self) {
         if self.selection.is_some_and(|selection| !self.is_there(selection)) {
             self.deselect();
         }

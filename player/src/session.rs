@@ -13,13 +13,13 @@ use crate::scene::Scene;
 use crate::selection::{LogCell, Selected};
 use crate::servers::all_of;
 
-/// The most characters in the sender's note.
+/// The maximum number of characters in the sender's note.
 pub const MAX_NOTE_LENGTH: usize = 200;
 
 const SIMPLE: &str = "simple";
 
 impl Player {
-    /// The session as text, for links, files and reloads. `view` has the lines of those who show the player; see
+    /// The session as text, for links, files and reloads. `view` has the lines that the player's views add; see
     /// [`PlayerEvent::Reopened`].
     ///
     /// # Errors
@@ -37,14 +37,14 @@ impl Player {
         view.extend(self.asked.map(line_of));
         view.extend(self.is_playing().then(|| "plays".to_owned()));
         view.extend(self.lesson().map(|name| format!("lesson {name}")));
-        view.extend(self.stop_here().map(|step| format!("step {step}")));
+        view.extend(self.current_stop().map(|step| format!("step {step}")));
         view.extend(self.presents.then(|| "presents".to_owned()));
         view.extend((self.scene != Scene::Full).then(|| format!("scene {}", self.scene.name())));
         let text = Session::of(self.lesson_run(), view)?.to_string();
         if text.len() <= Session::MAX_BYTES { Ok(text) } else { Err(SessionError::TooLong) }
     }
 
-    /// The lines that a link has besides: the sender's note, and whether the sender had no tools.
+    /// The additional lines of a link: the sender's note, and whether the sender had no tools.
     pub fn lines_for_reader(&self, note: &str) -> Vec<String> {
         let note = Some(note.trim()).filter(|note| !note.is_empty()).map(|note| format!("note {note}"));
         note.into_iter().chain((self.scene == Scene::Simple).then(|| SIMPLE.to_owned())).collect()
@@ -60,7 +60,7 @@ impl Player {
         all_of(self.world()).iter().find(|server| server.number().to_string() == number)
     }
 
-    /// Unknown lines are ignored, because the view does not change the run.
+    /// Restores the view from the lines of a session. Unknown lines are ignored, because the view does not change the run.
     pub fn view_as(&mut self, lines: Vec<String>, source: SessionSource) {
         // A shared moment opens paused, so that the reader can see it. A host page names its panels itself.
         let is_simple = source != SessionSource::Page && lines.iter().any(|line| line == SIMPLE);
@@ -74,8 +74,8 @@ impl Player {
                 ("message", id) => {
                     self.selection = id.parse().ok().map(|id| Selected::Message(MessageId(id)))
                 }
-                ("cell", place) => {
-                    let (number, index) = place.split_once(' ').unwrap_or((place, ""));
+                ("cell", cell) => {
+                    let (number, index) = cell.split_once(' ').unwrap_or((cell, ""));
                     let index = index
                         .parse()
                         .ok()
@@ -86,11 +86,11 @@ impl Player {
                 ("why-not", words) => self.asked = question_in(words, self),
                 ("note", note) if !source.is_again() => {
                     let note: String = note.chars().take(MAX_NOTE_LENGTH).collect();
-                    self.pass_on(format!("The sender writes: “{note}”"));
+                    self.show_sender_note(format!("The sender writes: “{note}”"));
                 }
                 _ if !source.is_again() && !is_simple => {}
-                ("lesson", name) => self.recognize(name),
-                ("step", step) => self.read(step.parse().unwrap_or_default()),
+                ("lesson", name) => self.recognize_lesson(name),
+                ("step", step) => self.select_stop(step.parse().unwrap_or_default()),
                 ("scene", name) => self.scene = Scene::named(name).unwrap_or_default(),
                 _ if !source.is_again() => {}
                 ("presents", _) => self.presents = true,
@@ -111,7 +111,7 @@ fn line_of(question: Question) -> String {
     }
 }
 
-/// The question in the rest of such a line, if it is about a server or a client that exists.
+/// The question in the rest of a `why-not` line, if it is about a server or a client that exists.
 fn question_in(words: &str, player: &Player) -> Option<Question> {
     let words: Vec<&str> = words.split(' ').collect();
     let server = player.server_numbered(words.get(1)?);

@@ -53,15 +53,15 @@ impl Spotlight {
     }
 
     /// Collects what is explained when the cursor has reached it, and goes off on another branch.
-    pub(crate) fn follow(&mut self, run: &Experiment) {
+    pub(crate) fn sync(&mut self, run: &Experiment) {
         let here = run.branch().id();
         match self {
             Spotlight::Story(story) if story.branch == here => story.visit(run),
             Spotlight::Evidence(_, branch, _) if *branch == here => {}
             Spotlight::Awaited(moment, _) if moment.events != run.moment().events => {}
-            Spotlight::Awaited(_, place) => {
+            Spotlight::Awaited(_, index) => {
                 let violations = run.judges().violations();
-                let verdict = place.map_or(violations.last(), |place| violations.get(place));
+                let verdict = index.map_or(violations.last(), |index| violations.get(index));
                 *self = verdict.map_or(Spotlight::Off, |verdict| {
                     let found = run.evidence(verdict, MAX_EVENTS);
                     let highlight = evidence::highlight(&found);

@@ -41,11 +41,11 @@ pub fn sentence(item: &Item) -> Option<Sentence> {
 
 /// The text with a capital first letter.
 pub fn capital(text: &str) -> String {
-    let mut letters = text.chars();
+    let mut chars = text.chars();
     // Without `to_uppercase`, which would add tables for all scripts to the download.
-    letters.next().map_or_else(String::new, |first| {
-        std::iter::once(first.to_ascii_uppercase()).chain(letters).collect()
-    })
+    chars
+        .next()
+        .map_or_else(String::new, |first| std::iter::once(first.to_ascii_uppercase()).chain(chars).collect())
 }
 
 /// The name of a landmark: *election*.
@@ -80,7 +80,7 @@ pub fn message(flight: &Flight) -> String {
     let packet = &flight.packet;
     let (from, to) = (endpoint(packet.from()), endpoint(packet.to()));
     let what = match packet {
-        Packet::Raft(message) => format!("term {}, {}", message.term, gist(&message.body)),
+        Packet::Raft(message) => format!("term {}, {}", message.term, summary(&message.body)),
         Packet::Request { ask, .. } => asked(*ask),
         Packet::Answer { answer: Answer::Done { .. } | Answer::Accepted, .. } => "done".to_owned(),
         Packet::Answer { answer: Answer::Refused, .. } => "no effect".to_owned(),
@@ -94,7 +94,7 @@ pub fn message(flight: &Flight) -> String {
     format!("{} from {from} to {to}, {what}", kind(packet))
 }
 
-fn gist(body: &Body) -> String {
+fn summary(body: &Body) -> String {
     match body {
         Body::RequestVote(request) if request.purpose == VotePurpose::PreVote => {
             "asks for a pre-vote".to_owned()
@@ -157,8 +157,8 @@ pub fn assignment(command: &Command) -> String {
 pub fn thousands(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
-    for (place, digit) in digits.chars().enumerate() {
-        if place != 0 && (digits.len() - place).is_multiple_of(3) {
+    for (index, digit) in digits.chars().enumerate() {
+        if index != 0 && (digits.len() - index).is_multiple_of(3) {
             text.push(',');
         }
         text.push(digit);
@@ -202,19 +202,19 @@ fn names(set: ServerSet) -> String {
 /// A configuration: *S1–S5*, *S1–S3 → S3–S5 (joint)*, *S1–S3; S4 learns*.
 pub fn configuration(membership: Membership) -> String {
     let Membership { voters, outgoing, learners } = membership;
-    let mut text = if voters.is_empty() { "no voters".to_owned() } else { row(voters) };
+    let mut text = if voters.is_empty() { "no voters".to_owned() } else { range(voters) };
     if membership.is_joint() {
-        text = format!("{} → {text} (joint)", row(outgoing));
+        text = format!("{} → {text} (joint)", range(outgoing));
     }
     match learners.len() {
         0 => text,
-        1 => format!("{text}; {} learns", row(learners)),
-        _ => format!("{text}; {} learn", row(learners)),
+        1 => format!("{text}; {} learns", range(learners)),
+        _ => format!("{text}; {} learn", range(learners)),
     }
 }
 
 /// Several servers, shortened if they are consecutive: *S1–S5*.
-fn row(set: ServerSet) -> String {
+fn range(set: ServerSet) -> String {
     match (set.iter().next(), set.iter().last()) {
         (Some(first), Some(last))
             if 2 < set.len() && u32::from(last.number() - first.number()) + 1 == set.len() =>

@@ -3,21 +3,21 @@
 use sim::BranchId;
 
 use crate::Player;
-use crate::run::Spot;
+use crate::run::BranchMoment;
 
 /// The most actions that can be undone.
-const MAX_UNDONE: usize = 200;
+const MAX_UNDO_DEPTH: usize = 200;
 
 #[derive(Default)]
 pub(crate) struct Undo {
-    done: Vec<Spot>,
-    undone: Vec<Spot>,
+    done: Vec<BranchMoment>,
+    undone: Vec<BranchMoment>,
 }
 
 impl Undo {
-    /// The visitor has acted there.
-    pub(crate) fn did(&mut self, there: Spot) {
-        if self.done.len() == MAX_UNDONE {
+    /// Records where the visitor has acted, and clears the redo stack.
+    pub(crate) fn record(&mut self, there: BranchMoment) {
+        if self.done.len() == MAX_UNDO_DEPTH {
             self.done.remove(0);
         }
         self.done.push(there);
@@ -25,19 +25,19 @@ impl Undo {
     }
 
     /// Where an undo leads. A redo returns here.
-    pub(crate) fn back(&mut self, here: Spot) -> Option<Spot> {
+    pub(crate) fn back(&mut self, here: BranchMoment) -> Option<BranchMoment> {
         self.done.pop().inspect(|_| self.undone.push(here))
     }
 
     /// Where a redo leads.
-    pub(crate) fn forward(&mut self, here: Spot) -> Option<Spot> {
+    pub(crate) fn forward(&mut self, here: BranchMoment) -> Option<BranchMoment> {
         self.undone.pop().inspect(|_| self.done.push(here))
     }
 
-    /// A branch was deleted.
+    /// Removes the entries of a deleted branch.
     pub(crate) fn forget(&mut self, branch: BranchId) {
-        self.done.retain(|spot| spot.branch != branch);
-        self.undone.retain(|spot| spot.branch != branch);
+        self.done.retain(|entry| entry.branch != branch);
+        self.undone.retain(|entry| entry.branch != branch);
     }
 }
 

@@ -14,8 +14,8 @@ pub struct SideBySide {
     pub found: Comparison,
     /// A second cursor: the other branch at the current time, or at its end.
     pub second: Experiment,
-    /// As a pointer, so that the code for comparing stays out of the page's first file.
-    follow: fn(&mut Player),
+    /// A function pointer, so that the code for comparing stays out of the page's first file.
+    sync: fn(&mut Player),
 }
 
 /// The most events to replay when looking for the first difference.
@@ -29,7 +29,7 @@ impl SideBySide {
             branches: [shown, other],
             found,
             second: run.beside(other)?,
-            follow: Player::move_second_cursor,
+            sync: Player::move_second_cursor,
         };
         compare.second.go_on(MAX_EVENTS_PER_FRAME);
         Ok(compare)
@@ -51,9 +51,9 @@ impl Player {
     }
 
     /// Keeps the comparison up to date, if there is one.
-    pub(crate) fn follow_comparison(&mut self) {
+    pub(crate) fn sync_comparison(&mut self) {
         if let Some(compare) = &self.branches {
-            (compare.follow)(self);
+            (compare.sync)(self);
         }
     }
 

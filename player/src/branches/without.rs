@@ -1,4 +1,4 @@
-//! The visitor's actions once more, on a branch without the flaws.
+//! Replays the visitor's actions on a branch without the flaws.
 
 use experiment::{MarkKind, Redo, TimelineMark, WithoutError};
 
@@ -11,20 +11,20 @@ use crate::{Player, text};
 pub const NO_FLAW: &str = "No flaw was on. Switch one on in the World panel (W)";
 
 impl Player {
-    /// Starts the replay.
+    /// Starts to replay the visitor's actions on a branch without the flaws.
     pub fn begin_without_flaws(&mut self) {
         let here = self.here();
         self.set_playing(false);
         match self.run.set_out_without_flaws() {
             Ok(redo) => {
-                self.undo.did(here);
-                self.repeat_on(redo);
+                self.undo.record(here);
+                self.continue_replay(redo);
             }
-            Err(error) => self.refuse_without(error),
+            Err(error) => self.report_replay_error(error),
         }
     }
 
-    fn refuse_without(&mut self, error: WithoutError) {
+    fn report_replay_error(&mut self, error: WithoutError) {
         self.notify(match error {
             WithoutError::NoFlaw => NO_FLAW.to_owned(),
             WithoutError::NothingSince => {
@@ -36,36 +36,36 @@ impl Player {
     }
 
     /// Continues the replay for one frame.
-    pub(crate) fn repeat_on(&mut self, mut redo: Redo) {
+    pub(crate) fn continue_replay(&mut self, mut redo: Redo) {
         match self.run.redo(&mut redo, MAX_EVENTS_PER_FRAME) {
             Ok(false) => {
                 self.playback.motion = Motion::Repeating(redo);
             }
             Ok(true) => {
                 self.arrive(None);
-                self.inform(&self.told_of(&redo));
+                self.inform(&self.replay_summary(&redo));
             }
-            Err(error) => self.refuse_without(error),
+            Err(error) => self.report_replay_error(error),
         }
     }
 
     /// The result: *Without vote-twice, no guarantee is broken. 2 of 14 actions were skipped.*
-    fn told_of(&self, redo: &Redo) -> String {
+    fn replay_summary(&self, redo: &Redo) -> String {
         let name = redo.name();
-        let mut told = if redo.flaws().is_empty() { format!("On {name}") } else { text::capital(&name) };
+        let mut summary = if redo.flaws().is_empty() { format!("On {name}") } else { text::capital(&name) };
         let breaks = |mark: &TimelineMark| matches!(mark.kind, MarkKind::Violation(_));
-        told.push_str(match self.run.timeline().marks().any(breaks) {
+        summary.push_str(match self.run.timeline().marks().any(breaks) {
             true => ", a guarantee is still broken.",
             false => ", no guarantee is broken.",
         });
-        let (all, skipped) = redo.counts();
+        let (total, skipped) = redo.counts();
         if 0 < skipped {
-            told.push_str(&format!(
+            summary.push_str(&format!(
                 " {skipped} of {} were skipped, because they were not possible.",
-                text::count(all as u64, "action", "actions")
+                text::count(total as u64, "action", "actions")
             ));
         }
-        told.push_str(" Press b to compare both branches.");
-        told
+        summary.push_str(" Press b to compare both branches.");
+        summary
     }
 }

@@ -8,11 +8,11 @@ use sim::{Endpoint, Moment};
 use crate::text;
 
 /// A short description of the latest event.
-pub(crate) fn last_step(run: &Experiment) -> String {
+pub(crate) fn describe_last_step(run: &Experiment) -> String {
     let moment = run.moment();
-    let told = words_at(run.feed(), Some(moment), None);
-    let told = told.or_else(|| run.chain(moment).last().map(arrived));
-    told.unwrap_or_else(|| format!("{} seconds", text::seconds(moment.at)))
+    let headline = headline_at(run.feed(), Some(moment), None);
+    let headline = headline.or_else(|| run.chain(moment).last().map(arrived));
+    headline.unwrap_or_else(|| format!("{} seconds", text::seconds(moment.at)))
 }
 
 /// The most important sentence about an event. If the receiver matters, sentences about other receivers are
@@ -40,7 +40,7 @@ fn receiver(item: &Item) -> Option<ServerId> {
     }
 }
 
-pub(crate) fn words_at(feed: &Feed, moment: Option<Moment>, to: Option<Endpoint>) -> Option<String> {
+pub(crate) fn headline_at(feed: &Feed, moment: Option<Moment>, to: Option<Endpoint>) -> Option<String> {
     sentence_at(feed, moment?, to).map(|sentence| sentence.headline)
 }
 

@@ -7,23 +7,23 @@ use crate::Player;
 use crate::scene::Scene;
 
 /// How long nothing may happen, in wall-clock time, before time passes faster.
-const PATIENCE_US: u64 = 1_500_000;
+const FAST_FORWARD_DELAY_US: u64 = 1_500_000;
 /// How many times faster it passes then.
-const FAST_FORWARD: u64 = 10;
+const FAST_FORWARD_FACTOR: u64 = 10;
 
 impl Player {
     /// Whether a quiet stretch passes quickly.
     pub fn is_hurrying(&self) -> bool {
-        PATIENCE_US < self.playback.quiet_us
+        FAST_FORWARD_DELAY_US < self.playback.quiet_us
     }
 
     /// The wall-clock time that a frame stands for.
-    pub(crate) fn hurry(&mut self, elapsed_us: u64) -> u64 {
+    pub(crate) fn fast_forwarded_us(&mut self, elapsed_us: u64) -> u64 {
         let waits = || self.scene == Scene::Simple && self.world().leader().is_none();
         let is_led = self.has_scenario() && !self.is_over() || waits();
         self.playback.quiet_us =
             if is_led && is_quiet(self.world()) { self.playback.quiet_us + elapsed_us } else { 0 };
-        if self.is_hurrying() { elapsed_us * FAST_FORWARD } else { elapsed_us }
+        if self.is_hurrying() { elapsed_us * FAST_FORWARD_FACTOR } else { elapsed_us }
     }
 }
 

@@ -12,14 +12,14 @@ pub struct HostRequest {
     /// The statements that are left, each with its line number; or why one may not run.
     pub(crate) statements: VecDeque<(u32, Result<Statement, String>)>,
     /// The results of the statements that have run.
-    pub(crate) said: Vec<String>,
+    pub(crate) results: Vec<String>,
     /// Whether there is more than one line, so that errors need a line number.
-    pub(crate) has_lines: bool,
-    /// Whether the order comes from the author of the host page, who may use locked controls.
+    pub(crate) is_multiline: bool,
+    /// Whether the request comes from the author of the host page, who may use locked controls.
     pub(crate) is_author: bool,
 }
 
-/// The most statements in an order.
+/// The maximum number of statements in a request.
 const MAX_STATEMENTS: usize = 200;
 const NOTHING: &str = "there is nothing to run: write a statement, such as crash leader";
 const IN_A_SCENARIO: &str = "This statement only works in a scenario. Add it to the text and run that";
@@ -27,7 +27,7 @@ const IN_THE_SETUP: &str = "This line sets up a new cluster, and this one is alr
      run that";
 
 impl HostRequest {
-    /// The order ends at the first statement for which `lock` has a reason, unless it comes from the author.
+    /// Makes the request fail at the first statement for which `lock` has a reason, unless it comes from the author.
     pub fn lock(&mut self, lock: impl Fn(&Statement) -> Option<String>) {
         for (_, statement) in self.statements.iter_mut().filter(|_| !self.is_author) {
             if let Some(why) = statement.as_ref().ok().and_then(&lock) {
@@ -59,9 +59,13 @@ impl HostRequest {
             length if MAX_STATEMENTS < length => {
                 Err(format!("{length} statements are too many: send at most {MAX_STATEMENTS} at once"))
             }
-            length => {
-                Ok(HostRequest { id: 0, statements, said: Vec::new(), has_lines: 1 < length, is_author })
-            }
+            length => Ok(HostRequest {
+                id: 0,
+                statements,
+                results: Vec::new(),
+                is_multiline: 1 < length,
+                is_author,
+            }),
         }
     }
 }

@@ -45,7 +45,7 @@ impl Player {
                 self.set_playing(true);
             }
         } else if self.is_playing() {
-            self.playback.is_to_answer = true;
+            self.playback.plays_to_answer = true;
         }
     }
 
@@ -63,9 +63,9 @@ impl Player {
         if self.is_plain() {
             self.begin_trial(quiz);
         } else if let Some(moment) = self.asked_at(line) {
-            let place = self.stops().position(|stop| stop.number == line);
-            self.reading.phase = Phase::ByHand;
-            self.reading.chosen = place.map(|place| (moment, place));
+            let index = self.stops().position(|stop| stop.number == line);
+            self.reading.phase = Phase::Manual;
+            self.reading.chosen = index.map(|index| (moment, index));
             self.go(Destination::Moment(moment));
         }
     }
@@ -73,9 +73,9 @@ impl Player {
     /// Before time goes on: whether it has to wait for an answer. Then playback stops at the question.
     pub(crate) fn stops_at_question(&mut self) -> bool {
         if !self.is_reading()
-            && let Some(place) = self.next_question_here()
+            && let Some(index) = self.next_question_here()
         {
-            self.read(place);
+            self.select_stop(index);
         }
         let stops = self.waits_for_answer();
         if stops {
@@ -85,7 +85,7 @@ impl Player {
     }
 
     /// In a task, requests often stay without an answer. The next one must not wait behind them, so another client sends it.
-    pub(crate) fn follow_task(&mut self) {
+    pub(crate) fn sync_task(&mut self) {
         let waits = |id: &ClientId| {
             self.world().clients().iter().any(|client| client.id() == *id && client.call().is_some())
         };
@@ -97,12 +97,12 @@ impl Player {
     }
 
     /// Remembers a lesson and its first answers once its last step is visible.
-    pub(crate) fn follow_progress(&mut self) {
+    pub(crate) fn sync_progress(&mut self) {
         if self.reading.is_finished || !self.is_over() || self.has_next_sentence() {
             return;
         }
         self.reading.is_finished = true;
-        if self.note_answers() {
+        if self.record_answers() {
             self.events.push(PlayerEvent::Learned);
         }
     }

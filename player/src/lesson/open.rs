@@ -7,7 +7,7 @@ use sim::Setup;
 
 use crate::coursework::coursework;
 use crate::event::PlayerEvent;
-use crate::reading::{BETWEEN_ANSWERS, Played, SHOWN};
+use crate::reading::{BETWEEN_ANSWERS, OpenScenario, SHOWN};
 use crate::run::fresh;
 use crate::scene::Scene;
 use crate::seek::Place;
@@ -34,7 +34,7 @@ impl Player {
     pub fn open_named(&mut self, name: &str) {
         if let Some(lesson) = Lesson::named(name) {
             self.open_lesson(lesson);
-            self.leave_list();
+            self.close_lesson_list();
         }
     }
 
@@ -44,7 +44,7 @@ impl Player {
         match &lesson {
             Ok(Some(lesson)) => self.open_named(lesson.name),
             Ok(None) => self.open_text_of_page(given),
-            Err(why) => self.refuse_own(why),
+            Err(why) => self.report_invalid_scenario(why),
         }
         lesson.is_ok()
     }
@@ -56,24 +56,28 @@ impl Player {
             self.open_lesson_text(lesson, text);
         } else if let Some(student) = student.filter(|_| Scenario::parse(text).is_ok()) {
             let variant = (coursework().variant_of_own)(text, &student);
-            let played = Played { own: Some(own_name(text)), student: Some(student), ..Played::default() };
-            self.open_variant(variant, played);
+            let opened = OpenScenario {
+                custom_name: Some(own_name(text)),
+                student: Some(student),
+                ..OpenScenario::default()
+            };
+            self.open_variant(variant, opened);
         } else if let Err(errors) = self.begin_text(text) {
-            self.refuse_own(&text::first_error(&errors));
+            self.report_invalid_scenario(&text::first_error(&errors));
         }
-        self.leave_list();
+        self.close_lesson_list();
     }
 
-    /// Opens a variant of a lesson or of a lecturer's own scenario, which `played` names: a student's, or another one.
-    pub(super) fn open_variant(&mut self, variant: Variant, played: Played) {
+    /// Opens a variant of a lesson or of a lecturer's own scenario, which `opened` names: a student's, or another one.
+    pub(super) fn open_variant(&mut self, variant: Variant, opened: OpenScenario) {
         if let Ok(scenario) = Scenario::parse(&variant.text) {
-            self.begin_scenario(scenario, Some(Played { text: variant.text.into(), ..played }));
-            self.answer_as_before(&variant.questions);
+            self.begin_scenario(scenario, Some(OpenScenario { text: variant.text.into(), ..opened }));
+            self.restore_answers(&variant.questions);
         }
     }
 
-    /// After an interruption, the first answers stay.
-    fn answer_as_before(&mut self, questions: &[QuizQuestion]) {
+    /// Restores the first answers from before an interruption.
+    fn restore_answers(&mut self, questions: &[QuizQuestion]) {
         let earlier = self.lesson.earlier.take().unwrap_or_default();
         let given = questions.iter().zip(earlier.split(BETWEEN_ANSWERS));
         let given = given.filter_map(|(question, text)| match text {
@@ -84,22 +88,22 @@ impl Player {
         self.reading.answers.given = given.collect();
     }
 
-    /// The list of lessons closes when one starts.
-    pub(crate) fn leave_list(&mut self) {
+    /// Closes the list of lessons, because one starts.
+    pub(crate) fn close_lesson_list(&mut self) {
         if self.scene != Scene::Full {
             self.scene = Scene::Simple;
-            self.skip_about();
+            self.skip_description();
         } else if self.presents {
-            self.skip_about();
+            self.skip_description();
         } else {
             self.events.push(PlayerEvent::Chose);
         }
     }
 
     /// Beginners and a class start with the first sentence, because the description gives answers away.
-    fn skip_about(&mut self) {
+    fn skip_description(&mut self) {
         if self.has_scenario() && self.sentence().is_none() {
-            self.jump(false);
+            self.jump_to_next_step(false);
         }
     }
 
@@ -111,7 +115,10 @@ impl Player {
     pub fn begin_text(&mut self, text: &str) -> Result<(), ScenarioErrors> {
         let scenario = Scenario::parse(text)?;
         let name = Lesson::with_text(text).map(|lesson| lesson.name);
-        self.begin_scenario(scenario, Some(Played { name, text: text.into(), ..Played::default() }));
+        self.begin_scenario(
+            scenario,
+            Some(OpenScenario { name, text: text.into(), ..OpenScenario::default() }),
+        );
         Ok(())
     }
 
@@ -126,33 +133,34 @@ impl Player {
     fn open_lesson_text(&mut self, lesson: &Lesson, text: &str) {
         if let Some(student) = self.lesson.student.clone() {
             let variant = (coursework().variant_of_lesson)(text, lesson.name, &student);
-            let played = Played { name: Some(lesson.name), student: Some(student), ..Played::default() };
-            return self.open_variant(variant, played);
+            let opened =
+                OpenScenario { name: Some(lesson.name), student: Some(student), ..OpenScenario::default() };
+            return self.open_variant(variant, opened);
         }
         if let Err(errors) = self.begin_text(text) {
             self.notify(errors.to_string());
         }
     }
 
-    fn refuse_own(&mut self, why: &str) {
+    fn report_invalid_scenario(&mut self, why: &str) {
         self.notify(format!("Can't open the scenario of this page: {why}"));
     }
 
-    /// The solution is left to the reader.
-    pub(crate) fn begin_scenario(&mut self, mut scenario: Scenario, played: Option<Played>) {
+    /// Starts a scenario without its solution, which is left to the reader.
+    pub(crate) fn begin_scenario(&mut self, mut scenario: Scenario, opened: Option<OpenScenario>) {
         scenario.lines.truncate(scenario.solution());
-        self.begin_whole(scenario, played);
+        self.begin_full_scenario(scenario, opened);
     }
 
     /// Shows one way to reach the goals, from where the reader's turn began.
     pub fn solve(&mut self) {
-        let played = self.reading.played.clone();
-        let whole = played.as_ref().and_then(|played| Scenario::parse(&played.text).ok());
+        let opened = self.reading.opened.clone();
+        let whole = opened.as_ref().and_then(|opened| Scenario::parse(&opened.text).ok());
         if let Some(scenario) = whole
             && let Some(line) = scenario.lines.get(scenario.solution()).map(|line| line.number)
         {
             let answers = std::mem::take(&mut self.reading.answers);
-            self.begin_whole(scenario, played);
+            self.begin_full_scenario(scenario, opened);
             self.reading.answers = answers;
             self.seek(Place::Line(line));
         }
@@ -163,20 +171,20 @@ impl Player {
         if !self.has_scenario() {
             return;
         }
-        let setup = self.begin.free.take().unwrap_or_default();
+        let setup = self.begin.setup.take().unwrap_or_default();
         self.begin(fresh(setup));
         self.begin_load();
     }
 
     /// Returns to the current step, in a run without the visitor's changes.
     pub fn return_to_course(&mut self) {
-        let place = self.stop_here();
-        let line = place.and_then(|place| self.stops().nth(place)).map(|line| self.line_in_text(line.number));
+        let index = self.current_stop();
+        let line = index.and_then(|index| self.stops().nth(index)).map(|line| self.line_in_text(line.number));
         self.begin_without_changes();
-        if let Some((place, line)) = place.zip(line) {
+        if let Some((index, line)) = index.zip(line) {
             self.seek(Place::Line(line));
             // Several steps can be at this moment.
-            self.read(place);
+            self.select_stop(index);
         }
     }
 
@@ -186,17 +194,17 @@ impl Player {
         let setup = Setup { seed, ..self.world().setup().clone() };
         if self.has_scenario() {
             let own = self.run.scenario().clone();
-            let mut played = self.reading.played.clone();
-            if let Some(played) = played.as_mut().filter(|_| seed != self.seed()) {
-                played.student = None;
+            let mut opened = self.reading.opened.clone();
+            if let Some(opened) = opened.as_mut().filter(|_| seed != self.seed()) {
+                opened.student = None;
             }
-            if played.as_ref().is_some_and(|played| played.student.is_some()) {
+            if opened.as_ref().is_some_and(|opened| opened.student.is_some()) {
                 // The code is replayed with the options that the lesson begins with, and has the first answers.
                 let first = std::mem::take(&mut self.reading.answers.given);
-                self.begin_scenario(own, played);
+                self.begin_scenario(own, opened);
                 self.reading.answers.given = first;
             } else {
-                self.begin_scenario(Scenario { setup, ..own }, played);
+                self.begin_scenario(Scenario { setup, ..own }, opened);
             }
         } else {
             self.begin(fresh(setup));

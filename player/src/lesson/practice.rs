@@ -6,7 +6,7 @@ use scenario::Scenario;
 
 use crate::Player;
 use crate::progress::Reviewed;
-use crate::reading::Played;
+use crate::reading::OpenScenario;
 use crate::scene::Scene;
 
 impl Player {
@@ -27,12 +27,13 @@ impl Player {
                 .roll();
         let text = practice.question(self.lesson.levels[practice as usize], seed);
         let scenario = Scenario::parse(&text).expect("a test parses such questions");
-        let played = Played { text: text.into(), practice: Some(practice), reviewed, ..Played::default() };
-        self.begin_scenario(scenario, Some(played));
-        self.leave_list();
+        let opened =
+            OpenScenario { text: text.into(), practice: Some(practice), reviewed, ..OpenScenario::default() };
+        self.begin_scenario(scenario, Some(opened));
+        self.close_lesson_list();
         // Without the other tools, the list does this.
         if self.scene == Scene::Full {
-            self.jump(false);
+            self.jump_to_next_step(false);
         }
     }
 }

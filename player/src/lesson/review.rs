@@ -5,7 +5,7 @@ use lessons::Lesson;
 
 use crate::Player;
 use crate::progress::Reviewed;
-use crate::reading::Played;
+use crate::reading::OpenScenario;
 
 impl Player {
     /// Asks the questions of a finished lesson again.
@@ -34,7 +34,7 @@ impl Player {
 
     /// Whether the open scenario is there for questions that came back.
     pub fn is_review(&self) -> bool {
-        self.reading.played.as_ref().is_some_and(|played| !played.reviewed.is_empty())
+        self.reading.opened.as_ref().is_some_and(|opened| !opened.reviewed.is_empty())
     }
 
     /// How many questions of this round come after the open scenario.
@@ -46,28 +46,31 @@ impl Player {
     fn open_again(&mut self, lesson: &'static Lesson, reviewed: Vec<Reviewed>) {
         let variant = Variant::nth(lesson, u64::from(self.progress.reviews.today) + self.runs + 1);
         let is_skipped =
-            |place| !reviewed.is_empty() && !reviewed.contains(&Reviewed::Question(lesson, place));
+            |index| !reviewed.is_empty() && !reviewed.contains(&Reviewed::Question(lesson, index));
         let questions = variant.questions.iter().enumerate();
         let skipped = questions
-            .filter(|(place, _)| is_skipped(*place))
+            .filter(|(index, _)| is_skipped(*index))
             .map(|(_, question)| (question.line, None))
             .collect();
-        self.open_variant(variant, Played { name: Some(lesson.name), reviewed, ..Played::default() });
+        self.open_variant(
+            variant,
+            OpenScenario { name: Some(lesson.name), reviewed, ..OpenScenario::default() },
+        );
         self.reading.answers.given = skipped;
-        self.leave_list();
+        self.close_lesson_list();
     }
 
-    /// Notes the first answers of the lesson or the practice question that is over. False if it is neither.
-    pub(super) fn note_answers(&mut self) -> bool {
-        let Some(played) = &self.reading.played else { return false };
-        if let Some(kind) = played.practice {
-            self.progress.practised(kind, !self.has_missed());
+    /// Records the first answers of the lesson or the practice question that is over. False if it is neither.
+    pub(super) fn record_answers(&mut self) -> bool {
+        let Some(opened) = &self.reading.opened else { return false };
+        if let Some(kind) = opened.practice {
+            self.progress.record_practice(kind, !self.has_missed());
             return true;
         }
         let Some(lesson) = self.current_lesson() else { return false };
-        for (place, question) in self.run.director().questions().enumerate() {
-            let asked = Reviewed::Question(lesson, place);
-            if played.reviewed.is_empty() || played.reviewed.contains(&asked) {
+        for (index, question) in self.run.director().questions().enumerate() {
+            let asked = Reviewed::Question(lesson, index);
+            if opened.reviewed.is_empty() || opened.reviewed.contains(&asked) {
                 self.progress
                     .answered(asked, self.reading.answers.to(question.line).flatten() == question.answer);
             }

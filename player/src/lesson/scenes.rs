@@ -31,7 +31,7 @@ impl Player {
     }
 
     fn begin_with_value(&mut self) {
-        self.begin.load = self.world().setup().load_interval.or(self.begin.load);
+        self.begin.load_interval = self.world().setup().load_interval.or(self.begin.load_interval);
         self.begin(with_value(self.world().setup()));
         // So that it differs from the value that all servers have.
         self.request.text = "set x 8".to_owned();
@@ -44,7 +44,7 @@ impl Player {
             self.leave_scenario();
             self.begin_with_value();
         }
-        self.play_on_after_lesson(scene == Scene::Simple);
+        self.set_free_play(scene == Scene::Simple);
         self.set_playing(match scene {
             Scene::Lessons | Scene::For(_) | Scene::Incident | Scene::Plan => false,
             Scene::Welcome => true,
@@ -60,7 +60,7 @@ impl Player {
     pub(crate) fn begin_load(&mut self) {
         if self.scene == Scene::Full
             && !self.has_scenario()
-            && let Some(load) = self.begin.load.take()
+            && let Some(load) = self.begin.load_interval.take()
         {
             // The visitor didn't do this, so there is nothing to undo.
             let begun = self.run.act(sim::Action::Set(Setting::LoadInterval(Some(load))));
@@ -68,7 +68,8 @@ impl Player {
         }
     }
 
-    /// Crashes or restarts a server that was clicked. At the end of a lesson there is no Play button, so time passes by itself.
+    /// Crashes or restarts a server that was clicked. At the end of a lesson there is no Play button, so time passes by
+    /// itself.
     pub fn touch(&mut self, server: ServerId) {
         if let Some(ClickAction::Act(act)) = self.touch_on(server) {
             self.act(sim::Action::Server(server, act));

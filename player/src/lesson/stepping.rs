@@ -6,8 +6,9 @@ use crate::Player;
 use crate::playback::Jump;
 use crate::reading::Phase;
 
-/// The reading time of auto-play for each word, and for the step itself.
+/// The reading time that auto-play allows for each word.
 const WORD_US: u64 = 350_000;
+/// The reading time that auto-play allows for a step, besides its words.
 const SENTENCE_US: u64 = 1_200_000;
 /// Auto-play skips to the next step after this time.
 const MAX_STEP_US: u64 = 12_000_000;
@@ -22,14 +23,14 @@ impl Player {
             return self.return_to_course();
         }
         if self.has_more_to_read() {
-            self.read(self.stop_here().map_or(0, |place| place + 1));
+            self.select_stop(self.current_stop().map_or(0, |index| index + 1));
             if self.withholds_answer() {
                 self.next_sentence();
             }
         } else if self.is_moving() && !self.is_reading() {
-            self.jump(self.reading.is_on_its_own() && self.is_playing());
+            self.jump_to_next_step(self.reading.is_on_its_own() && self.is_playing());
         } else {
-            self.reading.read = Some(self.run.moment());
+            self.reading.finished_at = Some(self.run.moment());
             self.set_playing(true);
         }
     }
@@ -47,16 +48,16 @@ impl Player {
 
     fn step_back(&mut self) {
         let first = self.first_stop_here();
-        let place = self.stop_here();
-        if first < place && first.is_some() {
+        let index = self.current_stop();
+        if first < index && first.is_some() {
             self.set_playing(false);
-            self.read(place.map_or(0, |place| place - 1));
+            self.select_stop(index.map_or(0, |index| index - 1));
             return;
         }
         match self.run.last_before_here(Landmark::Sentence) {
             Some(moment) => {
-                let place = first.map_or(place, |first| first.checked_sub(1));
-                self.reading.chosen = place.map(|place| (moment, place));
+                let index = first.map_or(index, |first| first.checked_sub(1));
+                self.reading.chosen = index.map(|index| (moment, index));
                 self.step_to(Destination::Moment(moment), None);
             }
             None => self.step_to(Destination::Beginning, None),
@@ -64,31 +65,31 @@ impl Player {
     }
 
     /// Starts or stops auto-play.
-    pub fn play_on_its_own(&mut self, on_its_own: bool) {
+    pub fn play_on_its_own(&mut self, is_on: bool) {
         self.end_trial();
-        self.reading.phase = if on_its_own { Phase::OnItsOwn } else { Phase::ByHand };
-        self.playback.rest();
-        if on_its_own && !self.is_moving() && self.has_next_sentence() {
+        self.reading.phase = if is_on { Phase::AutoPlay } else { Phase::Manual };
+        self.playback.reset_reading_time();
+        if is_on && !self.is_moving() && self.has_next_sentence() {
             self.set_playing(true);
         }
     }
 
-    /// The visitor plays on with the cluster of a lesson that is over, or stops that.
-    pub(crate) fn play_on_after_lesson(&mut self, plays_on: bool) {
+    /// Starts or ends free play with the cluster of a lesson that is over.
+    pub(crate) fn set_free_play(&mut self, is_on: bool) {
         let phase = &mut self.reading.phase;
-        if let Phase::PlaysOn = phase {
-            *phase = Phase::ByHand;
+        if let Phase::FreePlay = phase {
+            *phase = Phase::Manual;
         }
-        if plays_on && self.has_scenario() && !self.has_next_sentence() {
-            self.reading.phase = Phase::PlaysOn;
+        if is_on && self.has_scenario() && !self.has_next_sentence() {
+            self.reading.phase = Phase::FreePlay;
         }
     }
 
     /// The run has reached a step or the end.
-    pub(crate) fn come_to_sentence(&mut self) {
-        self.playback.rest();
-        self.playback.left_over = 0;
-        if !self.reading.is_on_its_own() || self.passed_here() == 0 {
+    pub(crate) fn on_step_reached(&mut self) {
+        self.playback.reset_reading_time();
+        self.playback.remainder = 0;
+        if !self.reading.is_on_its_own() || self.stops_here() == 0 {
             self.stop_at_end_or_sentence();
         }
     }
@@ -97,7 +98,7 @@ impl Player {
     pub(crate) fn waits_for_reader(&mut self, elapsed_us: u64) -> bool {
         // After the visitor's changes, what the next step waits for may never come.
         let may_never_come = self.can_undo() && !self.is_over();
-        let is_driven = self.reading.is_on_its_own() || self.playback.is_to_answer || may_never_come;
+        let is_driven = self.reading.is_on_its_own() || self.playback.plays_to_answer || may_never_come;
         self.playback.waited_us += elapsed_us;
         if !is_driven || !self.has_scenario() {
             return false;
@@ -109,7 +110,7 @@ impl Player {
             }
             let is_long = MAX_STEP_US <= self.playback.waited_us;
             if is_long {
-                self.jump(self.reading.is_on_its_own());
+                self.jump_to_next_step(self.reading.is_on_its_own());
             }
             return is_long;
         }
@@ -118,9 +119,9 @@ impl Player {
         }
         self.playback.waited_us = 0;
         if self.has_more_to_read() {
-            self.read(self.stop_here().map_or(0, |place| place + 1));
+            self.select_stop(self.current_stop().map_or(0, |index| index + 1));
         } else {
-            self.reading.read = Some(self.run.moment());
+            self.reading.finished_at = Some(self.run.moment());
         }
         true
     }
@@ -129,26 +130,26 @@ impl Player {
     fn stop_at_end_or_sentence(&mut self) {
         self.set_playing(self.is_readers_turn());
         if self.reading.is_on_its_own() {
-            self.reading.phase = Phase::ByHand;
+            self.reading.phase = Phase::Manual;
         }
     }
 
     fn reading_us(&self) -> u64 {
-        let text = self.sentence().and_then(|place| self.sentences().nth(place));
+        let text = self.sentence().and_then(|index| self.sentences().nth(index));
         let words = text.map_or(0, |(_, text)| text.as_str().split(' ').count());
         SENTENCE_US + WORD_US * (words + self.words_of_answer()) as u64
     }
 
-    pub(crate) fn read(&mut self, place: usize) {
+    pub(crate) fn select_stop(&mut self, index: usize) {
         self.playback.waited_us = 0;
-        self.reading.chosen = Some((self.run.moment(), place));
-        self.follow_answer();
+        self.reading.chosen = Some((self.run.moment(), index));
+        self.sync_answer();
     }
 
-    pub(crate) fn jump(&mut self, plays_on: bool) {
+    pub(crate) fn jump_to_next_step(&mut self, keeps_playing: bool) {
         let seconds = Experiment::LOOK_AHEAD.as_millis() / 1_000;
-        let otherwise = format!("The scenario has no step within the next {seconds} s");
-        let jump = Jump { otherwise: Some(otherwise), plays_on, ..Jump::default() };
-        self.set_out(Destination::Next(Landmark::Sentence), jump);
+        let not_found = format!("The scenario has no step within the next {seconds} s");
+        let jump = Jump { not_found: Some(not_found), keeps_playing, ..Jump::default() };
+        self.start_jump(Destination::Next(Landmark::Sentence), jump);
     }
 }

@@ -4,8 +4,8 @@
 use experiment::Experiment;
 
 use crate::Player;
-use crate::reading::{Detour, Phase, Quiz, Reading};
-use crate::run::EVENTS_PER_FRAME_OF_OPENING;
+use crate::reading::{Phase, Quiz, Reading, SuspendedLesson};
+use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 
 impl Player {
     /// Plays the lesson again up to the question, without the lines after it. Time passes only when the visitor wants.
@@ -15,16 +15,16 @@ impl Player {
         let Ok(mut run) = Experiment::new(scenario) else {
             return;
         };
-        run.run(self.world().now(), EVENTS_PER_FRAME_OF_OPENING, |run| run.director().has_ended());
+        run.run(self.world().now(), MAX_EVENTS_PER_LOADING_FRAME, |run| run.director().has_ended());
         self.set_playing(false);
-        let own = Reading { played: self.reading.played.clone(), ..Reading::default() };
+        let own = Reading { opened: self.reading.opened.clone(), ..Reading::default() };
         let (start, reading, undo) =
             (self.start, std::mem::take(&mut self.reading), std::mem::take(&mut self.undo));
-        let anew = self.caption.anew();
-        let (compare, caption) = (self.branches.take(), std::mem::replace(&mut self.caption, anew));
-        let run = self.change_run(run, own);
+        let fresh_caption = self.caption.for_next_run();
+        let (compare, caption) = (self.branches.take(), std::mem::replace(&mut self.caption, fresh_caption));
+        let run = self.replace_run(run, own);
         self.reading.phase =
-            Phase::Trying(Box::new(Detour { run, start, reading, undo, compare, caption, quiz }));
+            Phase::Trying(Box::new(SuspendedLesson { run, start, reading, undo, compare, caption, quiz }));
     }
 
     /// Returns to the lesson, if the visitor tries a question. True if so.
@@ -34,7 +34,7 @@ impl Player {
         }
         self.set_playing(false);
         if let Phase::Trying(trial) = std::mem::take(&mut self.reading.phase) {
-            self.change_run(trial.run, trial.reading);
+            self.replace_run(trial.run, trial.reading);
             (self.start, self.undo, self.branches, self.caption) =
                 (trial.start, trial.undo, trial.compare, trial.caption);
         }

@@ -1,11 +1,11 @@
-//! The run of a learner's servers in *Write Raft*. They run in a sandbox, and the player only replays their log. So it doesn't
-//! carry out an action itself: it asks for it, and gets the log of a run with that action.
+//! The run of a learner's servers in *Write Raft*. They run in a sandbox, and the player only replays their log. So it
+//! doesn't carry out an action itself: it asks for it, and gets the log of a run with that action.
 
 use experiment::Destination;
 use raft::{ServerId, Time};
 use sim::Mistake;
 
-use super::log::{goes_wrong, mistakes, replay};
+use super::log::{first_failure, mistakes, replay};
 use crate::Player;
 use crate::playback::Jump;
 
@@ -19,11 +19,11 @@ impl Player {
         let file = trace::read(log.as_bytes()).map_err(|problem| problem.to_string())?;
         let mut run = replay("Your servers", &file.runs[0]);
         while run.step() {}
-        let wrong = goes_wrong(&run).map(Destination::Moment);
+        let wrong = first_failure(&run).map(Destination::Moment);
         self.reopen(run);
         self.reading.has_guests = true;
         let destination = at.map(Destination::Time).or(wrong).unwrap_or(Destination::End);
-        self.set_out(destination, Jump { plays_on: plays, ..Jump::default() });
+        self.start_jump(destination, Jump { keeps_playing: plays, ..Jump::default() });
         Ok(())
     }
 

@@ -11,17 +11,17 @@ use trace::{Reader, Run as Recorded};
 
 use super::{InProgress, LoadState};
 use crate::Player;
-use crate::run::EVENTS_PER_FRAME_OF_OPENING;
+use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 use crate::scene::Scene;
 
-/// A part of a file. Sessions and scenarios come in one part.
+/// A chunk of a file. Sessions and scenarios come in one chunk.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FilePart {
     /// The file's name.
     pub name: String,
     /// The size of the file.
     pub size: u64,
-    /// Where the part begins.
+    /// The offset of the chunk, in bytes.
     pub from: u64,
     /// Its content.
     pub bytes: Vec<u8>,
@@ -69,14 +69,14 @@ struct Replaying {
     shown: Option<(usize, Experiment)>,
     /// The number of events replayed, and of all.
     done: usize,
-    all: usize,
+    total: usize,
 }
 
 impl IncomingLog {
-    /// The most bytes that a log can have. The events of a larger one would not fit into the memory of a tab.
+    /// The maximum size of a log. The events of a larger one would not fit into the memory of a tab.
     pub const MAX_BYTES: u64 = 500_000_000;
 
-    /// A file that begins with this part.
+    /// Starts to read a file with its first chunk.
     pub fn new(FilePart { name, size, bytes, .. }: &FilePart) -> IncomingLog {
         let mut reader = Box::new(Reader::new());
         reader.push(bytes);
@@ -92,7 +92,7 @@ impl IncomingLog {
     }
 
     /// Continues for a frame. Returns the log and the run to show once everything is replayed.
-    fn go_on(&mut self) -> Result<Option<(OpenLog, usize, Experiment)>, String> {
+    fn poll(&mut self) -> Result<Option<(OpenLog, usize, Experiment)>, String> {
         match &mut self.stage {
             LogStage::Reading { read, .. } if *read < self.size => Ok(None),
             LogStage::Reading { reader, .. } => {
@@ -101,7 +101,7 @@ impl IncomingLog {
                 self.stage = LogStage::Replaying(Box::new(Replaying::new(name.clone(), vec![(name, file)])));
                 Ok(None)
             }
-            LogStage::Replaying(replaying) => Ok(replaying.go_on()),
+            LogStage::Replaying(replaying) => Ok(replaying.poll()),
         }
     }
 }
@@ -111,7 +111,7 @@ impl InProgress for IncomingLog {
     fn percent(&self) -> u64 {
         match &self.stage {
             LogStage::Reading { read, .. } => 50 * read / self.size.max(1),
-            LogStage::Replaying(replaying) => 50 + 50 * replaying.done as u64 / replaying.all.max(1) as u64,
+            LogStage::Replaying(replaying) => 50 + 50 * replaying.done as u64 / replaying.total.max(1) as u64,
         }
     }
 
@@ -125,9 +125,9 @@ impl InProgress for IncomingLog {
     }
 
     fn advance(mut self: Box<Self>, player: &mut Player) {
-        match self.go_on() {
+        match self.poll() {
             Ok(None) => player.opening.incoming = Some(self),
-            Ok(Some((log, place, experiment))) => player.show_run(Rc::new(log), place, experiment),
+            Ok(Some((log, index, experiment))) => player.show_run(Rc::new(log), index, experiment),
             Err(problem) => player.notify(format!("Can't open {}: {problem}", self.name)),
         }
     }
@@ -135,9 +135,9 @@ impl InProgress for IncomingLog {
 
 impl Replaying {
     fn new(name: String, mut files: Vec<(String, trace::File)>) -> Replaying {
-        let (mut waiting, mut places, has_several) = (Vec::new(), Vec::new(), 1 < files.len());
+        let (mut waiting, mut first_runs, has_several) = (Vec::new(), Vec::new(), 1 < files.len());
         for (file, content) in &mut files {
-            places.push(waiting.len());
+            first_runs.push(waiting.len());
             for mut run in std::mem::take(&mut content.runs) {
                 if has_several {
                     run.name = Some(run.name.map_or_else(|| file.clone(), |run| format!("{file}: {run}")));
@@ -146,18 +146,18 @@ impl Replaying {
             }
         }
         waiting.reverse();
-        let all = waiting.iter().map(|run| run.trace.reports().len()).sum();
-        let files = places.into_iter().zip(files.into_iter().map(|(_, file)| file)).collect();
+        let total = waiting.iter().map(|run| run.trace.reports().len()).sum();
+        let files = first_runs.into_iter().zip(files.into_iter().map(|(_, file)| file)).collect();
         let log = OpenLog { name, files, ..OpenLog::default() };
-        Replaying { log, waiting, current: None, shown: None, done: 0, all }
+        Replaying { log, waiting, current: None, shown: None, done: 0, total }
     }
 
-    fn go_on(&mut self) -> Option<(OpenLog, usize, Experiment)> {
-        for _ in 0..EVENTS_PER_FRAME_OF_OPENING {
+    fn poll(&mut self) -> Option<(OpenLog, usize, Experiment)> {
+        for _ in 0..MAX_EVENTS_PER_LOADING_FRAME {
             let Some((_, experiment)) = &mut self.current else {
                 let Some(run) = self.waiting.pop() else {
-                    let (place, experiment) = self.shown.take()?;
-                    return Some((std::mem::take(&mut self.log), place, experiment));
+                    let (index, experiment) = self.shown.take()?;
+                    return Some((std::mem::take(&mut self.log), index, experiment));
                 };
                 let experiment = replay(&self.log.name, &run);
                 self.current = Some((run, experiment));
@@ -165,19 +165,19 @@ impl Replaying {
             };
             self.done += 1;
             if !experiment.step() {
-                self.note();
+                self.finish_run();
             }
         }
         None
     }
 
-    /// A run has ended.
-    fn note(&mut self) {
+    /// Records the result of the run that has ended.
+    fn finish_run(&mut self) {
         let Some((run, experiment)) = self.current.take() else {
             return;
         };
         self.log.harmless.push(experiment.world().harmless_mistakes().first().copied());
-        let is_wrong = goes_wrong(&experiment).is_some();
+        let is_wrong = first_failure(&experiment).is_some();
         let is_first = self.log.runs.iter().all(|(_, is_wrong)| !is_wrong);
         if self.shown.is_none() || is_wrong && is_first {
             self.shown = Some((self.log.runs.len(), experiment));
@@ -230,7 +230,7 @@ pub fn broken_guarantee(run: &Experiment) -> Option<(Property, Moment)> {
 
 /// Where a log goes wrong: at its first wrong decision, or where a guarantee breaks although no decision is known to be
 /// wrong.
-pub(super) fn goes_wrong(run: &Experiment) -> Option<Moment> {
+pub(super) fn first_failure(run: &Experiment) -> Option<Moment> {
     let decided = mistakes(run).next().map(|wrong| wrong.moment);
     decided.or_else(|| broken_guarantee(run).map(|(_, moment)| moment))
 }
@@ -239,7 +239,7 @@ impl Player {
     /// Opens a log. The current run stays until it is replayed.
     pub fn open_log(&mut self, log: IncomingLog) {
         self.stop();
-        self.opening.follow(self.runs);
+        self.opening.sync(self.runs);
         self.opening.incoming = Some(Box::new(log));
     }
 
@@ -248,7 +248,7 @@ impl Player {
         self.world().setup().trace.is_some() && !self.has_guests()
     }
 
-    /// Reads the next part of that log.
+    /// Reads the next chunk of the log that is being opened.
     pub fn read_on(&mut self, part: &FilePart) {
         self.opening.incoming.iter_mut().for_each(|log| log.read_on(part));
     }
@@ -259,24 +259,24 @@ impl Player {
     }
 
     /// Shows another run of the open log.
-    pub fn choose_run(&mut self, place: usize) {
+    pub fn choose_run(&mut self, index: usize) {
         let Some((log, _)) = self.opening.log.clone() else {
             return;
         };
-        if let Some((run, _)) = log.runs.get(place) {
+        if let Some((run, _)) = log.runs.get(index) {
             let mut experiment = replay(&log.name, run);
             while experiment.step() {}
-            self.show_run(log, place, experiment);
+            self.show_run(log, index, experiment);
         }
     }
 
     /// Shows a replayed run, at its first wrong decision if it has one.
-    fn show_run(&mut self, log: Rc<OpenLog>, place: usize, experiment: Experiment) {
-        let wrong = goes_wrong(&experiment);
+    fn show_run(&mut self, log: Rc<OpenLog>, index: usize, experiment: Experiment) {
+        let wrong = first_failure(&experiment);
         self.reopen(experiment);
         self.scene = Scene::Full;
         self.opening =
-            LoadState { log: Some((log, place)), of_run: self.runs, ..std::mem::take(&mut self.opening) };
+            LoadState { log: Some((log, index)), run_number: self.runs, ..std::mem::take(&mut self.opening) };
         self.go(wrong.map_or(Destination::Beginning, Destination::Moment));
     }
 }

@@ -1,11 +1,13 @@
 //! How time moves: the one value that decides it.
+//!
+//! Playing, pausing, jumping and running a statement are variants of one enum, because they exclude each other.
 
 use experiment::{Errand, Redo};
 use raft::Time;
 use scenario::Statement;
 use sim::World;
 
-use crate::run::Spot;
+use crate::run::BranchMoment;
 
 /// How time moves.
 #[derive(Default)]
@@ -34,15 +36,15 @@ pub(crate) enum Motion {
 #[derive(Default)]
 pub(crate) struct Jump {
     /// The notice if there is no such moment.
-    pub(crate) otherwise: Option<String>,
+    pub(crate) not_found: Option<String>,
     /// The time that the timeline was dragged to, if it was.
     pub(crate) dragged_to: Option<Time>,
     /// Whether playback continues afterwards.
-    pub(crate) plays_on: bool,
+    pub(crate) keeps_playing: bool,
     /// The world before the jump, if its changes are to be highlighted.
     pub(crate) before: Option<World>,
     /// Whether it ends with the next event, whose changes are highlighted.
-    pub(crate) steps_on: bool,
+    pub(crate) ends_with_step: bool,
 }
 
 impl Motion {
@@ -50,7 +52,7 @@ impl Motion {
     pub(super) fn plays(&self) -> bool {
         match self {
             Motion::Playing => true,
-            Motion::Running(running) => running.then.plays(),
+            Motion::Running(running) => running.next_motion.plays(),
             _ => false,
         }
     }
@@ -65,13 +67,13 @@ impl Motion {
 pub(crate) struct Running {
     pub(super) errand: Errand,
     pub(super) statement: Statement,
-    pub(super) whose: Recipient,
+    pub(super) recipient: Recipient,
     /// Where it started, and the number of events in the feed at that time.
-    pub(super) from: Spot,
-    pub(super) told: u64,
+    pub(super) from: BranchMoment,
+    pub(super) feed_count: u64,
     pub(super) before: World,
     /// How time moves afterwards, if the statement takes no time.
-    pub(super) then: Motion,
+    pub(super) next_motion: Motion,
 }
 
 /// Who receives the result.
@@ -79,6 +81,6 @@ pub(crate) struct Running {
 pub(crate) enum Recipient {
     /// The console.
     Console,
-    /// The current order of the host page.
+    /// The current request of the host page.
     HostRequest,
 }

@@ -5,7 +5,7 @@ use raft::Time;
 use sim::{Moment, World};
 
 use super::motion::{Jump, Motion};
-use crate::caption::last_step;
+use crate::caption::describe_last_step;
 use crate::changed::Changed;
 use crate::event::PlayerEvent;
 use crate::run::MAX_EVENTS_PER_FRAME;
@@ -15,14 +15,14 @@ impl Player {
     /// Goes to the next event of a kind, however far away.
     pub fn go_to_next(&mut self, landmark: Landmark) {
         let seconds = Experiment::LOOK_AHEAD.as_millis() / 1_000;
-        let otherwise = format!("There is no {} within the next {seconds} s", text::landmark(landmark));
-        self.step_to(Destination::Next(landmark), Some(otherwise));
+        let not_found = format!("There is no {} within the next {seconds} s", text::landmark(landmark));
+        self.step_to(Destination::Next(landmark), Some(not_found));
     }
 
     /// Goes back to the previous event of a kind.
     pub fn go_to_previous(&mut self, landmark: Landmark) {
-        let otherwise = format!("There is no earlier {}", text::landmark(landmark));
-        self.step_to(Destination::Previous(landmark), Some(otherwise));
+        let not_found = format!("There is no earlier {}", text::landmark(landmark));
+        self.step_to(Destination::Previous(landmark), Some(not_found));
     }
 
     /// Goes to a moment in the past and pauses.
@@ -32,8 +32,8 @@ impl Player {
 
     /// Goes to the end, and plays on there if time was passing.
     pub fn go_to_end(&mut self) {
-        let plays_on = matches!(self.playback.motion, Motion::Playing | Motion::Held);
-        self.set_out(Destination::End, Jump { plays_on, ..Jump::default() });
+        let keeps_playing = matches!(self.playback.motion, Motion::Playing | Motion::Held);
+        self.start_jump(Destination::End, Jump { keeps_playing, ..Jump::default() });
     }
 
     /// Whether the cursor is on its way to another moment.
@@ -50,14 +50,14 @@ impl Player {
         }
     }
 
-    /// Plays or pauses. That cancels a jump and all orders.
+    /// Plays or pauses. That cancels a jump and all host requests.
     pub fn set_playing(&mut self, play: bool) {
         self.stop();
         self.playback.motion = if play { Motion::Playing } else { Motion::Paused };
-        self.playback.passes = None;
-        self.playback.rest();
+        self.playback.time_passes = None;
+        self.playback.reset_reading_time();
         if !play {
-            self.caption.speak();
+            self.caption.flush();
         }
     }
 
@@ -68,7 +68,7 @@ impl Player {
         }
     }
 
-    /// The card is closed.
+    /// Resumes playback after the card of a message is closed.
     pub(crate) fn release(&mut self) {
         if let Motion::Held = self.playback.motion {
             self.playback.motion = Motion::Playing;
@@ -101,13 +101,13 @@ impl Player {
 
     /// Goes to a moment and pauses.
     pub fn go(&mut self, destination: Destination) {
-        self.set_out(destination, Jump::default());
+        self.start_jump(destination, Jump::default());
     }
 
-    /// The same, and highlights what has changed.
-    pub(crate) fn step_to(&mut self, destination: Destination, otherwise: Option<String>) {
+    /// Goes to a moment, pauses, and highlights what has changed.
+    pub(crate) fn step_to(&mut self, destination: Destination, not_found: Option<String>) {
         let before = Some(self.world().clone());
-        self.set_out(destination, Jump { otherwise, before, ..Jump::default() });
+        self.start_jump(destination, Jump { not_found, before, ..Jump::default() });
     }
 
     /// Goes to the moment after an event, and highlights what it has changed.
@@ -115,55 +115,57 @@ impl Player {
         if after <= self.beginning() {
             return self.go(Destination::Beginning);
         }
-        self.set_out(self.before(after), Jump { steps_on: true, ..Jump::default() });
+        self.start_jump(self.before(after), Jump { ends_with_step: true, ..Jump::default() });
     }
 
-    pub(crate) fn set_out(&mut self, destination: Destination, jump: Jump) {
+    pub(crate) fn start_jump(&mut self, destination: Destination, jump: Jump) {
         self.set_playing(false);
-        match self.aim(destination) {
-            Ok(()) => self.jump_on(jump),
+        match self.set_destination(destination) {
+            Ok(()) => self.continue_jump(jump),
             Err(error) => self.notify(error.to_string()),
         }
     }
 
-    pub(crate) fn jump_on(&mut self, jump: Jump) {
+    pub(crate) fn continue_jump(&mut self, jump: Jump) {
         let arrival = self.run.go_on(MAX_EVENTS_PER_FRAME);
         if arrival == Arrival::Underway {
             self.playback.motion = Motion::Jumping(Box::new(jump));
             return;
         }
-        if let Some(otherwise) = jump.otherwise.filter(|_| arrival == Arrival::Nowhere) {
-            self.notify(otherwise);
+        if let Some(not_found) = jump.not_found.filter(|_| arrival == Arrival::Nowhere) {
+            self.notify(not_found);
         }
         self.arrive(jump.before);
-        if jump.plays_on {
+        if jump.keeps_playing {
             self.playback.motion = Motion::Playing;
         }
-        if jump.steps_on {
+        if jump.ends_with_step {
             self.next_event();
         }
     }
 
     pub(crate) fn arrive(&mut self, before: Option<World>) {
-        (self.playback.left_over, self.playback.waited_us) = (0, 0);
+        (self.playback.remainder, self.playback.waited_us) = (0, 0);
         self.events.push(PlayerEvent::Arrived);
         self.changed = before.map_or_else(Changed::default, Changed::since);
-        self.caption.follow(self.run.feed());
-        self.caption.arrive(self.run.feed());
-        self.caption.answer(last_step(&self.run));
+        self.caption.sync(self.run.feed());
+        self.caption.show_latest(self.run.feed());
+        self.caption.announce_result(describe_last_step(&self.run));
     }
 
-    /// If the timeline is dragged several times before a frame, only the last position counts.
+    /// Moves the cursor with the next frame. If the timeline is dragged several times before a frame, only the last position
+    /// counts.
     pub fn drag_to(&mut self, time: Time) {
         self.set_playing(false);
         self.playback.motion = Motion::Dragged(time);
         self.events.push(PlayerEvent::Dragged);
     }
 
-    /// Goes where the timeline was dragged to, if a frame hasn't yet; true if it did. What the visitor does next happens there.
-    pub fn follow_drag(&mut self) -> bool {
+    /// Goes where the timeline was dragged to, if a frame hasn't yet; true if it did. What the visitor does next happens
+    /// there.
+    pub fn apply_drag(&mut self) -> bool {
         let Motion::Dragged(time) = self.playback.motion else { return false };
-        self.set_out(Destination::Time(time), Jump { dragged_to: Some(time), ..Jump::default() });
+        self.start_jump(Destination::Time(time), Jump { dragged_to: Some(time), ..Jump::default() });
         true
     }
 }

@@ -5,9 +5,9 @@ use std::fmt;
 /// A playback speed: the ratio of virtual time to wall-clock time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Speed {
-    /// Virtual time runs this many times faster than wall-clock time …
+    /// How many times faster than wall-clock time virtual time runs.
     times: u64,
-    /// … or this many times slower. One of the two is always 1.
+    /// How many times slower it runs. Either this or `times` is 1.
     divisor: u64,
 }
 
@@ -44,8 +44,8 @@ impl Speed {
 
     /// The virtual microseconds in this much wall-clock time, and the fraction that is left over for the
     /// next call.
-    pub const fn virtual_us(self, wall_us: u64, left_over: u64) -> (u64, u64) {
-        let parts = wall_us * self.times + left_over;
+    pub const fn virtual_us(self, wall_us: u64, remainder: u64) -> (u64, u64) {
+        let parts = wall_us * self.times + remainder;
         (parts / self.divisor, parts % self.divisor)
     }
 
@@ -68,15 +68,15 @@ impl Speed {
 
     /// The next faster speed, if there is one.
     pub fn faster(self) -> Option<Speed> {
-        Speed::ALL.get(self.place().checked_sub(1)?).copied()
+        Speed::ALL.get(self.index().checked_sub(1)?).copied()
     }
 
     /// The next slower speed, if there is one.
     pub fn slower(self) -> Option<Speed> {
-        Speed::ALL.get(self.place() + 1).copied()
+        Speed::ALL.get(self.index() + 1).copied()
     }
 
-    fn place(self) -> usize {
+    fn index(self) -> usize {
         Speed::ALL.iter().position(|speed| *speed == self).unwrap_or_default()
     }
 }
@@ -125,12 +125,12 @@ mod tests {
     fn virtual_time_follows_the_playback_speed() {
         for (speed, expected) in [("10", 10_000_000), ("1", 1_000_000), ("1/50", 20_000), ("1/1000", 1_000)] {
             let speed = Speed::parse(speed).unwrap();
-            let (mut gone, mut left_over) = (0, 0);
+            let (mut gone, mut remainder) = (0, 0);
             for wall_us in [16_667].repeat(59).into_iter().chain([1_000_000 - 59 * 16_667]) {
-                let (more, rest) = speed.virtual_us(wall_us, left_over);
-                (gone, left_over) = (gone + more, rest);
+                let (more, rest) = speed.virtual_us(wall_us, remainder);
+                (gone, remainder) = (gone + more, rest);
             }
-            assert_eq!((gone, left_over), (expected, 0), "{speed}");
+            assert_eq!((gone, remainder), (expected, 0), "{speed}");
         }
     }
 }

@@ -16,24 +16,24 @@ const MAX_SENTENCES: usize = 4;
 impl Player {
     /// Runs a statement that the visitor has typed. [`PlayerEvent::Concluded`] tells its result.
     pub fn run_typed(&mut self, statement: Statement) {
-        self.set_out_on(statement, Recipient::Console);
+        self.start_statement(statement, Recipient::Console);
     }
 
-    pub(crate) fn set_out_on(&mut self, statement: Statement, whose: Recipient) {
-        let then = std::mem::take(&mut self.playback.motion);
-        self.run_on(Box::new(Running {
+    pub(crate) fn start_statement(&mut self, statement: Statement, recipient: Recipient) {
+        let next_motion = std::mem::take(&mut self.playback.motion);
+        self.continue_statement(Box::new(Running {
             errand: self.run.errand(statement.clone()),
             statement,
-            whose,
+            recipient,
             from: self.here(),
-            told: self.run.feed().count(),
+            feed_count: self.run.feed().count(),
             before: self.world().clone(),
-            then,
+            next_motion,
         }));
     }
 
     /// Continues the running statement.
-    pub(crate) fn run_on(&mut self, mut running: Box<Running>) {
+    pub(crate) fn continue_statement(&mut self, mut running: Box<Running>) {
         let result = self.run.carry_out(&mut running.errand, MAX_EVENTS_PER_FRAME, |now, action| {
             self.events.extend(Dropped::by(action, now.world()).map(PlayerEvent::Dropped));
         });
@@ -42,7 +42,7 @@ impl Player {
                 self.playback.motion = Motion::Running(running);
                 return;
             }
-            Some(Ok(())) => StatementResult::Done(self.what_came(&running)),
+            Some(Ok(())) => StatementResult::Done(self.result_lines(&running)),
             Some(Err(failure)) => StatementResult::Refused(text::capital(&failure.message)),
         };
         self.conclude(*running, outcome);
@@ -50,38 +50,38 @@ impl Player {
 
     /// Cancels the running statement.
     pub(super) fn cancel(&mut self, running: Running) {
-        self.conclude(running, StatementResult::Refused(format!("Canceled at {}", self.moment())));
+        self.conclude(running, StatementResult::Refused(format!("Canceled at {}", self.formatted_time())));
     }
 
     fn conclude(
         &mut self,
-        Running { errand, whose, from, before, then, .. }: Running,
+        Running { errand, recipient, from, before, next_motion, .. }: Running,
         outcome: StatementResult,
     ) {
-        match whose {
+        match recipient {
             Recipient::Console => self.events.push(PlayerEvent::Concluded(outcome)),
             Recipient::HostRequest => self.host_requests.conclude(outcome),
         }
         if errand.has_acted() {
-            self.undo.did(from);
+            self.undo.record(from);
         }
         if before.now() != self.world().now() {
             return self.arrive(Some(before));
         }
-        self.playback.motion = then;
+        self.playback.motion = next_motion;
         if before.events() != self.world().events() {
             self.changed = Changed::since(before);
-            self.caption.follow(self.run.feed());
-            self.caption.speak();
+            self.caption.sync(self.run.feed());
+            self.caption.flush();
         }
     }
 
-    fn moment(&self) -> String {
+    fn formatted_time(&self) -> String {
         format!("{} s", text::seconds(self.world().now()))
     }
 
     /// The result of a statement.
-    fn what_came(&self, running: &Running) -> Vec<String> {
+    fn result_lines(&self, running: &Running) -> Vec<String> {
         let refused = running.errand.refused().map(|refused| text::capital(&narrate_refusal(refused)));
         let has_acted = running.errand.has_acted();
         match &running.statement {
@@ -94,19 +94,20 @@ impl Player {
             }
             Statement::Elect { .. } | Statement::Wait(_) | Statement::Until { .. } | Statement::At { .. } => {
                 let now = self.world().now();
-                let told = self.told_since(running.told, Some(now));
-                let heaviest = told.into_iter().rev().max_by_key(|sentence| sentence.weight);
-                let told = heaviest.map_or_else(String::new, |told| format!(": {}", told.headline));
-                vec![format!("At {}{told}", self.moment())]
+                let sentences = self.sentences_since(running.feed_count, Some(now));
+                let heaviest = sentences.into_iter().rev().max_by_key(|sentence| sentence.weight);
+                let suffix = heaviest.map_or_else(String::new, |sentence| format!(": {}", sentence.headline));
+                vec![format!("At {}{suffix}", self.formatted_time())]
             }
             Statement::Do(_) | Statement::Try(_) | Statement::ExpectRefused(_) => {
-                let mut told: Vec<_> = self.told_since(running.told, None).into_iter().map(whole).collect();
-                let more = told.len().saturating_sub(MAX_SENTENCES);
-                told.truncate(MAX_SENTENCES);
+                let mut sentences: Vec<_> =
+                    self.sentences_since(running.feed_count, None).into_iter().map(full_text).collect();
+                let more = sentences.len().saturating_sub(MAX_SENTENCES);
+                sentences.truncate(MAX_SENTENCES);
                 if 0 < more {
-                    told.push(format!("{more} more events"));
+                    sentences.push(format!("{more} more events"));
                 }
-                if told.is_empty() { vec!["Done".to_owned()] } else { told }
+                if sentences.is_empty() { vec!["Done".to_owned()] } else { sentences }
             }
             Statement::Never(_)
             | Statement::Goal(_)
@@ -119,7 +120,7 @@ impl Player {
     }
 
     /// The events in the feed since then, optionally only those at one time.
-    fn told_since(&self, count: u64, at: Option<Time>) -> Vec<Sentence> {
+    fn sentences_since(&self, count: u64, at: Option<Time>) -> Vec<Sentence> {
         let items = self.run.feed().since(count, false).into_iter();
         let is_then = |item: &&Item| at.is_none_or(|at| item.moment().at == at);
         items.filter(is_then).filter_map(Item::sentence).collect()
@@ -127,6 +128,6 @@ impl Player {
 }
 
 /// The headline and the reason.
-fn whole(Sentence { headline, detail, .. }: Sentence) -> String {
+fn full_text(Sentence { headline, detail, .. }: Sentence) -> String {
     if detail.is_empty() { headline } else { format!("{headline}. {detail}") }
 }

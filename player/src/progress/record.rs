@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 /// What a stored line begins with.
-const START: &str = "catch ";
+const PREFIX: &str = "catch ";
 
 /// The tests, by the name of their level.
 #[derive(Default)]
@@ -22,53 +22,53 @@ impl TestRecord {
 
     /// The stars of a level; none if it isn't solved.
     pub fn stars(&self, name: &str) -> u8 {
-        self.find(name).map_or(0, |kept| kept.stars)
+        self.find(name).map_or(0, |test| test.stars)
     }
 
     /// The visitor's text.
     pub fn text(&self, name: &str) -> Option<Rc<str>> {
-        self.find(name).map(|kept| Rc::clone(&kept.text))
+        self.find(name).map(|test| Rc::clone(&test.text))
     }
 
     fn find(&self, name: &str) -> Option<&WrittenTest> {
-        self.0.iter().find(|kept| kept.name == name)
+        self.0.iter().find(|test| test.name == name)
     }
 
-    /// Keeps a text, and the most stars.
+    /// Stores the text for a level, and keeps its best number of stars.
     pub fn keep(&mut self, name: &str, stars: u8, text: &str) {
         let stars = stars.max(self.stars(name));
-        self.0.retain(|kept| kept.name != name);
+        self.0.retain(|test| test.name != name);
         self.0.push(WrittenTest { name: name.to_owned(), stars, text: text.into() });
     }
 
-    /// As stored, with a line for each text.
+    /// The stored form, with a line for each text.
     pub(super) fn lines(&self) -> String {
         let line = |WrittenTest { name, stars, text }: &WrittenTest| {
             let text = text.replace('\\', "\\\\").replace('\n', "\\n");
-            format!("{START}{name} {stars} {text}\n")
+            format!("{PREFIX}{name} {stars} {text}\n")
         };
         self.0.iter().map(line).collect()
     }
 
     /// Adds a stored line. Others are ignored.
     pub(super) fn add(&mut self, line: &str) {
-        let mut words = line.strip_prefix(START).into_iter().flat_map(|rest| rest.splitn(3, ' '));
+        let mut words = line.strip_prefix(PREFIX).into_iter().flat_map(|rest| rest.splitn(3, ' '));
         let (Some(name), Some(stars), Some(text)) = (words.next(), words.next(), words.next()) else {
             return;
         };
-        let (mut read, mut is_escaped) = (String::new(), false);
-        for letter in text.chars() {
-            match letter {
-                'n' if is_escaped => read.push('\n'),
+        let (mut unescaped, mut is_escaped) = (String::new(), false);
+        for character in text.chars() {
+            match character {
+                'n' if is_escaped => unescaped.push('\n'),
                 '\\' if !is_escaped => {
                     is_escaped = true;
                     continue;
                 }
-                letter => read.push(letter),
+                character => unescaped.push(character),
             }
             is_escaped = false;
         }
-        self.keep(name, stars.parse().unwrap_or_default(), &read);
+        self.keep(name, stars.parse().unwrap_or_default(), &unescaped);
     }
 }
 

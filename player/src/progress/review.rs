@@ -1,22 +1,23 @@
-//! When a question comes back. The schedule is SM-2 (Woźniak, 1990), with the grade 5 for a right answer and 2 for a wrong one.
+//! When a question comes back. The schedule is SM-2 (Woźniak, 1990), with the grade 5 for a right answer and 2 for a wrong
+//! one.
 
 use lessons::{Lesson, Practice};
 
 /// What a stored line begins with.
-const START: &str = "review ";
+const PREFIX: &str = "review ";
 const OFF: &str = "review off";
 const PRACTICE: &str = "practice";
-/// More would be a chore.
+/// The maximum number of questions in a round. More would be a chore.
 const MAX_AT_A_TIME: usize = 5;
-/// Ten years.
+/// The maximum interval: ten years.
 const MAX_DAYS: u32 = 3_650;
 
 /// A question that can come back.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Reviewed {
-    /// One of a lesson, counted from 0.
+    /// A question of a lesson, by its index.
     Question(&'static Lesson, usize),
-    /// A new one of this kind.
+    /// A new practice question of this kind.
     Practice(Practice),
 }
 
@@ -76,7 +77,8 @@ impl Reviews {
         self.cards.iter().any(|card| card.question == question)
     }
 
-    /// Notes an answer on a day. A right one before its time changes nothing, because it shows no more than the last one did.
+    /// Records an answer on a day. A right one before its time changes nothing, because it shows no more than the last one
+    /// did.
     pub(super) fn answer(&mut self, question: Reviewed, is_right: bool, day: u32) {
         if !self.knows(question) {
             // Predicting something before it was taught counts as the first repetition.
@@ -88,14 +90,14 @@ impl Reviews {
         }
     }
 
-    /// As stored, with a line for each question.
+    /// The stored form, with a line for each question.
     pub(super) fn lines(&self) -> String {
         let line = |Card { question, answered, interval, repetitions, ease }: &Card| {
             let (name, number) = match question {
                 Reviewed::Question(lesson, number) => (lesson.name, *number),
                 Reviewed::Practice(kind) => (PRACTICE, *kind as usize),
             };
-            format!("{START}{name} {number} {answered} {interval} {repetitions} {ease}\n")
+            format!("{PREFIX}{name} {number} {answered} {interval} {repetitions} {ease}\n")
         };
         self.cards.iter().map(line).chain(self.is_off.then(|| format!("{OFF}\n"))).collect()
     }
@@ -113,13 +115,13 @@ impl Reviews {
 }
 
 fn read(line: &str) -> Option<Card> {
-    let mut words = line.trim().strip_prefix(START)?.split(' ');
+    let mut words = line.trim().strip_prefix(PREFIX)?.split(' ');
     let name = words.next()?;
     let mut number = || words.next()?.parse::<u32>().ok();
-    let place = number()? as usize;
+    let index = number()? as usize;
     let question = match name {
-        PRACTICE => Reviewed::Practice(Practice::ALL.into_iter().find(|kind| *kind as usize == place)?),
-        _ => Reviewed::Question(Lesson::named(name).filter(|lesson| place < lesson.questions())?, place),
+        PRACTICE => Reviewed::Practice(Practice::ALL.into_iter().find(|kind| *kind as usize == index)?),
+        _ => Reviewed::Question(Lesson::named(name).filter(|lesson| index < lesson.questions())?, index),
     };
     Some(Card { question, answered: number()?, interval: number()?, repetitions: number()?, ease: number()? })
 }
@@ -166,11 +168,11 @@ mod tests {
     #[test]
     fn at_most_five_come_at_a_time_and_none_if_the_visitor_wants_none() {
         let mut reviews = Reviews { today: 100, ..Reviews::default() };
-        for (place, question) in questions().enumerate() {
-            reviews.answer(question, 2 < place, 20 - 2 * place as u32);
+        for (index, question) in questions().enumerate() {
+            reviews.answer(question, 2 < index, 20 - 2 * index as u32);
         }
         let all: Vec<_> = questions().collect();
-        assert_eq!(reviews.due(), [7, 6, 5, 2, 4].map(|place| all[place]));
+        assert_eq!(reviews.due(), [7, 6, 5, 2, 4].map(|index| all[index]));
         reviews.is_off = true;
         assert_eq!(reviews.due(), []);
     }

@@ -10,8 +10,8 @@ use super::Phase;
 use crate::Player;
 use crate::scene::Scene;
 
-/// A sentence that is shorter to see can't be read.
-const GLANCE_US: u64 = 700_000;
+/// The minimum time for which a sentence must be visible to be read.
+const MIN_VISIBLE_US: u64 = 700_000;
 
 /// What beginners read above the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -31,19 +31,19 @@ impl Player {
         lines.filter_map(|line| Some((line.number, line.statement.prose()?)))
     }
 
-    /// The lines at which *Next* stops: the same steps, and the answer to each question.
+    /// The lines at which *Next* stops: the steps, and the answer to each question.
     pub fn stops(&self) -> impl Iterator<Item = &Line> {
         self.run.scenario().lines.iter().filter(|line| line.statement.is_step())
     }
 
     /// The number of stops so far.
-    fn passed(&self) -> usize {
+    fn stops_passed(&self) -> usize {
         let under_way = self.run.director().line().map_or(0, |line| line.number);
         self.stops().take_while(|line| line.number <= under_way).count()
     }
 
     /// The number of stops at this moment. Nothing happens between them.
-    pub(crate) fn passed_here(&self) -> usize {
+    pub(crate) fn stops_here(&self) -> usize {
         let here = self.run.moment();
         let items = self.run.feed().latest(false).take_while(|item| item.moment() == here);
         items.filter(|item| matches!(&item.news, News::Line(_, line) if line.statement.is_step())).count()
@@ -51,51 +51,51 @@ impl Player {
 
     /// The index of the current step; `None` before the first one.
     pub fn sentence(&self) -> Option<usize> {
-        let stops = self.stops().take(self.stop_here()? + 1);
+        let stops = self.stops().take(self.current_stop()? + 1);
         stops.filter(|line| line.statement.prose().is_some()).count().checked_sub(1)
     }
 
     /// The index of the line at which the reader is; `None` before the first one.
-    pub(crate) fn stop_here(&self) -> Option<usize> {
+    pub(crate) fn current_stop(&self) -> Option<usize> {
         let last = self.last_stop()?;
         let first = self.first_stop_here().unwrap_or(last);
         match self.reading.chosen {
-            Some((moment, place)) if moment == self.run.moment() => Some(place.clamp(first, last)),
+            Some((moment, index)) if moment == self.run.moment() => Some(index.clamp(first, last)),
             _ => Some(first),
         }
     }
 
     pub(crate) fn last_stop(&self) -> Option<usize> {
-        self.passed().checked_sub(1)
+        self.stops_passed().checked_sub(1)
     }
 
     pub(crate) fn first_stop_here(&self) -> Option<usize> {
-        let here = self.passed_here();
-        (0 < here).then(|| self.passed().saturating_sub(here))
+        let here = self.stops_here();
+        (0 < here).then(|| self.stops_passed().saturating_sub(here))
     }
 
     /// The line at which the reader is.
-    pub(crate) fn line_here(&self) -> Option<&Line> {
-        self.stops().nth(self.stop_here()?)
+    pub(crate) fn current_line(&self) -> Option<&Line> {
+        self.stops().nth(self.current_stop()?)
     }
 
-    /// Whether this is the step that has just begun, or one after it. Several can be at the same moment. A page without the caption has
-    /// no current step.
+    /// Whether this is the step that has just begun, or one after it. Several can be at the same moment. A page without the
+    /// caption has no current step.
     pub fn is_current_or_unread(&self, item: &Item) -> bool {
-        let is_later = |line: &Line| self.line_here().is_none_or(|here| here.number <= line.number);
+        let is_later = |line: &Line| self.current_line().is_none_or(|here| here.number <= line.number);
         self.shows_steps
             && matches!(&item.news, News::Line(moment, line) if *moment == self.run.moment() && is_later(line))
     }
 
     /// Whether nothing has happened since the current step.
     pub fn is_at_sentence(&self) -> bool {
-        0 < self.passed_here()
+        0 < self.stops_here()
     }
 
     /// What beginners read above the cluster: the lesson, or what happens between its steps.
     pub fn above(&self) -> Prompt {
         let has_just_begun =
-            self.is_playing() && self.playback.waited_us < GLANCE_US && !self.is_at_decision();
+            self.is_playing() && self.playback.waited_us < MIN_VISIBLE_US && !self.is_at_decision();
         match self.asked_here() {
             _ if self.is_readers_turn() && self.has_reached_goals() => Prompt::Event,
             // The step has the rule that the reader has broken.
@@ -108,25 +108,25 @@ impl Player {
 
     /// Whether there is another step at this moment.
     pub(crate) fn has_more_to_read(&self) -> bool {
-        self.stop_here() < self.last_stop()
+        self.current_stop() < self.last_stop()
     }
 
-    /// Whether there is anything left.
+    /// Whether *Next* has anywhere to go.
     pub fn has_next_sentence(&self) -> bool {
         self.has_more_to_read() || !self.is_over() || self.is_trying() || self.is_off_course()
     }
 
     /// Whether there is a moment or a step before this one.
     pub fn has_previous_sentence(&self) -> bool {
-        self.has_past() || self.stop_here().is_some_and(|place| 0 < place)
+        self.has_past() || self.current_stop().is_some_and(|index| 0 < index)
     }
 
     /// Whether auto-play shows a step that has not been read yet.
     pub(crate) fn is_reading(&self) -> bool {
         self.reading.is_on_its_own()
             && self.is_playing()
-            && self.reading.read != Some(self.run.moment())
-            && 0 < self.passed_here()
+            && self.reading.finished_at != Some(self.run.moment())
+            && 0 < self.stops_here()
     }
 
     /// Whether the visitor tries a question with a cluster of their own.
@@ -144,7 +144,7 @@ impl Player {
 
     /// Whether the visitor plays with the cluster, and no lesson leads.
     pub fn is_free(&self) -> bool {
-        !self.has_scenario() || self.reading.is_played_on()
+        !self.has_scenario() || self.reading.is_free_play()
     }
 
     /// Whether there is only a sentence, the cluster, and what to do next. A class sees every lesson like this.
@@ -236,11 +236,11 @@ impl Player {
 
     /// Whether a line of the open scenario has failed after the visitor had changed the cluster.
     pub fn is_off_course(&self) -> bool {
-        self.run.director().failure().is_some() && self.done_by_hand().next().is_some()
+        self.run.director().failure().is_some() && self.manual_actions().next().is_some()
     }
 
     /// The moments just before what the visitor or the host page has done, up to the current one.
-    pub(crate) fn done_by_hand(&self) -> impl Iterator<Item = Moment> {
+    pub(crate) fn manual_actions(&self) -> impl Iterator<Item = Moment> {
         let (run, past) = (&self.run, self.beginning()..self.run.moment());
         let actions = run.history().actions(run.branch().id()).unwrap_or_default().into_iter();
         actions

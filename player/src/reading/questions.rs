@@ -32,7 +32,7 @@ impl Player {
         if let Phase::Trying(trial) = &self.reading.phase {
             return Some(trial.quiz.clone());
         }
-        let line = self.line_here()?;
+        let line = self.current_line()?;
         let is_shown = match line.statement {
             Statement::Quiz(QuizLine::Decide(_)) => !self.withholds_answer(),
             Statement::Quiz(_) => false,
@@ -41,7 +41,7 @@ impl Player {
         };
         let mut question = match line.statement {
             Statement::Quiz(_) => self.run.director().question_of(line.number)?,
-            _ => self.question_before(self.stop_here()?)?,
+            _ => self.question_before(self.current_stop()?)?,
         };
         let given = self.reading.answers.to(question.line);
         let stage = match is_shown {
@@ -58,7 +58,7 @@ impl Player {
     /// Whether beginners don't read the answer here, because it was decided before the cluster has shown anything. They
     /// read it with the next step.
     pub(crate) fn withholds_answer(&self) -> bool {
-        self.is_plain() && self.line_here().is_some_and(|line| self.is_decided_at_once(line))
+        self.is_plain() && self.current_line().is_some_and(|line| self.is_decided_at_once(line))
     }
 
     /// The question whose answer beginners read with this step.
@@ -70,7 +70,7 @@ impl Player {
 
     /// Whether the reader is at the answer to a question.
     pub(crate) fn is_at_decision(&self) -> bool {
-        self.line_here().is_some_and(is_decision)
+        self.current_line().is_some_and(is_decision)
     }
 
     /// Whether a line decides a question as soon as it was asked.
@@ -87,7 +87,7 @@ impl Player {
 
     /// Whether time waits for the answer to a question.
     pub fn waits_for_answer(&self) -> bool {
-        self.line_here().is_some_and(|line| self.is_asked(line)) && self.has_next_sentence()
+        self.current_line().is_some_and(|line| self.is_asked(line)) && self.has_next_sentence()
     }
 
     /// How many first answers were right, and how many questions the reader has left behind.
@@ -136,8 +136,8 @@ impl Player {
     }
 
     /// Finds the reason for the answer once it is shown. Later, the feed may have forgotten it.
-    pub(crate) fn follow_answer(&mut self) {
-        let decided = self.line_here().filter(|line| is_decision(line)).map(|line| line.number);
+    pub(crate) fn sync_answer(&mut self) {
+        let decided = self.current_line().filter(|line| is_decision(line)).map(|line| line.number);
         let shown = decided.map(|line| (self.run.branch().id(), line));
         if shown != self.reading.answers.shown.as_ref().map(|(known, _)| *known) {
             let reason = decided.and_then(|line| self.find_reason(line));
@@ -151,7 +151,7 @@ impl Player {
             return 0;
         };
         let reply = given.and_then(|given| question.reply_to(given)).map_or("", scenario::Text::as_str);
-        let reason = self.reason_of_answer().map(|told| [&*told.headline, &*told.detail]);
+        let reason = self.reason_of_answer().map(|sentence| [&*sentence.headline, &*sentence.detail]);
         let texts = reason.into_iter().flatten().chain([reply]);
         texts.map(|text| text.split_whitespace().count()).sum()
     }
@@ -165,9 +165,9 @@ impl Player {
 
     /// The next question at this moment that is to be answered.
     pub(crate) fn next_question_here(&self) -> Option<usize> {
-        let (here, last) = (self.stop_here()?, self.last_stop()?);
+        let (here, last) = (self.current_stop()?, self.last_stop()?);
         let mut later = self.stops().enumerate().take(last + 1).skip(here + 1);
-        later.find(|(_, line)| self.is_asked(line)).map(|(place, _)| place)
+        later.find(|(_, line)| self.is_asked(line)).map(|(index, _)| index)
     }
 
     /// The answer that was typed or put together.
@@ -181,7 +181,7 @@ impl Player {
 
     /// When the question was asked at which the reader is. With the next step, that no longer matters.
     pub(crate) fn asked_here(&self) -> Option<Moment> {
-        let line = self.line_here().filter(|line| matches!(line.statement, Statement::Quiz(_)))?;
+        let line = self.current_line().filter(|line| matches!(line.statement, Statement::Quiz(_)))?;
         self.asked_at(self.run.director().question_of(line.number)?.line)
     }
 
@@ -201,10 +201,10 @@ impl Player {
             _ => self.reading.answers.to(question.line).flatten(),
         };
         let why = |wrong| experiment.director().why_wrong(&question, wrong, world, experiment.judges());
-        let why = wrong.and_then(why).and_then(|(about, told)| match about {
+        let why = wrong.and_then(why).and_then(|(about, sentences)| match about {
             // What comes first is about the client, and then why the servers don't answer.
-            Question::Answers(_) => told.into_iter().nth(1),
-            _ => told.into_iter().next(),
+            Question::Answers(_) => sentences.into_iter().nth(1),
+            _ => sentences.into_iter().next(),
         });
         if why.is_some() {
             return why;
@@ -212,8 +212,9 @@ impl Player {
         let asked = question.line;
         let items = self.run.told_since(self.asked_at(asked)?);
         let decisions = items.filter(|item| matches!(item.news, News::Explained(..)));
-        let told = decisions.filter_map(text::sentence).filter(|told| Weight::Decision <= told.weight);
-        told.reduce(|best, told| if best.weight < told.weight { told } else { best })
+        let sentences =
+            decisions.filter_map(text::sentence).filter(|sentence| Weight::Decision <= sentence.weight);
+        sentences.reduce(|best, sentence| if best.weight < sentence.weight { sentence } else { best })
     }
 }
 

@@ -3,7 +3,7 @@
 use lessons::{Lesson, Practice};
 use scenario::{Line, Scenario};
 
-use super::Played;
+use super::OpenScenario;
 use crate::Player;
 
 impl Player {
@@ -15,11 +15,11 @@ impl Player {
 
     /// The line number in the visible text for a line of the open scenario.
     pub fn line_in_text(&self, number: u32) -> u32 {
-        let in_text = |played: &Played| {
-            let place = self.run.scenario().lines.iter().position(|line| line.number == number)?;
-            played.numbers.as_ref()?.get(place).copied()
+        let in_text = |opened: &OpenScenario| {
+            let index = self.run.scenario().lines.iter().position(|line| line.number == number)?;
+            opened.numbers.as_ref()?.get(index).copied()
         };
-        self.reading.played.as_ref().and_then(in_text).unwrap_or(number)
+        self.reading.opened.as_ref().and_then(in_text).unwrap_or(number)
     }
 
     /// The line number of the current statement, or of the last one; `None` without a scenario.
@@ -30,7 +30,7 @@ impl Player {
 
     /// The name of the open lesson, if it is one.
     pub fn lesson(&self) -> Option<&'static str> {
-        self.reading.played.as_ref()?.name
+        self.reading.opened.as_ref()?.name
     }
 
     /// The open lesson, if it is one.
@@ -39,21 +39,26 @@ impl Player {
     }
 
     /// After a reload, the run is still this lesson, unless another version has changed it.
-    pub(crate) fn recognize(&mut self, name: &str) {
+    pub(crate) fn recognize_lesson(&mut self, name: &str) {
         let lines = &self.run.scenario().lines;
         let Some(lesson) = Lesson::named(name) else { return };
         let Some(text) = lesson.loaded_text() else { return };
         let Ok(whole) = Scenario::parse(text) else { return };
-        let is_same = |(played, line): (&Line, &Line)| played.statement == line.statement;
+        let is_same = |(opened, line): (&Line, &Line)| opened.statement == line.statement;
         if lines.len() <= whole.lines.len() && lines.iter().zip(&whole.lines).all(is_same) {
             let numbers = Some(whole.lines.iter().map(|line| line.number).collect());
-            let played = Played { name: Some(lesson.name), text: text.into(), numbers, ..Played::default() };
-            self.reading.played = Some(played);
+            let opened = OpenScenario {
+                name: Some(lesson.name),
+                text: text.into(),
+                numbers,
+                ..OpenScenario::default()
+            };
+            self.reading.opened = Some(opened);
         }
     }
 
     /// The kind of the open question, if it is for practice.
     pub fn practice(&self) -> Option<Practice> {
-        self.reading.played.as_ref()?.practice
+        self.reading.opened.as_ref()?.practice
     }
 }

@@ -59,17 +59,17 @@ impl Pin {
         if self.digest == now.digest {
             return None;
         }
-        let mut told = Vec::new();
-        let mut tell = |name: &str, then: String, now: String| {
+        let mut differences = Vec::new();
+        let mut compare = |name: &str, then: String, now: String| {
             if then != now {
-                told.push(format!("the {name} was {then} then and is {now} now"));
+                differences.push(format!("the {name} was {then} then and is {now} now"));
             }
         };
-        tell("leader", text::server(self.leader), text::server(now.leader));
-        tell("term", self.term.to_string(), now.term.to_string());
-        tell("commit index", self.commit.to_string(), now.commit.to_string());
+        compare("leader", text::server(self.leader), text::server(now.leader));
+        compare("term", self.term.to_string(), now.term.to_string());
+        compare("commit index", self.commit.to_string(), now.commit.to_string());
         let what = "This moment has changed since the page was written, because Raft Playground was updated";
-        (!told.is_empty()).then(|| format!("{what}: {}", told.join("; ")))
+        (!differences.is_empty()).then(|| format!("{what}: {}", differences.join("; ")))
     }
 }
 
@@ -92,8 +92,8 @@ fn read(text: &str) -> Option<Pin> {
 }
 
 /// The number after a letter.
-fn number<'a>(parts: &mut impl Iterator<Item = &'a str>, letter: char) -> Option<u64> {
-    u64::from_str(parts.next()?.strip_prefix(letter)?).ok()
+fn number<'a>(parts: &mut impl Iterator<Item = &'a str>, prefix: char) -> Option<u64> {
+    u64::from_str(parts.next()?.strip_prefix(prefix)?).ok()
 }
 
 impl fmt::Display for Pin {
@@ -148,9 +148,9 @@ mod tests {
     #[test]
     fn differences_are_described_in_words() {
         let check = |now: Pin, expected: &str| {
-            let told = PIN.differences(&now).expect("it is not the same");
-            let (_, told) = told.split_once(": ").expect("it says what");
-            assert_eq!(told, expected);
+            let differences = PIN.differences(&now).expect("it is not the same");
+            let (_, differences) = differences.split_once(": ").expect("it says what");
+            assert_eq!(differences, expected);
         };
         assert_eq!(PIN.differences(&PIN), None);
         let other = Pin { digest: 1, ..PIN };

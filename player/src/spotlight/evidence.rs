@@ -11,10 +11,10 @@ use crate::Player;
 /// of violations.
 pub fn broken(violations: &[Verdict]) -> Vec<(usize, usize)> {
     let mut broken: Vec<(usize, usize)> = Vec::new();
-    for (place, verdict) in violations.iter().enumerate() {
+    for (index, verdict) in violations.iter().enumerate() {
         match broken.iter_mut().find(|(first, _)| violations[*first].property == verdict.property) {
             Some((_, count)) => *count += 1,
-            None => broken.push((place, 1)),
+            None => broken.push((index, 1)),
         }
     }
     broken
@@ -41,11 +41,12 @@ pub fn moment_of(verdict: &Verdict) -> Moment {
 }
 
 impl Player {
-    /// When a guarantee broke, with the place of the violation: this one, or the latest, or one that is still to come.
-    pub fn broken_at(&self, place: Option<usize>) -> Option<(Moment, Option<usize>)> {
+    /// When a guarantee broke, with the index of the violation: the one at `index`, or else the latest, or one that is still
+    /// to come.
+    pub fn broken_at(&self, index: Option<usize>) -> Option<(Moment, Option<usize>)> {
         let violations = self.run.judges().violations();
-        let place = place.or_else(|| broken(violations).last().map(|(place, _)| *place));
-        let known = place.and_then(|place| Some((moment_of(violations.get(place)?), Some(place))));
+        let index = index.or_else(|| broken(violations).last().map(|(index, _)| *index));
+        let known = index.and_then(|index| Some((moment_of(violations.get(index)?), Some(index))));
         let next = || broken_later(&self.run).into_iter().map(|(_, moment)| moment).min();
         known.or_else(|| Some((next()?, None)))
     }

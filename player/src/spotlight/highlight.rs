@@ -27,13 +27,13 @@ impl Highlight {
 
     /// The numbers of a server's events in the evidence: *2* or *2 3*.
     pub fn numbers_of(&self, server: ServerId) -> String {
-        let own = self.numbers.iter().filter(|(whose, _)| *whose == server);
+        let own = self.numbers.iter().filter(|(owner, _)| *owner == server);
         let numbers: Vec<String> = own.map(|(_, number)| number.to_string()).collect();
         numbers.join(" ")
     }
 
     /// The number of a message in flight, if it is highlighted.
     pub fn number(&self, message: MessageId) -> Option<u32> {
-        self.messages.iter().find(|(highlight, _)| *highlight == message).map(|(_, number)| *number)
+        self.messages.iter().find(|(id, _)| *id == message).map(|(_, number)| *number)
     }
 }

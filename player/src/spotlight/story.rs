@@ -5,7 +5,7 @@ use scenario::Sentence;
 use sim::{BranchId, Endpoint, MessageId, Moment};
 
 use super::highlight::Highlight;
-use crate::caption::{arrived, sentence_at, words_at};
+use crate::caption::{arrived, headline_at, sentence_at};
 use crate::text;
 
 /// The causes and effects of an event.
@@ -59,8 +59,8 @@ impl Story {
             branch: run.branch().id(),
             number,
             told,
-            causes: led_to(run, moment),
-            consequences: followed(run, moment),
+            causes: causes_of(run, moment),
+            consequences: effects_of(run, moment),
             visited: false,
             highlight: Highlight::default(),
         }
@@ -72,14 +72,14 @@ impl Story {
             return;
         }
         self.visited = true;
-        self.causes = led_to(run, self.moment);
+        self.causes = causes_of(run, self.moment);
         self.told = self.told.take().or_else(|| sentence_at(run.feed(), self.moment, None));
         self.highlight = self.on_stage(run);
     }
 
     /// The effects that are known by now.
     pub fn consequences(&self, run: &Experiment) -> Vec<Cause> {
-        let mut steps = followed(run, self.moment);
+        let mut steps = effects_of(run, self.moment);
         for step in &mut steps {
             // After going back, the effects of a message in flight are already known.
             let is_same = |known: &&Cause| known.message == step.message && known.moment.is_some();
@@ -113,7 +113,7 @@ impl Story {
     }
 }
 
-fn led_to(run: &Experiment, moment: Moment) -> Vec<Cause> {
+fn causes_of(run: &Experiment, moment: Moment) -> Vec<Cause> {
     let mut was_disk = false;
     let step = |link: Connection| Cause {
         moment: link.moment,
@@ -121,18 +121,18 @@ fn led_to(run: &Experiment, moment: Moment) -> Vec<Cause> {
         ends: [link.from, link.to],
         words: {
             let from_disk = std::mem::replace(&mut was_disk, link.message.is_none());
-            words_at(run.feed(), link.moment, Some(link.to)).unwrap_or_else(|| sent(&link, from_disk))
+            headline_at(run.feed(), link.moment, Some(link.to)).unwrap_or_else(|| sent(&link, from_disk))
         },
     };
     run.chain(moment).into_iter().map(step).collect()
 }
 
-fn followed(run: &Experiment, moment: Moment) -> Vec<Cause> {
+fn effects_of(run: &Experiment, moment: Moment) -> Vec<Cause> {
     let step = |link: Connection| {
         let flight = link.message.and_then(|id| run.world().flight(id));
         let words = match (link.moment, flight) {
             (None, Some(flight)) => text::message(flight),
-            _ => words_at(run.feed(), link.moment, None).unwrap_or_else(|| arrived(&link)),
+            _ => headline_at(run.feed(), link.moment, None).unwrap_or_else(|| arrived(&link)),
         };
         Cause { moment: link.moment, message: link.message, ends: [link.from, link.to], words }
     };

@@ -3,7 +3,7 @@
 use homework::{Number, Task};
 use scenario::{QuizLine, Statement};
 
-use super::Played;
+use super::OpenScenario;
 use crate::Player;
 use crate::coursework::coursework;
 
@@ -16,7 +16,7 @@ impl Player {
     /// The student's number and completion code, once the lesson is over.
     pub fn completion_code(&self) -> Option<(&Number, &str)> {
         let (code, _) = self.reading.code.as_ref().filter(|_| !self.has_next_sentence())?;
-        Some((self.reading.played.as_ref()?.student.as_ref()?, code))
+        Some((self.reading.opened.as_ref()?.student.as_ref()?, code))
     }
 
     /// What the completion code says about the lesson's task, if there is one.
@@ -26,7 +26,7 @@ impl Player {
 
     /// How many questions a student has answered.
     pub fn answers_given(&self) -> usize {
-        let is_students = self.reading.played.as_ref().is_some_and(|played| played.student.is_some());
+        let is_students = self.reading.opened.as_ref().is_some_and(|opened| opened.student.is_some());
         if is_students { self.reading.answers.given.len() } else { 0 }
     }
 
@@ -47,14 +47,15 @@ impl Player {
     }
 
     /// Makes the code as soon as the lesson is over. What the reader does afterwards doesn't belong to it.
-    pub(crate) fn follow_homework(&mut self) {
+    pub(crate) fn sync_homework(&mut self) {
         let reading = &self.reading;
-        let Some(Played { name, text, student: Some(student), own, .. }) = &reading.played else {
+        let Some(OpenScenario { name, text, student: Some(student), custom_name, .. }) = &reading.opened
+        else {
             return;
         };
         if reading.code.is_none()
             && !self.has_next_sentence()
-            && let Some(name) = name.or(own.as_deref())
+            && let Some(name) = name.or(custom_name.as_deref())
         {
             let answer = |line| reading.answers.to(line).flatten();
             let code = (coursework().code)(name, student, text, &self.run, &answer);
