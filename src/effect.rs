@@ -30,9 +30,10 @@ pub enum SideEffect {
     FullScreen(bool),
     /// Remember what the visitor has learned.
     RememberProgress(String),
-    /// Let the helper do a piece of work ([`job`](crate::features::experiments::job)), and pass on its answer with this number.
+    /// Let the background worker do a piece of work ([`job`](crate::features::experiments::job)), and pass on its answer
+    /// with this number.
     Request(u64, String),
-    /// There is no more work for the helper.
+    /// Stop the background worker.
     DismissHelper,
     /// Reload the host page, and continue the run there.
     Reload,
@@ -40,7 +41,7 @@ pub enum SideEffect {
     PutAddress(String),
     /// Let these statements happen to a learner's servers, now.
     AskOfGuests(Vec<String>),
-    /// Reply to the order with this number, with its results or an error.
+    /// Reply to the host request with this number, with its results or an error.
     Answer(u64, Result<Vec<String>, String>),
 }
 
@@ -68,7 +69,7 @@ pub enum Focus {
     },
     /// The playground itself.
     Root,
-    /// What had it before the playground moved it.
+    /// What had the focus before the playground moved it.
     Back,
     /// The open dialog. Nothing else can be used while it is open.
     Dialog,

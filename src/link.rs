@@ -31,12 +31,12 @@ impl SessionLink {
     /// If the link has another format or is incomplete.
     pub fn read(fragment: &str) -> Option<Result<SessionLink, SessionError>> {
         let rest = fragment.trim_start_matches('#').strip_prefix('r')?;
-        let letters = rest.trim_start_matches(|c: char| c.is_ascii_digit());
-        let format: u32 = rest[..rest.len() - letters.len()].parse().ok()?;
+        let payload = rest.trim_start_matches(|c: char| c.is_ascii_digit());
+        let format: u32 = rest[..rest.len() - payload.len()].parse().ok()?;
         if format != Session::FORMAT {
             return Some(Err(SessionError::OtherFormat(format)));
         }
-        Some(read_packed(letters).ok_or(SessionError::Damaged))
+        Some(read_packed(payload).ok_or(SessionError::Damaged))
     }
 
     /// The fragment, with its `#`.
@@ -57,8 +57,8 @@ impl SessionLink {
     }
 }
 
-fn read_packed(letters: &str) -> Option<SessionLink> {
-    let (letter, digits) = letters.split_once('.')?;
+fn read_packed(payload: &str) -> Option<SessionLink> {
+    let (letter, digits) = payload.split_once('.')?;
     let packing = match letter {
         "z" => Packing::Deflate,
         "t" => Packing::Text,
@@ -73,13 +73,13 @@ fn read_packed(letters: &str) -> Option<SessionLink> {
             bits = bits << 6 | digit(u32::from(*byte))?;
         }
         bits <<= 6 * (4 - four.len());
-        bytes.extend((1..four.len()).map(|place| (bits >> (24 - 8 * place)) as u8));
+        bytes.extend((1..four.len()).map(|index| (bits >> (24 - 8 * index)) as u8));
     }
     Some(SessionLink { packing, bytes })
 }
 
-fn digit(letter: u32) -> Option<u32> {
-    DIGITS.iter().position(|digit| u32::from(*digit) == letter).map(|place| place as u32)
+fn digit(code: u32) -> Option<u32> {
+    DIGITS.iter().position(|digit| u32::from(*digit) == code).map(|index| index as u32)
 }
 
 /// Settings as a query.
@@ -119,7 +119,7 @@ mod tests {
     fn every_link_survives_printing_and_parsing() {
         for length in 0..70 {
             for packing in [Packing::Deflate, Packing::Text] {
-                let bytes = (0..length).map(|place: u32| (place * 37 + length * 101) as u8).collect();
+                let bytes = (0..length).map(|index: u32| (index * 37 + length * 101) as u8).collect();
                 let link = SessionLink { packing, bytes };
                 let text = link.write();
                 assert_eq!(SessionLink::read(&text), Some(Ok(link.clone())), "{text}");

@@ -51,7 +51,7 @@ pub(crate) fn reduced_motion() -> Option<MediaQueryList> {
 }
 
 /// Lets an element fill the screen, or nothing any more. Some browsers and host pages don't allow this.
-pub(crate) fn fill_screen(element: Option<Element>, is_on: bool) {
+pub(crate) fn set_full_screen(element: Option<Element>, is_on: bool) {
     let (target, name) = if is_on {
         (element.map(JsValue::from), "requestFullscreen")
     } else {
@@ -70,7 +70,7 @@ pub(crate) fn fill_screen(element: Option<Element>, is_on: bool) {
 
 /// Replaces the address in the address bar with a link, without loading it; false if the browser does not
 /// allow this.
-pub(crate) fn put_address(link: &str) -> bool {
+pub(crate) fn replace_address(link: &str) -> bool {
     let put = |window: Window| {
         // The link may lead to the published page, which is not this one.
         let (here, (_, moment)) = (window.document()?.url().ok()?, link.split_once('#')?);
@@ -92,8 +92,8 @@ pub(crate) fn document() -> Option<Document> {
     window()?.document()
 }
 
-/// The first match of a selector, which must be of this type. An SVG element can have the focus like an HTML one, though web-sys uses another
-/// type for it.
+/// The first match of a selector, which must be of this type. An SVG element can have the focus like an HTML one, though
+/// web-sys uses another type for it.
 pub(crate) fn find<T: JsCast>(root: &Element, selector: &str) -> Option<T> {
     root.query_selector(selector).ok().flatten().map(JsCast::unchecked_into)
 }

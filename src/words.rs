@@ -2,7 +2,7 @@
 //! focus to it.
 
 pub(crate) mod glossary;
-mod spot;
+mod placement;
 
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -53,7 +53,7 @@ pub(crate) fn Explained(ExplainedProps { children }: &ExplainedProps) -> Html {
         move |now| {
             let listeners = now.as_ref().map(|now| {
                 if let Some(card) = card.cast() {
-                    spot::put(&card, &now.at);
+                    placement::put(&card, &now.at);
                 }
                 close_later(now, &open)
             });

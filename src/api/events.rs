@@ -15,7 +15,7 @@ use crate::features::Page;
 use crate::features::prelude::*;
 
 /// An event for the host page, with its detail as JSON.
-pub type Announcement = (HostEvent, String);
+pub type OutgoingEvent = (HostEvent, String);
 
 /// Declares the events: the type of each, when it is sent, and the fields of its detail.
 macro_rules! events {
@@ -27,7 +27,7 @@ macro_rules! events {
         }
 
         impl HostEvent {
-            /// All of them.
+            /// All event types.
             pub const ALL: [HostEvent; [$($name),+].len()] = [$(HostEvent::$event),+];
 
             /// The event type.
@@ -82,7 +82,7 @@ events! {
 /// What the host page already knows.
 #[derive(Default)]
 pub struct HostSnapshot {
-    shown: Option<AtRest>,
+    shown: Option<ViewState>,
     leader: Option<(Option<ServerId>, Term)>,
     commit: LogIndex,
     /// The lines of the goals that are reached.
@@ -96,12 +96,12 @@ pub struct HostSnapshot {
     /// How often a presenter has gone on after the last step.
     presented: u64,
     /// The number of notices so far.
-    told: u64,
+    notice_count: u64,
 }
 
 /// What does not change during playback.
 #[derive(Clone, Copy, PartialEq)]
-struct AtRest {
+struct ViewState {
     run: u64,
     branch: BranchId,
     playing: bool,
@@ -114,24 +114,24 @@ struct AtRest {
 
 impl HostSnapshot {
     /// The new events; usually none.
-    pub fn catch_up(&mut self, page: &Page) -> Vec<Announcement> {
-        let mut news = Vec::new();
-        self.begin_anew(page);
-        self.see_leader(page, &mut news);
-        self.see_commit(page, &mut news);
-        self.see_line(page, &mut news);
-        self.see_goals(page, &mut news);
-        self.see_violations(page, &mut news);
-        self.see_answers(page, &mut news);
-        self.see_completion(page, &mut news);
-        self.see_presenter(page, &mut news);
-        self.see_notices(page, &mut news);
-        self.see_shown(page, &mut news);
-        news
+    pub fn diff(&mut self, page: &Page) -> Vec<OutgoingEvent> {
+        let mut events = Vec::new();
+        self.reset_for_new_run(page);
+        self.diff_leader(page, &mut events);
+        self.diff_commit(page, &mut events);
+        self.diff_line(page, &mut events);
+        self.diff_goals(page, &mut events);
+        self.diff_violations(page, &mut events);
+        self.diff_answers(page, &mut events);
+        self.diff_completion(page, &mut events);
+        self.diff_presenter(page, &mut events);
+        self.diff_notices(page, &mut events);
+        self.diff_shown(page, &mut events);
+        events
     }
 
     /// Starts again for another run or branch.
-    fn begin_anew(&mut self, page: &Page) {
+    fn reset_for_new_run(&mut self, page: &Page) {
         let here = (page.runs, page.run.branch().id());
         if self.shown.is_some_and(|shown| (shown.run, shown.branch) != here) {
             self.goals.clear();
@@ -140,7 +140,7 @@ impl HostSnapshot {
         }
     }
 
-    fn see_leader(&mut self, page: &Page, news: &mut Vec<Announcement>) {
+    fn diff_leader(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
         let leader = page.world().leader();
         let term = leader.and_then(|leader| page.world().host(leader)).map(sim::Host::term);
         let known = (leader, term.unwrap_or_default());
@@ -148,38 +148,38 @@ impl HostSnapshot {
             self.leader = Some(known);
             let term = term.unwrap_or_else(|| page.world().highest_term()).0;
             let detail = object! { leader: leader.map(number), term, now_us: now_us(page) };
-            news.push((HostEvent::Leader, json(detail)));
+            events.push((HostEvent::Leader, json(detail)));
         }
     }
 
-    fn see_commit(&mut self, page: &Page, news: &mut Vec<Announcement>) {
+    fn diff_commit(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
         let index = page.world().highest_commit();
         // Going back lowers the commit index. That is not an event, but the next rise is.
         if std::mem::replace(&mut self.commit, index) < index {
             let term = page.world().highest_term().0;
             let leader = page.world().leader().map(number);
             let detail = object! { index: index.0, leader, term, now_us: now_us(page) };
-            news.push((HostEvent::Commit, json(detail)));
+            events.push((HostEvent::Commit, json(detail)));
         }
     }
 
-    fn see_line(&mut self, page: &Page, news: &mut Vec<Announcement>) {
+    fn diff_line(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
         let line = page.run.director().line();
         let known = line.map(|line| (page.runs, line.number));
         if std::mem::replace(&mut self.line, known) != known {
-            news.extend(line.map(|line| begun(page, line)));
+            events.extend(line.map(|line| line_event(page, line)));
         }
     }
 
-    fn see_goals(&mut self, page: &Page, news: &mut Vec<Announcement>) {
+    fn diff_goals(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
         let goals = page.run.director().goals();
         let reached = goals.iter().filter(|goal| goal.reached);
         let new = reached.clone().filter(|goal| !self.goals.contains(&goal.line));
-        news.extend(new.map(|goal| reached_goal(page, goal, goals.iter().all(|goal| goal.reached))));
+        events.extend(new.map(|goal| goal_event(page, goal, goals.iter().all(|goal| goal.reached))));
         self.goals = reached.map(|goal| goal.line).collect();
     }
 
-    fn see_violations(&mut self, page: &Page, news: &mut Vec<Announcement>) {
+    fn diff_violations(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
         let name = |verdict: &check::Verdict| (verdict.property, verdict.events.last().copied().unwrap_or(0));
         let violations = page.run.judges().violations();
         if violations.len() == self.violations.len()
@@ -188,19 +188,19 @@ impl HostSnapshot {
             return;
         }
         for verdict in violations.iter().filter(|verdict| !self.violations.contains(&name(verdict))) {
-            news.push((HostEvent::Violation, json(violation(verdict))));
+            events.push((HostEvent::Violation, json(violation(verdict))));
         }
         self.violations = violations.iter().map(name).collect();
     }
 
-    fn see_answers(&mut self, page: &Page, news: &mut Vec<Announcement>) {
+    fn diff_answers(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
         let given = page.answers_given();
         if std::mem::replace(&mut self.answers, given) < given {
-            news.push((HostEvent::Answer, json(object! { answers: page.answers_so_far() })));
+            events.push((HostEvent::Answer, json(object! { answers: page.answers_so_far() })));
         }
     }
 
-    fn see_completion(&mut self, page: &Page, news: &mut Vec<Announcement>) {
+    fn diff_completion(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
         let code = page.completion_code().map(|(_, code)| code);
         if self.code.as_deref() == code {
             return;
@@ -210,26 +210,27 @@ impl HostSnapshot {
             let (right, questions) = page.first_answers();
             let task =
                 page.completed_task().map(|task| if task == Task::Solved { "solved" } else { "shown" });
-            news.push((HostEvent::Complete, json(object! { code, right, questions, task })));
+            events.push((HostEvent::Complete, json(object! { code, right, questions, task })));
         }
     }
 
-    fn see_presenter(&mut self, page: &Page, news: &mut Vec<Announcement>) {
+    fn diff_presenter(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
         let presented = page.features.lesson.presented;
         if std::mem::replace(&mut self.presented, presented) < presented {
-            news.push((HostEvent::Next, json(object! { scenario: scenario_name(page) })));
+            events.push((HostEvent::Next, json(object! { scenario: scenario_name(page) })));
         }
     }
 
-    fn see_notices(&mut self, page: &Page, news: &mut Vec<Announcement>) {
-        let new = page.notices.list().iter().filter(|notice| self.told < notice.id && notice.is_error);
-        news.extend(new.map(|notice| error(&notice.text)));
-        self.told = page.notices.told();
+    fn diff_notices(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
+        let new =
+            page.notices.list().iter().filter(|notice| self.notice_count < notice.id && notice.is_error);
+        events.extend(new.map(|notice| error(&notice.text)));
+        self.notice_count = page.notices.told();
     }
 
-    fn see_shown(&mut self, page: &Page, news: &mut Vec<Announcement>) {
+    fn diff_shown(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {
         let is_still = !page.is_playing() && !page.is_under_way();
-        let shown = AtRest {
+        let shown = ViewState {
             run: page.runs,
             branch: page.run.branch().id(),
             playing: page.is_playing(),
@@ -239,8 +240,9 @@ impl HostSnapshot {
             rest: is_still.then(|| page.run.moment()),
         };
         // During a jump there is no resting position.
-        let known =
-            self.shown.map(|known| if page.is_under_way() { AtRest { rest: None, ..known } } else { known });
+        let known = self
+            .shown
+            .map(|known| if page.is_under_way() { ViewState { rest: None, ..known } } else { known });
         if known == Some(shown) {
             return;
         }
@@ -261,23 +263,23 @@ impl HostSnapshot {
             },
             panel: page.screen.tab.name(),
         };
-        news.push((HostEvent::Change, json(detail)));
+        events.push((HostEvent::Change, json(detail)));
     }
 }
 
 /// The event for a failure with this message.
-pub fn error(message: &str) -> Announcement {
+pub fn error(message: &str) -> OutgoingEvent {
     (HostEvent::Error, json(object! { message }))
 }
 
-fn begun(page: &Page, line: &scenario::Line) -> Announcement {
+fn line_event(page: &Page, line: &scenario::Line) -> OutgoingEvent {
     let says = line.statement.prose().map(|text| text.as_str().to_owned());
     let number = u64::from(page.line_in_text(line.number));
     let statement = line.statement.to_string();
     (HostEvent::Line, json(object! { line: number, statement, says, now_us: now_us(page) }))
 }
 
-fn reached_goal(page: &Page, goal: &scenario::Goal, is_last: bool) -> Announcement {
+fn goal_event(page: &Page, goal: &scenario::Goal, is_last: bool) -> OutgoingEvent {
     let line = u64::from(page.line_in_text(goal.line));
     let condition = goal.condition.to_string();
     (HostEvent::Goal, json(object! { line, condition, now_us: now_us(page), is_last }))
@@ -312,79 +314,80 @@ mod tests {
             Watched { page, known: HostSnapshot::default() }
         }
 
-        fn news(&mut self) -> Vec<Announcement> {
-            self.known.catch_up(&self.page)
+        fn events(&mut self) -> Vec<OutgoingEvent> {
+            self.known.diff(&self.page)
         }
 
-        fn act(&mut self, action: impl Into<Command>) -> Vec<Announcement> {
+        fn act(&mut self, action: impl Into<Command>) -> Vec<OutgoingEvent> {
             self.page.update(action, &mut Vec::new());
-            self.news()
+            self.events()
         }
 
         /// Performs an action. Returns all events until the model is idle again.
-        fn all(&mut self, action: impl Into<Command>) -> Vec<Announcement> {
-            let mut told = self.act(action);
+        fn all(&mut self, action: impl Into<Command>) -> Vec<OutgoingEvent> {
+            let mut sent = self.act(action);
             while self.page.is_under_way() {
-                told.extend(self.frame());
+                sent.extend(self.frame());
             }
-            told
+            sent
         }
 
-        fn frame(&mut self) -> Vec<Announcement> {
+        fn frame(&mut self) -> Vec<OutgoingEvent> {
             self.act(Command::Time(time::Command::Pass(16_667)))
         }
 
-        fn run(&mut self, line: &str) -> Vec<Announcement> {
+        fn run(&mut self, line: &str) -> Vec<OutgoingEvent> {
             self.all(Command::Cluster(cluster::Command::CarryOut(HostRequest::read(line, true).expect(line))))
         }
     }
 
-    fn kinds(news: &[Announcement]) -> Vec<HostEvent> {
-        news.iter().map(|(event, _)| *event).collect()
+    fn kinds(events: &[OutgoingEvent]) -> Vec<HostEvent> {
+        events.iter().map(|(event, _)| *event).collect()
     }
 
-    fn detail(news: &[Announcement], event: HostEvent) -> serde_json::Value {
-        let (_, json) = news.iter().rev().find(|(known, _)| *known == event).expect("it is told");
+    fn detail(events: &[OutgoingEvent], event: HostEvent) -> serde_json::Value {
+        let (_, json) = events.iter().rev().find(|(known, _)| *known == event).expect("it is told");
         serde_json::from_str(json).expect("it is JSON")
     }
 
     #[test]
     fn the_first_update_has_every_event_and_later_ones_only_changes() {
         let mut page = Watched::new("seed=3&servers=3&paused&color=red");
-        let news = page.news();
-        assert_eq!(kinds(&news), [HostEvent::Leader, HostEvent::Error, HostEvent::Change]);
-        assert!(detail(&news, HostEvent::Error)["message"].as_str().expect("text").contains("“color”"));
-        let change = detail(&news, HostEvent::Change);
+        let events = page.events();
+        assert_eq!(kinds(&events), [HostEvent::Leader, HostEvent::Error, HostEvent::Change]);
+        assert!(detail(&events, HostEvent::Error)["message"].as_str().expect("text").contains("“color”"));
+        let change = detail(&events, HostEvent::Change);
         assert_eq!(
             (&change["seed"], &change["playing"], &change["panel"]),
             (&3.into(), &false.into(), &"why".into())
         );
-        assert_eq!(page.news(), []);
+        assert_eq!(page.events(), []);
         assert_eq!(page.frame(), []);
     }
 
     #[test]
     fn playback_only_sends_events_that_happen() {
         let mut page = Watched::new("seed=3&servers=3&speed=1&load=250");
-        page.news();
-        let mut told = Vec::new();
+        page.events();
+        let mut sent = Vec::new();
         for _ in 0..120 {
-            told.extend(page.frame());
+            sent.extend(page.frame());
         }
-        let kinds = kinds(&told);
+        let kinds = kinds(&sent);
         assert!(kinds.contains(&HostEvent::Leader) && kinds.contains(&HostEvent::Commit), "{kinds:?}");
         assert!(!kinds.contains(&HostEvent::Change) && kinds.len() < 20, "{kinds:?}");
         let leader = page.page.world().leader().expect("one leads").number();
-        assert_eq!(detail(&told, HostEvent::Leader)["leader"], leader);
-        assert_eq!(detail(&told, HostEvent::Commit)["index"], page.page.world().highest_commit().0);
+        assert_eq!(detail(&sent, HostEvent::Leader)["leader"], leader);
+        assert_eq!(detail(&sent, HostEvent::Commit)["index"], page.page.world().highest_commit().0);
     }
 
     #[test]
     fn a_change_is_sent_once_and_after_it_has_happened() {
         let mut page = Watched::new("seed=3&servers=3&paused");
-        page.news();
-        let change =
-            |news: &[Announcement]| kinds(news).iter().filter(|event| **event == HostEvent::Change).count();
+        page.events();
+        let change = |events: &[OutgoingEvent]| {
+            kinds(events).iter().filter(|event| **event == HostEvent::Change).count()
+        };
         assert_eq!(change(&page.act(Command::Time(time::Command::Play))), 1);
         assert_eq!(change(&page.frame()), 0);
         assert_eq!(change(&page.act(Command::Time(time::Command::Pause))), 1);
@@ -392,24 +395,24 @@ mod tests {
         assert_eq!(change(&page.act(Command::Time(time::Command::NextEvent))), 1);
         assert_eq!(change(&page.act(Command::Look(look::Command::Open(Tab::World)))), 1);
         let chosen = look::Command::Select(ServerId::new(2));
-        let news = page.act(Command::from(chosen));
-        assert_eq!(detail(&news, HostEvent::Change)["selected"], "S2");
+        let events = page.act(Command::from(chosen));
+        assert_eq!(detail(&events, HostEvent::Change)["selected"], "S2");
         assert_eq!(change(&page.act(Command::Cluster(cluster::Command::StartAgain))), 1);
         // It takes several frames.
-        let news = page.all(Command::Time(time::Command::Seek(Place::parse("60s").expect("a moment"))));
-        assert_eq!(change(&news), 1);
-        assert_eq!(detail(&news, HostEvent::Change)["now_us"], 60_000_000);
+        let events = page.all(Command::Time(time::Command::Seek(Place::parse("60s").expect("a moment"))));
+        assert_eq!(change(&events), 1);
+        assert_eq!(detail(&events, HostEvent::Change)["now_us"], 60_000_000);
         // An action in the past creates a branch.
         page.all(Command::Time(time::Command::Seek(Place::parse("2s").expect("a moment"))));
-        let news = page.run("crash S1");
-        assert_eq!(detail(&news, HostEvent::Change)["branch"], 2);
+        let events = page.run("crash S1");
+        assert_eq!(detail(&events, HostEvent::Change)["branch"], 2);
         assert_eq!(change(&page.act(time::Command::Redo)), 0, "there is nothing to redo");
     }
 
     #[test]
     fn losing_the_leader_is_an_event_with_the_current_term() {
         let mut page = Watched::new("seed=8&servers=3&paused");
-        page.news();
+        page.events();
         assert_eq!(detail(&page.run("elect S1"), HostEvent::Leader)["leader"], 1);
         let lost = detail(&page.run("crash S1"), HostEvent::Leader);
         assert_eq!((&lost["leader"], &lost["term"]), (&serde_json::Value::Null, &1.into()));
@@ -419,7 +422,7 @@ mod tests {
     fn lines_and_goals_are_sent_again_after_going_back() {
         let text = "title Goals\nservers 3\n\nsay First.\ngoal a leader\nuntil a leader\nsay Then.\n";
         let mut page = Watched::new("paused");
-        page.news();
+        page.events();
         let open = Command::Files(files::Command::OpenFile(Ok(text.to_owned())));
         for time in 0..2 {
             if time == 0 {
@@ -427,11 +430,11 @@ mod tests {
             } else {
                 page.all(Command::Time(time::Command::Beginning));
             }
-            let mut told = Vec::new();
+            let mut sent = Vec::new();
             while !page.page.is_over() {
-                told.extend(page.act(Command::Time(time::Command::NextEvent)));
+                sent.extend(page.act(Command::Time(time::Command::NextEvent)));
             }
-            let lines: Vec<_> = told
+            let lines: Vec<_> = sent
                 .iter()
                 .filter(|(event, _)| *event == HostEvent::Line)
                 .map(|(_, json)| {
@@ -439,8 +442,8 @@ mod tests {
                 })
                 .collect();
             assert_eq!(lines.last(), Some(&7.into()), "{time}");
-            assert_eq!(detail(&told, HostEvent::Line)["says"], "Then.");
-            let goal = detail(&told, HostEvent::Goal);
+            assert_eq!(detail(&sent, HostEvent::Line)["says"], "Then.");
+            let goal = detail(&sent, HostEvent::Goal);
             assert_eq!(
                 (&goal["line"], &goal["condition"], &goal["is_last"]),
                 (&5.into(), &"a leader".into(), &true.into())
@@ -453,17 +456,17 @@ mod tests {
         let scenario = include_str!("../../scenarios/regressions/forgotten-vote.raft");
         let mut page = Watched::new("paused");
         page.all(crate::features::lesson::Command::read(scenario).expect("it is valid"));
-        page.news();
+        page.events();
         let end = Command::Time(time::Command::To(time::Step::Next(experiment::Landmark::Violation)));
-        let told = page.all(end.clone());
+        let sent = page.all(end.clone());
         let found = page.page.run.judges().violations().len();
-        let count = |news: &[Announcement]| {
-            kinds(news).iter().filter(|event| **event == HostEvent::Violation).count()
+        let count = |events: &[OutgoingEvent]| {
+            kinds(events).iter().filter(|event| **event == HostEvent::Violation).count()
         };
-        assert_eq!(count(&told), found);
+        assert_eq!(count(&sent), found);
         assert!(0 < found);
         assert_eq!(
-            detail(&told, HostEvent::Violation)["property"],
+            detail(&sent, HostEvent::Violation)["property"],
             page.page.run.judges().violations()[found - 1].property.name()
         );
         page.all(Command::Time(time::Command::Beginning));

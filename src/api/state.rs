@@ -2,6 +2,8 @@
 //!
 //! This is a public contract: fields may be added, but never changed or removed, even if the types of the
 //! core change.
+//!
+//! So core types are not `Serialize`, and this module builds its own objects: refactoring must not change the JSON.
 
 use player::servers::cut;
 use raft::{AppendOutcome, Body, Timer};
@@ -149,7 +151,7 @@ fn scenario(page: &Page, title: &str) -> impl Serialize {
         name: page.lesson(),
         // The number of steps, and the number of the current one; 0 before the first.
         sentences: page.sentences().count() as u64,
-        sentence: page.sentence().map_or(0, |place| place as u64 + 1),
+        sentence: page.sentence().map_or(0, |index| index as u64 + 1),
         over: page.is_over(),
         // What went differently than expected.
         failures: list(page.run.failures().iter().map(ToString::to_string)),

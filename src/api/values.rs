@@ -104,19 +104,18 @@ impl NamedValue {
     /// If the name is unknown, with the closest one.
     pub fn parse(name: &str) -> Result<NamedValue, String> {
         let words: Vec<&str> = name.split_ascii_whitespace().collect();
-        let whose = match words.first() {
+        let server_id = match words.first() {
             Some(&"leader") if 1 < words.len() => Some(None),
             Some(word) => server(word).map(Some),
             None => None,
         };
-        match (whose, &words[..]) {
-            (Some(whose), [_, VALUE, key]) => match Key::new(key) {
-                Ok(key) => Ok(NamedValue::Key(whose, key)),
+        match (server_id, &words[..]) {
+            (Some(server_id), [_, VALUE, key]) => match Key::new(key) {
+                Ok(key) => Ok(NamedValue::Key(server_id, key)),
                 Err(_) => Err(format!("“{}” is not a key. Use 1 to 8 letters or digits", text::short(key))),
             },
-            (Some(whose), [_, rest @ ..]) => {
-                find(SERVER, &rest.join(" "), &[VALUE], "value x").map(|read| NamedValue::Server(whose, read))
-            }
+            (Some(server_id), [_, rest @ ..]) => find(SERVER, &rest.join(" "), &[VALUE], "value x")
+                .map(|read| NamedValue::Server(server_id, read)),
             (_, [word]) => find(WHOLE, word, &[], "S3 role").map(NamedValue::Whole),
             _ => find(WHOLE, name, &[], "S3 role").map(NamedValue::Whole),
         }
@@ -124,12 +123,13 @@ impl NamedValue {
 
     /// The value at the current moment.
     pub fn read(self, page: &Page) -> String {
-        let host = |whose: Option<ServerId>| page.world().host(whose.or_else(|| page.world().leader())?);
+        let host =
+            |server_id: Option<ServerId>| page.world().host(server_id.or_else(|| page.world().leader())?);
         let value = match self {
             NamedValue::Whole(read) => Some(read(page)),
-            NamedValue::Server(whose, read) => host(whose).map(read),
-            NamedValue::Key(whose, key) => {
-                host(whose).and_then(|host| Some(host.key_value().get(key)?.to_string()))
+            NamedValue::Server(server_id, read) => host(server_id).map(read),
+            NamedValue::Key(server_id, key) => {
+                host(server_id).and_then(|host| Some(host.key_value().get(key)?.to_string()))
             }
         };
         value.unwrap_or(NONE.to_owned())
@@ -177,8 +177,8 @@ mod tests {
         let (options, _) = Options::parse("servers=3&paused");
         let mut page = Page::new(&options, 8, Vec::new());
         for line in ["elect S1", "request set x 7", "until all value x 7 and C1 answered", "crash S3"] {
-            let order = player::HostRequest::read(line, true).expect(line);
-            page.update(Command::Cluster(cluster::Command::CarryOut(order)), &mut Vec::new());
+            let request = player::HostRequest::read(line, true).expect(line);
+            page.update(Command::Cluster(cluster::Command::CarryOut(request)), &mut Vec::new());
             while page.is_under_way() {
                 page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
             }
@@ -249,8 +249,8 @@ mod tests {
     #[test]
     fn an_unknown_name_is_reported_with_the_closest_one() {
         let check = |name: &str, expected: &str| {
-            let told = NamedValue::parse(name).expect_err(name);
-            assert!(told.contains(expected), "{told}");
+            let error = NamedValue::parse(name).expect_err(name);
+            assert!(error.contains(expected), "{error}");
         };
         check("leadr", "“leadr” is not a known value. Did you mean “leader”?");
         check("Term", "Did you mean “term”?");
@@ -290,8 +290,8 @@ mod tests {
     #[test]
     fn earlier_reasons_count_as_for_a_statement_that_starts_here() {
         let mut page = page();
-        let order = player::HostRequest::read("timeout S2", true).expect("it is one");
-        page.update(Command::Cluster(cluster::Command::CarryOut(order)), &mut Vec::new());
+        let request = player::HostRequest::read("timeout S2", true).expect("it is one");
+        page.update(Command::Cluster(cluster::Command::CarryOut(request)), &mut Vec::new());
         assert_eq!(holds("S2 said started-election", &page), Ok(true));
         assert_eq!(holds("S1 said started-election", &page), Ok(false));
     }

@@ -13,7 +13,7 @@ use crate::features::loading::DownloadFailure;
 use crate::features::shared::need::Need;
 use crate::features::shared::part::DownloadError;
 
-/// What the host page is told.
+/// The error message for the host page.
 pub(crate) const FAILED: &str = "A part of Raft Playground could not be downloaded.";
 
 #[wasm_bindgen]
@@ -34,7 +34,7 @@ thread_local! {
     static DOWNLOADS: OnceCell<Downloads> = const { OnceCell::new() };
 }
 
-/// Tells where the files of the program are. A program in one file needs none.
+/// Sets where the files of the program are. A program in one file needs none.
 #[wasm_bindgen]
 pub fn set_downloads(downloads: Downloads) {
     DOWNLOADS.with(|known| _ = known.set(downloads));
@@ -51,7 +51,7 @@ pub(crate) async fn load_all(needs: impl IntoIterator<Item = Need>) -> Result<()
     Ok(())
 }
 
-/// Downloads it for a visitor, who is told why that has failed.
+/// Downloads a part or a lesson. The error has the reason to show to the visitor.
 pub(crate) async fn load(need: Need) -> Result<(), DownloadFailure> {
     let is_outdated = || DOWNLOADS.with(|downloads| downloads.get().is_some_and(Downloads::is_outdated));
     load_all([need])

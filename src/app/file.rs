@@ -30,7 +30,7 @@ pub(crate) fn blob(Download { kind, text, .. }: &Download) -> Option<Blob> {
     Blob::new_with_str_sequence_and_options(&Array::of1(&text.as_str().into()), &options).ok()
 }
 
-/// The same for binary data.
+/// Downloads a blob as a file with this name.
 pub(crate) fn save_blob(name: &str, blob: &Blob) {
     let link = create::<HtmlAnchorElement>("a");
     if let (Some(link), Ok(address)) = (link, Url::create_object_url_with_blob(blob)) {
@@ -84,7 +84,7 @@ pub(crate) fn open_dropped(event: &DragEvent, on: &Callback<Command>) {
 
 /// Opens a file, or several logs together.
 fn open_all(files: Option<FileList>, on: &Callback<Command>) {
-    let files = files.iter().flat_map(|files| (0..files.length()).filter_map(|place| files.get(place)));
+    let files = files.iter().flat_map(|files| (0..files.length()).filter_map(|index| files.get(index)));
     let files: Vec<web_sys::File> = files.collect();
     match &files[..] {
         [] => {}
@@ -92,7 +92,7 @@ fn open_all(files: Option<FileList>, on: &Callback<Command>) {
         _ => when_done(on, async move {
             let mut read = Vec::new();
             for file in &files {
-                let Some(part) = whole(file).await else { return unreadable() };
+                let Some(part) = read_whole(file).await else { return unreadable() };
                 read.push(part);
             }
             files::Command::OpenFiles(read).into()
@@ -133,7 +133,7 @@ fn open(file: &web_sys::File, on: &Callback<Command>) {
         let mut from = 0.0;
         let is_tar = |head: &[u8]| head.ends_with(b"ustar");
         if read(&file, 0.0, 262.0).await.is_some_and(|head| head.starts_with(&GZIP) || is_tar(&head)) {
-            let part = whole(&file).await.map(files::Command::OpenPart);
+            let part = read_whole(&file).await.map(files::Command::OpenPart);
             return on.emit(part.map_or_else(unreadable, Command::from));
         }
         loop {
@@ -150,14 +150,14 @@ fn open(file: &web_sys::File, on: &Callback<Command>) {
     });
 }
 
-/// How gzip files begin.
+/// The magic number of gzip.
 const GZIP: [u8; 2] = [0x1f, 0x8b];
 
 /// A whole file, unpacked.
-async fn whole(file: &web_sys::File) -> Option<FilePart> {
+async fn read_whole(file: &web_sys::File) -> Option<FilePart> {
     let mut bytes = read(file, 0.0, file.size()).await?;
     if bytes.starts_with(&GZIP) {
-        bytes = pack::unzipped(&bytes, IncomingLog::MAX_BYTES as usize).await?;
+        bytes = pack::gunzip(&bytes, IncomingLog::MAX_BYTES as usize).await?;
     }
     Some(FilePart { name: file.name(), size: bytes.len() as u64, from: 0, bytes })
 }

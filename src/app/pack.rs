@@ -18,7 +18,7 @@ pub(crate) fn pack(session: String, page: String, on: &Callback<Command>) {
 
 /// A link to a page that opens a session there.
 pub(crate) async fn link(session: String, page: &str) -> String {
-    let link = match packed(session.as_bytes()).await {
+    let link = match compress(session.as_bytes()).await {
         Some(bytes) => SessionLink { packing: Packing::Deflate, bytes },
         None => SessionLink { packing: Packing::Text, bytes: session.into_bytes() },
     };
@@ -27,40 +27,40 @@ pub(crate) async fn link(session: String, page: &str) -> String {
 
 /// Opens the session of a link.
 pub(crate) fn unpack(source: SessionSource, link: SessionLink, on: &Callback<Command>) {
-    when_done(on, async move { sessions::Command::OpenText(source, unpacked(link).await) });
+    when_done(on, async move { sessions::Command::OpenText(source, decompress(link).await) });
 }
 
 /// The content of a gzip file, up to this size.
-pub(crate) async fn unzipped(bytes: &[u8], most: usize) -> Option<Vec<u8>> {
+pub(crate) async fn gunzip(bytes: &[u8], max_bytes: usize) -> Option<Vec<u8>> {
     let unpacker = DecompressionStream::new("gzip").ok()?;
-    through(bytes, &unpacker, most).await.ok()
+    pipe(bytes, &unpacker, max_bytes).await.ok()
 }
 
 const FORMAT: &str = "deflate-raw";
-const CANNOT: &str = "this browser cannot open links. Use a newer one";
+const UNSUPPORTED: &str = "this browser cannot open links. Use a newer one";
 
-/// `None` if the browser does not support this.
-async fn packed(bytes: &[u8]) -> Option<Vec<u8>> {
+/// Compresses with DEFLATE; `None` if the browser does not support this.
+async fn compress(bytes: &[u8]) -> Option<Vec<u8>> {
     let packer = CompressionStream::new(FORMAT).ok()?;
-    through(bytes, &packer, Session::MAX_BYTES).await.ok()
+    pipe(bytes, &packer, Session::MAX_BYTES).await.ok()
 }
 
-async fn unpacked(link: SessionLink) -> Result<String, String> {
+async fn decompress(link: SessionLink) -> Result<String, String> {
     let bytes = match link.packing {
         Packing::Text => link.bytes,
         Packing::Deflate => {
-            let unpacker = DecompressionStream::new(FORMAT).map_err(|_| CANNOT.to_owned())?;
-            through(&link.bytes, &unpacker, Session::MAX_BYTES).await.map_err(|error| error.to_string())?
+            let unpacker = DecompressionStream::new(FORMAT).map_err(|_| UNSUPPORTED.to_owned())?;
+            pipe(&link.bytes, &unpacker, Session::MAX_BYTES).await.map_err(|error| error.to_string())?
         }
     };
     String::from_utf8(bytes).map_err(|_| SessionError::Damaged.to_string())
 }
 
 /// The output of a stream, limited to a size, because a few bytes can expand to very many.
-async fn through(bytes: &[u8], stream: &JsValue, most: usize) -> Result<Vec<u8>, SessionError> {
+async fn pipe(bytes: &[u8], stream: &JsValue, max_bytes: usize) -> Result<Vec<u8>, SessionError> {
     let reader = Bytes::new(&Array::of1(&Uint8Array::from(bytes))).stream().pipe_through(stream).reader();
     let mut out = Vec::new();
-    while out.len() <= most {
+    while out.len() <= max_bytes {
         let read = JsFuture::from(reader.read()).await.map_err(|_| SessionError::Damaged)?;
         let read: Read = read.unchecked_into();
         if read.done() {

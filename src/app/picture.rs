@@ -20,7 +20,7 @@ const NOT_DRAWN: &str = "This browser could not create the picture. Save it as S
 
 /// Saves a picture inside `root`, or tells the visitor why that is not possible.
 pub(crate) fn save(root: &HtmlElement, picture: &Picture, on: &Callback<Command>) {
-    let Some((text, width, height)) = drawing(root, picture.selector) else {
+    let Some((text, width, height)) = to_svg(root, picture.selector) else {
         return on.emit(Command::Notices(notices::Command::Notify(NOT_THERE)));
     };
     let file = Download { name: picture.file_name(), kind: "image/svg+xml", text };
@@ -57,8 +57,8 @@ const INHERITED: [&str; 14] = [
     "font-weight",
     "text-anchor",
 ];
-/// Other properties, which are only written where they differ from this value.
-const OWN: [(&str, &str); 8] = [
+/// Properties that aren't inherited, which are only written where they differ from this value.
+const NOT_INHERITED: [(&str, &str); 8] = [
     ("opacity", "1"),
     ("transform", "none"),
     ("dominant-baseline", "auto"),
@@ -69,22 +69,22 @@ const OWN: [(&str, &str); 8] = [
     ("filter", "none"),
 ];
 /// Attributes that only make sense on the page.
-const OF_THE_PAGE: [&str; 5] = ["class", "style", "tabindex", "role", "aria-pressed"];
+const PAGE_ONLY: [&str; 5] = ["class", "style", "tabindex", "role", "aria-pressed"];
 
 /// A complete SVG file, and the width and height of the picture on the page.
-fn drawing(root: &HtmlElement, selector: &str) -> Option<(String, f64, f64)> {
+fn to_svg(root: &HtmlElement, selector: &str) -> Option<(String, f64, f64)> {
     let shown = root.query_selector(selector).ok()??;
     let copy: Element = shown.clone_node_with_deep(true).ok()?.unchecked_into();
     let (inside, of_copy) = (shown.query_selector_all("*").ok()?, copy.query_selector_all("*").ok()?);
-    for place in 0..inside.length() {
+    for index in 0..inside.length() {
         let (element, copy): (Element, Element) =
-            (inside.get(place)?.unchecked_into(), of_copy.get(place)?.unchecked_into());
-        let around = element.parent_element()?;
-        dress(&copy, &style(&element)?, Some(&style(&around)?));
+            (inside.get(index)?.unchecked_into(), of_copy.get(index)?.unchecked_into());
+        let parent = element.parent_element()?;
+        inline_styles(&copy, &style(&element)?, Some(&style(&parent)?));
     }
-    dress(&copy, &style(&shown)?, None);
-    let place = shown.get_bounding_client_rect();
-    let (width, height) = (place.width(), place.height());
+    inline_styles(&copy, &style(&shown)?, None);
+    let bounds = shown.get_bounding_client_rect();
+    let (width, height) = (bounds.width(), bounds.height());
     // This only fails for invalid attribute names.
     let set = |element: &Element, name, value: &str| element.set_attribute(name, value).unwrap_or_default();
     for (name, length) in [("width", width), ("height", height)] {
@@ -93,33 +93,33 @@ fn drawing(root: &HtmlElement, selector: &str) -> Option<(String, f64, f64)> {
     if !copy.has_attribute("viewBox") {
         set(&copy, "viewBox", &format!("0 0 {} {}", width.round() as u32, height.round() as u32));
     }
-    let paper = document()?.create_element_ns(Some("http://www.w3.org/2000/svg"), "rect").ok()?;
-    set(&paper, "fill", &ground(&shown)?);
+    let background = document()?.create_element_ns(Some("http://www.w3.org/2000/svg"), "rect").ok()?;
+    set(&background, "fill", &background_color(&shown)?);
     // The picture may extend beyond its own box.
     for (name, length) in [("x", "-100%"), ("y", "-100%"), ("width", "300%"), ("height", "300%")] {
-        set(&paper, name, length);
+        set(&background, name, length);
     }
-    copy.insert_before(&paper, copy.first_child().as_ref()).ok()?;
+    copy.insert_before(&background, copy.first_child().as_ref()).ok()?;
     let text = XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()?;
     Some((text, width, height))
 }
 
 /// Inlines the styles of an element into its copy. Hidden elements are removed.
-fn dress(copy: &Element, style: &CssStyleDeclaration, around: Option<&CssStyleDeclaration>) {
+fn inline_styles(copy: &Element, style: &CssStyleDeclaration, parent: Option<&CssStyleDeclaration>) {
     let value = |style: &CssStyleDeclaration, name| style.get_property_value(name).unwrap_or_default();
     if value(style, "display") == "none" || value(style, "visibility") == "hidden" {
         copy.remove();
         return;
     }
-    for name in OF_THE_PAGE {
+    for name in PAGE_ONLY {
         let _ = copy.remove_attribute(name);
     }
     for name in INHERITED {
         let own = value(style, name);
-        let is_told = around.is_none_or(|around| value(around, name) != own);
-        put(copy, name, is_told.then_some(own));
+        let differs = parent.is_none_or(|parent| value(parent, name) != own);
+        put(copy, name, differs.then_some(own));
     }
-    for (name, default) in OWN {
+    for (name, default) in NOT_INHERITED {
         let own = value(style, name);
         match (name, own == default || own.is_empty()) {
             // Some browsers do not treat the attribute as a style.
@@ -132,13 +132,13 @@ fn dress(copy: &Element, style: &CssStyleDeclaration, around: Option<&CssStyleDe
 fn put(copy: &Element, name: &str, value: Option<String>) {
     // This only fails for invalid attribute names.
     let _ = match value {
-        Some(value) => copy.set_attribute(name, &plain(&value)),
+        Some(value) => copy.set_attribute(name, &portable_color(&value)),
         None => copy.remove_attribute(name),
     };
 }
 
-/// A colour in a form that every program understands. Not all of them support mixed colours.
-fn plain(value: &str) -> String {
+/// A color in a form that every program understands. Not all of them support mixed colors.
+fn portable_color(value: &str) -> String {
     let Some(numbers) = value.strip_prefix("color(srgb ").and_then(|rest| rest.strip_suffix(')')) else {
         return if value == "rgba(0, 0, 0, 0)" { "none".to_owned() } else { value.to_owned() };
     };
@@ -151,7 +151,7 @@ fn plain(value: &str) -> String {
     }
 }
 
-/// A number from 0 to 1.
+/// Parses a number from 0 to 1 as thousandths.
 fn thousandths(number: &str) -> u32 {
     let (whole, part) = number.split_once('.').unwrap_or((number, ""));
     // A number in scientific notation is so small that it counts as zero.
@@ -162,13 +162,13 @@ fn thousandths(number: &str) -> u32 {
     if whole == "0" { part } else { 1_000 }
 }
 
-/// The background colour of the picture.
-fn ground(shown: &Element) -> Option<String> {
+/// The background color of the picture.
+fn background_color(shown: &Element) -> Option<String> {
     let mut next = Some(shown.clone());
     while let Some(element) = next {
-        let colour = plain(&style(&element)?.get_property_value("background-color").ok()?);
-        if colour != "none" {
-            return Some(colour);
+        let color = portable_color(&style(&element)?.get_property_value("background-color").ok()?);
+        if color != "none" {
+            return Some(color);
         }
         let outside = || element.get_root_node().dyn_into::<ShadowRoot>().ok().map(|root| root.host());
         next = element.parent_element().or_else(outside);
@@ -181,10 +181,10 @@ fn ground(shown: &Element) -> Option<String> {
 /// The pixels of the file for each one of the page.
 const SCALE: f64 = 2.0;
 /// The largest size that every browser supports.
-const MAX_DOTS: f64 = 8_192.0;
+const MAX_PIXELS: f64 = 8_192.0;
 
 async fn png(svg: &Download, width: f64, height: f64) -> Result<Blob, JsValue> {
-    let scale = SCALE.min(MAX_DOTS / width.max(height));
+    let scale = SCALE.min(MAX_PIXELS / width.max(height));
     let document = document().ok_or(JsValue::NULL)?;
     let image = HtmlImageElement::new()?;
     let address = Url::create_object_url_with_blob(&file::blob(svg).ok_or(JsValue::NULL)?)?;
@@ -212,10 +212,10 @@ fn style(element: &Element) -> Option<CssStyleDeclaration> {
 
 #[cfg(test)]
 mod tests {
-    use crate::app::picture::plain;
+    use crate::app::picture::portable_color;
 
     #[test]
-    fn colours_are_written_in_a_form_that_every_program_understands() {
+    fn colors_are_written_in_a_form_that_every_program_understands() {
         for (computed, written) in [
             ("rgb(1, 2, 3)", "rgb(1, 2, 3)"),
             ("rgba(0, 0, 0, 0)", "none"),
@@ -223,7 +223,7 @@ mod tests {
             ("color(srgb 0.2 1e-05 0.9999 / 0.35)", "rgba(51, 0, 255, 0.350)"),
             ("url(\"#hatch\")", "url(\"#hatch\")"),
         ] {
-            assert_eq!(plain(computed), written);
+            assert_eq!(portable_color(computed), written);
         }
     }
 }

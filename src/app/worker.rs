@@ -1,5 +1,6 @@
-//! A helper beside the page, for long work. Where there can't be one, the page does the work itself, in short pieces: the
-//! host page's policy may forbid workers, or the playground may be a single file.
+//! A web worker (`www/worker.js`) for long work, such as an experiment. A job is a text that any instance of the program can
+//! answer piece by piece (`experiments::job`). Where there can't be a worker, the page does the work itself, in short
+//! pieces: the host page's policy may forbid workers, or the playground may be a single file.
 
 use std::cell::Cell;
 
@@ -20,7 +21,7 @@ thread_local! {
     static CREATE_WORKER: Cell<Option<Function>> = const { Cell::new(None) };
 }
 
-/// Tells how to create a worker that passes its messages to [`work`].
+/// Sets the function that creates a worker that passes its messages to [`work`].
 #[wasm_bindgen]
 pub fn set_worker(create: Function) {
     CREATE_WORKER.set(Some(create));
@@ -38,7 +39,7 @@ pub async fn work(request: String) -> Result<String, JsValue> {
 
 /// How long a piece of work takes, at least one run: often enough for curves that grow smoothly.
 const IN_WORKER_MS: f64 = 120.0;
-/// On the page, it must fit between two frames.
+/// On the page, a piece of work must fit between two frames.
 const ON_PAGE_MS: f64 = 6.0;
 
 async fn work_for(request: &str, ms: f64) -> Result<String, DownloadError> {
@@ -47,15 +48,15 @@ async fn work_for(request: &str, ms: f64) -> Result<String, DownloadError> {
     Ok(work(request, &|| end <= Date::now()))
 }
 
-/// The helper. When it is dropped, it stops at once.
+/// A web worker, or its fallback on the main thread. When it is dropped, it stops at once.
 pub(crate) struct BackgroundWorker {
     job: Rc<WorkerJob>,
     worker: Option<Worker>,
-    _heard: Closure<dyn Fn(MessageEvent)>,
-    _failed: Closure<dyn Fn()>,
+    _on_message: Closure<dyn Fn(MessageEvent)>,
+    _on_error: Closure<dyn Fn()>,
 }
 
-/// What the helper is working on.
+/// What the worker is working on.
 #[derive(Default)]
 struct WorkerJob {
     on: Callback<Command>,
@@ -63,7 +64,7 @@ struct WorkerJob {
     request: Cell<Rc<str>>,
     since: Cell<f64>,
     /// Whether the page does the work itself.
-    is_alone: Cell<bool>,
+    runs_on_page: Cell<bool>,
 }
 
 impl BackgroundWorker {
@@ -73,21 +74,21 @@ impl BackgroundWorker {
         CREATE_WORKER.set(create.clone());
         let created = create.and_then(|create| create.call0(&JsValue::NULL).ok());
         let worker = created.and_then(|worker| worker.dyn_into::<Worker>().ok());
-        job.is_alone.set(worker.is_none());
-        let (hears, fails) = (Rc::clone(&job), Rc::clone(&job));
-        let heard = Closure::new(move |event: MessageEvent| {
-            hears.answer(event.data().as_string().unwrap_or_default());
+        job.runs_on_page.set(worker.is_none());
+        let (message_job, error_job) = (Rc::clone(&job), Rc::clone(&job));
+        let on_message = Closure::new(move |event: MessageEvent| {
+            message_job.answer(event.data().as_string().unwrap_or_default());
         });
-        let failed = Closure::new(move || {
-            if !fails.is_alone.replace(true) {
-                fails.work_on_page();
+        let on_error = Closure::new(move || {
+            if !error_job.runs_on_page.replace(true) {
+                error_job.work_on_page();
             }
         });
         if let Some(worker) = &worker {
-            worker.set_onmessage(Some(heard.as_ref().unchecked_ref()));
-            worker.set_onerror(Some(failed.as_ref().unchecked_ref()));
+            worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
+            worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
         }
-        BackgroundWorker { job, worker, _heard: heard, _failed: failed }
+        BackgroundWorker { job, worker, _on_message: on_message, _on_error: on_error }
     }
 
     pub(crate) fn request(&self, number: u64, text: String) {
@@ -97,7 +98,7 @@ impl BackgroundWorker {
         self.job.request.set(text.into());
         match &self.worker {
             // A text can always be sent.
-            Some(worker) if !self.job.is_alone.get() => _ = worker.post_message(&message),
+            Some(worker) if !self.job.runs_on_page.get() => _ = worker.post_message(&message),
             _ => self.job.work_on_page(),
         }
     }
@@ -122,8 +123,8 @@ impl WorkerJob {
     /// Does the next piece when the page has time.
     fn work_on_page(self: &Rc<WorkerJob>) {
         let job = Rc::downgrade(self);
-        let turn = Closure::once_into_js(move || {
-            // After the helper is dismissed, nobody waits for an answer.
+        let callback = Closure::once_into_js(move || {
+            // After the worker is dropped, nothing waits for an answer.
             if let Some(job) = job.upgrade()
                 && !has_panicked()
             {
@@ -137,7 +138,7 @@ impl WorkerJob {
         });
         if let Some(window) = crate::platform::window() {
             // A timer can always be set.
-            let _ = window.set_timeout_with_callback(turn.unchecked_ref());
+            let _ = window.set_timeout_with_callback(callback.unchecked_ref());
         }
     }
 }

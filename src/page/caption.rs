@@ -64,9 +64,9 @@ fn latest(cx: &ViewContext) -> Html {
         // The reason stands beside the learner's code.
         _ if cx.player.has_guests() => match cx.player.mistaken_guest() {
             Some((server, mistake)) => (scenario::narrate_mistake(server, mistake).headline, String::new()),
-            None => (standing(&cx.player.run).0, String::new()),
+            None => (status(&cx.player.run).0, String::new()),
         },
-        Some(_) if cx.screen.lists_events(cx.player) => standing(&cx.player.run),
+        Some(_) if cx.screen.lists_events(cx.player) => status(&cx.player.run),
         Some(sentence) => (sentence.headline.clone(), sentence.detail.clone()),
         None => beginning(cx.player.world().hosts().len()),
     };
@@ -74,7 +74,7 @@ fn latest(cx: &ViewContext) -> Html {
 }
 
 /// Who leads; and what is down, and what is committed.
-fn standing(run: &Experiment) -> (String, String) {
+fn status(run: &Experiment) -> (String, String) {
     let world = run.world();
     let those = |is: fn(&Host) -> bool| {
         world.hosts().iter().filter(|host| is(host)).map(Host::id).collect::<ServerSet>()
@@ -141,12 +141,12 @@ mod tests {
         let mut page = Page::new(&Options::parse("load=250").0, 198, Vec::new());
         page.welcome();
         page.update(look::Command::Show(Scene::Full), &mut Vec::new());
-        let said = |page: &Page| <[String; 2]>::from(standing(&page.run)).join(". ");
-        assert_eq!(said(&page), "S1 leads term 1. One entry is committed.");
+        let text = |page: &Page| <[String; 2]>::from(status(&page.run)).join(". ");
+        assert_eq!(text(&page), "S1 leads term 1. One entry is committed.");
         let event = page.headline().expect("the load has begun");
         assert_eq!((&*event.headline, &*event.detail), ("A client now sends a request every 250 ms", ""));
         page.act(sim::Action::Server(ServerId::new(1), sim::ServerAction::Crash));
-        assert_eq!(said(&page), "There is no leader. S1 has crashed. One entry is committed.");
+        assert_eq!(text(&page), "There is no leader. S1 has crashed. One entry is committed.");
     }
 
     #[test]

@@ -2,6 +2,12 @@
 //!
 //! After a command, that is everything. During playback the panes take turns, because one frame can't draw them all, and
 //! visitors can't read that fast.
+//!
+//! # Invariants
+//!
+//! - What changes in every frame redraws when its values differ (`PartialEq`, `ui::memo`). Each other [`Pane`] says what it
+//!   follows, and is drawn a few times a second if that has changed. So there are no dirty flags or counters to forget.
+//! - Hidden panels are not rendered, which saves time in every frame.
 
 use experiment::Landmark;
 
@@ -12,9 +18,9 @@ use crate::features::shared::pane::Drawing;
 use crate::features::shared::screen::Redraw;
 use crate::features::{Page, stage};
 
-/// A place for a pane.
+/// A slot of the layout that holds a pane.
 #[derive(Clone, Copy)]
-pub(super) enum PanePlace {
+pub(super) enum PaneSlot {
     Stage,
     Logs,
     Timeline,
@@ -23,41 +29,35 @@ pub(super) enum PanePlace {
     Panel,
 }
 
-const PLACES: [PanePlace; 6] = [
-    PanePlace::Stage,
-    PanePlace::Logs,
-    PanePlace::Timeline,
-    PanePlace::Header,
-    PanePlace::Card,
-    PanePlace::Panel,
-];
+const SLOTS: [PaneSlot; 6] =
+    [PaneSlot::Stage, PaneSlot::Logs, PaneSlot::Timeline, PaneSlot::Header, PaneSlot::Card, PaneSlot::Panel];
 
 /// The panes that are drawn in the same frame.
-const TURNS: [&[PanePlace]; 3] =
-    [&[PanePlace::Logs], &[PanePlace::Timeline, PanePlace::Header, PanePlace::Card], &[PanePlace::Panel]];
+const TURNS: [&[PaneSlot]; 3] =
+    [&[PaneSlot::Logs], &[PaneSlot::Timeline, PaneSlot::Header, PaneSlot::Card], &[PaneSlot::Panel]];
 
 /// The wall-clock time in which each has its turn.
 const ROUND_US: u64 = 120_000;
 
-impl PanePlace {
+impl PaneSlot {
     /// What stands there at the moment, with its name.
     fn pane(self, cx: &ViewContext) -> Option<(&'static str, Pane)> {
         let of = |tab: Tab| (tab.name(), tab.entry().pane);
         let (name, pane) = match self {
-            PanePlace::Stage => return Some(("stage", stage::PANE)),
-            PanePlace::Logs => of(Tab::Logs),
-            PanePlace::Timeline => ("tape", timeline::PANE),
-            PanePlace::Header => ("header", header::PANE),
-            PanePlace::Card => ("card", tray::PANE),
-            PanePlace::Panel => of(Some(cx.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
+            PaneSlot::Stage => return Some(("stage", stage::PANE)),
+            PaneSlot::Logs => of(Tab::Logs),
+            PaneSlot::Timeline => ("tape", timeline::PANE),
+            PaneSlot::Header => ("header", header::PANE),
+            PaneSlot::Card => ("card", tray::PANE),
+            PaneSlot::Panel => of(Some(cx.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
         };
         cx.screen.visible(cx.player).has(name).then_some((name, pane))
     }
 }
 
-/// The panes as they were drawn last.
+/// A cache of the panes as they were last drawn.
 pub(crate) struct Drawings {
-    sketches: [Option<Sketch>; PLACES.len()],
+    cache: [Option<CachedPane>; SLOTS.len()],
     turn: usize,
     /// The wall-clock time since the latest turn.
     waited_us: u64,
@@ -66,11 +66,11 @@ pub(crate) struct Drawings {
     on: Callback<Command>,
 }
 
-struct Sketch {
+struct CachedPane {
     name: &'static str,
     drawing: Drawing,
     follows: Follows,
-    seen: Option<PaneStamp>,
+    stamp: Option<PaneStamp>,
 }
 
 /// What a pane that doesn't follow the time depends on.
@@ -81,8 +81,8 @@ enum PaneStamp {
     Actions([Option<Moment>; 2], bool),
 }
 
-/// What a pane has seen once it is drawn. There is always more to see of the time.
-fn seen(follows: Follows, player: &Player) -> Option<PaneStamp> {
+/// The cache key of a pane; `None` if it follows the time, so that it is always stale.
+fn stamp(follows: Follows, player: &Player) -> Option<PaneStamp> {
     let last = || [Landmark::Action, Landmark::Line].map(|landmark| player.run.last(landmark));
 
     match follows {
@@ -95,22 +95,21 @@ fn seen(follows: Follows, player: &Player) -> Option<PaneStamp> {
 impl Drawings {
     /// Draws everything.
     pub(crate) fn new(page: &Page, extent: Extent, on: &Callback<Command>) -> Drawings {
-        let mut all =
-            Drawings { sketches: Default::default(), turn: 0, waited_us: 0, extent, on: on.clone() };
-        PLACES.into_iter().for_each(|place| all.draw(place, page));
+        let mut all = Drawings { cache: Default::default(), turn: 0, waited_us: 0, extent, on: on.clone() };
+        SLOTS.into_iter().for_each(|slot| all.draw(slot, page));
         all
     }
 
-    /// Whether a list was cut, and is still to be completed.
-    pub(crate) fn is_cut(&self) -> bool {
+    /// Whether a list was truncated, and is still to be completed.
+    pub(crate) fn is_truncated(&self) -> bool {
         self.extent == Extent::InSight
     }
 
     /// Draws what may have changed. If that is everything, lists have this extent.
-    pub(crate) fn follow(&mut self, page: &Page, redraw: Redraw, extent: Extent) {
+    pub(crate) fn refresh(&mut self, page: &Page, redraw: Redraw, extent: Extent) {
         match redraw {
             Redraw::All => *self = Drawings::new(page, extent, &self.on),
-            Redraw::Panel => self.draw(PanePlace::Panel, page),
+            Redraw::Panel => self.draw(PaneSlot::Panel, page),
             Redraw::Played(elapsed_us) => self.play(page, elapsed_us),
             Redraw::Nothing => {}
         }
@@ -118,19 +117,19 @@ impl Drawings {
 
     fn play(&mut self, page: &Page, elapsed_us: u64) {
         let mut round_us = ROUND_US;
-        for place in PLACES {
-            if let Some(Sketch { drawing: Drawing::Moving(backdrop), .. }) = &self.sketches[place as usize]
+        for slot in SLOTS {
+            if let Some(CachedPane { drawing: Drawing::Moving(backdrop), .. }) = &self.cache[slot as usize]
                 && !backdrop.fits(&page.view_context())
             {
-                self.draw(place, page);
+                self.draw(slot, page);
                 // This frame has enough to do, so the others can wait for another one.
                 round_us = 4 * ROUND_US;
             }
         }
         self.waited_us += elapsed_us;
-        if self.is_cut() && round_us <= self.waited_us {
-            self.follow(page, Redraw::All, Extent::Whole);
-        } else if !self.is_cut() && round_us <= self.waited_us * TURNS.len() as u64 {
+        if self.is_truncated() && round_us <= self.waited_us {
+            self.refresh(page, Redraw::All, Extent::Whole);
+        } else if !self.is_truncated() && round_us <= self.waited_us * TURNS.len() as u64 {
             self.waited_us = 0;
             self.take_turn(page);
         }
@@ -139,31 +138,31 @@ impl Drawings {
     /// Draws the next panes that have something new to show.
     fn take_turn(&mut self, page: &Page) {
         for _ in TURNS {
-            let places = TURNS[self.turn];
+            let slots = TURNS[self.turn];
             self.turn = (self.turn + 1) % TURNS.len();
             let is_stale =
-                |sketch: &Sketch| sketch.seen.is_none() || sketch.seen != seen(sketch.follows, page);
-            if places.iter().flat_map(|place| &self.sketches[*place as usize]).any(is_stale) {
-                return places.iter().for_each(|place| self.draw(*place, page));
+                |cached: &CachedPane| cached.stamp.is_none() || cached.stamp != stamp(cached.follows, page);
+            if slots.iter().flat_map(|slot| &self.cache[*slot as usize]).any(is_stale) {
+                return slots.iter().for_each(|slot| self.draw(*slot, page));
             }
         }
     }
 
-    fn draw(&mut self, place: PanePlace, page: &Page) {
+    fn draw(&mut self, slot: PaneSlot, page: &Page) {
         let mut cx = page.view_context();
         cx.extent = self.extent;
-        self.sketches[place as usize] = place.pane(&cx).map(|(name, pane @ Pane { follows, .. })| Sketch {
+        self.cache[slot as usize] = slot.pane(&cx).map(|(name, pane @ Pane { follows, .. })| CachedPane {
             name,
             drawing: pane.draw(&cx, &self.on),
             follows,
-            seen: seen(follows, page),
+            stamp: stamp(follows, page),
         });
     }
 
-    pub(super) fn show(&self, place: PanePlace, cx: &ViewContext) -> Html {
-        match &self.sketches[place as usize] {
-            Some(Sketch { name, drawing: Drawing::Still(drawn), .. }) => drawn.show(name),
-            Some(Sketch { drawing: Drawing::Moving(backdrop), .. }) => backdrop.show(cx, &self.on),
+    pub(super) fn show(&self, slot: PaneSlot, cx: &ViewContext) -> Html {
+        match &self.cache[slot as usize] {
+            Some(CachedPane { name, drawing: Drawing::Still(drawn), .. }) => drawn.show(name),
+            Some(CachedPane { drawing: Drawing::Moving(backdrop), .. }) => backdrop.show(cx, &self.on),
             None => Html::default(),
         }
     }

@@ -25,13 +25,13 @@ struct Alert {
     control: Command,
 }
 
-/// A guarantee that is broken now: the place of the first violation, and their number.
-fn now(violations: &[Verdict], (place, count): (usize, usize)) -> Alert {
-    let first = &violations[place];
+/// A guarantee that is broken now: the index of the first violation, and their number.
+fn now(violations: &[Verdict], (index, count): (usize, usize)) -> Alert {
+    let first = &violations[index];
     let Sentence { headline, detail, .. } = narrate_verdict(first);
-    let control = Command::Evidence(evidence::Command::Broken(place));
+    let control = Command::Evidence(evidence::Command::Broken(index));
     let short = format!("{} broken", first.property.name());
-    Alert { short, headline, detail: told(&detail, count), at: first.at, control }
+    Alert { short, headline, detail: with_repeat_count(&detail, count), at: first.at, control }
 }
 
 /// A guarantee that will be broken.
@@ -180,7 +180,7 @@ fn verdict(player: &Player, on: &Callback<Command>) -> Html {
         </>
     };
     let events = text::count(player.world().events(), "event", "events");
-    let promises = html! {
+    let details = html! {
         <ul>
             if class == "unread" {
                 <li>{ "The events of this log have no decision, so there is nothing to check." }</li>
@@ -198,7 +198,7 @@ fn verdict(player: &Player, on: &Callback<Command>) -> Html {
             }
         </ul>
     };
-    menu(classes!("verdict", class), name, promises)
+    menu(classes!("verdict", class), name, details)
 }
 
 /// Whether the page shows a log in which no decision was read.
@@ -214,11 +214,11 @@ fn holds(property: Property, judges: &Judges) -> String {
     if property != Property::Linearizability || unjudged.is_empty() {
         return format!("✓ {name}, {section}");
     }
-    let sign = if unjudged.len() < judges.keys().count() { '✓' } else { '–' };
-    format!("{sign} {name}, {section}, not checked for {}", formats::list(&unjudged))
+    let symbol = if unjudged.len() < judges.keys().count() { '✓' } else { '–' };
+    format!("{symbol} {name}, {section}, not checked for {}", formats::list(&unjudged))
 }
 
-fn told(detail: &str, count: usize) -> String {
+fn with_repeat_count(detail: &str, count: usize) -> String {
     match count {
         1 => detail.to_owned(),
         2 => format!("{detail} It happened once more."),

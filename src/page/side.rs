@@ -3,7 +3,7 @@
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
-use super::drawings::{Drawings, PanePlace};
+use super::drawings::{Drawings, PaneSlot};
 use crate::features::prelude::*;
 use crate::features::shared::draw::choice;
 use crate::features::{look, scenarios};
@@ -20,7 +20,7 @@ pub(super) fn open(tab: Tab) -> Command {
 }
 
 /// The logs and the open panel below them; on narrow screens only the open panel. Nothing if all of it is hidden.
-pub(super) fn side(cx: &ViewContext, slow: &Drawings, beside: Html, on: &Callback<Command>) -> Html {
+pub(super) fn side(cx: &ViewContext, drawings: &Drawings, beside: Html, on: &Callback<Command>) -> Html {
     // Wide screens have no tab for the logs, so it comes last.
     let others = Tab::ALL.iter().copied().filter(|tab| *tab != Tab::Logs);
     let all: Vec<Tab> =
@@ -59,11 +59,11 @@ pub(super) fn side(cx: &ViewContext, slow: &Drawings, beside: Html, on: &Callbac
                     }
                 </div>
             }
-            { slow.show(PanePlace::Logs, cx) }
+            { drawings.show(PaneSlot::Logs, cx) }
             if has_panel {
                 <div class="panel" id={PANEL} tabindex="-1" role={if has_tabs { "tabpanel" } else { "group" }} aria-label={name}>
                     <h2 class="unseen">{ name }</h2>
-                    { slow.show(PanePlace::Panel, cx) }
+                    { drawings.show(PaneSlot::Panel, cx) }
                     if matches!(panel, Tab::Compare | Tab::Scenario) {
                         <div class="narrow">{ beside }</div>
                     }
@@ -105,26 +105,26 @@ struct TabsProps {
 fn list(TabsProps { tabs, chosen, on }: &TabsProps) -> Html {
     let onkeydown = |event: KeyboardEvent| {
         let tab = event.target_dyn_into::<HtmlElement>();
-        let neighbour = tab.and_then(|tab| match &*event.key() {
+        let neighbor = tab.and_then(|tab| match &*event.key() {
             "ArrowRight" => tab.next_element_sibling(),
             "ArrowLeft" => tab.previous_element_sibling(),
             _ => None,
         });
-        let neighbour = neighbour.and_then(|neighbour| neighbour.dyn_into::<HtmlElement>().ok());
+        let neighbor = neighbor.and_then(|neighbor| neighbor.dyn_into::<HtmlElement>().ok());
         // A tab that is hidden by the style sheet is skipped.
-        if let Some(neighbour) = neighbour.filter(|neighbour| neighbour.offset_width() != 0) {
+        if let Some(neighbor) = neighbor.filter(|neighbor| neighbor.offset_width() != 0) {
             event.prevent_default();
             // This only fails for elements that cannot have the focus.
-            let _ = neighbour.focus();
-            neighbour.click();
+            let _ = neighbor.focus();
+            neighbor.click();
         }
     };
-    let place = tabs.iter().position(|(_, tab)| tab == chosen);
+    let current = tabs.iter().position(|(_, tab)| tab == chosen);
     // If the first tab is hidden, another one must be reachable with Tab.
-    let stop = |tab: usize| Some(tab) == place || place == Some(0) && tab == 1;
-    let tab = |(place, (label, command)): (usize, &(&'static str, Command))| {
+    let stop = |tab: usize| Some(tab) == current || current == Some(0) && tab == 1;
+    let tab = |(index, (label, command)): (usize, &(&'static str, Command))| {
         let control = command.control();
-        let (tabindex, selected) = (if stop(place) { "0" } else { "-1" }, command == chosen);
+        let (tabindex, selected) = (if stop(index) { "0" } else { "-1" }, command == chosen);
         html! {
             <button type="button" role="tab" data-control={control.id} {tabindex}
                 aria-selected={selected.to_string()} aria-controls={PANEL} onclick={click(command.clone(), on)}>

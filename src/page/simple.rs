@@ -76,7 +76,7 @@ fn words(player: &Player) -> String {
 }
 
 fn happened(player: &Player) -> String {
-    player.caption.shown().map_or_else(String::new, |told| told.headline.clone() + ".")
+    player.caption.shown().map_or_else(String::new, |sentence| sentence.headline.clone() + ".")
 }
 
 /// What the reader can do next, below the cluster.
@@ -89,14 +89,14 @@ pub(crate) fn turn(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <div class="turn" role="group" aria-label="Your turn" tabindex="-1">
             // It is always there, because a screen reader only reads what changes in it.
-            <div class="told" aria-live={live(cx.player)}>{ told(cx, on) }</div>
+            <div class="told" aria-live={live(cx.player)}>{ feedback(cx, on) }</div>
             { acts }
         </div>
     }
 }
 
 /// The question, its answer, and what to remember.
-fn told(cx: &ViewContext, on: &Callback<Command>) -> Html {
+fn feedback(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let quiz = cx.player.quiz().filter(|_| cx.player.is_trying() || !cx.player.is_free());
     let is_open = quiz.as_ref().is_some_and(|quiz| quiz.stage == QuizStage::Open);
     html! {
@@ -154,7 +154,7 @@ fn choice(control: impl Into<Command>, words: &'static str, about: &str, on: &Ca
 /// own at the bottom, and the place of *Next* stays empty at a question and at the end.
 fn next(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let quiz = cx.player.quiz();
-    let redirect = match &quiz {
+    let replacement = match &quiz {
         Some(Quiz { question, stage: QuizStage::Open, .. }) => {
             Some(class::answers(&cx.for_feature(), question, on))
         }
@@ -175,7 +175,7 @@ fn next(cx: &ViewContext, on: &Callback<Command>) -> Html {
             <>
                 <p class="state">{ state::sentence(cx.player.world()) }</p>
                 if !cx.player.presents {
-                    <p class="hint">{ hands_on(cx.player) }</p>
+                    <p class="hint">{ click_hint(cx.player) }</p>
                 }
             </>
         }),
@@ -183,7 +183,7 @@ fn next(cx: &ViewContext, on: &Callback<Command>) -> Html {
         _ => None,
     };
     // In front of a class, Next does what the remote does.
-    let has_next = redirect.is_none() || cx.player.presents;
+    let has_next = replacement.is_none() || cx.player.presents;
     let other = match quiz {
         _ if cx.player.presents => None,
         _ if cx.player.is_readers_turn() && !is_at_end(cx.player) => {
@@ -193,7 +193,7 @@ fn next(cx: &ViewContext, on: &Callback<Command>) -> Html {
     };
     html! {
         <>
-            { redirect }
+            { replacement }
             <div class="way">
                 <div>{ cx.button(lesson::Command::Back, on) }</div>
                 <div class="forward">{ has_next.then(|| button(lesson::Command::Next, None, on)) }</div>
@@ -209,7 +209,7 @@ fn tools_for_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
         _ if cx.player.hint().is_some() || cx.player.is_off_course() => String::new(),
         true if cx.player.presents => String::new(),
         true if has_long_timers(cx.player.world()) => "Click or tap a server for its actions. Some election timers are very long here, but Time out ends one.".to_owned(),
-        true => format!("{} Then press Play.", hands_on(cx.player)),
+        true => format!("{} Then press Play.", click_hint(cx.player)),
         false => happened(cx.player),
     };
     html! {
@@ -280,7 +280,7 @@ fn onward(cx: &ViewContext, on: &Callback<Command>) -> Html {
 
 // ── Playing ──
 
-fn hands_on(player: &Player) -> &'static str {
+fn click_hint(player: &Player) -> &'static str {
     match player.is_plain() {
         true => "Click or tap a server to crash it, and again to restart it.",
         false => "Click or tap a server to see what you can do with it.",
@@ -303,7 +303,7 @@ fn play(player: &Player, on: &Callback<Command>) -> Html {
             if !player.is_trying() {
                 { restarts(world, on) }
             }
-            <p class="hint">{ hands_on(player) }{ (!player.is_playing()).then_some(" Press Play to see what happens.") }</p>
+            <p class="hint">{ click_hint(player) }{ (!player.is_playing()).then_some(" Press Play to see what happens.") }</p>
             if player.is_trying() {
                 <div class="way">
                     <div />
@@ -397,7 +397,7 @@ mod tests {
             .iter()
             .position(|words| words.starts_with("Now each side has a leader"))
             .expect("it is said");
-        let told = read[..asked].iter().find(|words| words.contains("can't") || words.contains("safe"));
-        assert_eq!(told, None);
+        let spoiler = read[..asked].iter().find(|words| words.contains("can't") || words.contains("safe"));
+        assert_eq!(spoiler, None);
     }
 }

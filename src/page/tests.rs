@@ -59,12 +59,12 @@ fn leader_in(text: &str) -> Option<&str> {
     if text.contains("There is no leader.") || text.ends_with(", no leader") && text.contains(" s, term ") {
         return Some("none");
     }
-    let told = [
+    let claims = [
         between(text, " servers. ", " leads term"),
         between(text, "Leader: ", "."),
         between(text, " s, term ", " leads"),
     ];
-    let name = told.into_iter().flatten().next()?.rsplit(' ').next()?;
+    let name = claims.into_iter().flatten().next()?.rsplit(' ').next()?;
     (name == "none" || name.starts_with('S')).then_some(name)
 }
 
@@ -113,15 +113,15 @@ impl Found {
         }
         // A comparison also shows what has happened on another branch.
         let opposites = OPPOSITES.into_iter().enumerate().filter(|_| page.screen.tab != Tab::Compare);
-        for (place, (one, other)) in opposites {
+        for (index, (one, other)) in opposites {
             if let (Some(one), Some(other)) = (find(one), find(other)) {
-                self.note(place, format!("{when}, the page says “{one}” and “{other}”"));
+                self.note(index, format!("{when}, the page says “{one}” and “{other}”"));
             }
         }
         let leaders: Vec<&str> = texts.iter().filter_map(|text| leader_in(text)).collect();
         if leaders.windows(2).any(|pair| pair[0] != pair[1]) {
-            let told: Vec<&String> = texts.iter().filter(|text| leader_in(text).is_some()).collect();
-            self.note(OPPOSITES.len(), format!("{when}, who leads? {told:?}"));
+            let claims: Vec<&String> = texts.iter().filter(|text| leader_in(text).is_some()).collect();
+            self.note(OPPOSITES.len(), format!("{when}, who leads? {claims:?}"));
         }
         let servers = stored(&texts);
         if let Some(wrong) = texts.iter().find(|text| !servers.is_empty() && !fits(text, &servers)) {
@@ -143,8 +143,8 @@ impl Found {
 
 // ── Moments ──
 
-fn act(page: &mut Page, deed: impl Into<Deed>) {
-    deed.into().carry_out(page);
+fn act(page: &mut Page, action: impl Into<Deed>) {
+    action.into().carry_out(page);
     while page.is_under_way() || page.percent_opened().is_some() {
         page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
     }
@@ -200,12 +200,12 @@ fn any(dice: &mut Dice, page: &Page) -> Deed {
     }
 }
 
-fn wander(mut page: Page, seed: u64, steps: usize, found: &mut Found) {
+fn random_walk(mut page: Page, seed: u64, steps: usize, found: &mut Found) {
     let mut dice = Dice(seed);
-    let mut way = Vec::new();
+    let mut path = Vec::new();
     for _ in 0..steps {
         let action = any(&mut dice, &page);
-        way.push(format!("{action:?}"));
+        path.push(format!("{action:?}"));
         act(&mut page, action);
         // Half of the time, the page is paused.
         for _ in 0..dice.roll(2) * dice.roll(100) {
@@ -214,7 +214,7 @@ fn wander(mut page: Page, seed: u64, steps: usize, found: &mut Found) {
         if page.screen.tab != Tab::Compare {
             act(&mut page, Command::Look(look::Command::Open(Tab::ALL[dice.roll(Tab::ALL.len())])));
         }
-        found.look(&page, &format!("seed {seed}, after {}", way.join("; ")));
+        found.look(&page, &format!("seed {seed}, after {}", path.join("; ")));
     }
 }
 
@@ -225,7 +225,7 @@ fn cluster(servers: u8) -> Page {
 
 fn play(found: &mut Found) {
     for seed in 0..15 {
-        wander(cluster([3, 5][seed as usize % 2]), seed, 12, found);
+        random_walk(cluster([3, 5][seed as usize % 2]), seed, 12, found);
     }
 }
 
@@ -293,7 +293,7 @@ fn open_logs(found: &mut Found) {
             act(&mut page, moment);
         }
         found.look(&page, "at the end of a log");
-        wander(page, 1, 12, found);
+        random_walk(page, 1, 12, found);
     }
 }
 
@@ -304,14 +304,14 @@ fn read_lessons(found: &mut Found) {
         "servers 3\ngoal S2 leads\nelect S1\nexpect S1 leads\n",
     ];
     let lessons = LESSONS.iter().map(|lesson| (lesson.name, lesson.text()));
-    for (place, (name, text)) in lessons.chain(mine.map(|text| (text, text))).enumerate() {
+    for (index, (name, text)) in lessons.chain(mine.map(|text| (text, text))).enumerate() {
         let mut page = cluster(5);
         act(&mut page, Command::Lesson(lesson::Command::OpenText(text.to_owned())));
         act(&mut page, Command::Look(look::Command::Show(Scene::Full)));
         while !page.is_over() {
             page.update_for_page(Command::Time(time::Command::NextEvent), &mut Vec::new());
         }
-        let tab = if name.starts_with("client") { Tab::Clients } else { Tab::ALL[place % Tab::ALL.len()] };
+        let tab = if name.starts_with("client") { Tab::Clients } else { Tab::ALL[index % Tab::ALL.len()] };
         act(&mut page, Command::Look(look::Command::Open(tab)));
         found.look(&page, name);
     }
@@ -342,7 +342,7 @@ fn no_step_of_a_lesson_is_on_the_page_before_the_reader_comes_to_it() {
         act(&mut page, Command::Lesson(lesson::Command::Open(name)));
         act(&mut page, Command::Look(look::Command::Show(Scene::Full)));
         loop {
-            let read = page.sentence().map_or(0, |place| place + 1);
+            let read = page.sentence().map_or(0, |index| index + 1);
             let later: Vec<String> =
                 page.sentences().skip(read).map(|(_, text)| joined(text.as_str())).collect();
             // The text of the scenario has all steps.

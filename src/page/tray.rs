@@ -33,8 +33,8 @@ fn hint(cx: &ViewContext) -> Html {
     }
     let acts = [OnServer(ServerAction::Crash), OnServer(ServerAction::TimeOut), server::Command::Request]
         .map(Command::from);
-    let acts_on_messages =
-        [MessageAction::Hold, MessageAction::Drop, MessageAction::Deliver].map(|deed| OnMessage(deed).into());
+    let acts_on_messages = [MessageAction::Hold, MessageAction::Drop, MessageAction::Deliver]
+        .map(|action| OnMessage(action).into());
     let is_locked = |command: Command| cx.is_locked(command);
     let words = if is_locked(look::Command::ChooseServer(ServerId::new(1)).into()) {
         None

@@ -1,4 +1,7 @@
 //! The keyboard focus.
+//!
+//! After a click, only what shows the focus keeps it; otherwise it returns to the playground. So shortcuts work wherever the
+//! visitor clicks, and every control works with the keyboard.
 
 use js_sys::{Function, Object, Reflect};
 use wasm_bindgen::JsCast;
@@ -18,12 +21,12 @@ pub(crate) fn put(root: &HtmlElement, selector: Option<String>) {
     match selector.and_then(|selector| find::<HtmlElement>(root, &selector)) {
         // This only fails for elements that cannot have the focus.
         Some(found) => _ = found.focus(),
-        None => put_quietly(root),
+        None => focus_without_scroll(root),
     }
 }
 
 /// Moves the focus without scrolling: otherwise the page would jump to the top of the playground.
-fn put_quietly(element: &HtmlElement) {
+fn focus_without_scroll(element: &HtmlElement) {
     let how = Object::new();
     let is_set = Reflect::set(&how, &"preventScroll".into(), &true.into());
     let focus = Reflect::get(element, &"focus".into()).and_then(JsCast::dyn_into::<Function>);
@@ -32,7 +35,7 @@ fn put_quietly(element: &HtmlElement) {
 }
 
 /// Returns the focus to the playground that contains an element, so that its shortcuts work again.
-pub(crate) fn give_back(from: &Element) {
+pub(crate) fn return_to_root(from: &Element) {
     if let Some(root) = from.closest(".app").ok().flatten().and_then(|root| root.dyn_into().ok()) {
         put(&root, None);
     }
@@ -53,7 +56,7 @@ pub(crate) fn release_after(event: &Event, root: &HtmlElement) -> Option<HtmlEle
 
 fn release(root: &HtmlElement) -> Option<HtmlElement> {
     let held = find(root, ":focus:not(:focus-visible, dialog *, div[tabindex='-1'])")?;
-    put_quietly(root);
+    focus_without_scroll(root);
     Some(held)
 }
 
@@ -75,7 +78,7 @@ pub(crate) struct FocusHistory {
 
 impl FocusHistory {
     /// Moves the focus, and remembers where the visitor had it.
-    pub(crate) fn follow(&mut self, root: &HtmlElement, go: impl FnOnce()) {
+    pub(crate) fn track(&mut self, root: &HtmlElement, go: impl FnOnce()) {
         // The click that asks for this may not be over.
         self.left = release(root);
         let before = focused(root);
@@ -90,7 +93,7 @@ impl FocusHistory {
     }
 
     /// Whether the element that it was moved to is gone.
-    pub(crate) fn is_cut(&self) -> bool {
+    pub(crate) fn is_target_gone(&self) -> bool {
         self.to.as_ref().is_some_and(|to| !to.is_connected())
     }
 
@@ -109,11 +112,11 @@ impl FocusHistory {
         if (here.is_none() || here == self.to)
             && let Some(from) = from
         {
-            put_quietly(&from);
+            focus_without_scroll(&from);
         }
         // What had the focus before may be hidden by now.
         if focused(root) == here {
-            put_quietly(root);
+            focus_without_scroll(root);
         }
         (self.left, self.to) = (here, None);
     }
@@ -122,7 +125,7 @@ impl FocusHistory {
 /// The Tab key goes on from the element that has lost the focus to the playground.
 pub(crate) fn resume(root: &HtmlElement, left: &HtmlElement) {
     if root.matches(":focus").unwrap_or(false) {
-        put_quietly(left);
+        focus_without_scroll(left);
     }
 }
 

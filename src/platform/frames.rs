@@ -79,9 +79,9 @@ impl Frames {
             (Some((_, number)), _) => window.clear_timeout_with_handle(number),
             (None, _) => {}
         }
-        self.pending.set(wanted.and_then(|beat| match beat {
-            Wakeup::Rest(_) => request(beat, self.wake.as_ref().unchecked_ref()),
-            Wakeup::Frame | Wakeup::Timer => request(beat, function(&self.callback)),
+        self.pending.set(wanted.and_then(|wakeup| match wakeup {
+            Wakeup::Rest(_) => request(wakeup, self.wake.as_ref().unchecked_ref()),
+            Wakeup::Frame | Wakeup::Timer => request(wakeup, function(&self.callback)),
         }));
         if !matches!(wanted, Some(Wakeup::Frame | Wakeup::Rest(_))) {
             // The next frame starts a new series, so the time in between does not count.
@@ -94,19 +94,19 @@ fn function(callback: &Closure<dyn Fn(f64)>) -> &Function {
     callback.as_ref().unchecked_ref()
 }
 
-fn request(beat: Wakeup, call: &Function) -> Option<(Wakeup, i32)> {
+fn request(wakeup: Wakeup, call: &Function) -> Option<(Wakeup, i32)> {
     let window = window()?;
     // The callback expects a number.
     let after = |us: u64| {
         let ms = (us / 1_000) as i32;
         window.set_timeout_with_callback_and_timeout_and_arguments_1(call, ms, &0.into())
     };
-    let number = match beat {
+    let number = match wakeup {
         Wakeup::Frame => window.request_animation_frame(call),
         Wakeup::Rest(us) => after(us),
         Wakeup::Timer => after(0),
     };
-    Some((beat, number.ok()?))
+    Some((wakeup, number.ok()?))
 }
 
 /// The current moment of the page's timeline, which frames and animations share.

@@ -9,10 +9,10 @@ use web_sys::{Element, KeyboardEvent};
 pub fn chord(event: &KeyboardEvent) -> String {
     let (key, ctrl) = (event.key(), event.ctrl_key() || event.meta_key());
     let key = latin(&key, &event.code(), event.shift_key()).unwrap_or(key);
-    let is_sign = key.chars().nth(1).is_none();
+    let is_character = key.chars().nth(1).is_none();
     match (ctrl, event.shift_key()) {
         (true, shift) => format!("Ctrl+{}{}", if shift { "Shift+" } else { "" }, key.to_ascii_lowercase()),
-        (false, true) if !is_sign => format!("Shift+{key}"),
+        (false, true) if !is_character => format!("Shift+{key}"),
         (false, _) => key,
     }
 }

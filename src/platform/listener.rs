@@ -17,12 +17,12 @@ impl Listener {
     pub(crate) fn new(
         target: impl Into<EventTarget>,
         event: &'static str,
-        heard: impl Fn() + 'static,
+        handler: impl Fn() + 'static,
     ) -> Listener {
         let target = target.into();
         let closure: Closure<dyn Fn(Event)> = Closure::new(move |_| {
             if !has_panicked() {
-                heard();
+                handler();
             }
         });
         // Adding a listener for a valid event cannot fail.

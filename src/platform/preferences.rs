@@ -3,9 +3,9 @@
 use js_sys::Reflect;
 use wasm_bindgen::JsValue;
 
-/// The name of the preferences.
+/// The storage key of the preferences.
 pub(crate) const PREFERENCES: &str = "raft-playground habits";
-/// The name of what the visitor has learned.
+/// The storage key of what the visitor has learned.
 pub(crate) const PROGRESS: &str = "raft-playground progress";
 
 /// The storage, if the browser allows it.
@@ -20,7 +20,7 @@ pub(crate) fn read(name: &str) -> String {
     text.unwrap_or_default()
 }
 
-/// Stores it.
+/// Stores a text under a key.
 pub(crate) fn write(name: &str, text: &str) {
     if let Some(storage) = storage() {
         // If there is no space left, the next visit starts with defaults.

@@ -27,8 +27,8 @@ pub(crate) fn reveal(panel: &Element, selector: &str) {
         return;
     };
     let space = panel.get_bounding_client_rect();
-    for place in (0..found.length()).rev() {
-        if let Some(ours) = found.item(place).and_then(|found| found.dyn_into::<Element>().ok()) {
+    for index in (0..found.length()).rev() {
+        if let Some(ours) = found.item(index).and_then(|found| found.dyn_into::<Element>().ok()) {
             let ours = ours.get_bounding_client_rect();
             let past_end = (ours.bottom() - space.bottom()).max(0.0);
             let before_start = (space.top() - ours.top()).max(0.0);

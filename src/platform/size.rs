@@ -7,13 +7,13 @@ use web_sys::{Element, ResizeObserver};
 use crate::platform::panic::has_panicked;
 
 /// Reports the size of an element, at once and after every change, until it is dropped.
-pub(crate) struct SizeWatch {
+pub(crate) struct SizeObserver {
     observer: ResizeObserver,
     _closure: Closure<dyn Fn()>,
 }
 
-impl SizeWatch {
-    pub(crate) fn new(element: &Element, heard: impl Fn(u32, u32) + 'static) -> Option<SizeWatch> {
+impl SizeObserver {
+    pub(crate) fn new(element: &Element, handler: impl Fn(u32, u32) + 'static) -> Option<SizeObserver> {
         let watched = element.clone();
         let closure: Closure<dyn Fn()> = Closure::new(move || {
             let size = [watched.client_width(), watched.client_height()].map(u32::try_from);
@@ -21,16 +21,16 @@ impl SizeWatch {
             if let [Ok(width @ 1..), Ok(height)] = size
                 && !has_panicked()
             {
-                heard(width, height);
+                handler(width, height);
             }
         });
         let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
         observer.observe(element);
-        Some(SizeWatch { observer, _closure: closure })
+        Some(SizeObserver { observer, _closure: closure })
     }
 }
 
-impl Drop for SizeWatch {
+impl Drop for SizeObserver {
     fn drop(&mut self) {
         self.observer.disconnect();
     }

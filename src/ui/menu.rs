@@ -72,7 +72,7 @@ fn unfold(menu: &Element, by_pointer: bool) {
 /// Returns the focus to the name, or after a click to the playground and its shortcuts.
 fn fold(menu: &Element, by_pointer: bool) {
     if by_pointer {
-        focus::give_back(menu);
+        focus::return_to_root(menu);
     } else {
         focus_child(menu.first_element_child());
     }

@@ -4,7 +4,7 @@ use std::fmt::{self, Write};
 
 use yew::AttrValue;
 
-/// A point on the stage. The origin is in the centre, and y grows downwards.
+/// A point on the stage. The origin is in the center, and y grows downwards.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Vector {
     pub(crate) x: f64,
@@ -83,8 +83,8 @@ fn write_px(text: &mut String, value: f64) {
 /// Adds an arrow to a path, with a head of this length and half this width.
 pub(crate) fn draw_arrow(path: &mut String, [from, to]: [Vector; 2], head: Option<(f64, f64)>) {
     // There are thousands of them, so nothing is copied.
-    let mut go = |letter, at: Vector| {
-        path.push(letter);
+    let mut go = |command, at: Vector| {
+        path.push(command);
         write_px(path, at.x);
         path.push(' ');
         write_px(path, at.y);

@@ -40,21 +40,21 @@ pub(crate) fn Select(SelectProps { id, label, help, names, chosen, on }: &Select
         // The visitor may have closed the menu again without a choice.
         let is_closed = |menu: &HtmlSelectElement| !menu.matches(":open").unwrap_or(true);
         if typed.replace(false) && !["Tab", "Shift"].contains(&&*event.key()) {
-            event.target_dyn_into().filter(is_closed).inspect(|menu| focus::give_back(menu));
+            event.target_dyn_into().filter(is_closed).inspect(|menu| focus::return_to_root(menu));
         }
     };
     let onchange = on.reform(move |event: Event| {
         let menu: HtmlSelectElement = event.target_unchecked_into();
         if chosen_by_pointer.get() {
-            focus::give_back(&menu);
+            focus::return_to_root(&menu);
         }
         usize::try_from(menu.selected_index()).unwrap_or(0)
     });
     html! {
         <select ref={node} data-menu={*id} aria-label={label} title={help.map_or_else(|| label.clone(), AttrValue::from)}
             {onpointerdown} {onkeydown} {onchange}>
-            for (place, name) in names.iter().enumerate() {
-                <option selected={place == chosen}>{ name }</option>
+            for (index, name) in names.iter().enumerate() {
+                <option selected={index == chosen}>{ name }</option>
             }
         </select>
     }

@@ -3,15 +3,15 @@
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::platform::size::SizeWatch;
+use crate::platform::size::SizeObserver;
 
 /// Reports the width and the height of an element, in pixels: at once, and after every change.
 #[hook]
-pub(crate) fn use_size(node: &NodeRef, heard: impl Fn(u32, u32) + 'static) {
+pub(crate) fn use_size(node: &NodeRef, handler: impl Fn(u32, u32) + 'static) {
     let node = node.clone();
     use_effect_with((), move |()| {
-        let watch = node.cast::<Element>().and_then(|element| SizeWatch::new(&element, heard));
-        move || drop(watch)
+        let observer = node.cast::<Element>().and_then(|element| SizeObserver::new(&element, handler));
+        move || drop(observer)
     });
 }
 

@@ -53,16 +53,16 @@ pub(crate) fn Slider(SliderProps { entry, at, last, tell, on }: &SliderProps) ->
     let key_is_down = use_stored(|| false);
     let at = *at;
     let (drafted, ended, changed) = (draft.setter(), draft.setter(), on.clone());
-    let oninput = move |event: InputEvent| drafted.set(place(&event));
-    let let_go = move |event: &Event| {
+    let oninput = move |event: InputEvent| drafted.set(stop_of(&event));
+    let commit = move |event: &Event| {
         // Without a draft, the slider returns to its place at once.
-        let place = place(event);
+        let stop = stop_of(event);
         ended.set(None);
-        if let Some(place) = place.filter(|place| *place != at) {
-            changed.emit(SliderInput::Stop(place));
+        if let Some(stop) = stop.filter(|stop| *stop != at) {
+            changed.emit(SliderInput::Stop(stop));
         }
     };
-    let (pressed, moved, dropped) = (key_is_down.clone(), key_is_down.clone(), let_go.clone());
+    let (pressed, moved, dropped) = (key_is_down.clone(), key_is_down.clone(), commit.clone());
     // Other keys may be released here after being pressed elsewhere.
     let onkeydown = move |event: KeyboardEvent| pressed.set(keyboard::moves(&event.key()));
     let onchange = move |event: Event| {
@@ -72,21 +72,21 @@ pub(crate) fn Slider(SliderProps { entry, at, last, tell, on }: &SliderProps) ->
     };
     let release = move |event: &Event| {
         if key_is_down.replace(false) {
-            let_go(event);
+            commit(event);
         }
     };
     let released = release.clone();
     let onkeyup = move |event: KeyboardEvent| released(&event);
     let onfocusout = move |event: FocusEvent| release(&event);
-    let told = draft.map_or_else(|| entry.text.clone(), |draft| tell.emit(draft));
+    let value_text = draft.map_or_else(|| entry.text.clone(), |draft| tell.emit(draft));
     let InputView { id, name, label, .. } = entry;
     html! {
         <div class="dial" data-dial={id.clone()}>
             <label for={format!("{id}-slider")}>{ name }</label>
             <input type="range" id={format!("{id}-slider")} min="0" max={last.to_string()} step="1"
-                value={draft.unwrap_or(at).to_string()} aria-label={label.clone()} aria-valuetext={told.clone()}
+                value={draft.unwrap_or(at).to_string()} aria-label={label.clone()} aria-valuetext={value_text.clone()}
                 {oninput} {onchange} {onkeydown} {onkeyup} {onfocusout} />
-            { exact(entry, &told, on) }
+            { exact(entry, &value_text, on) }
         </div>
     }
 }
@@ -124,6 +124,6 @@ fn exact(InputView { id, label, error, .. }: &InputView, text: &str, on: &Callba
     }
 }
 
-fn place(event: &Event) -> Option<usize> {
+fn stop_of(event: &Event) -> Option<usize> {
     event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()
 }

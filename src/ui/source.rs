@@ -20,7 +20,7 @@ pub(crate) fn source(source: Option<Source>) -> Html {
     }
 }
 
-/// The same without a link, for long lists: the links would have to be passed with the Tab key.
+/// The section and the rule without a link, for long lists: the links would have to be passed with the Tab key.
 pub(crate) fn source_name(source: Option<Source>) -> Html {
     source.map_or_else(Html::default, |Source { section, rule }| {
         html! { <small class="source">{ section }{ " · " }{ rule }</small> }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// A value that a component keeps without drawing it. It hands out copies and never lends its content, because the page
-/// draws within a callback: a borrow that is still alive then would end the program.
+/// draws within a callback: a borrow that is still alive then would panic.
 pub(crate) struct Stored<T>(Rc<Cell<Option<T>>>);
 
 impl<T: Clone> Stored<T> {

@@ -186,9 +186,9 @@ pub(super) type Piece<'a> = (&'a str, Option<&'static GlossaryWord>);
 pub(super) fn pieces(sentence: &str) -> Vec<Piece<'_>> {
     let mut pieces: Vec<Piece<'_>> = Vec::new();
     let (mut done, mut before) = (0, ' ');
-    for (at, letter) in sentence.char_indices() {
-        let starts = done <= at && letter.is_alphabetic() && !is_within_word(before);
-        before = letter;
+    for (at, character) in sentence.char_indices() {
+        let starts = done <= at && character.is_alphabetic() && !is_within_word(before);
+        before = character;
         let Some((word, length)) = starts.then(|| word_at(&sentence[at..])).flatten() else {
             continue;
         };
@@ -245,13 +245,13 @@ mod tests {
         let basics = LESSONS.iter().filter(|lesson| lesson.is_basic());
         let ordinary: Vec<String> = basics.flat_map(|lesson| words(lesson.text())).collect();
         let mut unknown = Vec::new();
-        for (place, word) in WORDS.iter().enumerate() {
+        for (index, word) in WORDS.iter().enumerate() {
             let length = words(word.meaning).count();
             assert!(length <= 20, "{}: {length} words", word.name);
             assert!(word.meaning.ends_with('.'), "{}", word.name);
             for (text, known) in pieces(word.meaning) {
                 match known {
-                    Some(known) if WORDS[..=place].contains(known) => {}
+                    Some(known) if WORDS[..=index].contains(known) => {}
                     Some(known) => unknown.push(format!("{}: {}", word.name, known.name)),
                     None => unknown.extend(
                         words(text)

@@ -46,17 +46,18 @@ impl Area {
 pub(super) fn put(card: &HtmlElement, word: &Element) {
     // Browsers without popovers show the card as a part of the page.
     let _ = card.show_popover();
-    let place = |left: f64, top: f64| {
+    let move_to = |left: f64, top: f64| {
         // These only fail for invalid names.
         let _ = card.style().set_property("left", &format!("{}px", crate::text::thousandths(left)));
         let _ = card.style().set_property("top", &format!("{}px", crate::text::thousandths(top)));
     };
-    place(0.0, 0.0);
+    move_to(0.0, 0.0);
     let app = word.closest(".app").ok().flatten();
     let stage = app.and_then(|app| app.query_selector(".picture").ok()?);
     let origin = Area::of(card);
-    let (left, top) = spot(Area::of(word), origin, window().unwrap_or(origin), stage.as_ref().map(Area::of));
-    place(left - origin.left, top - origin.top);
+    let (left, top) =
+        corner(Area::of(word), origin, window().unwrap_or(origin), stage.as_ref().map(Area::of));
+    move_to(left - origin.left, top - origin.top);
 }
 
 fn window() -> Option<Area> {
@@ -66,7 +67,7 @@ fn window() -> Option<Area> {
 }
 
 /// The corner of a card: below the word, or else above it or below the stage, so that it covers no server.
-fn spot(word: Area, card: Area, window: Area, stage: Option<Area>) -> (f64, f64) {
+fn corner(word: Area, card: Area, window: Area, stage: Option<Area>) -> (f64, f64) {
     let left = word.left.min(window.right() - card.width).max(0.0);
     let above = word.top - card.height;
     let tops = [Some(word.bottom()), Some(above), stage.map(Area::bottom)];
@@ -88,7 +89,7 @@ mod tests {
 
     /// The corner of the card for a word with this corner.
     fn at(left: f64, top: f64) -> (f64, f64) {
-        spot(Area { left, top, width: 50.0, height: 20.0 }, CARD, WINDOW, Some(STAGE))
+        corner(Area { left, top, width: 50.0, height: 20.0 }, CARD, WINDOW, Some(STAGE))
     }
 
     #[test]

@@ -15,7 +15,7 @@ pub(crate) fn simple(cx: &ViewContext, on: &Callback<Command>) -> Html {
             }
             if let Some(title) = title {
                 <b class="played">{ title }</b>
-                { place(cx) }
+                { progress_dots(cx) }
             }
             <span class="grow" />
             if title.is_some() && cx.player.student().is_none() {
@@ -37,9 +37,9 @@ pub(crate) fn simple(cx: &ViewContext, on: &Callback<Command>) -> Html {
 }
 
 /// The lessons for beginners as squares, if one of them is open. A host page that locks the others has its own order.
-fn place(cx: &ViewContext) -> Option<Html> {
+fn progress_dots(cx: &ViewContext) -> Option<Html> {
     let basics: Vec<_> = lessons::basics().collect();
     let here = basics.iter().position(|lesson| Some(*lesson) == cx.player.current_lesson())?;
     let has_others = !cx.is_locked(lesson::Command::Open(basics[here].name));
-    has_others.then(|| dots(here + 1, basics.len(), |place| cx.player.progress.has_done(basics[place - 1])))
+    has_others.then(|| dots(here + 1, basics.len(), |number| cx.player.progress.has_done(basics[number - 1])))
 }

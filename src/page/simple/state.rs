@@ -34,11 +34,11 @@ pub(super) fn sentence(world: &World) -> String {
     let groups = sides(world);
     let is_split = !groups.is_empty();
     let Some(leader) = leader(world) else {
-        let lacks = match asked {
+        let problem = match asked {
             Some((_, what)) => format!("{what} has to wait for a new leader."),
-            None => format!("{}There is no leader.", lost(world)),
+            None => format!("{}There is no leader.", crashed_prefix(world)),
         };
-        return without_leader(world, &groups, &lacks);
+        return without_leader(world, &groups, &problem);
     };
     let lead = if is_split { "The network is split. " } else { "" };
     if groups.iter().any(|group| group.contains(leader.id()) && !decides(world, *group)) {
@@ -58,7 +58,7 @@ pub(super) fn sentence(world: &World) -> String {
     }
     let crashed = with(world, Status::Crashed);
     let Some(latest) = latest(world, leader) else {
-        return format!("{lead}{}{}, the leader, takes the requests.", lost(world), leader.id());
+        return format!("{lead}{}{}, the leader, takes the requests.", crashed_prefix(world), leader.id());
     };
     if latest.is_sent {
         return format!("{lead}{}", sends(leader, &latest, all));
@@ -74,7 +74,7 @@ pub(super) fn sentence(world: &World) -> String {
             format!("All {} servers have {what}. {}, the leader, takes the requests.", word(all), leader.id())
         }
         (false, _) if up.difference(holders).is_empty() => {
-            format!("{}The other {} still have {what}.", lost(world), word(running))
+            format!("{}The other {} still have {what}.", crashed_prefix(world), word(running))
         }
         _ => format!("{what} is safe: more than half of the servers have stored it."),
     }
@@ -92,11 +92,11 @@ pub(super) fn event(world: &World) -> String {
         (None, None) if leaders.len() == 1 => format!("{} is the leader.", text::servers(leaders)),
         (None, None) => format!("{} are leaders.", text::servers(leaders)),
     };
-    format!("{}{split}{what}", lost(world))
+    format!("{}{split}{what}", crashed_prefix(world))
 }
 
-/// The beginning of a text about what is left: *S1 and S2 have crashed.*
-fn lost(world: &World) -> String {
+/// The beginning of a text, if servers have crashed: *S1 and S2 have crashed.*
+fn crashed_prefix(world: &World) -> String {
     let crashed = with(world, Status::Crashed);
     if crashed.is_empty() {
         String::new()
@@ -105,16 +105,16 @@ fn lost(world: &World) -> String {
     }
 }
 
-fn without_leader(world: &World, groups: &[ServerSet], lacks: &str) -> String {
+fn without_leader(world: &World, groups: &[ServerSet], problem: &str) -> String {
     match with(world, Status::Candidate).iter().next() {
-        Some(candidate) => format!("{lacks} {candidate} asks the others to vote for it."),
+        Some(candidate) => format!("{problem} {candidate} asks the others to vote for it."),
         None if groups.iter().any(|group| decides(world, *group)) => {
-            format!("{lacks} The network is split, and only the larger side can choose one.")
+            format!("{problem} The network is split, and only the larger side can choose one.")
         }
         None if !groups.is_empty() => {
-            format!("{lacks} The network is split, and no side has more than half of the servers.")
+            format!("{problem} The network is split, and no side has more than half of the servers.")
         }
-        None => format!("{lacks} The first server whose arc runs out asks the others for their votes."),
+        None => format!("{problem} The first server whose arc runs out asks the others for their votes."),
     }
 }
 
@@ -239,15 +239,15 @@ mod tests {
         let crash = |number| sim::Action::Server(ServerId::new(number), ServerAction::Crash);
         act(&mut page, crash(1));
         page.update(stage::Command::Send, &mut Vec::new());
-        let told = sentence(page.world());
-        assert!(told.starts_with("x=8 has to wait for a new leader. The first server whose arc"), "{told}");
+        let text = sentence(page.world());
+        assert!(text.starts_with("x=8 has to wait for a new leader. The first server whose arc"), "{text}");
         until(&mut page, "x=8 has to wait until its client finds the new leader");
         until(&mut page, "The other four still have x=8.");
         act(&mut page, crash(2));
         act(&mut page, crash(3));
         page.update(stage::Command::Send, &mut Vec::new());
-        let told = sentence(page.world());
-        assert!(told.ends_with("x=9 has to wait until more than half are running again."), "{told}");
+        let text = sentence(page.world());
+        assert!(text.ends_with("x=9 has to wait until more than half are running again."), "{text}");
     }
 
     #[test]
