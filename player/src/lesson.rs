@@ -15,7 +15,7 @@ use homework::Number;
 use lessons::Practice;
 
 use crate::Player;
-use crate::progress::Reviewed;
+use crate::progress::ReviewItem;
 
 pub use open::lesson_given;
 pub use scenes::ClickAction;
@@ -26,7 +26,7 @@ pub(crate) struct Learner {
     /// The level of each kind of practice question.
     levels: [u64; Practice::ALL.len()],
     /// The questions that are left of a round of reviews.
-    round: Vec<Reviewed>,
+    round: Vec<ReviewItem>,
     /// The number of the student who does lessons as homework.
     student: Option<Number>,
     /// The student's first answers before the lesson was interrupted.

@@ -83,7 +83,7 @@ pub use lesson::{ClickAction, lesson_given};
 pub use notices::{Notice, Notices};
 pub use opening::{FilePart, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 pub use playback::Speed;
-pub use progress::{LearningProgress, Reviewed, Reviews, TestRecord};
+pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
 pub use reading::{ANSWER_FIRST, BETWEEN_ANSWERS, Prompt, Quiz, QuizStage, Reading};
 pub use refusal::{LOCKED, Unavailable};
 pub use request::NextRequest;

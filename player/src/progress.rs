@@ -7,7 +7,7 @@ mod record;
 mod review;
 
 pub use record::TestRecord;
-pub use review::{Reviewed, Reviews};
+pub use review::{ReviewItem, Reviews};
 
 use lessons::{LESSONS, Lesson, Practice};
 
@@ -85,7 +85,7 @@ impl LearningProgress {
             if let Some(lesson) = Lesson::named(name) {
                 self.finish(lesson, name != line);
                 // Earlier versions kept no dates, and one result for all questions. It counts as yesterday's.
-                for question in (0..lesson.questions()).map(|index| Reviewed::Question(lesson, index)) {
+                for question in (0..lesson.questions()).map(|index| ReviewItem::Question(lesson, index)) {
                     if !self.reviews.knows(question) {
                         self.reviews.answer(question, name == line, self.reviews.today.saturating_sub(1));
                     }
@@ -94,14 +94,14 @@ impl LearningProgress {
         }
     }
 
-    pub(crate) fn answered(&mut self, question: Reviewed, is_right: bool) {
+    pub(crate) fn answered(&mut self, question: ReviewItem, is_right: bool) {
         self.reviews.answer(question, is_right, self.reviews.today);
     }
 
     /// Records a practice answer. A kind of practice comes back once an answer was wrong.
     pub(crate) fn record_practice(&mut self, kind: Practice, is_right: bool) {
-        if !is_right || self.reviews.knows(Reviewed::Practice(kind)) {
-            self.answered(Reviewed::Practice(kind), is_right);
+        if !is_right || self.reviews.knows(ReviewItem::Practice(kind)) {
+            self.answered(ReviewItem::Practice(kind), is_right);
         }
     }
 
@@ -142,7 +142,7 @@ mod tests {
         let mut progress = LearningProgress::default();
         progress.reviews.today = 100;
         progress.add("raft-progress 1\ndone basics-1-crash\ndone basics-2-majority missed\n");
-        let [right, wrong] = [0, 1].map(|index| Reviewed::Question(&LESSONS[index], 0));
+        let [right, wrong] = [0, 1].map(|index| ReviewItem::Question(&LESSONS[index], 0));
         assert_eq!(progress.reviews.due(), [wrong]);
         let mut moved = LearningProgress::default();
         moved.reviews.today = 105;

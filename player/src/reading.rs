@@ -16,7 +16,7 @@ use sim::{BranchId, Moment};
 
 use crate::branches::SideBySide;
 use crate::caption::Caption;
-use crate::progress::Reviewed;
+use crate::progress::ReviewItem;
 use crate::undo::Undo;
 
 pub use completion::BETWEEN_ANSWERS;
@@ -69,7 +69,7 @@ pub(crate) struct OpenScenario {
     /// Whether it is a practice question.
     pub(crate) practice: Option<Practice>,
     /// Its questions that came back, if it was opened for them.
-    pub(crate) reviewed: Vec<Reviewed>,
+    pub(crate) reviewed: Vec<ReviewItem>,
     /// The student whose variant it is.
     pub(crate) student: Option<Number>,
     /// Its name in completion codes, if it is a lecturer's own scenario.

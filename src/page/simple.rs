@@ -25,7 +25,7 @@ pub(super) fn sentence(cx: &ViewContext) -> Html {
     let text = words(cx.player);
     // At the end, the last sentence returns, which was read before.
     let is_new =
-        above(cx.player) == Prompt::Step && (cx.player.is_at_sentence() || cx.player.sentence().is_none());
+        prompt(cx.player) == Prompt::Step && (cx.player.is_at_sentence() || cx.player.sentence().is_none());
     let live = if is_new { live(cx.player) } else { "off" };
     html! {
         <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
@@ -43,7 +43,7 @@ pub(super) fn sentence(cx: &ViewContext) -> Html {
 
 /// What happens, for screen readers. It changes faster than they read, so they only hear it when something is due.
 pub(super) fn spoken(player: &Player) -> Html {
-    let words = match above(player) {
+    let words = match prompt(player) {
         _ if player.is_readers_turn() && player.is_plain() => state::sentence(player.world()),
         _ if player.is_readers_turn() => happened(player),
         Prompt::Event => words(player),
@@ -53,16 +53,16 @@ pub(super) fn spoken(player: &Player) -> Html {
     html! { <div class="unseen" aria-live={live(player)}>{ words }</div> }
 }
 
-fn above(player: &Player) -> Prompt {
+fn prompt(player: &Player) -> Prompt {
     match player.scene {
         Scene::Welcome => Prompt::Step,
         _ if player.is_free() => Prompt::Event,
-        _ => player.above(),
+        _ => player.prompt(),
     }
 }
 
 fn words(player: &Player) -> String {
-    match above(player) {
+    match prompt(player) {
         _ if player.scene == Scene::Welcome => RAFT.to_owned(),
         Prompt::Step => said(player, 0),
         // The question itself is below the cluster.

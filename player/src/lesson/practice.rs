@@ -5,7 +5,7 @@ use raft::Dice;
 use scenario::Scenario;
 
 use crate::Player;
-use crate::progress::Reviewed;
+use crate::progress::ReviewItem;
 use crate::reading::OpenScenario;
 use crate::scene::Scene;
 
@@ -20,7 +20,7 @@ impl Player {
         self.open_practice(practice, Vec::new());
     }
 
-    pub(super) fn open_practice(&mut self, practice: Practice, reviewed: Vec<Reviewed>) {
+    pub(super) fn open_practice(&mut self, practice: Practice, reviewed: Vec<ReviewItem>) {
         // The start page has the same seed every day.
         let seed =
             Dice::keyed(self.world().setup().seed ^ u64::from(self.progress.reviews.today), &[self.runs])

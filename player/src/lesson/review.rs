@@ -4,7 +4,7 @@ use homework::Variant;
 use lessons::Lesson;
 
 use crate::Player;
-use crate::progress::Reviewed;
+use crate::progress::ReviewItem;
 use crate::reading::OpenScenario;
 
 impl Player {
@@ -21,14 +21,14 @@ impl Player {
             self.lesson.round = self.progress.reviews.due();
         }
         let Some(first) = self.lesson.round.first().copied() else { return };
-        let is_with_first = |other: &mut Reviewed| match (first, *other) {
-            (Reviewed::Question(lesson, _), Reviewed::Question(other, _)) => lesson == other,
+        let is_with_first = |other: &mut ReviewItem| match (first, *other) {
+            (ReviewItem::Question(lesson, _), ReviewItem::Question(other, _)) => lesson == other,
             (_, other) => other == first,
         };
-        let asked: Vec<Reviewed> = self.lesson.round.extract_if(.., is_with_first).collect();
+        let asked: Vec<ReviewItem> = self.lesson.round.extract_if(.., is_with_first).collect();
         match first {
-            Reviewed::Question(lesson, _) => self.open_again(lesson, asked),
-            Reviewed::Practice(kind) => self.open_practice(kind, asked),
+            ReviewItem::Question(lesson, _) => self.open_again(lesson, asked),
+            ReviewItem::Practice(kind) => self.open_practice(kind, asked),
         }
     }
 
@@ -43,10 +43,10 @@ impl Player {
     }
 
     /// Opens a variant of a lesson. In a review, it only waits for the answers that are due.
-    fn open_again(&mut self, lesson: &'static Lesson, reviewed: Vec<Reviewed>) {
+    fn open_again(&mut self, lesson: &'static Lesson, reviewed: Vec<ReviewItem>) {
         let variant = Variant::nth(lesson, u64::from(self.progress.reviews.today) + self.runs + 1);
         let is_skipped =
-            |index| !reviewed.is_empty() && !reviewed.contains(&Reviewed::Question(lesson, index));
+            |index| !reviewed.is_empty() && !reviewed.contains(&ReviewItem::Question(lesson, index));
         let questions = variant.questions.iter().enumerate();
         let skipped = questions
             .filter(|(index, _)| is_skipped(*index))
@@ -69,7 +69,7 @@ impl Player {
         }
         let Some(lesson) = self.current_lesson() else { return false };
         for (index, question) in self.run.director().questions().enumerate() {
-            let asked = Reviewed::Question(lesson, index);
+            let asked = ReviewItem::Question(lesson, index);
             if opened.reviewed.is_empty() || opened.reviewed.contains(&asked) {
                 self.progress
                     .answered(asked, self.reading.answers.to(question.line).flatten() == question.answer);

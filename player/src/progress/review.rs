@@ -14,7 +14,7 @@ const MAX_DAYS: u32 = 3_650;
 
 /// A question that can come back.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Reviewed {
+pub enum ReviewItem {
     /// A question of a lesson, by its index.
     Question(&'static Lesson, usize),
     /// A new practice question of this kind.
@@ -33,7 +33,7 @@ pub struct Reviews {
 
 #[derive(Clone, Copy)]
 struct Card {
-    question: Reviewed,
+    question: ReviewItem,
     /// The day of the latest answer.
     answered: u32,
     /// The days until it's due.
@@ -65,7 +65,7 @@ impl Card {
 
 impl Reviews {
     /// The questions to ask now: those that have waited longest.
-    pub fn due(&self) -> Vec<Reviewed> {
+    pub fn due(&self) -> Vec<ReviewItem> {
         let mut due: Vec<&Card> = Vec::new();
         for card in self.cards.iter().filter(|card| !self.is_off && card.due() <= self.today) {
             due.insert(due.partition_point(|earlier| earlier.due() <= card.due()), card);
@@ -73,13 +73,13 @@ impl Reviews {
         due.into_iter().take(MAX_AT_A_TIME).map(|card| card.question).collect()
     }
 
-    pub(super) fn knows(&self, question: Reviewed) -> bool {
+    pub(super) fn knows(&self, question: ReviewItem) -> bool {
         self.cards.iter().any(|card| card.question == question)
     }
 
     /// Records an answer on a day. A right one before its time changes nothing, because it shows no more than the last one
     /// did.
-    pub(super) fn answer(&mut self, question: Reviewed, is_right: bool, day: u32) {
+    pub(super) fn answer(&mut self, question: ReviewItem, is_right: bool, day: u32) {
         if !self.knows(question) {
             // Predicting something before it was taught counts as the first repetition.
             self.cards.push(Card { question, answered: day, interval: 0, repetitions: 1, ease: 250 });
@@ -94,8 +94,8 @@ impl Reviews {
     pub(super) fn lines(&self) -> String {
         let line = |Card { question, answered, interval, repetitions, ease }: &Card| {
             let (name, number) = match question {
-                Reviewed::Question(lesson, number) => (lesson.name, *number),
-                Reviewed::Practice(kind) => (PRACTICE, *kind as usize),
+                ReviewItem::Question(lesson, number) => (lesson.name, *number),
+                ReviewItem::Practice(kind) => (PRACTICE, *kind as usize),
             };
             format!("{PREFIX}{name} {number} {answered} {interval} {repetitions} {ease}\n")
         };
@@ -120,8 +120,8 @@ fn read(line: &str) -> Option<Card> {
     let mut number = || words.next()?.parse::<u32>().ok();
     let index = number()? as usize;
     let question = match name {
-        PRACTICE => Reviewed::Practice(Practice::ALL.into_iter().find(|kind| *kind as usize == index)?),
-        _ => Reviewed::Question(Lesson::named(name).filter(|lesson| index < lesson.questions())?, index),
+        PRACTICE => ReviewItem::Practice(Practice::ALL.into_iter().find(|kind| *kind as usize == index)?),
+        _ => ReviewItem::Question(Lesson::named(name).filter(|lesson| index < lesson.questions())?, index),
     };
     Some(Card { question, answered: number()?, interval: number()?, repetitions: number()?, ease: number()? })
 }
@@ -130,13 +130,13 @@ fn read(line: &str) -> Option<Card> {
 mod tests {
     use super::*;
 
-    fn questions() -> impl Iterator<Item = Reviewed> {
-        lessons::basics().map(|lesson| Reviewed::Question(lesson, 0))
+    fn questions() -> impl Iterator<Item = ReviewItem> {
+        lessons::basics().map(|lesson| ReviewItem::Question(lesson, 0))
     }
 
     /// The days between answers, each given on the day on which the question is due.
     fn intervals(answers: &[bool]) -> Vec<u32> {
-        let (mut reviews, question) = (Reviews::default(), Reviewed::Practice(Practice::Win));
+        let (mut reviews, question) = (Reviews::default(), ReviewItem::Practice(Practice::Win));
         let wait = |is_right: &bool| {
             let day = reviews.today;
             reviews.answer(question, *is_right, day);
@@ -157,7 +157,7 @@ mod tests {
 
     #[test]
     fn reading_a_lesson_again_does_not_put_its_question_off() {
-        let (mut reviews, question) = (Reviews::default(), Reviewed::Practice(Practice::Win));
+        let (mut reviews, question) = (Reviews::default(), ReviewItem::Practice(Practice::Win));
         for is_right in [false, true, true, true] {
             reviews.answer(question, is_right, 0);
         }

@@ -93,7 +93,7 @@ impl Player {
     }
 
     /// What beginners read above the cluster: the lesson, or what happens between its steps.
-    pub fn above(&self) -> Prompt {
+    pub fn prompt(&self) -> Prompt {
         let has_just_begun =
             self.is_playing() && self.playback.waited_us < MIN_VISIBLE_US && !self.is_at_decision();
         match self.asked_here() {
