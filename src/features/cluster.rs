@@ -6,7 +6,7 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 
-/// It remembers nothing.
+/// This feature has no state.
 #[derive(Default)]
 pub struct State;
 

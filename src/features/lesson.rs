@@ -14,7 +14,7 @@ pub use command::Command;
 pub(crate) use completion_code::code;
 pub(crate) use step::{has_pager, pager};
 
-/// What a lecturer does with a class.
+/// The state of a lesson that is presented to a class.
 #[derive(Default)]
 pub struct State {
     votes: Votes,

@@ -1,14 +1,17 @@
 //! Waiting for a part of the program, or for the text of a lesson.
+//!
+//! A command whose part or lesson is missing waits in [`State`], and a view shows a placeholder. `page/waiting.rs` decides
+//! which commands wait, and runs them later.
 
 use crate::features::prelude::*;
 use crate::features::{Command as AnyCommand, console};
 
-/// What waits for a download.
+/// The pending downloads, and the commands that wait for them.
 #[derive(Default)]
 pub struct State {
     /// The commands that wait, oldest first.
     pub(super) held: Vec<(AnyCommand, Sender)>,
-    /// What they and the visible views need, and what hasn't arrived.
+    /// The downloads that the waiting commands and the visible views still need.
     pub(super) missing: Vec<Need>,
     /// The downloads that are under way.
     pub(super) requested: Vec<Need>,
@@ -70,12 +73,12 @@ impl CommandHandler<State> for Command {
                 // If it was only fetched in advance, its first use tries again.
                 let failure = result.err().filter(|_| state.missing.contains(&need));
                 if failure.is_some() && state.held.iter().any(|(_, sender)| *sender == Sender::Visitor) {
-                    let way_out = if failure == Some(DownloadFailure::Outdated) {
+                    let recovery = if failure == Some(DownloadFailure::Outdated) {
                         Command::Reload
                     } else {
                         Command::Retry
                     };
-                    screen.focus(Focus::Control(way_out.control().id));
+                    screen.focus(Focus::Control(recovery.control().id));
                 }
                 state.failure = state.failure.or(failure);
             }
@@ -101,17 +104,17 @@ impl State {
     }
 }
 
-/// Above the page, while a command waits.
+/// The loading status above the page, while a command waits.
 pub(crate) fn banner(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
     if cx.state.held.is_empty() { Html::default() } else { status(cx, "opening", on) }
 }
 
-/// In place of a view whose part hasn't arrived.
+/// The loading status in place of a view whose part hasn't arrived.
 pub(crate) fn placeholder(cx: &FeatureContext<State>, on: &Callback<AnyCommand>) -> Html {
     if cx.state.held.is_empty() { status(cx, "placeholder", on) } else { Html::default() }
 }
 
-/// The style sheet hides it for the first 200 ms, in which most downloads end.
+/// The progress or the error of a download. The style sheet hides it for the first 200 ms, in which most downloads end.
 fn status(cx: &FeatureContext<State>, class: &'static str, on: &Callback<AnyCommand>) -> Html {
     let what = match cx.state.missing.first() {
         Some(Need::Part(part)) => part.words(),

@@ -1,8 +1,10 @@
-//! What the host page has locked.
+//! Applies the host page's locks to statements, scenarios and sessions.
 //!
 //! Every action needs a control that is not locked. If several controls do the same, one of them is enough.
 //! This applies to clicks, shortcuts, typed statements, dropped files, links and messages. The host page
 //! itself, its own scenario and the lessons may do everything.
+//!
+//! A typed statement or an opened text requires the controls of the commands that do the same, so it can't bypass a lock.
 
 use experiment::Session;
 use lessons::LESSONS;
@@ -21,8 +23,8 @@ use crate::features::{
     Command, Part, clients, cluster, evidence, members, message, scenarios, server, stage, time, world,
 };
 
-/// What an action needs: one right of each inner list.
-type Needs = Vec<Vec<&'static str>>;
+/// The ids of the controls that an action requires: one of each inner list must be allowed.
+type Requirements = Vec<Vec<&'static str>>;
 
 /// The ids of commands that do the same.
 macro_rules! any {
@@ -32,26 +34,26 @@ macro_rules! any {
 impl Allowed {
     /// The first missing control for the request.
     pub(crate) fn missing_for_request(&self, player: &Player) -> Option<&'static str> {
-        self.lacks(&player.request.operation().into_iter().map(of_operation).collect())
+        self.first_missing(&player.request.operation().into_iter().map(of_operation).collect())
     }
 
     /// Why a statement that does not come from the host page may not run, if so.
     pub(crate) fn lock_of_statement(&self, statement: &Statement) -> Option<String> {
-        self.lacks(&of_statement(statement)).map(locked)
+        self.first_missing(&of_statement(statement)).map(locked)
     }
 
-    /// What a run needs that an experiment opens: it is a text with options, flaws and faults.
+    /// The missing control for opening a run of an experiment, which is a text with any options, flaws and faults.
     pub(crate) fn missing_for_any_text(&self) -> Option<&'static str> {
-        self.lacks(&vec![any![scenarios::Command::Run]])
+        self.first_missing(&vec![any![scenarios::Command::Run]])
     }
 
-    /// The first right that the visitor does not have.
-    fn lacks(&self, needs: &Needs) -> Option<&'static str> {
-        let missing = needs.iter().find(|rights| !rights.iter().any(|right| self.allows(right)))?;
+    /// The id of the first required control that is locked.
+    fn first_missing(&self, required: &Requirements) -> Option<&'static str> {
+        let missing = required.iter().find(|ids| !ids.iter().any(|id| self.allows(id)))?;
         missing.first().copied()
     }
 
-    /// What parsing a visitor's scenario or session needs, and checking it against the locks.
+    /// The downloads for parsing a visitor's scenario or session, and for checking it against the locks.
     pub(crate) fn needs_for_text(&self, text: &str) -> Vec<Need> {
         Need::of_text(text).into_iter().chain((!self.is_all()).then_some(Need::Part(Part::Texts))).collect()
     }
@@ -61,19 +63,20 @@ impl Allowed {
         if self.is_all() { None } else { self.missing_for_scenario(&Scenario::parse(text).ok()?, player) }
     }
 
-    /// The same for a session.
+    /// The first missing control for a session: for its scenario, or for its actions.
     pub(crate) fn missing_for_session(&self, session: &Session, player: &Player) -> Option<&'static str> {
         if self.is_all() {
             return None;
         }
         let mut actions = session.instructions();
-        let in_actions = || actions.find_map(|instruction| self.lacks(&vec![of_instruction(instruction)]));
+        let in_actions =
+            || actions.find_map(|instruction| self.first_missing(&vec![of_instruction(instruction)]));
         self.missing_for_scenario(&session.scenario, player).or_else(in_actions)
     }
 
-    /// Lessons may do everything, and so may the scenario that is already open.
+    /// The first missing control for a parsed scenario. Lessons may do everything, and so may the open scenario.
     fn missing_for_scenario(&self, scenario: &Scenario, player: &Player) -> Option<&'static str> {
-        let same = |known: &Scenario| !known.lines.is_empty() && says_the_same(known, scenario);
+        let same = |known: &Scenario| !known.lines.is_empty() && has_same_statements(known, scenario);
         let played = player.run.scenario();
         let known =
             LESSONS.iter().filter_map(|lesson| Scenario::parse(lesson.loaded_text()?).ok()).find(same);
@@ -81,13 +84,13 @@ impl Allowed {
         let setups =
             [&Setup::default(), &played.setup, known.as_ref().map_or(&played.setup, |known| &known.setup)];
         let mut lines = scenario.lines.iter().filter(|_| !is_known);
-        let in_lines = || lines.find_map(|line| self.lacks(&of_statement(&line.statement)));
-        self.lacks(&of_setup(&scenario.setup, setups)).or_else(in_lines)
+        let in_lines = || lines.find_map(|line| self.first_missing(&of_statement(&line.statement)));
+        self.first_missing(&of_setup(&scenario.setup, setups)).or_else(in_lines)
     }
 }
 
 /// Whether two scenarios are the same, apart from line numbers and the solution.
-fn says_the_same(one: &Scenario, other: &Scenario) -> bool {
+fn has_same_statements(one: &Scenario, other: &Scenario) -> bool {
     let lines = |scenario: &Scenario| -> Vec<Statement> {
         let statements = scenario.lines.iter().map(|line| line.statement.clone());
         statements.take_while(|statement| *statement != Statement::Solution).collect()
@@ -95,12 +98,12 @@ fn says_the_same(one: &Scenario, other: &Scenario) -> bool {
     lines(one) == lines(other)
 }
 
-/// What a setup changes compared with the known ones.
-fn of_setup(setup: &Setup, known: [&Setup; 3]) -> Needs {
-    let mut needs: Needs = Vec::new();
+/// The controls for the settings in which a setup differs from all known ones.
+fn of_setup(setup: &Setup, known: [&Setup; 3]) -> Requirements {
+    let mut required: Requirements = Vec::new();
     let mut differs = |is_same: &dyn Fn(&Setup) -> bool, ids: Vec<&'static str>| {
         if !known.into_iter().any(is_same) {
-            needs.push(ids);
+            required.push(ids);
         }
     };
     let Config { flaws, .. } = setup.config;
@@ -110,25 +113,25 @@ fn of_setup(setup: &Setup, known: [&Setup; 3]) -> Needs {
     let world = |setup: &Setup| {
         (setup.latency, setup.disk_latency, setup.client_latency, setup.disk_tail, setup.apply_time)
     };
-    differs(&|known| world(known) == world(setup), any![dial()]);
+    differs(&|known| world(known) == world(setup), any![any_setting()]);
     let clients = |setup: &Setup| (setup.client_patience, setup.client_attempts);
-    differs(&|known| clients(known) == clients(setup), any![dial()]);
-    differs(&|known| known.compact_after == setup.compact_after, any![dial()]);
+    differs(&|known| clients(known) == clients(setup), any![any_setting()]);
+    differs(&|known| known.compact_after == setup.compact_after, any![any_setting()]);
     let load = Setting::LoadInterval(setup.load_interval);
     differs(&|known| known.load_interval == setup.load_interval, of_setting(load));
     let own = setup.own.iter().filter(|own| !known.into_iter().any(|known| known.own.contains(own)));
-    needs.extend(own.map(|(_, setting)| of_setting(*setting)));
-    needs
+    required.extend(own.map(|(_, setting)| of_setting(*setting)));
+    required
 }
 
 /// Any setting of *World*.
-fn dial() -> Command {
+fn any_setting() -> Command {
     world::Command::Set(WorldSetting::Disk(None), None).into()
 }
 
 // ── The commands that do what a statement does ──
 
-/// What a command is about makes no difference to its control.
+/// A placeholder: the server in a command makes no difference to its control.
 const S1: ServerId = ServerId::new(1);
 
 fn of_operation(operation: Operation) -> Vec<&'static str> {
@@ -143,8 +146,8 @@ fn of_server(action: &ServerAction) -> Vec<&'static str> {
     match action {
         // An election timeout makes a server a candidate.
         ServerAction::Campaign => any![Do(ServerAction::TimeOut)],
-        ServerAction::SetDiskLatency(_) => any![Set(server::Own::Disk), dial()],
-        ServerAction::SetClock(_) => any![Set(server::Own::Clock), dial()],
+        ServerAction::SetDiskLatency(_) => any![Set(server::Own::Disk), any_setting()],
+        ServerAction::SetClock(_) => any![Set(server::Own::Clock), any_setting()],
         ServerAction::Set(setting) => of_setting(*setting),
         // What has no button, such as another state on its disk, is as drastic as the most drastic one.
         action => any![server::Command::like(action).unwrap_or(Do(ServerAction::WipeDisk))],
@@ -158,7 +161,7 @@ fn of_links(action: LinkAction, route: Route) -> Vec<&'static str> {
         LinkAction::Heal if route_is_all(route) => any![stage::Command::HealAll],
         LinkAction::Heal if route_is_of_one(route) => any![server::Command::Reconnect],
         LinkAction::Heal => any![stage::Command::Cut, world::Command::Heal],
-        _ => any![dial()],
+        _ => any![any_setting()],
     }
 }
 
@@ -177,13 +180,13 @@ fn of_setting(setting: Setting) -> Vec<&'static str> {
             any![world::Command::Switch(setting)]
         }
         Setting::Flaw(flaw, is_on) => any![evidence::Command::Switch(flaw, is_on)],
-        Setting::LoadInterval(Some(_)) => any![world::Command::LoadOn, dial()],
-        Setting::LoadInterval(None) => any![world::Command::LoadOff, dial()],
-        _ => any![dial()],
+        Setting::LoadInterval(Some(_)) => any![world::Command::LoadOn, any_setting()],
+        Setting::LoadInterval(None) => any![world::Command::LoadOff, any_setting()],
+        _ => any![any_setting()],
     }
 }
 
-fn of_statement(statement: &Statement) -> Needs {
+fn of_statement(statement: &Statement) -> Requirements {
     match statement {
         Statement::Do(instruction) | Statement::Try(instruction) | Statement::ExpectRefused(instruction) => {
             vec![of_instruction(instruction)]
@@ -205,7 +208,8 @@ fn of_statement(statement: &Statement) -> Needs {
     }
 }
 
-/// There is no wildcard, so that a new kind of statement can't bypass the locks.
+/// The controls that do what an instruction does. There is no wildcard, so that
+/// a new kind of statement can't bypass the locks.
 fn of_instruction(instruction: &Instruction) -> Vec<&'static str> {
     use cluster::Command::*;
     match instruction {

@@ -12,7 +12,7 @@ use table::Table;
 
 pub use command::Command;
 
-/// It only remembers what is visible.
+/// The state of this feature: only the visible range.
 pub type State = LogView;
 
 /// The visible part of the logs.

@@ -1,4 +1,4 @@
-//! What the page shows.
+//! What the page shows: the scene, the open panel and the selection.
 
 mod command;
 

@@ -8,10 +8,10 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 
-/// Tells how to select a message.
+/// Why a command is unavailable while no message is selected.
 pub const NO_MESSAGE: &str = "Select a message first. Click it or press m";
 /// The extra time of a delayed message.
-pub const LATER: Duration = Duration::from_millis(20);
+pub const EXTRA_DELAY: Duration = Duration::from_millis(20);
 
 /// What is known about the message that was selected last.
 #[derive(Default)]

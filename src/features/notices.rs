@@ -8,7 +8,7 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 
-/// The player keeps the notices.
+/// This feature has no state: the player keeps the notices.
 #[derive(Default)]
 pub struct State;
 

@@ -1,4 +1,4 @@
-//! A playground as a whole: the one door for commands, and the hooks that follow each of them.
+//! The methods of [`Page`]: the single entry point for commands, and the hooks that run after each of them.
 
 mod keys;
 mod waiting;
@@ -50,13 +50,13 @@ impl Page {
     /// visitor is told why.
     pub fn update(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
         let command = command.into();
-        let (told, is_idle) = (self.notices.told(), is_idle(&command));
+        let (notice_count, is_idle) = (self.notices.told(), is_idle(&command));
         // Nothing is downloaded for a locked control.
         let is_locked = self.screen.allowed.missing(command.control()).is_some();
         let Some(command) =
-            (if is_locked { Some(command) } else { self.unless_held(command, Sender::Visitor) })
+            (if is_locked { Some(command) } else { self.hold_if_needed(command, Sender::Visitor) })
         else {
-            return self.note_missing();
+            return self.update_missing();
         };
         if let Some(why) = self.lock(&command) {
             self.player.notify(why);
@@ -67,17 +67,17 @@ impl Page {
             self.update_for_page(command, out);
         }
         if !is_idle {
-            self.player.drop_notices(told);
+            self.player.drop_notices(notice_count);
         }
     }
 
-    /// The same for the host page, which may do everything.
+    /// Runs a command of the host page and adds its side effects to `out`. Locks and availability aren't checked.
     pub fn update_for_page(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
         let scene = self.scene;
         let command = command.into();
         let has_ended = matches!(command, Command::Loading(loading::Command::Ended(..)));
         match command {
-            Command::Time(time::Command::Pass(elapsed_us)) => self.pass(elapsed_us),
+            Command::Time(time::Command::Pass(elapsed_us)) => self.tick(elapsed_us),
             command => {
                 self.run(command);
                 self.settle();
@@ -102,12 +102,12 @@ impl Page {
     }
 
     fn run(&mut self, command: Command) {
-        if let Some(command) = self.unless_held(command.redirect(self).unwrap_or(command), Sender::Host) {
+        if let Some(command) = self.hold_if_needed(command.redirect(self).unwrap_or(command), Sender::Host) {
             command.run(self);
         }
     }
 
-    fn pass(&mut self, elapsed_us: u64) {
+    fn tick(&mut self, elapsed_us: u64) {
         let (was_under_way, wanted_frames) = (self.is_under_way(), self.wants_frames());
         let Page { player, screen, features } = self;
         player.frame(elapsed_us, &mut |run| features.on_step(run));
@@ -122,9 +122,9 @@ impl Page {
         };
     }
 
-    /// Tells all features what has happened, and runs the commands that follow from it.
+    /// Dispatches the player's events to all features and runs follow-up commands, until none are left.
     fn settle(&mut self) {
-        self.adopt_parts();
+        self.instantiate_parts();
         loop {
             let Page { player, screen, features } = self;
             player.settle();
@@ -146,15 +146,15 @@ impl Page {
         }
         let Page { player, screen, features } = self;
         features.each_mut().for_each(|feature| feature.sync(player, screen));
-        let is_only_for_show = player.scene == Scene::Welcome && screen.reduced_motion;
-        player.set_waiting(screen.has_any_dialog() || screen.is_unpacking || is_only_for_show);
+        let is_decorative = player.scene == Scene::Welcome && screen.reduced_motion;
+        player.set_waiting(screen.has_any_dialog() || screen.is_unpacking || is_decorative);
         if std::mem::take(&mut screen.preferences.has_changed) {
             let mut lines = Vec::new();
             features.each().for_each(|feature| feature.preferences(player, screen, &mut lines));
             lines.extend_from_slice(&screen.preferences.unclaimed);
             screen.effects.push(SideEffect::Remember(lines.join("\n")));
         }
-        self.note_missing();
+        self.update_missing();
     }
 
     /// Restores the preferences of an earlier visit. Unknown lines are kept, because they may belong to a part that hasn't arrived.
@@ -167,7 +167,7 @@ impl Page {
         }
     }
 
-    /// A visitor opens the page without asking for anything else: the first time with a welcome, and later where they were.
+    /// Chooses the scene for a visit without settings: the welcome on the first visit, and later the one used last.
     pub fn welcome(&mut self) {
         // Free play has no place for the questions that are due.
         let hides_reviews =
@@ -206,7 +206,7 @@ impl Page {
         }
     }
 
-    /// Why the visitor may not do this, if so.
+    /// The notice that says which control is locked, if the visitor may not run a command.
     pub fn lock(&self, command: &Command) -> Option<String> {
         self.screen.allowed.missing(command.control()).or_else(|| command.missing(self)).map(locked)
     }
@@ -235,7 +235,7 @@ impl Page {
     }
 }
 
-/// Whether the visitor has done nothing for this command, so that notices stay.
+/// Whether a command is sent without an action of the visitor, so that notices stay.
 fn is_idle(command: &Command) -> bool {
     command.control().is_idle
         || matches!(command, Command::Files(files::Command::OpenPart(part)) if 0 < part.from)

@@ -10,10 +10,10 @@ use crate::features::shared::typed::Typed;
 pub(crate) use card::server_card;
 pub use command::{Command, Own};
 
-/// Tells how to select a server.
+/// Why a command is unavailable while no server is selected.
 pub const NO_SERVER: &str = "Select a server first. Click it or press its number";
 
-/// What is being typed in its card.
+/// What is being typed in the card of the selected server.
 #[derive(Default)]
 pub struct State(Typed);
 

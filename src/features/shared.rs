@@ -1,4 +1,16 @@
-//! What all features are built from, and what several of them draw. Nothing here imports a feature.
+//! What all features are built from, and the views that several of them use. Nothing here imports a feature.
+//!
+//! Start with `feature`, [`command`] and `context`.
+//!
+//! | topic | modules |
+//! | --- | --- |
+//! | a feature's hooks, and what it sees | `feature`, `context`, [`screen`] |
+//! | commands, their controls and keys | [`command`], [`availability`], [`controls`], [`keys`] |
+//! | the host page's options and locks | [`options`], [`panels`], [`allowed`], `lists`, `session` |
+//! | loading on first use | [`part`], [`need`] |
+//! | when to redraw | `pane`, `pace` |
+//! | views and inputs | `draw`, `card`, `classes`, `editor`, `request`, `local`, [`filter`] |
+//! | settings of the simulated world | [`dial`], [`quantity`], `typed` |
 
 pub mod allowed;
 pub mod availability;

@@ -1,4 +1,7 @@
 //! The picture of the cluster: servers, links and messages, with tools for partitions and links.
+//!
+//! `picture` composes the stage from `inputs`, and `ring` has its geometry. Labels are placed outside the ring (`ring`,
+//! `islands`), because messages fly inside it.
 
 mod arc;
 mod bar;
@@ -33,7 +36,7 @@ pub use command::Command;
 pub(crate) use legend::symbols;
 pub(crate) use picture::PANE;
 
-/// What the visitor does with the network, and what can be seen of it.
+/// The state of the stage: the tool, the chosen link and the recent traffic.
 #[derive(Default)]
 pub struct State {
     /// The selected tool.
@@ -66,7 +69,7 @@ impl Feature for State {
     }
 
     fn on_step(&mut self, run: &Experiment) {
-        self.traffic.note(run.happened());
+        self.traffic.record(run.happened());
     }
 
     fn tick(&mut self, _: u64, player: &mut Player, _: &mut Screen) {

@@ -19,7 +19,7 @@ pub(super) const PANEL: PanelEntry = PanelEntry {
         .unless(Player::waits_for_answer),
 };
 
-/// What makes the list move.
+/// The state of the list of events.
 #[derive(Default)]
 pub struct State {
     /// How many times the visitor has clicked on the timeline or dragged it.

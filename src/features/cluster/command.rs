@@ -58,8 +58,8 @@ commands! {
 }
 
 impl Command {
-    /// What it does to the world, if it doesn't start a new one.
-    fn deed(&self) -> Option<sim::Action> {
+    /// The action on the world, unless the command starts a new run or comes from the host page.
+    fn action(&self) -> Option<sim::Action> {
         let change = |change| ClusterAction::ChangeMembership { via: None, change };
         Some(sim::Action::Cluster(match *self {
             Command::SpreadTimers => ClusterAction::SpreadTimers,
@@ -85,11 +85,11 @@ impl Command {
 
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
-        match self.deed() {
+        match self.action() {
             Some(_) if *self == Command::FollowRaft => {
                 Availability::visible_if(cx.player.world().is_replaying())
             }
-            Some(deed) => Availability::of(cx.player.check(Ok(deed))),
+            Some(action) => Availability::of(cx.player.check(Ok(action))),
             None if matches!(self, Command::Resize(_)) => Availability::visible_if(
                 !cx.player.has_scenario() && cx.player.world().setup().trace.is_none(),
             ),
@@ -98,8 +98,8 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
-        if let Some(deed) = self.deed() {
-            player.act(deed);
+        if let Some(action) = self.action() {
+            player.act(action);
         }
         match self {
             Command::StartAgain => player.start(player.seed()),

@@ -13,9 +13,9 @@ commands! {
     "promises", "Broken guarantees" {
         /// Show how the latest broken guarantee was broken.
         LookInto = button("look-into", "Why?", "Explain the broken guarantee").keys(&["X"]);
-        /// Show how the one at this place of the list was broken.
+        /// Show the evidence of the violation at this index of the list.
         Broken(usize) = button("broken", "", "Show the evidence").help("Go to where it broke and show the evidence");
-        /// Show how the one that breaks at this later moment is broken.
+        /// Show the evidence of the violation at this later moment.
         BrokenLater(Moment) = button("broken", "", "Show the evidence")
             .help("Go to where it broke and show the evidence");
         /// Go to a moment that is part of the evidence.
@@ -34,11 +34,11 @@ commands! {
     }
 }
 
-/// Goes to where a guarantee breaks, and shows the evidence of the violation at this place, or of the latest one.
-fn look_at(broken: Option<(Moment, Option<usize>)>, player: &mut Player, screen: &mut Screen) {
-    let Some((moment, place)) = broken else { return player.notify(NOTHING_BROKEN.to_owned()) };
+/// Goes to where a guarantee breaks, and shows the evidence of the violation at this index, or of the latest one.
+fn show_evidence(broken: Option<(Moment, Option<usize>)>, player: &mut Player, screen: &mut Screen) {
+    let Some((moment, index)) = broken else { return player.notify(NOTHING_BROKEN.to_owned()) };
     player.deselect();
-    player.spotlight = Spotlight::Awaited(moment, place);
+    player.spotlight = Spotlight::Awaited(moment, index);
     player.go_to_moment(moment);
     screen.focus(Focus::Evidence);
 }
@@ -66,9 +66,9 @@ impl CommandHandler<State> for Command {
 
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::LookInto => look_at(player.broken_at(None), player, screen),
-            Command::Broken(place) => look_at(player.broken_at(Some(place)), player, screen),
-            Command::BrokenLater(moment) => look_at(Some((moment, None)), player, screen),
+            Command::LookInto => show_evidence(player.broken_at(None), player, screen),
+            Command::Broken(index) => show_evidence(player.broken_at(Some(index)), player, screen),
+            Command::BrokenLater(moment) => show_evidence(Some((moment, None)), player, screen),
             Command::Witness(moment) | Command::GoToBreak(moment) | Command::GoToVote(moment) => {
                 player.go_to_moment(moment);
             }

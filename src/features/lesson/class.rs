@@ -9,19 +9,19 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::field;
 
 /// What the first press says at a question.
-const WANTED: &str = "What do you think? Press again for the answer";
+const ASK_CLASS: &str = "What do you think? Press again for the answer";
 
 impl State {
-    /// Goes on while presenting: at a question, the first press asks for an answer, and the second one shows it. After the
+    /// Advances while presenting: at a question, the first press asks for an answer, and the second one shows it. After the
     /// last step comes the next lesson.
     pub(super) fn next_for_class(&mut self, player: &mut Player, screen: &mut Screen) {
-        if !std::mem::replace(&mut screen.has_filled, true) {
+        if !std::mem::replace(&mut screen.has_tried_full_screen, true) {
             // The browser didn't allow it before the first press.
             screen.effects.push(SideEffect::FullScreen(true));
         }
         if waits_for_class(player) {
             self.is_asked = !self.is_asked;
-            if self.is_asked { player.inform(WANTED) } else { screen.then(lesson::Command::ShowMe) }
+            if self.is_asked { player.inform(ASK_CLASS) } else { screen.then(lesson::Command::ShowMe) }
         } else if player.has_next_sentence() {
             player.next_sentence();
         } else {
@@ -35,7 +35,7 @@ impl State {
         }
     }
 
-    /// A number for each answer, in their order. Anything else is shown as it was typed.
+    /// Parses the votes: a number for each answer, in their order. Anything else is shown as it was typed.
     pub(super) fn take_votes(&mut self, typed: String, player: &Player) {
         let Some(Quiz { question, .. }) = player.quiz() else { return };
         let numbers = typed.split([' ', ',']).filter(|word| !word.is_empty()).map(|word| word.parse().ok());
@@ -105,7 +105,7 @@ mod tests {
         }
     }
 
-    fn told(page: &Page) -> Vec<&str> {
+    fn notices(page: &Page) -> Vec<&str> {
         page.notices.list().iter().map(|notice| &*notice.text).collect()
     }
 
@@ -117,9 +117,9 @@ mod tests {
             let waits = waits_for_class(&page);
             press(&mut page, key);
             if waits {
-                assert_eq!((told(&page), waits_for_class(&page)), (vec![WANTED], true));
+                assert_eq!((notices(&page), waits_for_class(&page)), (vec![ASK_CLASS], true));
                 press(&mut page, key);
-                assert_eq!(told(&page), [""; 0], "{read:?}");
+                assert_eq!(notices(&page), [""; 0], "{read:?}");
                 asked += 1;
             }
             let lesson = page.lesson().expect("a lesson is open");
@@ -157,9 +157,9 @@ mod tests {
     #[test]
     fn escape_closes_a_notice_and_only_then_the_presentation() {
         let mut page = open("scenario=basics-1-crash&present&speeed=1");
-        assert_eq!(told(&page).len(), 1);
+        assert_eq!(notices(&page).len(), 1);
         press(&mut page, "Escape");
-        assert_eq!((told(&page).len(), page.presents), (0, true));
+        assert_eq!((notices(&page).len(), page.presents), (0, true));
         press(&mut page, "Escape");
         assert!(!page.presents);
     }

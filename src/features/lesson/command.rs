@@ -24,10 +24,10 @@ commands! {
         /// Go back to the previous step.
         Back = button("previous-sentence", "Back", "Previous step").keys(&["PageUp"]);
         /// Start auto-play.
-        OnItsOwn = button("on-its-own", "Auto-play", "Auto-play")
+        StartAutoPlay = button("on-its-own", "Auto-play", "Auto-play")
             .help("Play from step to step, with time to read each one");
         /// Stop auto-play.
-        StepByStep = button("on-its-own", "Auto-play", "Auto-play").help("Stop at each step again");
+        StopAutoPlay = button("on-its-own", "Auto-play", "Auto-play").help("Stop at each step again");
         /// Answer a question.
         Answer(QuizAnswer) = button("answer", "", "Answer the question").always();
         /// Include a server in the answer, or exclude it.
@@ -71,10 +71,10 @@ impl CommandHandler<State> for Command {
             Command::CopyCode => Availability::visible_if(cx.player.completion_code().is_some()),
             Command::Next | Command::Back if !cx.player.has_scenario() => Availability::Hidden,
             Command::Next if cx.player.presents => Availability::Enabled,
-            Command::OnItsOwn if !cx.player.has_scenario() || cx.player.reading.is_on_its_own() => {
+            Command::StartAutoPlay if !cx.player.has_scenario() || cx.player.reading.is_on_its_own() => {
                 Availability::Hidden
             }
-            Command::Next | Command::OnItsOwn if cx.player.waits_for_answer() => {
+            Command::Next | Command::StartAutoPlay if cx.player.waits_for_answer() => {
                 Availability::Disabled(ANSWER_FIRST.into())
             }
             Command::Next => {
@@ -83,7 +83,7 @@ impl CommandHandler<State> for Command {
             Command::Back => {
                 Availability::disabled_if(!cx.player.has_previous_sentence(), "This is the beginning")
             }
-            Command::StepByStep => {
+            Command::StopAutoPlay => {
                 Availability::visible_if(cx.player.has_scenario() && cx.player.reading.is_on_its_own())
             }
             Command::Hint if cx.player.hint().is_some() => {
@@ -122,8 +122,8 @@ impl CommandHandler<State> for Command {
             Command::Next if player.presents => state.next_for_class(player, screen),
             Command::Next => player.next_sentence(),
             Command::Back => player.previous_sentence(),
-            Command::OnItsOwn => player.play_on_its_own(true),
-            Command::StepByStep => player.play_on_its_own(false),
+            Command::StartAutoPlay => player.play_on_its_own(true),
+            Command::StopAutoPlay => player.play_on_its_own(false),
             Command::Answer(answer) => player.show_answer(Some(answer)),
             Command::ChooseAnswer(server) => player.choose_answer(server),
             Command::EnterAnswer => player.enter_answer(),

@@ -22,7 +22,7 @@ fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
             servers.map(|id| QuizAnswer::Servers([id].into_iter().collect())).collect()
         }
         AnswerKind::Number => match player.most_servers(question) {
-            Some(most) => (0..=most).map(QuizAnswer::Number).collect(),
+            Some(max) => (0..=max).map(QuizAnswer::Number).collect(),
             None => values(player, question).into_iter().map(QuizAnswer::Number).collect(),
         },
         AnswerKind::Servers => Vec::new(),
@@ -68,8 +68,8 @@ fn can_be_none(question: &QuizQuestion) -> bool {
 /// An answer as the reader sees it.
 fn words(question: &QuizQuestion, answer: QuizAnswer) -> String {
     match answer {
-        QuizAnswer::Choice(place) => {
-            let choice = question.choices.get(usize::from(place));
+        QuizAnswer::Choice(index) => {
+            let choice = question.choices.get(usize::from(index));
             choice.map_or_else(String::new, |(_, text)| text::capital(text.as_str()))
         }
         QuizAnswer::Servers(servers) => text::servers(servers),
@@ -122,7 +122,8 @@ pub(crate) fn answered(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) ->
     }
 }
 
-/// The same below the cluster, with the question. Beginners don't read the rule, because it has technical words.
+/// The question with the reader's answer and the right one, below the cluster. Beginners don't see the rule, because it
+/// has technical words.
 pub(crate) fn explained(player: &Player, quiz: &Quiz) -> Html {
     let (is_open, has_rules) = (quiz.stage == QuizStage::Open, !player.is_plain());
     let answer = right_answer(quiz);
@@ -182,8 +183,8 @@ pub(super) fn answers(
                 }
                 { button(EnterAnswer, missing, on) }
             }
-            for (place, given) in buttons.into_iter().enumerate() {
-                { answer(Answer(given), html! { <>{ words(question, given) }{ votes.get(place).map(count) }</> }, None, on) }
+            for (index, given) in buttons.into_iter().enumerate() {
+                { answer(Answer(given), html! { <>{ words(question, given) }{ votes.get(index).map(count) }</> }, None, on) }
             }
             { other }
         </div>

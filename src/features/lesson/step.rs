@@ -15,14 +15,14 @@ use crate::words::{Explained, marked};
 pub(crate) const OFF_COURSE: &str =
     "You have changed the cluster, so the lesson can't go on. Next continues without your changes.";
 
-/// A result, with its sign: ✓ for success, ✕ for failure, ⚠ for a warning. The number is the line that it is about, or 0.
+/// A result, with its symbol: ✓ for success, ✕ for failure, ⚠ for a warning. The number is the line that it is about, or 0.
 type Conclusion = (char, String, u32);
 
 /// Whether the scenario has anything to read. One that has ended without a step, as on some host pages,
 /// leaves the space to the caption.
 pub(crate) fn has_words(player: &Player) -> bool {
     let says = player.sentences().next().is_some() || !player.reading.about().is_empty();
-    player.has_scenario() && (says || !player.is_over() || !endings(player).is_empty())
+    player.has_scenario() && (says || !player.is_over() || !conclusions(player).is_empty())
 }
 
 /// The current step, with the buttons.
@@ -31,13 +31,13 @@ pub(crate) fn lesson(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
     let is_open = quiz.as_ref().is_some_and(|quiz| quiz.stage == QuizStage::Open);
     let is_over = cx.view.checked(lesson::Command::Next).1.is_some() && !is_open;
     let is_last = !cx.player.has_next_sentence() || cx.player.is_off_course();
-    let endings = if is_last { endings(cx.player) } else { Vec::new() };
-    let here = cx.player.sentence().map_or(0, |place| place + 1);
+    let conclusions = if is_last { conclusions(cx.player) } else { Vec::new() };
+    let here = cx.player.sentence().map_or(0, |index| index + 1);
     let practice = cx.player.practice().filter(|_| is_last && cx.player.is_over());
     html! {
         <div class={classes!("lesson", (!is_over).then_some("going"))} role="group" aria-label="Lesson" tabindex="-1">
             <p class="lesson-top">
-                { dots(here, cx.player.sentences().count(), |place| place < here) }
+                { dots(here, cx.player.sentences().count(), |number| number < here) }
             </p>
             { steps(&cx.view, on) }
             <div class="said" aria-live={live(cx.player)}>
@@ -54,8 +54,8 @@ pub(crate) fn lesson(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
                 if cx.player.is_off_course() {
                     <p>{ OFF_COURSE }</p>
                 }
-                for ending in &endings {
-                    { draw_ending(&cx.view, ending, on) }
+                for conclusion in &conclusions {
+                    { draw_conclusion(&cx.view, conclusion, on) }
                 }
                 { task::hint(cx.player) }
                 if is_last && cx.player.has_open_task() {
@@ -72,14 +72,14 @@ pub(crate) fn lesson(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
             if let Some(quiz) = quiz.as_ref().filter(|_| is_open) {
                 { class::answers(cx, &quiz.question, on) }
             }
-            if endings.is_empty() && quiz.is_none() && !cx.screen.lists_events(cx.player) {
-                <p class="detail">{ cx.player.headline().map_or_else(String::new, |told| told.headline.clone()) }</p>
+            if conclusions.is_empty() && quiz.is_none() && !cx.screen.lists_events(cx.player) {
+                <p class="detail">{ cx.player.headline().map_or_else(String::new, |sentence| sentence.headline.clone()) }</p>
             }
         </div>
     }
 }
 
-/// Whether a screen reader reads what changes.
+/// The value of `aria-live`: whether a screen reader announces changes.
 pub(crate) fn live(player: &Player) -> &'static str {
     if player.caption.say == Verbosity::Nothing { "off" } else { "polite" }
 }
@@ -99,25 +99,25 @@ fn is_told(player: &Player) -> bool {
     player.caption.spoken() == said(player, 0)
 }
 
-/// The buttons again, in reach of the thumb. The style sheet shows one of the two places.
+/// A second copy of the lesson's buttons, in reach of the thumb. The style sheet shows one of the two.
 pub(crate) fn pager(cx: &ViewContext, on: &Callback<Command>) -> Html {
     if cx.player.has_scenario() { steps(cx, on) } else { Html::default() }
 }
 
-/// Whether these buttons take the place of the step buttons on narrow screens.
+/// Whether the lesson's buttons replace the step buttons on narrow screens.
 pub(crate) fn has_pager(cx: &ViewContext) -> bool {
     cx.player.has_scenario() && !cx.is_locked(lesson::Command::Next)
 }
 
 /// The text of the current step, or of an earlier one.
 pub(crate) fn said(player: &Player, steps_ago: usize) -> String {
-    let place = player.sentence().and_then(|place| place.checked_sub(steps_ago));
-    let text = place.and_then(|place| player.sentences().nth(place));
-    text.map_or_else(|| first_words(player), |(_, text)| text.as_str().to_owned())
+    let index = player.sentence().and_then(|index| index.checked_sub(steps_ago));
+    let text = index.and_then(|index| player.sentences().nth(index));
+    text.map_or_else(|| intro(player), |(_, text)| text.as_str().to_owned())
 }
 
 /// The text before the first step.
-fn first_words(player: &Player) -> String {
+fn intro(player: &Player) -> String {
     match player.reading.about() {
         // The description gives answers away.
         _ if player.is_simple() => player.scenario_title().unwrap_or_default().to_owned(),
@@ -129,26 +129,26 @@ fn first_words(player: &Player) -> String {
 
 /// The results of a finished scenario: failures, or success with the guarantees that it broke on purpose;
 /// then warnings and goals.
-fn endings(player: &Player) -> Vec<Conclusion> {
+fn conclusions(player: &Player) -> Vec<Conclusion> {
     let (experiment, line) = (&player.run, |line| player.line_in_text(line));
     let (director, violations) = (experiment.director(), experiment.judges().violations());
     let failures = experiment.failures().into_iter();
     let failures = failures.map(|failure| ('✕', text::capital(&failure.message), line(failure.line)));
-    let mut endings: Vec<Conclusion> = failures.collect();
+    let mut conclusions: Vec<Conclusion> = failures.collect();
     let is_missed = director.goals().iter().any(|goal| !goal.reached);
-    if endings.is_empty() && !is_missed && (expects(experiment) || !violations.is_empty()) {
-        endings.push(match player.predicted() {
+    if conclusions.is_empty() && !is_missed && (expects(experiment) || !violations.is_empty()) {
+        conclusions.push(match player.predicted() {
             (right, all) if right < all => ('·', format!("You predicted {right} of {all} answers."), 0),
             _ => ('✓', success(violations), 0),
         });
     }
-    endings.extend(director.warnings().map(|warning| ('⚠', warning.message.clone(), line(warning.line))));
-    endings.extend(director.goals().iter().map(|goal| {
-        let (sign, words) =
+    conclusions.extend(director.warnings().map(|warning| ('⚠', warning.message.clone(), line(warning.line))));
+    conclusions.extend(director.goals().iter().map(|goal| {
+        let (symbol, words) =
             if goal.reached { ('✓', "Goal reached") } else { ('·', "Goal not reached yet") };
-        (sign, words.to_owned(), line(goal.line))
+        (symbol, words.to_owned(), line(goal.line))
     }));
-    endings
+    conclusions
 }
 
 /// Whether the scenario has expectations.
@@ -159,7 +159,7 @@ fn expects(experiment: &Experiment) -> bool {
 }
 
 fn success(violations: &[Verdict]) -> String {
-    let name = |(place, _): (usize, usize)| violations.get(place).map(|first| first.property.name());
+    let name = |(index, _): (usize, usize)| violations.get(index).map(|first| first.property.name());
     let broken: Vec<&str> = broken(violations).into_iter().filter_map(name).collect();
     match &broken[..] {
         [] => "Everything went as predicted.".to_owned(),
@@ -188,43 +188,43 @@ pub(crate) fn sentence(StepText { text, is_past, is_told }: &StepText) -> Html {
 /// With more steps than this, there are no dots.
 const MAX_DOTS: usize = 12;
 
-/// A dot for each of several places, which count from 1, and the same in words.
-pub(crate) fn dots(here: usize, places: usize, is_past: impl Fn(usize) -> bool) -> Html {
-    let class = |place| match () {
-        () if place == here => "here",
-        () if is_past(place) => "past",
+/// A progress indicator: `count` dots and a text such as *2 of 5*. `here` counts from 1.
+pub(crate) fn dots(here: usize, count: usize, is_past: impl Fn(usize) -> bool) -> Html {
+    let class = |number| match () {
+        () if number == here => "here",
+        () if is_past(number) => "past",
         () => "",
     };
     html! {
-        if places != 0 {
-            if places <= MAX_DOTS {
+        if count != 0 {
+            if count <= MAX_DOTS {
                 <span class="dots" aria-hidden="true">
-                    for place in 1..=places {
-                        <i class={class(place)} />
+                    for number in 1..=count {
+                        <i class={class(number)} />
                     }
                 </span>
             }
-            <small>{ format!("{here} of {places}") }</small>
+            <small>{ format!("{here} of {count}") }</small>
         }
     }
 }
 
 fn steps(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let is_on = cx.player.reading.is_on_its_own();
-    let own = if is_on { lesson::Command::StepByStep } else { lesson::Command::OnItsOwn };
+    let auto_play = if is_on { lesson::Command::StopAutoPlay } else { lesson::Command::StartAutoPlay };
     html! {
         <div class="lesson-steps" role="group" aria-label="Steps">
             { cx.buttons([lesson::Command::Back, lesson::Command::Next], on) }
-            { choice(own, is_on, on) }
+            { choice(auto_play, is_on, on) }
         </div>
     }
 }
 
-fn draw_ending(cx: &ViewContext, (sign, words, line): &Conclusion, on: &Callback<Command>) -> Html {
+fn draw_conclusion(cx: &ViewContext, (symbol, words, line): &Conclusion, on: &Callback<Command>) -> Html {
     let control = Command::Scenarios(scenarios::Command::ToLine(*line));
     html! {
-        <p class={match sign { '✓' => "safe", '✕' => "broken", _ => "" }}>
-            { sign }{ " " }{ words }
+        <p class={match symbol { '✓' => "safe", '✕' => "broken", _ => "" }}>
+            { symbol }{ " " }{ words }
             if *line != 0 && cx.screen.panels.shows(Panel::Tab(Tab::Scenario)) {
                 { " " }
                 <button type="button" class="small" data-control={control.id()}
@@ -250,7 +250,7 @@ mod tests {
     }
 
     /// The results of a text after going through it with *Next*.
-    fn ending_of(text: &str) -> Vec<String> {
+    fn conclusions_of(text: &str) -> Vec<String> {
         let mut page = Page::new(&Options::default(), 1, Vec::new());
         act(&mut page, scenarios::Command::Type(text.to_owned()));
         act(&mut page, scenarios::Command::Run);
@@ -260,29 +260,29 @@ mod tests {
             }
             act(&mut page, lesson::Command::Next);
         }
-        endings(&page).into_iter().map(|(sign, words, _)| format!("{sign} {words}")).collect()
+        conclusions(&page).into_iter().map(|(symbol, words, _)| format!("{symbol} {words}")).collect()
     }
 
     #[test]
     fn the_end_of_a_scenario_shows_its_results() {
         assert_eq!(
-            ending_of("servers 3\ngoal S1 leads\nelect S1\nexpect S1 leads"),
+            conclusions_of("servers 3\ngoal S1 leads\nelect S1\nexpect S1 leads"),
             ["✓ Everything went as predicted.", "✓ Goal reached"]
         );
         assert_eq!(
-            ending_of("servers 3\ngoal S2 leads\nelect S1\nexpect S2 leads"),
+            conclusions_of("servers 3\ngoal S2 leads\nelect S1\nexpect S2 leads"),
             ["✕ Expected S2 leads, but S2 is a follower in term 1", "· Goal not reached yet"]
         );
-        assert_eq!(ending_of("servers 3\ngoal S2 leads\nelect S1"), ["· Goal not reached yet"]);
-        assert_eq!(ending_of("servers 3\nelect S1\nsay It leads"), [""; 0], "nothing was expected");
+        assert_eq!(conclusions_of("servers 3\ngoal S2 leads\nelect S1"), ["· Goal not reached yet"]);
+        assert_eq!(conclusions_of("servers 3\nelect S1\nsay It leads"), [""; 0], "nothing was expected");
         let broken = include_str!("../../../scenarios/regressions/forgotten-vote.raft");
-        assert_eq!(ending_of(broken), ["✓ As predicted, the run broke Durability and Election Safety."]);
+        assert_eq!(conclusions_of(broken), ["✓ As predicted, the run broke Durability and Election Safety."]);
     }
 
     #[test]
     fn after_a_wrong_answer_not_everything_was_predicted() {
         let text = "servers 3\nask Will S1 lead?\nelect S1\ndecide S1 leads\nexpect S1 leads\nsay It leads.";
-        for (answer, ending) in [
+        for (answer, conclusion) in [
             (lesson::Command::Answer(QuizAnswer::Yes), "Everything went as predicted."),
             (lesson::Command::Answer(QuizAnswer::No), "You predicted 0 of 1 answers."),
             (lesson::Command::ShowMe, "You predicted 0 of 1 answers."),
@@ -295,7 +295,7 @@ mod tests {
                 act(&mut page, lesson::Command::Next);
                 page.update(Command::Time(time::Command::Pass(100_000)), &mut Vec::new());
             }
-            assert_eq!(endings(&page)[0].1, ending);
+            assert_eq!(conclusions(&page)[0].1, conclusion);
         }
     }
 

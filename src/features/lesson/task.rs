@@ -4,7 +4,7 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::worded;
 use crate::features::{catch, lesson};
 
-/// What a reader is told who has done what a `never` line forbids.
+/// The message for a reader who has done what a `never` line forbids.
 pub(crate) const BROKE_RULE: &str = "The task doesn't allow that. Start over, and try another way.";
 
 /// The latest hint that the reader has asked for.

@@ -40,8 +40,8 @@ pub(crate) fn entry(player: &Player, on: &Callback<Command>) -> Html {
             </div>
             { facts(&known) }
             if let Some(index) = index {
-                { because(player, host.id(), index) }
-                { term.and_then(|term| came(&player.run, host.id(), (index, term), on)) }
+                { commit_reason(player, host.id(), index) }
+                { term.and_then(|term| origin(&player.run, host.id(), (index, term), on)) }
             }
         </div>
     }
@@ -78,8 +78,8 @@ fn machine(host: &Host) -> String {
     }
 }
 
-/// Why it is committed, or why not.
-fn because(player: &Player, server: ServerId, index: LogIndex) -> Html {
+/// Why an entry is committed, or why not.
+fn commit_reason(player: &Player, server: ServerId, index: LogIndex) -> Html {
     let question = Question::Commits(server, index);
     let answers = scenario::why_not_after(player.world(), player.run.judges(), question);
     html! {
@@ -90,7 +90,12 @@ fn because(player: &Player, server: ServerId, index: LogIndex) -> Html {
 }
 
 /// When the entry was added to this log or created by its leader, if the feed still has it.
-fn came(run: &Experiment, server: ServerId, entry: (LogIndex, Term), on: &Callback<Command>) -> Option<Html> {
+fn origin(
+    run: &Experiment,
+    server: ServerId,
+    entry: (LogIndex, Term),
+    on: &Callback<Command>,
+) -> Option<Html> {
     let (item, how, leader) = run.feed().latest(true).find_map(|item| {
         let News::Explained(_, decided, reason) = &item.news else { return None };
         let created = (item, "Created by", *decided);

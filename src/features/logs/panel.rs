@@ -1,4 +1,7 @@
 //! The logs, aligned by index, with the state machines beside them.
+//!
+//! Logs get long, so only the visible columns are rendered, with spacers for the others. The widths here must therefore
+//! match the style sheet.
 
 use player::LogCell;
 use raft::{LogIndex, Term};
@@ -15,13 +18,13 @@ use crate::words;
 /// The distance between two columns, in pixels, as in the style sheet.
 const PITCH: u64 = 51;
 /// The number of characters that fit into a cell, however wide they are.
-const FITS: usize = 4;
+const MAX_CELL_CHARS: usize = 4;
 /// The width of the column for entries that are in all snapshots.
 const BASE_WIDTH: u64 = 81;
 /// The width of the fixed parts on the left and on the right.
-const EDGES: u64 = 74 + 124;
+const FIXED_WIDTH: u64 = 74 + 124;
 /// The largest distance from the end that counts as the end, in pixels.
-const NEAR: i32 = 24;
+const END_TOLERANCE: i32 = 24;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct LogsProps {
@@ -40,7 +43,7 @@ pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
     let started = use_stored(|| table.columns.start);
     let width = use_width(&node, 0);
     let (scroller, seen, placed, look) = (node.clone(), Rc::clone(table), end.clone(), on.clone());
-    let scrolled = Callback::from(move |()| tell_view(&scroller, &seen, placed.get(), &look));
+    let scrolled = Callback::from(move |()| report_view(&scroller, &seen, placed.get(), &look));
     let (drawn, seen, report) = (node.clone(), Rc::clone(table), scrolled.clone());
     // Only if there are other columns or a different width: reading the position makes the browser lay out the page.
     use_effect_with((table.columns, table.view, width), move |_| {
@@ -61,12 +64,12 @@ pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
     // A class for the style sheet: looking for `:focus-visible` with `:has()` would slow down every frame.
     let has_ring = use_state_eq(|| false);
     let ringed = has_ring.then_some("ringed");
-    let look_at_focus = Callback::from(move |event: Event| {
+    let track_focus = Callback::from(move |event: Event| {
         let shows_focus = |focused: Element| focused.matches(":focus-visible").unwrap_or(false);
         has_ring.set(event.target_dyn_into().is_some_and(shows_focus));
     });
-    let (onfocusin, onkeyup) = (look_at_focus.reform(Event::from), look_at_focus.reform(Event::from));
-    let onfocusout = look_at_focus.reform(Event::from);
+    let (onfocusin, onkeyup) = (track_focus.reform(Event::from), track_focus.reform(Event::from));
+    let onfocusout = track_focus.reform(Event::from);
     html! {
         <div role="group" class="logs" aria-label="Logs">
             <div class="heading">
@@ -99,26 +102,28 @@ fn legend() -> Html {
 
 /// The table. The focus is on the table as a whole, because cells come and go with the logs.
 fn grid(table: &Rc<Table>, scroller: NodeRef, scrolled: Callback<()>, on: &Callback<Command>) -> Html {
-    let (walked, walk_on) = (Rc::clone(table), on.clone());
+    let (key_table, on_key) = (Rc::clone(table), on.clone());
     let onkeydown = move |event: KeyboardEvent| {
         if event.alt_key() || event.ctrl_key() || event.meta_key() {
             return;
         }
-        let (Some(cell), Some(scroller)) = (walked.walk(&event.key()), scroller.cast::<Element>()) else {
+        let (Some(cell), Some(scroller)) =
+            (key_table.cell_after_key(&event.key()), scroller.cast::<Element>())
+        else {
             return;
         };
         event.prevent_default();
         if let Some(index) = cell.index {
-            show(&scroller, &walked, index);
+            scroll_into_view(&scroller, &key_table, index);
             scrolled.emit(());
         }
-        walk_on.emit(logs::Command::Choose(cell).into());
+        on_key.emit(logs::Command::Choose(cell).into());
     };
     let choose = on.filter_reform(|event: MouseEvent| clicked(&event.target_dyn_into()?));
     let onclick = move |event| _ = choose.emit(event);
     let Columns { first, until, last, .. } = table.columns;
-    let is_in_sight = |cell: LogCell| cell.index.is_none_or(|LogIndex(at)| first <= at && at <= until);
-    let chosen = table.chosen.filter(|cell| is_in_sight(*cell)).map(|_| CHOSEN);
+    let is_visible = |cell: LogCell| cell.index.is_none_or(|LogIndex(at)| first <= at && at <= until);
+    let chosen = table.chosen.filter(|cell| is_visible(*cell)).map(|_| CHOSEN_ID);
     let columns = table.view.capacity + u64::from(1 < first);
     // The style sheet leaves out what has no room.
     let crowding = [(4 < columns, "several"), (6 < columns, "many"), (5 < table.rows.len(), "tall")];
@@ -144,8 +149,8 @@ fn grid(table: &Rc<Table>, scroller: NodeRef, scrolled: Callback<()>, on: &Callb
     }
 }
 
-/// The element of the selected cell.
-const CHOSEN: &str = "chosen-cell";
+/// The element id of the selected cell.
+const CHOSEN_ID: &str = "chosen-cell";
 
 /// A spacer for this many columns.
 fn spacer(columns: u64) -> Html {
@@ -187,13 +192,13 @@ fn log_row((row, columns): &(Rc<Row>, Columns)) -> Html {
         <tr class={classes!(row.status.name(), row.is_selected.then_some("selected"))} data-log={row.server.number().to_string()}>
             <th scope="row">{ row.server }{ " " }{ text::sign(row.status) }</th>
             if 1 < start {
-                <td class="cell snapshot base">{ (row.base + 1 == start).then(|| covers(row, 1)) }</td>
+                <td class="cell snapshot base">{ (row.base + 1 == start).then(|| snapshot_label(row, 1)) }</td>
             }
             { spacer(first - start) }
             if first <= covered {
                 <td class="cell snapshot" colspan={(covered + 1 - first).to_string()} data-index={covered.to_string()}
-                    id={row.chosen.is_some_and(|cell| cell.index.is_some_and(|at| at.0 <= covered)).then_some(CHOSEN)}>
-                    { covers(row, covered + 1 - first) }
+                    id={row.chosen.is_some_and(|cell| cell.index.is_some_and(|at| at.0 <= covered)).then_some(CHOSEN_ID)}>
+                    { snapshot_label(row, covered + 1 - first) }
                 </td>
             }
             for index in rest..=until {
@@ -201,32 +206,32 @@ fn log_row((row, columns): &(Rc<Row>, Columns)) -> Html {
             }
             { spacer(last - until) }
             <td class={classes!("kv", chosen.then_some("chosen"), is_next.then_some("next"))} data-index="state" title={machine.clone()}
-                id={chosen.then_some(CHOSEN)}><span>{ machine }</span></td>
+                id={chosen.then_some(CHOSEN_ID)}><span>{ machine }</span></td>
         </tr>
     }
 }
 
 /// The snapshot of a server: its last index and term, with a short text if there is little room.
-fn covers(row: &Row, columns: u64) -> Html {
+fn snapshot_label(row: &Row, columns: u64) -> Html {
     let title = format!("snapshot up to entry {}, term {}", row.base, row.base_term);
     let word = if columns < 3 { "" } else { "snapshot " };
     html! { <span {title}>{ word }<b>{ "≤ " }{ row.base }</b>{ " t" }{ row.base_term }</span> }
 }
 
 fn cell(row: &Row, first: u64, index: u64) -> Html {
-    let is = |class: &'static str, it_is: bool| it_is.then_some(class);
+    let is = |class: &'static str, condition: bool| condition.then_some(class);
     let chosen = row.chosen.is_some_and(|cell| cell.index == Some(LogIndex(index)));
     let marks = [
         is("next", row.progress.is_some_and(|marks| marks.next == index)),
         is("match", row.progress.is_some_and(|marks| marks.matched == index)),
         is("chosen", chosen),
     ];
-    let id = is(CHOSEN, chosen);
+    let id = is(CHOSEN_ID, chosen);
     let Some(cell) = row.cell(first, index) else {
         return html! { <td key={index} class={classes!("none", marks.to_vec())} {id} data-index={index.to_string()} /> };
     };
     let state = [
-        if FITS < cell.sign.chars().count() { "long" } else { "" },
+        if MAX_CELL_CHARS < cell.label.chars().count() { "long" } else { "" },
         committed_class(cell.committed),
         if cell.on_disk { "" } else { "unsynced" },
         if cell.changed { "changed" } else { "" },
@@ -234,7 +239,7 @@ fn cell(row: &Row, first: u64, index: u64) -> Html {
     html! {
         <td key={index} class={classes!("cell", term_class(Term(cell.term)), state.to_vec(), marks.to_vec())} {id}
             data-index={index.to_string()} aria-label={label(cell, index)}>
-            <b>{ cell.term }</b><i>{ &cell.sign }</i>
+            <b>{ cell.term }</b><i>{ &cell.label }</i>
         </td>
     }
 }
@@ -267,31 +272,31 @@ fn left_of(table: &Table, index: u64) -> u64 {
 }
 
 /// Reports the visible part if it has changed. The view stays at the end until the visitor scrolls back.
-fn tell_view(scroller: &NodeRef, table: &Table, end: i32, on: &Callback<Command>) {
+fn report_view(scroller: &NodeRef, table: &Table, end: i32, on: &Callback<Command>) {
     let Some(scroller) = scroller.cast::<Element>() else { return };
     let (left, width) = (scroller.scroll_left(), scroller.client_width());
-    let is_at_end = scroller.scroll_width() - width - left <= NEAR;
-    let follows = table.view.from.is_none() && end - NEAR <= left;
+    let is_at_end = scroller.scroll_width() - width - left <= END_TOLERANCE;
+    let follows = table.view.from.is_none() && end - END_TOLERANCE <= left;
     let start = table.columns.start;
-    let view = in_sight(left, width, is_at_end || follows, left_of(table, start), start);
+    let view = visible_range(left, width, is_at_end || follows, left_of(table, start), start);
     if view != table.view && 0 < width && !table.is_whole {
         on.emit(logs::Command::Scroll(view).into());
     }
 }
 
 /// The visible part in steps of a few columns, so that not every pixel causes a rendering.
-fn in_sight(left: i32, width: i32, is_at_end: bool, before: u64, start: u64) -> LogView {
+fn visible_range(left: i32, width: i32, is_at_end: bool, before: u64, start: u64) -> LogView {
     const STEP: u64 = 4;
     let pixels = |length: i32| u64::try_from(length).unwrap_or(0);
-    let capacity = (pixels(width).saturating_sub(EDGES) / PITCH).max(1);
+    let capacity = (pixels(width).saturating_sub(FIXED_WIDTH) / PITCH).max(1);
     let hidden = pixels(left).saturating_sub(before) / PITCH;
     LogView { from: (!is_at_end).then_some(start + hidden / STEP * STEP), capacity }
 }
 
 /// Scrolls a column into view.
-fn show(scroller: &Element, table: &Table, LogIndex(index): LogIndex) {
+fn scroll_into_view(scroller: &Element, table: &Table, LogIndex(index): LogIndex) {
     let left = left_of(table, index);
-    let right = (left + PITCH + EDGES) as i32 - scroller.client_width();
+    let right = (left + PITCH + FIXED_WIDTH) as i32 - scroller.client_width();
     let now = scroller.scroll_left();
     scroller.set_scroll_left(now.min(left as i32).max(right));
 }
@@ -302,15 +307,15 @@ mod tests {
 
     #[test]
     fn the_visible_part_follows_from_the_position_and_the_width() {
-        let width = (EDGES + 7 * PITCH) as i32 + 5;
+        let width = (FIXED_WIDTH + 7 * PITCH) as i32 + 5;
         let check = |left, is_at_end, before, start, from| {
-            assert_eq!(in_sight(left, width, is_at_end, before, start), LogView { from, capacity: 7 });
+            assert_eq!(visible_range(left, width, is_at_end, before, start), LogView { from, capacity: 7 });
         };
         check(0, true, 0, 1, None);
         check(0, false, 0, 1, Some(1));
         check(4 * PITCH as i32, false, 0, 1, Some(5));
         check(7 * PITCH as i32, false, 0, 1, Some(5));
         check((BASE_WIDTH + 8 * PITCH) as i32, false, BASE_WIDTH, 251, Some(259));
-        assert_eq!(in_sight(0, 10, false, 0, 1).capacity, 1, "there is always room for one");
+        assert_eq!(visible_range(0, 10, false, 0, 1).capacity, 1, "there is always room for one");
     }
 }

@@ -52,7 +52,7 @@ pub(crate) struct Row {
     /// The state machine; `None` while the server is crashed.
     pub(crate) machine: Option<String>,
     /// What the leader knows about this log, unless this is the leader.
-    pub(crate) progress: Option<Marks>,
+    pub(crate) progress: Option<FollowerProgress>,
     /// Whether its server is selected.
     pub(crate) is_selected: bool,
     /// The selected cell, if it is in this row.
@@ -61,7 +61,7 @@ pub(crate) struct Row {
 
 /// What the leader knows about a follower's log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Marks {
+pub(crate) struct FollowerProgress {
     /// The next index to send.
     pub(crate) next: u64,
     /// The last index that is known to match.
@@ -74,7 +74,7 @@ pub(crate) struct Cell {
     /// Its term.
     pub(crate) term: u64,
     /// Its label.
-    pub(crate) sign: String,
+    pub(crate) label: String,
     /// Its whole command.
     pub(crate) command: String,
     /// Whether the server knows that it is committed; `None` while a question asks about it.
@@ -86,46 +86,40 @@ pub(crate) struct Cell {
 }
 
 /// The extra columns on either side, for smooth scrolling.
-const BESIDE: u64 = 6;
+const OVERSCAN: u64 = 6;
 
-/// The most columns that a phone can show together.
-const MAX_WHOLE: u64 = 14;
+/// The maximum number of columns that a phone can show together.
+const MAX_WHOLE_COLUMNS: u64 = 14;
 
 impl Table {
     /// The current logs.
-    pub(crate) fn new(capacity: &FeatureContext<State>, extent: Extent) -> Table {
-        let (world, view) = (capacity.player.world(), *capacity.state);
+    pub(crate) fn new(cx: &FeatureContext<State>, extent: Extent) -> Table {
+        let (world, view) = (cx.player.world(), *cx.state);
         let hosts = || world.hosts().iter().map(Host::log);
         let start = hosts().map(|log| log.base_index().0).min().unwrap_or(0) + 1;
         let end = hosts().map(|log| log.last_index().0).max().unwrap_or(0);
-        let is_whole = capacity.player.is_large() && end < start + MAX_WHOLE;
+        let is_whole = cx.player.is_large() && end < start + MAX_WHOLE_COLUMNS;
         let view = if is_whole { LogView { from: None, capacity: end.max(start) + 1 - start } } else { view };
         // Among the panels, the table starts with empty columns, so that it does not grow from nothing.
         let last = end.max(start + view.capacity - 1);
         let from = view.from.unwrap_or(last + 1 - view.capacity).clamp(start, last);
-        let beside = if extent == Extent::Whole { BESIDE } else { 0 };
-        let first = from.saturating_sub(beside).max(start);
-        let until = (from + view.capacity + beside).min(last);
-        let hides_commits = capacity.player.hides_commits();
+        let overscan = if extent == Extent::Whole { OVERSCAN } else { 0 };
+        let first = from.saturating_sub(overscan).max(start);
+        let until = (from + view.capacity + overscan).min(last);
+        let hides_commits = cx.player.hides_commits();
         let row = |host: &Host| Row {
             server: host.id(),
             status: host.status(),
             base: host.log().base_index().0,
             base_term: host.log().term_at(host.log().base_index()).map_or(0, |term| term.0),
-            cells: cells(capacity.player, host, first..=until),
+            cells: cells(cx.player, host, first..=until),
             machine: host.server().filter(|_| !hides_commits).map(|_| text::machine(host)),
             progress: progress(world, host.id()),
-            is_selected: capacity.player.selected_server() == Some(host.id()),
-            chosen: capacity.player.cell.filter(|cell| cell.server == host.id()),
+            is_selected: cx.player.selected_server() == Some(host.id()),
+            chosen: cx.player.cell.filter(|cell| cell.server == host.id()),
         };
         let rows = world.hosts().iter().map(row).map(Rc::new).collect();
-        Table {
-            columns: Columns { start, first, until, last },
-            view,
-            is_whole,
-            chosen: capacity.player.cell,
-            rows,
-        }
+        Table { columns: Columns { start, first, until, last }, view, is_whole, chosen: cx.player.cell, rows }
     }
 
     /// Whether there are more columns than fit.
@@ -134,7 +128,7 @@ impl Table {
     }
 
     /// The cell that a key moves to, if any. The state machine is to the right of the last index.
-    pub(crate) fn walk(&self, key: &str) -> Option<LogCell> {
+    pub(crate) fn cell_after_key(&self, key: &str) -> Option<LogCell> {
         let Columns { start, last, .. } = self.columns;
         let index = |index: u64| Some(LogIndex(index.clamp(start, last)));
         let Some(at) = self.chosen else {
@@ -144,11 +138,11 @@ impl Table {
             return is_arrow.then(|| LogCell { server: row.server, index: index(filled) });
         };
         let column = at.index.map_or(last + 1, |index| index.0);
-        let place = self.rows.iter().position(|row| row.server == at.server)?;
-        let beside = |place: usize| Some(LogCell { server: self.rows.get(place)?.server, ..at });
+        let row_index = self.rows.iter().position(|row| row.server == at.server)?;
+        let beside = |row_index: usize| Some(LogCell { server: self.rows.get(row_index)?.server, ..at });
         let column = match key {
-            "ArrowUp" => return beside(place.wrapping_sub(1)),
-            "ArrowDown" => return beside(place + 1),
+            "ArrowUp" => return beside(row_index.wrapping_sub(1)),
+            "ArrowDown" => return beside(row_index + 1),
             "ArrowRight" if last <= column => None,
             "ArrowRight" => index(column + 1),
             "ArrowLeft" => index(column.saturating_sub(1)),
@@ -170,12 +164,12 @@ impl Row {
 }
 
 fn cells(player: &Player, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> Vec<Cell> {
-    let (own, hides_commits) = (host.server().map(raft::Server::state), player.hides_commits());
+    let (state, hides_commits) = (host.server().map(raft::Server::state), player.hides_commits());
     let is_committed = Commits::of(&player.run).in_log_of(host);
-    let on_disk = |entry: &Entry| own.is_none_or(|state| entry.index <= state.log().durable_index());
+    let on_disk = |entry: &Entry| state.is_none_or(|state| entry.index <= state.log().durable_index());
     let cell = |entry: &Entry| Cell {
         term: entry.term.0,
-        sign: sign(&entry.command),
+        label: label(&entry.command),
         command: text::assignment(&entry.command),
         committed: (!hides_commits).then(|| is_committed(entry)),
         on_disk: on_disk(entry),
@@ -186,7 +180,7 @@ fn cells(player: &Player, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> 
 }
 
 /// The label of a cell. There is no room for all members of a configuration.
-fn sign(command: &Command) -> String {
+fn label(command: &Command) -> String {
     match command {
         Command::Configure(membership) if membership.is_joint() => "⚙ joint".to_owned(),
         Command::Configure(_) => "⚙ new".to_owned(),
@@ -195,10 +189,10 @@ fn sign(command: &Command) -> String {
     }
 }
 
-fn progress(world: &World, server: ServerId) -> Option<Marks> {
+fn progress(world: &World, server: ServerId) -> Option<FollowerProgress> {
     let (_, leader) = world.host(world.leader()?)?.leading()?;
     let (_, progress) = leader.followers().find(|(follower, _)| *follower == server)?;
-    Some(Marks { next: progress.next_index.0, matched: progress.match_index.0 })
+    Some(FollowerProgress { next: progress.next_index.0, matched: progress.match_index.0 })
 }
 
 #[cfg(test)]
@@ -242,10 +236,10 @@ mod tests {
         assert!(120 < table.columns.last, "{} entries", table.columns.last);
         assert_eq!(
             (table.columns.until, table.columns.until - table.columns.first),
-            (table.columns.last, 7 + BESIDE)
+            (table.columns.last, 7 + OVERSCAN)
         );
         let cells = |table: &Table| table.rows.iter().map(|row| row.cells.len()).max();
-        assert_eq!(cells(&table), Some(8 + BESIDE as usize), "the end is followed");
+        assert_eq!(cells(&table), Some(8 + OVERSCAN as usize), "the end is followed");
         let cut = Table::new(&page.view_context().for_feature(), Extent::InSight);
         assert_eq!(
             (cut.columns.last, cut.columns.until - cut.columns.first),
@@ -253,8 +247,8 @@ mod tests {
             "and that alone while the tape is dragged"
         );
         let table = look(&mut page, logs::Command::Scroll(LogView { from: Some(60), capacity: 10 }));
-        assert_eq!((table.columns.first, table.columns.until), (60 - BESIDE, 70 + BESIDE));
-        assert_eq!(cells(&table), Some(11 + 2 * BESIDE as usize));
+        assert_eq!((table.columns.first, table.columns.until), (60 - OVERSCAN, 70 + OVERSCAN));
+        assert_eq!(cells(&table), Some(11 + 2 * OVERSCAN as usize));
         let row = &table.rows[0];
         let entry = page.world().hosts()[0].log().entry(LogIndex(60)).unwrap();
         assert_eq!(row.cell(table.columns.first, 60).unwrap().command, text::assignment(&entry.command));
@@ -281,10 +275,10 @@ mod tests {
             let compact = sim::Action::Server(server, sim::ServerAction::Compact);
             page.act(compact);
         }
-        let least = page.world().hosts().iter().map(|host| host.log().base_index().0).min();
+        let min_base = page.world().hosts().iter().map(|host| host.log().base_index().0).min();
         assert_eq!(
             Some(Table::new(&page.view_context().for_feature(), Extent::Whole).columns.start),
-            least.map(|base| base + 1)
+            min_base.map(|base| base + 1)
         );
     }
 
@@ -341,12 +335,16 @@ mod tests {
             (at(s1, 3), "a", None),
         ] {
             let table = look(&mut page, from.map_or(logs::Command::CloseEntry, logs::Command::Choose));
-            assert_eq!(table.walk(key), to, "{key} from {from:?}");
+            assert_eq!(table.cell_after_key(key), to, "{key} from {from:?}");
         }
         let table = look(&mut page, logs::Command::CloseEntry);
         let leader = page.world().leader().unwrap();
-        assert_eq!(table.walk("ArrowLeft").map(|cell| cell.server), Some(leader), "it begins at the leader");
-        assert_eq!(table.walk("Home"), None);
+        assert_eq!(
+            table.cell_after_key("ArrowLeft").map(|cell| cell.server),
+            Some(leader),
+            "it begins at the leader"
+        );
+        assert_eq!(table.cell_after_key("Home"), None);
     }
 
     #[test]

@@ -144,7 +144,7 @@ impl CommandHandler<State> for Command {
                 player.select(Selected::Server(server), has_card);
             }
             Command::NextMessage | Command::PreviousMessage => {
-                match neighbour(player, self == Command::NextMessage) {
+                match adjacent_message(player, self == Command::NextMessage) {
                     Some(id) => {
                         screen.focus(Focus::On(Selected::Message(id)));
                         player.select(Selected::Message(id), has_card);
@@ -165,7 +165,7 @@ impl CommandHandler<State> for Command {
                 screen.focus(Focus::Panel);
             }
             Command::Present | Command::EndPresenting => {
-                (player.presents, screen.has_filled) = (self == Command::Present, true);
+                (player.presents, screen.has_tried_full_screen) = (self == Command::Present, true);
                 screen.effects.push(SideEffect::FullScreen(player.presents));
             }
             Command::Show(scene) => {
@@ -175,14 +175,19 @@ impl CommandHandler<State> for Command {
                     _ => (state.last_scene, screen.preferences.has_changed) = (Some(scene), true),
                 }
             }
-            Command::Adapt(name, settings) => adapt(&name, *settings, player, screen),
+            Command::Adapt(name, settings) => apply_setting(&name, *settings, player, screen),
             Command::ReduceMotion(reduce) => screen.reduced_motion = reduce,
         }
     }
 }
 
-/// The host page has changed a setting, and the run goes on.
-fn adapt(name: &str, (options, wrong): (Options, Vec<String>), player: &mut Player, screen: &mut Screen) {
+/// Applies a setting that the host page has changed, without restarting the run.
+fn apply_setting(
+    name: &str,
+    (options, errors): (Options, Vec<String>),
+    player: &mut Player,
+    screen: &mut Screen,
+) {
     match name {
         "speed" => player.set_speed(options.speed),
         "panels" => {
@@ -192,21 +197,21 @@ fn adapt(name: &str, (options, wrong): (Options, Vec<String>), player: &mut Play
         }
         _ => screen.allowed = options.controls,
     }
-    if let Some(wrong) = wrong.into_iter().find(|wrong| wrong.starts_with(name)) {
-        player.warn(wrong);
+    if let Some(error) = errors.into_iter().find(|error| error.starts_with(name)) {
+        player.warn(error);
     }
 }
 
 /// The next or previous message in flight, in the order of sending.
-fn neighbour(player: &Player, forward: bool) -> Option<MessageId> {
+fn adjacent_message(player: &Player, forward: bool) -> Option<MessageId> {
     let ids: Vec<MessageId> = player.world().flights().map(|(id, _)| id).collect();
-    let here = ids.iter().position(|id| player.selection == Some(Selected::Message(*id)));
-    let place = match here {
-        Some(place) if forward => (place + 1) % ids.len(),
+    let current = ids.iter().position(|id| player.selection == Some(Selected::Message(*id)));
+    let index = match current {
+        Some(index) if forward => (index + 1) % ids.len(),
         None if forward => 0,
-        place => place.unwrap_or(0).checked_sub(1).unwrap_or(ids.len().saturating_sub(1)),
+        index => index.unwrap_or(0).checked_sub(1).unwrap_or(ids.len().saturating_sub(1)),
     };
-    ids.get(place).copied()
+    ids.get(index).copied()
 }
 
 /// Whether something is in front of the stage, which closes first.

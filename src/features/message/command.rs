@@ -2,18 +2,18 @@
 
 use sim::MessageAction;
 
-use super::{LATER, NO_MESSAGE, State};
+use super::{EXTRA_DELAY, NO_MESSAGE, State};
 use crate::control::{Control, button};
 use crate::features::prelude::*;
 
 commands! {
     "message", "Selected message" {
-        /// Do this to it.
-        Do(MessageAction) => SERVER_ACTIONS;
+        /// Apply an action to the selected message.
+        Do(MessageAction) => MESSAGE_ACTIONS;
     }
 }
 
-const SERVER_ACTIONS: &[(MessageAction, Control)] = &[
+const MESSAGE_ACTIONS: &[(MessageAction, Control)] = &[
     (MessageAction::Deliver, button("deliver", "Deliver", "Deliver now").help("Deliver it now").keys(&["i"])),
     (
         MessageAction::Hold,
@@ -32,31 +32,31 @@ const SERVER_ACTIONS: &[(MessageAction, Control)] = &[
         button("twice", "Duplicate", "Duplicate").help("Send a copy of it now").keys(&["y"]),
     ),
     (
-        MessageAction::Delay(LATER),
+        MessageAction::Delay(EXTRA_DELAY),
         button("later", "Delay", "Delay by 20 ms").help("Deliver it 20 ms later").keys(&["u"]),
     ),
 ];
 
 impl Command {
-    /// Delays it.
-    pub const DELAY: Command = Command::Do(MessageAction::Delay(LATER));
+    /// Delays the selected message.
+    pub const DELAY: Command = Command::Do(MessageAction::Delay(EXTRA_DELAY));
 
-    /// What it does to the world.
-    fn deed(&self, player: &Player) -> Result<sim::Action, Unavailable> {
+    /// The action on the world, or why there is none.
+    fn action(&self, player: &Player) -> Result<sim::Action, Unavailable> {
         let Some(Selected::Message(id)) = player.selection else {
             return Err(NO_MESSAGE.into());
         };
-        let Command::Do(deed) = *self;
-        Ok(sim::Action::Message(id, deed))
+        let Command::Do(action) = *self;
+        Ok(sim::Action::Message(id, action))
     }
 }
 
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
-        Availability::of(cx.player.check(self.deed(cx.player)))
+        Availability::of(cx.player.check(self.action(cx.player)))
     }
 
     fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
-        player.act_if_possible(self.deed(player));
+        player.act_if_possible(self.action(player));
     }
 }

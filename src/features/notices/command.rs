@@ -7,9 +7,9 @@ commands! {
     "look", "View" {
         /// Dismiss a notice.
         Dismiss(u64) = button("dismiss", "", "Dismiss").icon(icon::CLOSE).always();
-        /// Tell that something failed outside the model.
+        /// Report a failure outside the page's state, such as in the browser.
         Notify(&'static str) = IDLE;
-        /// Tell that something succeeded outside the model.
+        /// Report a success outside the page's state, such as in the browser.
         Inform(&'static str) = IDLE;
     }
 }

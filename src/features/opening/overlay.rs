@@ -4,7 +4,7 @@ use super::State;
 use crate::features::look;
 use crate::features::prelude::*;
 
-/// Both, as long as there is a use for them.
+/// The progress bar while something opens, and the drop area while a file is dragged.
 pub(crate) fn overlay(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let cluster = cx.screen.tools.percent_read;
     let what = if cx.player.is_opening_log() || cluster.is_some() {

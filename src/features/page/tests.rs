@@ -290,7 +290,7 @@ fn going_through_time_never_starts_playback() {
     let keys = ["ArrowLeft", "End", "E", "K", "N", "End", "Home", "ArrowRight", "e", "k", "End", "Ctrl+z"];
     for key in keys {
         press(&mut page, key);
-        go_on(&mut page);
+        advance(&mut page);
         assert!(!page.is_playing(), "{key}");
     }
     for action in [
@@ -300,7 +300,7 @@ fn going_through_time_never_starts_playback() {
         time::Command::End,
     ] {
         update(&mut page, Command::from(action.clone()));
-        go_on(&mut page);
+        advance(&mut page);
         assert!(!page.is_playing(), "{action:?}");
     }
 }
@@ -310,17 +310,17 @@ fn at_the_end_time_passes_only_if_it_did_before() {
     let mut page = with_leader("speed=1&load=250");
     press(&mut page, " ");
     press(&mut page, "End");
-    go_on(&mut page);
+    advance(&mut page);
     assert!(page.is_playing());
     // The card of a message only holds playback.
     press(&mut page, "m");
     assert!(!page.is_playing());
     press(&mut page, "End");
-    go_on(&mut page);
+    advance(&mut page);
     assert!(page.is_playing());
     press(&mut page, " ");
     press(&mut page, "End");
-    go_on(&mut page);
+    advance(&mut page);
     assert!(!page.is_playing());
 }
 
@@ -346,7 +346,7 @@ fn going_back_closes_the_card_of_a_message_that_was_not_sent_yet() {
     assert_eq!(page.selection, None);
 }
 
-fn go_on(page: &mut Page) {
+fn advance(page: &mut Page) {
     for _ in 0..10_000 {
         if !page.is_under_way() {
             return;
@@ -358,7 +358,7 @@ fn go_on(page: &mut Page) {
 
 fn scrub(page: &mut Page, ms: u64) {
     update(page, Command::Time(time::Command::Scrub(Time::from_micros(1_000 * ms))));
-    go_on(page);
+    advance(page);
 }
 
 fn branch_names(page: &Page) -> Vec<&str> {
@@ -411,18 +411,18 @@ fn a_step_uses_the_chosen_size_at_every_speed() {
         let [slow, fast] = ["1/1000", "10"].map(|speed| {
             let mut page = page(&format!("load=250&speed={speed}"));
             press(&mut page, key);
-            go_on(&mut page);
+            advance(&mut page);
             let first = here(&page);
             update(&mut page, Command::Time(time::Command::StepBy(Some(measure))));
             let control = time::Command::forward(page.features.time.step_by);
             for _ in 0..2 {
                 update(&mut page, control.clone());
-                go_on(&mut page);
+                advance(&mut page);
             }
             let back = key.to_uppercase();
             for _ in 0..2 {
                 press(&mut page, &back);
-                go_on(&mut page);
+                advance(&mut page);
             }
             (first, here(&page), page.notices.list().len())
         });
@@ -439,11 +439,11 @@ fn a_search_for_an_event_that_never_comes_ends_with_a_notice() {
     let before = here(&page);
     press(&mut page, "v");
     assert!(page.is_under_way() && page.is_moving());
-    go_on(&mut page);
+    advance(&mut page);
     assert_eq!(here(&page), before);
     assert_eq!(page.notices.list()[0].text, "There is no violation within the next 60 s");
     press(&mut page, "V");
-    go_on(&mut page);
+    advance(&mut page);
     assert_eq!(page.notices.list()[0].text, "There is no earlier violation");
 }
 
@@ -518,7 +518,7 @@ fn playback_in_the_past_continues_after_the_end() {
     press(&mut page, "Home");
     press(&mut page, " ");
     press(&mut page, "End");
-    go_on(&mut page);
+    advance(&mut page);
     assert!(page.run.is_at_end() && page.is_playing(), "it follows the end");
 }
 
@@ -528,7 +528,7 @@ fn a_branch_can_be_renamed_and_deleted_or_the_reason_is_reported() {
     play(&mut page, 60, 16_667);
     scrub(&mut page, 400);
     page.act(sim::Action::Server(S1, ServerAction::Crash));
-    let [first, second] = [0, 1].map(|place| page.run.history().branches()[place].id());
+    let [first, second] = [0, 1].map(|index| page.run.history().branches()[index].id());
     let branch = |action| action;
     update(&mut page, branch(branches::Command::Rename(second, "  without S1 ".to_owned())));
     update(&mut page, branch(branches::Command::Rename(first, " ".to_owned())));
@@ -554,14 +554,14 @@ fn a_branch_can_be_renamed_and_deleted_or_the_reason_is_reported() {
 fn the_latest_changes_are_highlighted_until_playback_starts() {
     let mut page = page("load=250");
     press(&mut page, "e");
-    go_on(&mut page);
+    advance(&mut page);
     let stands = |page: &Page| {
         let changed = page.world().hosts().iter().filter(|host| page.changed.server(host));
         changed.map(sim::Host::status).collect::<Vec<_>>()
     };
     assert_eq!(stands(&page), [sim::Status::Candidate]);
     press(&mut page, "k");
-    go_on(&mut page);
+    advance(&mut page);
     let leader = page.world().leader().unwrap();
     let host = page.world().host(leader).unwrap();
     assert!(page.changed.entry(host, LogIndex(1)) && !page.changed.entry(host, LogIndex(99)));

@@ -1,4 +1,7 @@
 //! Commands and views that wait for a download.
+//!
+//! Commands that change the view or depend on a part or a lesson keep their order, so that the last choice wins. All
+//! others never wait, so that the cluster can be used meanwhile.
 
 use lessons::Lesson;
 
@@ -31,7 +34,7 @@ impl Page {
         new
     }
 
-    /// What the visitor is likely to use next, most likely first.
+    /// What the visitor is likely to use next, most likely first. The playground's own page prefetches it when idle.
     pub fn likely_needs(&self) -> impl Iterator<Item = Need> {
         let lesson = self.current_lesson().map_or_else(|| self.progress.next(), Lesson::next);
         // The visitor may go offline before dropping confidential logs.
@@ -47,8 +50,8 @@ impl Page {
 
     /// Returns the command if it can run now, and otherwise keeps it for later. Commands that change the view keep their order.
     /// All others never wait, so the cluster can be used meanwhile.
-    pub(super) fn unless_held(&mut self, command: Command, sender: Sender) -> Option<Command> {
-        self.adopt_parts();
+    pub(super) fn hold_if_needed(&mut self, command: Command, sender: Sender) -> Option<Command> {
+        self.instantiate_parts();
         let needs = command.needs(self);
         let opens = matches!(
             command,
@@ -64,8 +67,8 @@ impl Page {
                 _ => {}
             }
         }
-        let is_behind = is_ordered && !loading.held.is_empty() && loading.failure.is_none();
-        if !is_behind && !needs.iter().any(Need::is_missing) {
+        let must_queue = is_ordered && !loading.held.is_empty() && loading.failure.is_none();
+        if !must_queue && !needs.iter().any(Need::is_missing) {
             return Some(command);
         }
         if sender == Sender::Visitor {
@@ -92,7 +95,7 @@ impl Page {
     }
 
     /// Creates the features whose parts have arrived, also through another playground on the page.
-    pub(super) fn adopt_parts(&mut self) {
+    pub(super) fn instantiate_parts(&mut self) {
         let Page { player, screen, features } = self;
         for (feature, slot) in
             LazyFeature::ALL.iter().zip(&mut features.lazy).filter(|(_, slot)| slot.is_none())
@@ -105,8 +108,8 @@ impl Page {
         }
     }
 
-    /// Notes what the waiting commands and the visible views lack.
-    pub(super) fn note_missing(&mut self) {
+    /// Recomputes the downloads that the waiting commands and the visible views need.
+    pub(super) fn update_missing(&mut self) {
         let (screen, mut missing) = (&self.screen, Vec::new());
         let panel = Some(screen.open_panel()).filter(|tab| screen.visible(self).shows(Panel::Tab(*tab)));
         let card = LazyFeature::of_card(self).filter(|_| screen.visible(self).shows(Panel::Card));

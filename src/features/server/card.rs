@@ -62,21 +62,29 @@ pub(crate) fn server_card(cx: &FeatureContext<State>, host: &Host, on: &Callback
     let mut what = format!("{} · term {}", host.status().name(), host.term());
     what.extend(conditions.into_iter().filter_map(|(holds, words)| holds.then_some(words)));
     let close = button(look::Command::Close, None, on);
-    card(&id.to_string(), &what, host.term(), acts(&cx.view, host, on), more(cx, host, on), details, close)
+    card(
+        &id.to_string(),
+        &what,
+        host.term(),
+        common_actions(&cx.view, host, on),
+        more(cx, host, on),
+        details,
+        close,
+    )
 }
 
 /// Of two opposite actions, only the available one is shown.
 fn either(cx: &ViewContext, one: Command, other: Command) -> Command {
-    let makes_sense = |command: &Command| cx.checked(command).1.is_none();
-    if !makes_sense(&one) && makes_sense(&other) { other } else { one }
+    let is_available = |command: &Command| cx.checked(command).1.is_none();
+    if !is_available(&one) && is_available(&other) { other } else { one }
 }
 
-/// The other ones are behind *More*.
+/// The actions at the top of the card. The others are behind *More*.
 const COMMON: [ServerAction; 5] = [TimeOut, Crash, Restart, Pause, Resume];
 
 /// The common actions.
-fn acts(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Html {
-    let [time_out, crash, restart, pause, resume] = COMMON.map(|deed| server::Command::Do(deed).into());
+fn common_actions(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Html {
+    let [time_out, crash, restart, pause, resume] = COMMON.map(|action| server::Command::Do(action).into());
     let runs = if host.server().is_some() { either(cx, pause, resume) } else { restart };
     html! {
         <>
@@ -86,13 +94,13 @@ fn acts(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Html {
     }
 }
 
-/// Whether an action deserves its room now: a cure only with its fault, and a fault only without it.
-fn is_of_use(deed: &ServerAction, host: &Host, world: &World) -> bool {
+/// Whether to show an action: a repair only while its fault is there, and a fault only while it isn't.
+fn is_relevant(action: &ServerAction, host: &Host, world: &World) -> bool {
     use ServerAction::*;
-    match deed {
-        FillDisk | FreeDisk => host.is_disk_full() == (*deed == FreeDisk),
-        Prefer | StopPreferring => host.is_preferred() == (*deed == StopPreferring),
-        Corrupt(_) | Repair | Truncate => host.disk().corrupt().is_some() == deed.cure().is_none(),
+    match action {
+        FillDisk | FreeDisk => host.is_disk_full() == (*action == FreeDisk),
+        Prefer | StopPreferring => host.is_preferred() == (*action == StopPreferring),
+        Corrupt(_) | Repair | Truncate => host.disk().corrupt().is_some() == action.cure().is_none(),
         Restore => world.backup().is_some(),
         Resign => host.leading().is_some(),
         MakeWitness => !host.is_witness(),
@@ -100,13 +108,14 @@ fn is_of_use(deed: &ServerAction, host: &Host, world: &World) -> bool {
     }
 }
 
-/// The other actions.
+/// The less common actions, behind *More*.
 fn more(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html {
     use server::Command::{CutOff, Do, HandOver, Read, Reconnect, Set};
     let first = [look::Command::Open(Tab::WhyNot).into(), either(&cx.view, CutOff.into(), Reconnect.into())];
-    let deeds = SERVER_ACTIONS.iter().map(|(deed, _)| deed.clone());
-    let rare =
-        deeds.filter(|deed| !COMMON.contains(deed) && is_of_use(deed, host, cx.player.world())).map(Do);
+    let actions = SERVER_ACTIONS.iter().map(|(action, _)| action.clone());
+    let rare = actions
+        .filter(|action| !COMMON.contains(action) && is_relevant(action, host, cx.player.world()))
+        .map(Do);
     let others = [Read, HandOver].into_iter().chain(rare);
     let mut all: Vec<Command> = first.into_iter().chain(others.map(Command::from)).collect();
     // A task has no panel for the members.
@@ -121,26 +130,26 @@ fn more(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html
         all.extend(changes.into_iter().map(Command::from));
     }
     let values = [Own::Clock, Own::Disk];
-    let mut locked = all.iter().cloned().chain(values.map(|state| Set(state).into()));
+    let mut locked = all.iter().cloned().chain(values.map(|setting| Set(setting).into()));
     if locked.all(|command| cx.view.is_locked(command)) {
         return Html::default();
     }
     html! {
         <More>
             { cx.view.buttons(all, on) }
-            for state in values {
-                { value(cx, host.id(), state, on) }
+            for setting in values {
+                { value(cx, host.id(), setting, on) }
             }
         </More>
     }
 }
 
 /// A setting of this server, which *World* has for all of them.
-fn value(cx: &FeatureContext<State>, server: ServerId, state: Own, on: &Callback<Command>) -> Html {
-    let dial = state.of(server);
-    let label = if state == Own::Clock { "Clock speed" } else { "Disk latency" };
-    let (set, refusal) = cx.view.checked(server::Command::Set(state));
-    let typed = on.reform(move |text| server::Command::Type(state, text).into());
+fn value(cx: &FeatureContext<State>, server: ServerId, setting: Own, on: &Callback<Command>) -> Html {
+    let dial = setting.of(server);
+    let label = if setting == Own::Clock { "Clock speed" } else { "Disk latency" };
+    let (set, refusal) = cx.view.checked(server::Command::Set(setting));
+    let typed = on.reform(move |text| server::Command::Type(setting, text).into());
     field(label, &cx.state.0.value_of(dial, cx.player), cx.state.0.wrong(dial), set, refusal, typed, on)
 }
 
@@ -207,13 +216,13 @@ fn write(write: &DiskWrite) -> String {
     match write {
         DiskWrite::Vote { term, voted_for: None } => format!("term {term}"),
         DiskWrite::Vote { voted_for: Some(server), .. } => format!("vote {server}"),
-        DiskWrite::Entries(entries) => written(entries),
+        DiskWrite::Entries(entries) => describe_entries(entries),
         DiskWrite::Truncate(from) => format!("delete entries from {from}"),
         DiskWrite::Snapshot(snapshot) => format!("snapshot up to {}", snapshot.index()),
     }
 }
 
-fn written(entries: &Entries) -> String {
+fn describe_entries(entries: &Entries) -> String {
     match (entries.first(), entries.last()) {
         (Some(first), Some(last)) if first.index < last.index => {
             format!("entries {}–{}", first.index, last.index)

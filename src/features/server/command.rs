@@ -8,28 +8,28 @@ use crate::features::prelude::*;
 use crate::features::shared::dial::WorldSetting;
 
 const NOT_TYPED: &str = "Type a value first";
-/// Longer than the usual election timeout.
-const JUMP: Duration = Duration::from_millis(500);
+/// How far a clock jumps: longer than the usual election timeout.
+const CLOCK_JUMP: Duration = Duration::from_millis(500);
 
 commands! {
     "server", "Selected server" {
-        /// Do this to it.
+        /// Apply an action to the selected server.
         Do(ServerAction) => SERVER_ACTIONS;
-        /// Cut all of its links.
+        /// Cut all links of the selected server.
         CutOff = button("cut-off", "Cut off", "Cut off")
             .help("Cut all links between it and the other servers").keys(&["x"]);
-        /// Heal all of its links.
+        /// Heal all links of the selected server.
         Reconnect = button("reconnect", "Reconnect", "Reconnect")
             .help("Heal all links between it and the other servers").keys(&["x"]);
-        /// Send it the request.
+        /// Send the request to the selected server.
         Request = button("request", "Request", "Send the request").help("Send the request to this server").keys(&["r"]);
-        /// Read the value of the request's key from it.
+        /// Read the value of the request's key from the selected server.
         Read = button("read", "Read", "Read the value")
             .help("Read the value of the request's key. A read adds no entry to the log (§8)").keys(&["g"]);
-        /// Transfer leadership to it.
+        /// Transfer leadership to the selected server.
         HandOver = button("hand-over", "Make leader", "Make it the leader")
             .help("Transfer leadership to it (thesis 3.10)").keys(&["h"]);
-        /// Apply the value that was typed for it.
+        /// Apply the value that was typed for a setting of the selected server.
         Set(Own) => VALUES;
         /// Restart this server.
         RestartOne(ServerId) = button("restart", "Restart", "Restart");
@@ -81,9 +81,9 @@ pub(super) const SERVER_ACTIONS: &[(ServerAction, Control)] = &[
         .help("Let other leaders keep the lead")),
     (ServerAction::MakeWitness, button("witness", "Make witness", "Make it a witness")
         .help("Delete its data. It still votes and confirms entries, but never leads (thesis 11.7.2)")),
-    (ServerAction::ClockForward(JUMP), button("clock-forward", "Clock +0.5 s", "Set the clock forward")
+    (ServerAction::ClockForward(CLOCK_JUMP), button("clock-forward", "Clock +0.5 s", "Set the clock forward")
         .help("Let its clock jump forward by 500 ms. Its timers run out early")),
-    (ServerAction::ClockBack(JUMP), button("clock-back", "Clock -0.5 s", "Set the clock back")
+    (ServerAction::ClockBack(CLOCK_JUMP), button("clock-back", "Clock -0.5 s", "Set the clock back")
         .help("Let its clock jump back by 500 ms. Its timers run out late, and so does its lease")),
     (ServerAction::Corrupt(None), button("corrupt", "Corrupt entry", "Corrupt its last entry")
         .help("Make the last entry on its disk unreadable. It stops if it has to send it, and can't start again")),
@@ -124,19 +124,20 @@ const VALUES: &[(Own, Control)] = &[
 impl Command {
     /// The button for such an action, whatever its value.
     pub(crate) fn like(action: &ServerAction) -> Option<Command> {
-        let is_like = |deed: &&ServerAction| std::mem::discriminant(*deed) == std::mem::discriminant(action);
-        SERVER_ACTIONS.iter().map(|(deed, _)| deed).find(is_like).cloned().map(Command::Do)
+        let is_like =
+            |known: &&ServerAction| std::mem::discriminant(*known) == std::mem::discriminant(action);
+        SERVER_ACTIONS.iter().map(|(known, _)| known).find(is_like).cloned().map(Command::Do)
     }
 
-    /// What it does to the world.
-    fn deed(&self, player: &Player) -> Result<sim::Action, Unavailable> {
+    /// The action on the world, or why there is none.
+    fn action(&self, player: &Player) -> Result<sim::Action, Unavailable> {
         let server = || player.selected_server().ok_or(Unavailable::Said(NO_SERVER));
-        let on_links = |deed| {
+        let on_links = |action| {
             let from = ServerSet::from_iter([server()?]);
-            Ok(sim::Action::Links(Links { from, to: Links::ALL.to, both_ways: true }, deed))
+            Ok(sim::Action::Links(Links { from, to: Links::ALL.to, both_ways: true }, action))
         };
         match self {
-            Command::Do(deed) => Ok(sim::Action::Server(server()?, deed.clone())),
+            Command::Do(action) => Ok(sim::Action::Server(server()?, action.clone())),
             Command::RestartOne(server) => Ok(sim::Action::Server(*server, ServerAction::Restart)),
             Command::CutOff => on_links(LinkAction::Cut),
             Command::Reconnect => on_links(LinkAction::Heal),
@@ -158,11 +159,12 @@ impl Command {
 
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
-        let typed = |which: Own| cx.player.selected_server().and_then(|id| cx.state.0.typed(which.of(id)));
+        let typed =
+            |setting: Own| cx.player.selected_server().and_then(|id| cx.state.0.typed(setting.of(id)));
         match self {
             Command::Type(..) | Command::TypeRequest(_) => Availability::Enabled,
-            Command::Set(which) if typed(*which).is_some() => Availability::Enabled,
-            _ => Availability::of(cx.player.check(self.deed(cx.player))),
+            Command::Set(setting) if typed(*setting).is_some() => Availability::Enabled,
+            _ => Availability::of(cx.player.check(self.action(cx.player))),
         }
     }
 
@@ -173,10 +175,10 @@ impl CommandHandler<State> for Command {
     fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
         match (self, player.selected_server()) {
             (Command::Request, server) => player.send(server),
-            (Command::Set(which), Some(server)) => state.0.enter(which.of(server), player),
-            (Command::Type(which, text), Some(server)) => state.0.type_in(which.of(server), text, player),
+            (Command::Set(setting), Some(server)) => state.0.enter(setting.of(server), player),
+            (Command::Type(setting, text), Some(server)) => state.0.type_in(setting.of(server), text, player),
             (Command::TypeRequest(request), _) => player.request.text = request,
-            (command, _) => _ = player.act_if_possible(command.deed(player)),
+            (command, _) => _ = player.act_if_possible(command.action(player)),
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::features::shared::controls::ids;
 /// The controls that visitors may use.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub struct Allowed {
-    /// The ids of the others. Usually empty.
+    /// The ids of the locked controls. Usually empty.
     locked: Vec<&'static str>,
 }
 
@@ -29,17 +29,17 @@ impl Allowed {
         let steps = groups.iter().take(1).flat_map(|(_, ids)| ids).copied().filter(is_step).collect();
         groups.insert(1, (STEP, steps));
         let names: Vec<&str> = groups.iter().map(|(group, _)| *group).chain(all.iter().copied()).collect();
-        let of = |meant: Option<usize>| match meant {
+        let ids_of = |named: Option<usize>| match named {
             None => &all[..],
-            Some(place) if place < groups.len() => &groups[place].1[..],
-            Some(place) => std::slice::from_ref(&all[place - groups.len()]),
+            Some(index) if index < groups.len() => &groups[index].1[..],
+            Some(index) => std::slice::from_ref(&all[index - groups.len()]),
         };
         let mut locked: Vec<&str> = Vec::new();
-        let otherwise = format!(": choose ids or groups of controls: {}", names[..groups.len()].join(", "));
-        let result = lists::read(text, &names, &otherwise, |meant, is_allowed| {
-            locked.retain(|id| !of(meant).contains(id));
+        let suggestion = format!(": choose ids or groups of controls: {}", names[..groups.len()].join(", "));
+        let result = lists::read(text, &names, &suggestion, |named, is_allowed| {
+            locked.retain(|id| !ids_of(named).contains(id));
             if !is_allowed {
-                locked.extend(of(meant));
+                locked.extend(ids_of(named));
             }
         });
         (Allowed { locked }, result)
@@ -52,13 +52,13 @@ impl Allowed {
 
     /// The id that visitors would need for a control, if they may not use it.
     pub fn missing(&self, control: &Control) -> Option<&'static str> {
-        let enough =
+        let alternatives =
             if control.redirect.is_empty() { std::slice::from_ref(&control.id) } else { control.redirect };
-        let is_locked = !control.is_always && enough.iter().all(|id| !self.allows(id));
-        enough.first().copied().filter(|_| is_locked)
+        let is_locked = !control.is_always && alternatives.iter().all(|id| !self.allows(id));
+        alternatives.first().copied().filter(|_| is_locked)
     }
 
-    /// The ids that they may not use.
+    /// The ids of the locked controls.
     pub fn locked(&self) -> &[&'static str] {
         &self.locked
     }
@@ -69,14 +69,14 @@ impl Allowed {
     }
 }
 
-/// Why a locked action does nothing, with the id of the missing right.
-pub(crate) fn locked(right: &'static str) -> String {
-    format!("{LOCKED}: “{right}” is locked")
+/// The notice for a locked action, with the id of the locked control.
+pub(crate) fn locked(id: &'static str) -> String {
+    format!("{LOCKED}: “{id}” is locked")
 }
 
-/// Why something is not opened or run.
-pub(crate) fn locked_content(right: &'static str) -> String {
-    format!("it uses “{right}”, which this page has locked")
+/// The reason for rejecting a text or a session that uses the locked control with this id.
+pub(crate) fn locked_content(id: &'static str) -> String {
+    format!("it uses “{id}”, which this page has locked")
 }
 
 #[cfg(test)]
@@ -89,7 +89,7 @@ mod tests {
         let check = |text, expected: &[&str]| {
             let (allowed, result) = Allowed::read(text);
             assert_eq!(result, Ok(()), "{text}");
-            let found: Vec<&str> = all.into_iter().filter(|right| allowed.allows(right)).collect();
+            let found: Vec<&str> = all.into_iter().filter(|id| allowed.allows(id)).collect();
             assert_eq!(found, expected, "{text}");
             assert!(allowed.allows("close"), "{text}: closing stays possible");
         };

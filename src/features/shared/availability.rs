@@ -7,11 +7,11 @@ use crate::features::Command;
 /// Whether a command is available.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Availability {
-    /// It is.
+    /// The command can run.
     Enabled,
-    /// It is not, for this reason.
+    /// The command is shown but can't run, for this reason.
     Disabled(Unavailable),
-    /// It is not on the page, and its key is left to the host page.
+    /// The command is not on the page, and its key is left to the host page.
     Hidden,
 }
 

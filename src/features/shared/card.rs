@@ -6,21 +6,21 @@ use super::classes::term_class;
 use crate::features::prelude::*;
 use crate::ui::{CardFact, facts};
 
-/// A card with a heading in the colour of a term, the most common actions beside it, others below, and the details.
+/// A card with a heading in the color of a term, the most common actions beside it, others below, and the details.
 pub(crate) fn card(
     name: &str,
-    what: &str,
+    subtitle: &str,
     term: Term,
-    acts: Html,
+    actions: Html,
     more: Html,
     details: Html,
     close: Html,
 ) -> Html {
     html! {
-        <div role="group" class={classes!("card", term_class(term))} aria-label={format!("{name}, {what}")}>
+        <div role="group" class={classes!("card", term_class(term))} aria-label={format!("{name}, {subtitle}")}>
             <div class="card-top">
-                <h2>{ name }<span>{ what }</span></h2>
-                <div class="acts">{ acts }</div>
+                <h2>{ name }<span>{ subtitle }</span></h2>
+                <div class="acts">{ actions }</div>
                 { close }
             </div>
             { more }

@@ -1,4 +1,4 @@
-//! Classes and numbers that several views use.
+//! CSS classes that several views use, and how much of a list they render.
 
 use raft::Term;
 
@@ -11,7 +11,7 @@ pub(crate) enum Extent {
     InSight,
 }
 
-/// The class for the colours of a term. The number is always shown, too.
+/// The class for the colors of a term. The number is always shown, too.
 pub(crate) fn term_class(term: Term) -> &'static str {
     const CLASSES: [&str; 9] = ["t8", "t1", "t2", "t3", "t4", "t5", "t6", "t7", "t0"];
     if term == Term::ZERO { CLASSES[8] } else { CLASSES[(term.0 % 8) as usize] }
@@ -31,7 +31,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn eight_terms_in_a_row_have_different_colours() {
+    fn eight_terms_in_a_row_have_different_colors() {
         let classes: Vec<_> = [0, 1, 2, 7, 8, 9, 16].map(Term).map(term_class).into();
         assert_eq!(classes, ["t0", "t1", "t2", "t7", "t8", "t1", "t8"]);
     }

@@ -1,4 +1,4 @@
-//! What a feature says about its commands.
+//! How a feature declares its commands (`commands!`) and handles them (`CommandHandler`).
 
 use player::Player;
 
@@ -9,40 +9,59 @@ use crate::features::shared::context::FeatureContext;
 use crate::features::shared::need::Need;
 use crate::features::shared::screen::Screen;
 
-/// What the commands of a feature do. `S` is what it remembers.
+/// The handler for a feature's commands, implemented by its `Command` enum. `S` is the feature's state.
 #[allow(unused_variables, reason = "most commands need none of this")]
 pub(crate) trait CommandHandler<S> {
-    /// Whether it is available at the moment.
+    /// Whether the command is enabled, disabled or hidden at the moment. The page checks the locks itself.
     fn availability(&self, cx: &FeatureContext<S>) -> Availability {
         Availability::Enabled
     }
 
-    /// A locked control that it needs besides its own.
+    /// The id of a locked control that the command requires besides its own, if any.
     fn missing(&self, cx: &FeatureContext<S>) -> Option<&'static str> {
         None
     }
 
-    /// What must have arrived before it runs, besides its own part.
+    /// The downloads that must finish before the command runs, besides its own part.
     fn needs(&self, cx: &FeatureContext<S>) -> Vec<Need> {
         Vec::new()
     }
 
-    /// The command that it stands for at the moment, if it is another feature's. Only the first file has such commands.
+    /// Another feature's command to run instead of this one, if any. Only called for features in the first file.
     fn redirect(&self, cx: &FeatureContext<S>) -> Option<Command> {
         None
     }
 
-    /// Does it.
+    /// Runs the command. Side effects and follow-up commands are queued in `screen`.
     fn run(self, state: &mut S, player: &mut Player, screen: &mut Screen);
 }
 
-/// Declares the commands of a feature. The group has a name for host pages, and a title in the help.
+/// Declares the `Command` enum of a feature, with the [`Control`] of each variant. Buttons, shortcuts, the help,
+/// `docs/controls.md` and the locks are all generated from this list.
 ///
-/// After `=` stands how visitors reach the command; without it, nothing can lock it. After `=>` stands a table, if each
-/// value has a control of its own.
+/// ```text
+/// commands! {
+///     "server", "Selected server" { // the group that a host page can lock, and the section in the help
+///         /// Cut all of its links.
+///         CutOff = button("cut-off", "Cut off", "Cut off").keys(&["x"]);
+///         Do(ServerAction) => SERVER_ACTIONS;
+///         TypeRequest(String);
+///     }
+/// }
+/// ```
+///
+/// | variant | control |
+/// | --- | --- |
+/// | `Name = CONTROL;` | a constant expression, with `crate::control::*` in scope: `button(…)`, `one_of(…)`, `IDLE` |
+/// | `Name(A, B) = CONTROL;` | one control for all values. It can't have a shortcut, because a key carries no value |
+/// | `Name(A) => TABLE;` | one control for each value, from a `&[(A, Control)]`. Other values can't be locked |
+/// | `Name;` or `Name(A, B);` | none, so no host page can lock the command |
+///
+/// A shortcut works only if the section is one of `SECTIONS` in `shared/keys.rs`. The feature implements
+/// [`CommandHandler`] for the enum. `commands! {}` declares an empty enum and its handler, for a feature without commands.
 macro_rules! commands {
     () => {
-        /// Visitors can only look.
+        /// This feature has no commands.
         #[derive(Clone, PartialEq, Debug)]
         pub enum Command {}
 
@@ -61,16 +80,16 @@ macro_rules! commands {
         }
     };
     ($group:literal, $title:literal { $(
-        $(#[$doc:meta])* $name:ident $(($($of:ty),+))? $(= $control:expr)? $(=> $table:expr)?;
+        $(#[$doc:meta])* $name:ident $(($($field:ty),+))? $(= $control:expr)? $(=> $table:expr)?;
     )+ }) => {
-        /// What visitors can do here.
+        /// The commands of this feature.
         #[derive(Clone, PartialEq, Debug)]
         pub enum Command {
-            $($(#[$doc])* $name $(($($of),+))?,)+
+            $($(#[$doc])* $name $(($($field),+))?,)+
         }
 
         impl Command {
-            /// How visitors reach it.
+            /// The control of this command: its button, its keys and its id for locks.
             pub fn control(&self) -> &'static $crate::control::Control {
                 use $crate::features::shared::command::control_of;
                 match self {
@@ -78,12 +97,12 @@ macro_rules! commands {
                 }
             }
 
-            /// All that visitors can reach, one of each kind.
+            /// The controls of this feature, each with its command if that is fixed.
             #[allow(unused_mut, reason = "a command adds any number of controls")]
             pub(in crate::features) fn group() -> $crate::features::shared::controls::Group {
                 use $crate::features::shared::command::add;
                 let mut all = $crate::features::shared::controls::Group { name: $group, title: $title, commands: Vec::new() };
-                $(add!(all $name [$($($of)+)?] [$($control)?] [$($table)?]);)+
+                $(add!(all $name [$($($field)+)?] [$($control)?] [$($table)?]);)+
                 all
             }
         }
@@ -91,6 +110,7 @@ macro_rules! commands {
 }
 pub(in crate::features) use commands;
 
+/// For `commands!`: the control of one variant, given as `command Name [control] [table]`.
 macro_rules! control_of {
     ($command:tt $name:ident [] []) => {
         &$crate::control::FREE
@@ -111,15 +131,16 @@ macro_rules! control_of {
 }
 pub(in crate::features) use control_of;
 
+/// For `commands!`: adds the controls of one variant to a group, given as `group Name [fields] [control] [table]`.
 macro_rules! add {
-    ($all:ident $name:ident [$($of:ty)*] [] []) => {};
+    ($all:ident $name:ident [$($field:ty)*] [] []) => {};
     ($all:ident $name:ident [] [$control:expr] []) => {
         $all.add(Command::$name.into())
     };
-    ($all:ident $name:ident [$($of:ty)+] [$control:expr] []) => {
+    ($all:ident $name:ident [$($field:ty)+] [$control:expr] []) => {
         $all.add_control($crate::features::shared::command::control_of!(_ $name [$control] []))
     };
-    ($all:ident $name:ident [$($of:ty)+] [] [$table:expr]) => {
+    ($all:ident $name:ident [$($field:ty)+] [] [$table:expr]) => {
         for (value, _) in $table {
             $all.add(Command::$name(value.clone()).into());
         }
@@ -127,7 +148,7 @@ macro_rules! add {
 }
 pub(in crate::features) use add;
 
-/// The control for a value.
+/// Looks up the control for a value. A value that isn't in the table can't be locked.
 pub(in crate::features) fn find<T: PartialEq>(table: &'static [(T, Control)], value: &T) -> &'static Control {
     let control = table.iter().find(|(known, _)| known == value).map(|(_, control)| control);
     control.unwrap_or(&crate::control::FREE)

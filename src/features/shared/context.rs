@@ -1,4 +1,4 @@
-//! What a feature sees while it draws or decides.
+//! The read-only contexts that a feature gets for rendering, and for checking its commands.
 
 use player::Player;
 use yew::{Callback, Html};
@@ -8,7 +8,7 @@ use super::screen::Screen;
 use crate::features::shared::availability::{Availability, CheckedCommand};
 use crate::features::{Command, LazyFeature, Page};
 
-/// What all features see: the player, the screen, and which commands are available.
+/// The context that all features share: the player, the screen, and which commands are available.
 #[derive(Clone, Copy)]
 pub(crate) struct ViewContext<'a> {
     pub(crate) player: &'a Player,
@@ -26,12 +26,12 @@ pub(crate) struct FeatureContext<'a, S> {
     pub(crate) view: ViewContext<'a>,
 }
 
-/// What a feature remembers.
+/// Finds a feature's state in the page. `features!` implements it for each `State`.
 pub(crate) trait FeatureState {
     fn of(page: &Page) -> &Self;
 }
 
-/// What one feature draws inside another.
+/// A view of one feature that another one embeds without importing it.
 #[derive(Clone, Copy)]
 pub(crate) enum Slot {
     Catch,
@@ -49,11 +49,12 @@ impl Page {
 }
 
 impl<'a> ViewContext<'a> {
-    /// The room that a view asks for. A feature can only name its own.
+    /// This context with the state `S`. A feature can only name its own state.
     pub(crate) fn for_feature<S: FeatureState>(&self) -> FeatureContext<'a, S> {
         FeatureContext { state: S::of(self.page), player: self.player, screen: self.screen, view: *self }
     }
 
+    /// Renders another feature's view.
     pub(crate) fn slot(&self, slot: Slot, on: &Callback<Command>) -> Html {
         slot.draw(self.page, on)
     }
@@ -77,7 +78,7 @@ impl<'a> ViewContext<'a> {
         self.page.availability(&command.into())
     }
 
-    /// Whether the visitor may not do this.
+    /// Whether the host page has locked a command.
     pub(crate) fn is_locked(&self, command: impl Into<Command>) -> bool {
         self.page.lock(&command.into()).is_some()
     }
@@ -87,7 +88,7 @@ impl<'a> ViewContext<'a> {
         self.page.checked(command.into())
     }
 
-    /// The same; `None` if it is not on the page.
+    /// A command, with the reason if it is disabled; `None` if it is hidden.
     pub(crate) fn checked_if_visible(&self, command: impl Into<Command>) -> Option<CheckedCommand> {
         let command = command.into();
         match self.availability(&command) {

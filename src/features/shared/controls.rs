@@ -11,7 +11,7 @@ pub(crate) struct Group {
     pub(crate) name: &'static str,
     /// Its title in the help.
     pub(crate) title: &'static str,
-    /// All that visitors can reach. Those that exist once per server, client or line have only a control.
+    /// The controls, each with its command. The command is `None` if it takes a value, such as a server or a line.
     pub(crate) commands: Vec<(Option<Command>, &'static Control)>,
 }
 
@@ -29,7 +29,7 @@ impl Group {
     }
 }
 
-/// All controls that a host page can lock, in its groups. Each id stands once in a group.
+/// All controls that a host page can lock, in its groups. Each id appears once in a group.
 pub fn groups() -> Vec<(&'static str, Vec<&'static Control>)> {
     let mut groups: Vec<(_, Vec<&Control>)> = Vec::new();
     for (name, control) in controls().filter(|(_, control)| !control.is_always && !control.id.is_empty()) {
@@ -42,7 +42,7 @@ pub fn groups() -> Vec<(&'static str, Vec<&'static Control>)> {
     groups
 }
 
-/// The same, only with their ids.
+/// The ids of all controls that a host page can lock, by group.
 pub(crate) fn ids() -> Vec<(&'static str, Vec<&'static str>)> {
     let ids = |controls: Vec<&Control>| controls.iter().map(|control| control.id).collect();
     groups().into_iter().map(|(name, controls)| (name, ids(controls))).collect()

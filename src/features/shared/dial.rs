@@ -31,7 +31,7 @@ pub enum WorldSetting {
 /// The links that a setting applies to.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Ways {
-    /// All of them.
+    /// All links.
     #[default]
     All,
     /// All links from one server.
@@ -73,7 +73,7 @@ impl WorldSetting {
         can_be.then_some(if self.unit() == SettingUnit::Count { "never" } else { "off" })
     }
 
-    /// What to enter.
+    /// The error message that says which values are valid.
     fn expected(self) -> &'static str {
         match (self.unit(), self.off()) {
             (SettingUnit::Span, _) => "enter a duration or a range, such as 20 ms, 10–20 ms or 1.5 s",
@@ -86,17 +86,17 @@ impl WorldSetting {
         }
     }
 
-    /// Its value in a world.
+    /// The value of this setting in a world.
     pub fn read(self, world: &World) -> SettingValue {
-        let (setup, usual_disk) = (world.setup(), world.setup().disk_latency);
+        let (setup, default_disk) = (world.setup(), world.setup().disk_latency);
         match self {
             WorldSetting::Latency(ways) => ways.read(world, |link| latency(link, world).into()),
             WorldSetting::Loss(ways) => ways.read(world, |link| permille(link.loss)),
             WorldSetting::Duplication(ways) => ways.read(world, |link| permille(link.duplication)),
             WorldSetting::Reordering(ways) => ways.read(world, |link| permille(link.reordering)),
-            WorldSetting::Disk(whose) => {
-                let hosts = whose.and_then(|id| world.host(id)).map_or(world.hosts(), std::slice::from_ref);
-                SettingValue::of(hosts.iter().map(|host| host.disk_latency().unwrap_or(usual_disk).into()))
+            WorldSetting::Disk(server) => {
+                let hosts = server.and_then(|id| world.host(id)).map_or(world.hosts(), std::slice::from_ref);
+                SettingValue::of(hosts.iter().map(|host| host.disk_latency().unwrap_or(default_disk).into()))
             }
             WorldSetting::Clock(server) => {
                 let rate = world.host(server).map_or(ClockRate::TRUE, Host::clock_rate);
@@ -129,8 +129,8 @@ impl WorldSetting {
             WorldSetting::Loss(ways) => link(ways, LinkAction::SetLoss(rate?)),
             WorldSetting::Duplication(ways) => link(ways, LinkAction::SetDuplication(rate?)),
             WorldSetting::Reordering(ways) => link(ways, LinkAction::SetReordering(rate?)),
-            WorldSetting::Disk(whose) => {
-                let servers = whose.map_or_else(|| all_of(world), only);
+            WorldSetting::Disk(server) => {
+                let servers = server.map_or_else(|| all_of(world), only);
                 let set = |server| Action::Server(server, ServerAction::SetDiskLatency(span));
                 Ok(servers.iter().map(set).collect())
             }
@@ -180,17 +180,17 @@ impl WorldSetting {
     /// The stop closest to the current value.
     pub fn stop(self, reading: SettingValue) -> usize {
         let stops = self.stops();
-        let far = |stop: &Option<u64>| match (*stop, reading.value) {
+        let distance = |stop: &Option<u64>| match (*stop, reading.value) {
             (Some(stop), Some(value)) => stop.abs_diff(value.max),
             (None, None) => 0,
             _ => u64::MAX,
         };
-        (0..stops.len()).min_by_key(|&place| far(&stops[place])).unwrap_or(0)
+        (0..stops.len()).min_by_key(|&index| distance(&stops[index])).unwrap_or(0)
     }
 
     /// The value at a stop. The stop is the maximum of the range, and the minimum keeps its proportion.
-    pub fn at_stop(self, place: usize, reading: SettingValue) -> Option<Value> {
-        let max = self.stops().get(place).copied().flatten()?;
+    pub fn at_stop(self, index: usize, reading: SettingValue) -> Option<Value> {
+        let max = self.stops().get(index).copied().flatten()?;
         if self.unit() != SettingUnit::Span {
             return Some(Value::one(max));
         }
@@ -228,7 +228,7 @@ impl SettingValue {
 }
 
 impl Ways {
-    /// The links.
+    /// Converts the selection to the simulation's [`Links`].
     pub fn links(self) -> Links {
         let (from, to) = match self {
             Ways::All => (Links::ALL.from, Links::ALL.to),
@@ -257,11 +257,11 @@ impl Ways {
 
     fn read(self, world: &World, read: impl Fn(&Link) -> Value) -> SettingValue {
         let all = all_of(world);
-        let there = Links { from: all, to: all, both_ways: false };
-        let mut meant = there.iter().filter(|&(from, to)| self.has(from, to));
+        let existing = Links { from: all, to: all, both_ways: false };
+        let mut included = existing.iter().filter(|&(from, to)| self.has(from, to));
         // A single server has no links yet.
-        let first = meant.next().unwrap_or((ServerId::new(1), ServerId::new(2)));
-        SettingValue::of([first].into_iter().chain(meant).map(|(from, to)| read(world.link(from, to))))
+        let first = included.next().unwrap_or((ServerId::new(1), ServerId::new(2)));
+        SettingValue::of([first].into_iter().chain(included).map(|(from, to)| read(world.link(from, to))))
     }
 }
 

@@ -14,7 +14,7 @@ impl ViewContext<'_> {
         button(command, refusal, on)
     }
 
-    /// The same for several commands.
+    /// The buttons of several commands, except the locked ones.
     pub(crate) fn buttons<C: Into<Command>>(
         &self,
         commands: impl IntoIterator<Item = C>,
@@ -23,7 +23,7 @@ impl ViewContext<'_> {
         commands.into_iter().map(|command| self.button(command, on)).collect()
     }
 
-    /// The same for those that are on the page at the moment.
+    /// The buttons of several commands, except the locked and the hidden ones.
     pub(crate) fn visible_buttons<C: Into<Command>>(
         &self,
         commands: impl IntoIterator<Item = C>,
@@ -43,7 +43,7 @@ pub(crate) fn button(
     any_button(command.into(), refusal, on)
 }
 
-/// Not generic, so that the program has it only once.
+/// The body of [`button`]. It isn't generic, so that it is compiled only once.
 fn any_button(command: Command, refusal: Option<Unavailable>, on: &Callback<Command>) -> Html {
     if refusal == Some(Unavailable::Locked) {
         return Html::default();
@@ -67,7 +67,7 @@ fn any_button(command: Command, refusal: Option<Unavailable>, on: &Callback<Comm
     }
 }
 
-/// A picture on a button, if it has one.
+/// The icon with this SVG path; nothing if the path is empty.
 pub(crate) fn icon(path: &'static str) -> Html {
     html! {
         if !path.is_empty() {
@@ -76,11 +76,11 @@ pub(crate) fn icon(path: &'static str) -> Html {
     }
 }
 
-/// A button for a command, with other words on it.
-pub(crate) fn worded(command: impl Into<Command>, words: &'static str, on: &Callback<Command>) -> Html {
+/// A button for a command, with a label other than its control's.
+pub(crate) fn worded(command: impl Into<Command>, label: &'static str, on: &Callback<Command>) -> Html {
     let command = command.into();
     html! {
-        <button type="button" data-control={command.id()} onclick={click(command, on)}>{ words }</button>
+        <button type="button" data-control={command.id()} onclick={click(command, on)}>{ label }</button>
     }
 }
 
@@ -93,13 +93,13 @@ pub(crate) fn menu(
     on: &Callback<Command>,
 ) -> Html {
     let chosen = chosen.into();
-    let place = items.iter().position(|(_, command)| *command == chosen);
+    let index = items.iter().position(|(_, command)| *command == chosen);
     let (names, commands): (Vec<String>, Vec<Command>) = items.into_iter().unzip();
-    let on = on.reform(move |place: usize| commands[place].clone());
-    html! { <Select {id} {label} {names} chosen={place.unwrap_or(0)} {on} /> }
+    let on = on.reform(move |index: usize| commands[index].clone());
+    html! { <Select {id} {label} {names} chosen={index.unwrap_or(0)} {on} /> }
 }
 
-/// The button of a command, which stays pressed.
+/// A toggle button for a command.
 pub(crate) fn choice(command: impl Into<Command>, is_chosen: bool, on: &Callback<Command>) -> Html {
     let command = command.into();
     let control = command.control();
@@ -111,12 +111,12 @@ pub(crate) fn choice(command: impl Into<Command>, is_chosen: bool, on: &Callback
     }
 }
 
-/// Sends a command on a click.
+/// A click handler that sends a command.
 pub(crate) fn click(command: impl Into<Command>, on: &Callback<Command>) -> Callback<MouseEvent> {
     any_click(command.into(), on)
 }
 
-/// Not generic, so that the program has its closure only once.
+/// The body of [`click`]. It isn't generic, so that its closure is compiled only once.
 fn any_click(command: Command, on: &Callback<Command>) -> Callback<MouseEvent> {
     on.reform(move |_| command.clone())
 }
@@ -154,12 +154,12 @@ pub(crate) fn field(
     }
 }
 
-/// A switch with its label in `words`.
+/// An on/off switch that sends a command.
 pub(crate) fn switch(
     command: impl Into<Command>,
     is_on: bool,
     refusal: Option<Unavailable>,
-    words: Html,
+    label: Html,
     on: &Callback<Command>,
 ) -> Html {
     let command = command.into();
@@ -175,7 +175,7 @@ pub(crate) fn switch(
         <label class={classes!("switch", is_on.then_some("on"), is_refused.then_some("dim"))}>
             <input type="checkbox" role="switch" data-control={command.id()} checked={is_on}
                 aria-disabled={is_refused.then_some("true")} {onclick} />
-            <span class="says">{ words }</span>
+            <span class="says">{ label }</span>
             <span class="state" aria-hidden="true">{ if is_on { "on" } else { "off" } }</span>
         </label>
     }

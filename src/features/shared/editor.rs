@@ -48,24 +48,24 @@ pub(crate) fn Editor(EditorProps { label, text, under_way, errors, on_input }: &
             drawn.set_scroll_top(text.scroll_top());
         }
     };
-    let is_wrong = !errors.is_empty();
+    let has_errors = !errors.is_empty();
     html! {
         <div class="editor">
             <div class="drawn" aria-hidden="true">
                 for (number, line) in (1..).zip(text.split('\n')) {
-                    { draw(line, errors.iter().find(|(wrong, ..)| *wrong == number), *under_way == Some(number)) }
+                    { draw(line, errors.iter().find(|(at, ..)| *at == number), *under_way == Some(number)) }
                 }
             </div>
             <textarea ref={node} aria-label={*label} spellcheck="false" autocomplete="off"
-                autocapitalize="off" value={text.to_string()} aria-invalid={is_wrong.to_string()}
-                aria-describedby={is_wrong.then_some("text-errors")} {oninput} {onscroll} />
+                autocapitalize="off" value={text.to_string()} aria-invalid={has_errors.to_string()}
+                aria-describedby={has_errors.then_some("text-errors")} {oninput} {onscroll} />
         </div>
     }
 }
 
-fn draw(line: &str, wrong: Option<&TextError>, is_under_way: bool) -> Html {
-    let class = classes!(wrong.map(|_| "wrong"), is_under_way.then_some("under-way"));
-    let (before, marked, after) = wrong.map_or((line, "", ""), |(_, column, _)| word_at(line, *column));
+fn draw(line: &str, error: Option<&TextError>, is_current: bool) -> Html {
+    let class = classes!(error.map(|_| "wrong"), is_current.then_some("under-way"));
+    let (before, marked, after) = error.map_or((line, "", ""), |(_, column, _)| word_at(line, *column));
     html! { <div {class}>{ before }<u>{ marked }</u>{ after }</div> }
 }
 

@@ -1,4 +1,4 @@
-//! What happens to every feature.
+//! The hooks that the page calls on every feature.
 
 use experiment::Experiment;
 use player::{Player, PlayerEvent};
@@ -9,25 +9,25 @@ use super::pane::Drawing;
 use super::screen::Screen;
 use crate::features::Command;
 
-/// What a feature remembers. The page calls these hooks for all features, and each implements those that it needs.
+/// The hooks of a feature, implemented by its `State`. The page calls them on all features, and each is optional.
 #[allow(unused_variables, reason = "a hook does nothing by default")]
 pub(crate) trait Feature {
-    /// Another run has begun, about which nothing is known yet.
+    /// Called when a new run begins, to reset whatever belonged to the previous one.
     fn begin_run(&mut self) {}
 
-    /// The player tells what has happened.
+    /// Called for each event that the player emits.
     fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, screen: &mut Screen) {}
 
-    /// Playback has come to the next event.
+    /// Called after each step of the simulation during playback, up to thousands of times in a frame.
     fn on_step(&mut self, run: &Experiment) {}
 
-    /// This much wall-clock time has passed.
+    /// Called in each frame, with the wall-clock time since the previous one.
     fn tick(&mut self, elapsed_us: u64, player: &mut Player, screen: &mut Screen) {}
 
-    /// Anything may have changed: the run, the open panel, the open dialog.
+    /// Called after each command and each frame. Anything may have changed: the run, the open panel, the open dialog.
     fn sync(&mut self, player: &Player, screen: &mut Screen) {}
 
-    /// Whether it needs frames to finish its work.
+    /// Whether the feature needs frames to finish its work.
     fn is_busy(&self) -> bool {
         false
     }
@@ -40,12 +40,12 @@ pub(crate) trait Feature {
         false
     }
 
-    /// What a feature in a part shows. The page calls the views of the other features by name.
+    /// The view of a feature in a part. The page calls the views of the other features by name.
     fn view(&self, cx: &ViewContext, on: &Callback<Command>) -> Html {
         Html::default()
     }
 
-    /// Its view as a panel.
+    /// The view of a feature in a part as a panel. Override it if something on it moves in every frame.
     fn drawing(&self, cx: &ViewContext, on: &Callback<Command>) -> Drawing {
         self.view(cx, on).into()
     }

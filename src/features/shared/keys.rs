@@ -46,7 +46,7 @@ pub struct HelpLine {
     pub first: &'static str,
     /// The last key of a range, if several keys in a row do the same.
     pub last: Option<&'static str>,
-    /// What they do.
+    /// What the keys do.
     pub text: String,
 }
 
@@ -60,8 +60,8 @@ pub fn shortcuts(allowed: &Allowed) -> Vec<(&'static str, Vec<HelpLine>)> {
         let groups = all.iter().filter(|group| group.title == title);
         let controls = groups.flat_map(|group| &group.commands).map(|(_, control)| *control);
         for control in controls.filter(|control| allowed.missing(control).is_none()) {
-            for (place, key) in control.keys.iter().enumerate() {
-                add_line(&mut sections, written(key), place == 0, told(control));
+            for (index, key) in control.keys.iter().enumerate() {
+                add_line(&mut sections, written(key), index == 0, help_text(control));
             }
         }
     }
@@ -74,7 +74,7 @@ fn add_line(sections: &mut [(&str, Vec<HelpLine>)], key: &'static str, is_first:
     let mut known = sections.iter_mut().flat_map(|(_, lines)| lines);
     if let Some(line) = known.find(|line| line.first == key) {
         if !line.text.to_ascii_lowercase().contains(&text.to_ascii_lowercase()) {
-            line.text = format!("{} or {}", line.text, lower(text));
+            line.text = format!("{} or {}", line.text, lowercase_first(text));
         }
     } else if let Some((_, lines)) = sections.last_mut().filter(|_| is_first) {
         match lines.last_mut() {
@@ -84,17 +84,17 @@ fn add_line(sections: &mut [(&str, Vec<HelpLine>)], key: &'static str, is_first:
     }
 }
 
-/// What the key of a control does.
-fn told(control: &Control) -> &'static str {
+/// The text in the help for the key of a control.
+fn help_text(control: &Control) -> &'static str {
     if control.id == "close" { "Close, cancel, or leave a text field" } else { control.name }
 }
 
 /// The text with a small first letter, for the middle of a sentence.
-fn lower(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map_or_else(String::new, |first| {
-        std::iter::once(first.to_ascii_lowercase()).chain(letters).collect()
-    })
+fn lowercase_first(text: &str) -> String {
+    let mut chars = text.chars();
+    chars
+        .next()
+        .map_or_else(String::new, |first| std::iter::once(first.to_ascii_lowercase()).chain(chars).collect())
 }
 
 /// The sections of the help. If several commands share a key, the first section comes first.

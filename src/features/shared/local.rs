@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-/// Says so if the address only works on this computer.
+/// A warning if the address only works on this computer; otherwise nothing.
 pub(crate) fn only_here(what_works: &str, address: &str) -> Html {
     if !is_local(address) {
         return html! {};

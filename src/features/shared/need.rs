@@ -25,7 +25,7 @@ impl Need {
         Lesson::named(given.trim()).map(Need::Lesson).or_else(|| Need::of_text(given))
     }
 
-    /// Whether it has not arrived yet.
+    /// Whether this still has to be downloaded.
     pub(crate) fn is_missing(&self) -> bool {
         match self {
             Need::Part(part) => part.constructor().is_none(),

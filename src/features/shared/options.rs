@@ -22,7 +22,7 @@ pub struct Options {
     pub scenario: Option<&'static Lesson>,
     /// The number of the student who does lessons as homework.
     pub student: Option<Number>,
-    /// Their first answers in this lesson so far, as in the event `answer`.
+    /// The student's first answers in this lesson so far, as in the event `answer`.
     pub answers: Option<String>,
     /// The text of a scenario to open instead. It comes from the host page, never from a query.
     pub text: Option<String>,
@@ -36,7 +36,7 @@ pub struct Options {
     pub pin: Option<Pin>,
     /// Whether playback starts automatically; by default only without a scenario.
     pub autoplay: Option<bool>,
-    /// Whether it starts as a presentation.
+    /// Whether the playground starts as a presentation.
     pub present: bool,
     /// The playback speed.
     pub speed: Speed,
@@ -81,7 +81,7 @@ impl Default for Options {
 /// The theme of a playground.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Theme {
-    /// The same as the host page.
+    /// The theme of the host page.
     #[default]
     Auto,
     /// Light.
@@ -204,12 +204,12 @@ pub const ATTRIBUTES: [Attribute; 19] = [
     attribute("panels", "names", "all")
         .allowed("all, none, or names of panels, each with a - before it to hide it")
         .help("The visible panels. The first one in the list is open.")
-        .read(|options, value| keep(&mut options.panels, Panels::read(value))),
+        .read(|options, value| set_list(&mut options.panels, Panels::read(value))),
     attribute("controls", "names", "all")
         .allowed("all, none, or ids and groups of controls, each with a - before it to lock it")
         .help("The controls that visitors may use. Locked controls are not shown and cannot be used in any \
              other way.")
-        .read(|options, value| keep(&mut options.controls, Allowed::read(value))),
+        .read(|options, value| set_list(&mut options.controls, Allowed::read(value))),
     attribute("theme", "name", "auto")
         .allowed("auto, light or dark")
         .help("The theme; auto is the theme of the host page.")
@@ -239,14 +239,14 @@ impl Options {
         ATTRIBUTES.iter().map(|setting| setting.name).collect()
     }
 
-    /// What [`Options::player`] needs.
+    /// The downloads that [`Options::player`] needs.
     pub(crate) fn needs(&self) -> Vec<Need> {
         let scenario = self.text.as_deref().map_or(self.scenario.map(Need::Lesson), Need::of_scenario);
         scenario.into_iter().chain(self.student.as_ref().map(|_| Need::Part(Part::Students))).collect()
     }
 
-    /// A player with the run that these settings open, and a notice for each wrong one. False if their text can't be opened.
-    pub(crate) fn player(&self, seed: u64, wrong: Vec<String>) -> (Player, bool) {
+    /// A player with the run that these settings open, and a notice for each error. False if `text` can't be opened.
+    pub(crate) fn player(&self, seed: u64, errors: Vec<String>) -> (Player, bool) {
         let (servers, load_interval) = (self.servers, self.load);
         let mut player = Player::new(Setup {
             servers,
@@ -268,7 +268,7 @@ impl Options {
         if let Some(seed) = self.seed.filter(|_| player.has_scenario() && player.student().is_none()) {
             player.start(seed);
         }
-        wrong.into_iter().for_each(|notice| player.warn(notice));
+        errors.into_iter().for_each(|notice| player.warn(notice));
         let start = StartPosition { place: self.start, pin: self.pin, plays: self.autoplay == Some(true) };
         // A link still has to be unpacked.
         if self.link.is_some() {
@@ -305,16 +305,16 @@ impl Options {
             let choice = format!(". Use one of {}", Options::names().join(", "));
             unknown(name, "not a setting", &Options::names(), &choice)
         })?;
-        (setting.set)(self, value).map_err(|wrong| {
+        (setting.set)(self, value).map_err(|error| {
             let Attribute { default, allowed, .. } = setting;
-            let wrong = wrong.unwrap_or_else(|| format!("choose {allowed}; using {default}"));
-            format!("{name}={}: {wrong}", short(value))
+            let error = error.unwrap_or_else(|| format!("choose {allowed}; using {default}"));
+            format!("{name}={}: {error}", short(value))
         })
     }
 }
 
 impl Theme {
-    /// All of them.
+    /// All themes.
     pub const ALL: [Theme; 3] = [Theme::Auto, Theme::Light, Theme::Dark];
 
     /// Its name; `None` for the theme of the host page.
@@ -331,14 +331,14 @@ impl Theme {
     }
 }
 
-fn set<T>(place: &mut T, value: Result<T, ValueError>) -> Result<(), ValueError> {
-    *place = value?;
+fn set<T>(target: &mut T, value: Result<T, ValueError>) -> Result<(), ValueError> {
+    *target = value?;
     Ok(())
 }
 
 /// Uses the valid part of a list, whatever else is in it.
-fn keep<T>(place: &mut T, (list, result): (T, Result<(), ValueError>)) -> Result<(), ValueError> {
-    *place = list;
+fn set_list<T>(target: &mut T, (list, result): (T, Result<(), ValueError>)) -> Result<(), ValueError> {
+    *target = list;
     result
 }
 
@@ -540,8 +540,8 @@ mod tests {
             let query = format!("{name}={}", of(name).default);
             assert_eq!(Options::parse(&query), (Options::default(), Vec::new()), "{query}");
         }
-        for (place, setting) in ATTRIBUTES.iter().enumerate() {
-            assert!(ATTRIBUTES[..place].iter().all(|other| other.name != setting.name), "{}", setting.name);
+        for (index, setting) in ATTRIBUTES.iter().enumerate() {
+            assert!(ATTRIBUTES[..index].iter().all(|other| other.name != setting.name), "{}", setting.name);
             assert!(!setting.help.is_empty() && !setting.kind.is_empty(), "{}", setting.name);
         }
     }

@@ -1,40 +1,49 @@
-//! How virtual time passes on the screen: the browser moves messages and timers by itself until something happens.
+//! How virtual time maps to wall-clock time during steady playback.
+//!
+//! While single messages are visible, the browser animates them and the timers by itself (`ui::moving`), and the program
+//! sleeps until the next event. So work is done for each event, not for each frame. A click or a key first brings the page
+//! to the time on the screen.
 
 use player::{Player, Speed};
 
-/// The clock and the timeline go on at least so often.
+/// The longest sleep, so that the clock and the timeline keep moving.
 const MAX_REST_US: u64 = 125_000;
-/// Events that are closer together share a frame, because the gap is too short to see.
+/// The shortest sleep. Events that are closer together share a frame, because the gap is too short to see.
 const MIN_REST_US: u64 = 25_000;
 
-/// Steady playback: each virtual time belongs to a moment of the page's timeline.
+/// Steady playback: a linear map from virtual time to the document timeline, the clock of the browser's animations.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct SteadyPace {
-    /// When virtual time 0 was, or would have been, in milliseconds of that timeline.
+    /// When virtual time 0 was, or would have been, in milliseconds of the document timeline.
     zero_ms: f64,
     speed: Speed,
 }
 
 impl SteadyPace {
-    /// The moment of the page's timeline that belongs to a virtual time.
+    /// Converts a virtual time to a time on the document timeline.
     pub(crate) fn moment_ms(self, virtual_us: u64) -> f64 {
         self.zero_ms + self.speed.wall_us(virtual_us) as f64 / 1_000.0
     }
 
-    /// Finds out how time passes. The current state belongs to `now_ms` of the page's timeline, unless no frames are drawn.
-    pub(crate) fn of(player: &Player, now_ms: Option<f64>, before: Option<SteadyPace>) -> Option<SteadyPace> {
-        /// A smaller difference is only rounded. It is invisible, but everything that moves would start again.
-        const ROUNDED_MS: f64 = 2.0;
+    /// The pace, if playback is steady. `now_ms` is the document time of the current state; `None` without frames.
+    pub(crate) fn of(
+        player: &Player,
+        now_ms: Option<f64>,
+        previous: Option<SteadyPace>,
+    ) -> Option<SteadyPace> {
+        /// A smaller difference is a rounding error. It is invisible, but would restart all animations.
+        const TOLERANCE_MS: f64 = 2.0;
         let speed = player.speed();
         let now_ms = now_ms.filter(|_| player.is_steady() && player.time_passes() == Some(true));
         now_ms.map(|now_ms| {
             let zero_ms = now_ms - speed.wall_us(player.world().now().as_micros()) as f64 / 1_000.0;
-            let same = |pace: &SteadyPace| pace.speed == speed && (pace.zero_ms - zero_ms).abs() < ROUNDED_MS;
-            before.filter(same).unwrap_or(SteadyPace { zero_ms, speed })
+            let same =
+                |pace: &SteadyPace| pace.speed == speed && (pace.zero_ms - zero_ms).abs() < TOLERANCE_MS;
+            previous.filter(same).unwrap_or(SteadyPace { zero_ms, speed })
         })
     }
 
-    /// For how long the program can rest, in wall-clock time: until the next event. None if the next frame may be different.
+    /// How long the program can sleep, in wall-clock time: until the next event. `None` if the next frame may differ.
     pub(crate) fn rest_us(player: &Player, pace: Option<SteadyPace>) -> Option<u64> {
         // Until the pace is known, the browser moves nothing.
         let is_known = |passes: &bool| pace.is_some() || !passes;

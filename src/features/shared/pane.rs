@@ -1,4 +1,8 @@
-//! What a part of the page says about being drawn. `page::Drawings` draws it again when it has changed.
+//! Panes: regions of the page whose rendering is cached.
+//!
+//! What changes in every frame is redrawn when its values differ (`PartialEq`, `ui::memo`). Everything else is a [`Pane`],
+//! which declares what it depends on. `page::drawings` redraws it a few times a second if that has changed. So there are
+//! no dirty flags or counters to forget.
 
 use player::{ANSWER_FIRST, Player};
 use yew::{Callback, Html, html};
@@ -9,7 +13,7 @@ use crate::control::Control;
 use crate::features::{Command, LazyFeature};
 use crate::ui::Drawn;
 
-/// A part of the page that is too expensive to draw in every frame.
+/// A region of the page that is too expensive to draw in every frame.
 #[derive(Clone, Copy)]
 pub(crate) struct Pane {
     /// What changes it during playback.
@@ -37,17 +41,20 @@ pub(crate) enum Follows {
     Actions,
 }
 
-/// A pane as it was drawn some time ago.
+/// The cached rendering of a pane.
 pub(crate) enum Drawing {
+    /// Finished HTML.
     Still(Drawn),
+    /// A cached background, with a foreground that is rendered in every frame.
     Moving(Box<dyn Backdrop>),
 }
 
 /// The expensive part of a drawing on which something moves in every frame.
 pub(crate) trait Backdrop {
-    /// Whether the current moment can be shown on it. Otherwise it is drawn again at once.
+    /// Whether the backdrop is still valid for the current moment. Otherwise it is redrawn at once.
     fn fits(&self, cx: &ViewContext) -> bool;
 
+    /// Renders the current moment on the backdrop.
     fn show(&self, cx: &ViewContext, on: &Callback<Command>) -> Html;
 }
 
@@ -73,12 +80,12 @@ impl Pane {
         }
     }
 
-    /// The part that draws it, unless that is the first file.
+    /// The part that draws this pane, unless that is the first file.
     pub(crate) fn need(self) -> Option<Need> {
         if let PaneSource::Lazy(feature) = self.source { Some(feature.need()) } else { None }
     }
 
-    /// It is hidden as long as this holds.
+    /// Hides the pane while `gives_away` is true, so that it doesn't reveal the answer to a question.
     pub(crate) const fn unless(self, gives_away: fn(&Player) -> bool) -> Pane {
         Pane { gives_away, ..self }
     }
@@ -90,12 +97,12 @@ impl From<Html> for Drawing {
     }
 }
 
-/// In place of what would give away the answer to a question.
+/// The placeholder for a view that would give away the answer to a question.
 pub(crate) fn answer_first() -> Html {
     html! { <p class="answer-first">{ ANSWER_FIRST }{ "." }</p> }
 }
 
-/// What a feature says about its panel beside the stage.
+/// The description of a panel beside the stage: the type of a feature's `PANEL` constant.
 pub(crate) struct PanelEntry {
     /// Its name in settings and in a session.
     pub(crate) name: &'static str,

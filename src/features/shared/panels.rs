@@ -6,7 +6,7 @@ use player::{Player, Scene};
 use super::lists;
 use crate::features::Tab;
 
-/// A part of the page around the stage.
+/// A region of the page around the stage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Panel {
     /// Title, guarantees, sharing and help.
@@ -72,17 +72,17 @@ impl Panels {
         all[0] = ("header", Panel::Header, "title of the run, guarantees, sharing and help");
         all[1] = ("caption", Panel::Caption, "latest event, or the current step of a lesson");
         all[2] = ("card", Panel::Card, "selected server or message, with its actions");
-        let mut place = 3;
-        while place < 3 + Tab::ALL.len() {
-            let tab = Tab::ALL[place - 3];
-            all[place] = (tab.entry().name, Panel::Tab(tab), tab.entry().shows);
-            place += 1;
+        let mut index = 3;
+        while index < 3 + Tab::ALL.len() {
+            let tab = Tab::ALL[index - 3];
+            all[index] = (tab.entry().name, Panel::Tab(tab), tab.entry().shows);
+            index += 1;
         }
-        all[place] = ("transport", Panel::Transport, "play, steps, speed and current time");
+        all[index] = ("transport", Panel::Transport, "play, steps, speed and current time");
         all
     };
 
-    /// Tells a player what is visible. Wherever a lesson for beginners opens, it has little around it, unless the host page
+    /// Adapts a player to the visible panels. A lesson for beginners opens in the simple scene, unless the host page
     /// names panels.
     pub(crate) fn fit(self, player: &mut Player) {
         player.shows_steps = self.shows(Panel::Caption);
@@ -101,11 +101,11 @@ impl Panels {
         // The stage can be the only visible part, so it has a name, too.
         let known: Vec<&str> = names.into_iter().chain(["stage"]).collect();
         let mut panels = Panels::default();
-        let otherwise = format!(": choose from all, none, stage, {}", names.join(", "));
-        let result = lists::read(text, &known, &otherwise, |meant, is_shown| {
-            let bits = meant.map_or(u32::MAX, |place| 1 << place);
+        let suggestion = format!(": choose from all, none, stage, {}", names.join(", "));
+        let result = lists::read(text, &known, &suggestion, |named, is_shown| {
+            let bits = named.map_or(u32::MAX, |index| 1 << index);
             panels.shown = if is_shown { panels.shown | bits } else { panels.shown & !bits };
-            if is_shown && let Some((_, Panel::Tab(tab), _)) = meant.and_then(|place| Panels::ALL.get(place))
+            if is_shown && let Some((_, Panel::Tab(tab), _)) = named.and_then(|index| Panels::ALL.get(index))
             {
                 panels.first = panels.first.or(Some(*tab));
             }
@@ -113,10 +113,10 @@ impl Panels {
         (panels, result)
     }
 
-    /// These panels, without those that are hidden.
+    /// The intersection of the visible panels and `panels`.
     pub fn only(self, panels: &[Panel]) -> Panels {
         let wanted = (0..).zip(Panels::ALL).filter(|(_, (_, panel, _))| panels.contains(panel));
-        let wanted: u32 = wanted.map(|(place, _)| 1 << place).sum();
+        let wanted: u32 = wanted.map(|(index, _)| 1 << index).sum();
         Panels { shown: self.shown & wanted, ..self }
     }
 
@@ -125,31 +125,31 @@ impl Panels {
         self.shows_first(|(_, known, _)| *known == panel)
     }
 
-    /// The same for a name.
+    /// Whether the panel with this name is visible.
     pub fn has(self, name: &str) -> bool {
         self.shows_first(|(known, ..)| *known == name)
     }
 
-    fn shows_first(self, is_it: impl Fn(&(&str, Panel, &str)) -> bool) -> bool {
-        Panels::ALL.iter().position(is_it).is_some_and(|place| self.shown & 1 << place != 0)
+    fn shows_first(self, matches: impl Fn(&(&str, Panel, &str)) -> bool) -> bool {
+        Panels::ALL.iter().position(matches).is_some_and(|index| self.shown & 1 << index != 0)
     }
 
     /// The panel beside the stage that is open first: the first one in the list, or the default one if it
     /// is visible. There is nothing to compare at the start.
     pub fn first_tab(self) -> Tab {
         let first = self.first.filter(|tab| *tab != Tab::Compare && self.shows(Panel::Tab(*tab)));
-        first.unwrap_or_else(|| self.usual(|tab| tab != Tab::Compare))
+        first.unwrap_or_else(|| self.default_tab(|tab| tab != Tab::Compare))
     }
 
     /// The panel below the logs until the visitor opens another one; the logs if there is none.
     pub fn below_logs(self) -> Tab {
-        self.usual(|tab| tab != Tab::Logs && tab != Tab::Compare)
+        self.default_tab(|tab| tab != Tab::Logs && tab != Tab::Compare)
     }
 
-    fn usual(self, fits: impl Fn(Tab) -> bool) -> Tab {
+    fn default_tab(self, fits: impl Fn(Tab) -> bool) -> Tab {
         let fits = |tab: &Tab| self.shows(Panel::Tab(*tab)) && fits(*tab);
-        let usual = Some(Tab::default()).filter(fits);
-        usual.or_else(|| Tab::ALL.iter().copied().find(fits)).unwrap_or(Tab::Logs)
+        let default = Some(Tab::default()).filter(fits);
+        default.or_else(|| Tab::ALL.iter().copied().find(fits)).unwrap_or(Tab::Logs)
     }
 }
 

@@ -12,7 +12,7 @@ use super::need::Need;
 use super::screen::Screen;
 use crate::features::{Command, LazyFeature};
 
-/// A large value in a command. The first file copies and compares commands, and with this it needs no code of the value's part.
+/// A large value in a command, cloned and compared by pointer. So the first file needs no code of the value's part.
 #[derive(Debug)]
 pub struct SharedValue<T>(pub Rc<T>);
 
@@ -48,7 +48,7 @@ impl From<wasm_split_helpers::SplitLoaderError> for DownloadError {
 /// Creates the state of each feature of one part.
 pub(crate) type Constructor = fn(LazyFeature) -> Option<Box<dyn Loaded>>;
 
-/// The state of a feature whose part has arrived. Other features' commands are ignored.
+/// The state of a loaded lazy feature, with a type-erased `CommandHandler`. Other features' commands are ignored.
 pub(crate) trait Loaded: Feature + Any {
     fn availability(&self, command: &Command, cx: &ViewContext) -> Availability;
     fn missing(&self, command: &Command, cx: &ViewContext) -> Option<&'static str>;
@@ -58,6 +58,12 @@ pub(crate) trait Loaded: Feature + Any {
 
 /// Defines an async function that downloads a part, and then returns a value from there. Code that only this value reaches
 /// is in that part's files.
+///
+/// ```text
+/// entry! { pub fn name() -> Type, in chunk { body } }
+/// ```
+///
+/// This defines `async fn name() -> Result<Type, DownloadError>`. Without the feature `split`, it returns at once.
 macro_rules! entry {
     ($(#[$doc:meta])* $vis:vis fn $name:ident() -> $type:ty, in $part:ident { $($body:tt)* }) => {
         $(#[$doc])*

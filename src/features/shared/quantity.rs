@@ -5,7 +5,7 @@ pub(crate) use sim::SettingValue as Value;
 
 use crate::text::{decimal, parse_decimal};
 
-/// A value as people write it.
+/// Formats a value with its unit.
 pub(crate) fn write(unit: SettingUnit, Value { min, max }: Value) -> String {
     let (name, number): (&str, fn(u64) -> String) = match unit {
         Span | Duration if min < 1_000_000 => (" ms", decimal),
@@ -20,10 +20,10 @@ pub(crate) fn write(unit: SettingUnit, Value { min, max }: Value) -> String {
 /// Parses a value or a range. The default unit applies if none is written. A unit after the second end
 /// applies to both.
 pub(crate) fn read(unit: SettingUnit, text: &str) -> Option<Value> {
-    let (first, second) = ends(text).unwrap_or((text, text));
-    let ((min, own), (max, name)) = (parts(first), parts(second));
-    let own = if own.is_empty() { name } else { own };
-    Some(Value { min: scaled(unit, min, own)?, max: scaled(unit, max, name)? })
+    let (first, second) = split_range(text).unwrap_or((text, text));
+    let ((min, first_name), (max, name)) = (split_unit(first), split_unit(second));
+    let first_name = if first_name.is_empty() { name } else { first_name };
+    Some(Value { min: scaled(unit, min, first_name)?, max: scaled(unit, max, name)? })
 }
 
 fn scaled(unit: SettingUnit, number: &str, name: &str) -> Option<u64> {
@@ -31,31 +31,31 @@ fn scaled(unit: SettingUnit, number: &str, name: &str) -> Option<u64> {
     match (unit, name) {
         (Span | Duration, "" | "ms") => Some(value),
         (Span | Duration, "s") => Some(value * 1_000),
-        (Span | Duration, "us" | "µs" | "μs") => whole(value, 1_000),
-        (Percent, "" | "%") => whole(value, 100),
-        (Count | Switch, "") => whole(value, 1_000),
+        (Span | Duration, "us" | "µs" | "μs") => divide_exactly(value, 1_000),
+        (Percent, "" | "%") => divide_exactly(value, 100),
+        (Count | Switch, "") => divide_exactly(value, 1_000),
         _ => None,
     }
 }
 
-fn whole(value: u64, part: u64) -> Option<u64> {
-    value.is_multiple_of(part).then_some(value / part)
+fn divide_exactly(value: u64, divisor: u64) -> Option<u64> {
+    value.is_multiple_of(divisor).then_some(value / divisor)
 }
 
 /// The ends of a range: *10–20*, *10-20* or, as in scenarios, *10..20*.
-fn ends(text: &str) -> Option<(&str, &str)> {
+fn split_range(text: &str) -> Option<(&str, &str)> {
     // Without the string search of the standard library, which would make the page larger.
     let dots = text.as_bytes().windows(2).position(|two| two == b"..").map(|at| (at, 2));
     let dash = || {
-        let found = text.char_indices().find(|(_, letter)| matches!(letter, '-' | '–'));
-        found.map(|(at, letter)| (at, letter.len_utf8()))
+        let found = text.char_indices().find(|(_, character)| matches!(character, '-' | '–'));
+        found.map(|(at, character)| (at, character.len_utf8()))
     };
     let (at, length) = dots.or_else(dash)?;
     Some((&text[..at], &text[at + length..]))
 }
 
-/// A number and its unit.
-fn parts(text: &str) -> (&str, &str) {
+/// Splits a text into its number and its unit.
+fn split_unit(text: &str) -> (&str, &str) {
     let text = text.trim();
     let at = text.bytes().position(|byte| !byte.is_ascii_digit() && byte != b'.').unwrap_or(text.len());
     (&text[..at], text[at..].trim())

@@ -1,4 +1,4 @@
-//! How the player is shown, and what features ask of the page.
+//! The UI state that features share, and their queues of side effects and follow-up commands.
 
 use std::collections::VecDeque;
 
@@ -15,7 +15,7 @@ use super::panels::{Panel, Panels, ScenarioTab};
 use crate::effect::{Focus, SideEffect};
 use crate::features::{Command, Part, Tab};
 
-/// What several features must know, and the player doesn't: it has no panels and no browser.
+/// The UI state that several features share. The player doesn't have it, because it knows no panels and no browser.
 #[derive(Default)]
 pub struct Screen {
     /// The panels that the host page shows.
@@ -30,11 +30,11 @@ pub struct Screen {
     pub has_address: bool,
     /// Whether messages jump instead of moving smoothly.
     pub reduced_motion: bool,
-    /// Whether it was tried to fill the screen, which needs a key or a click.
-    pub(crate) has_filled: bool,
+    /// Whether full screen was requested, which needs a key or a click.
+    pub(crate) has_tried_full_screen: bool,
     /// Whether the browser is unpacking a link.
     pub(crate) is_unpacking: bool,
-    /// What the tools in parts tell the rest of the page.
+    /// The state that lazy features publish.
     pub(crate) tools: ToolFacts,
     /// Which events are listed.
     pub(crate) filter: Filter,
@@ -49,11 +49,11 @@ pub struct Screen {
     pub(crate) redraw: Redraw,
     /// The preferences that belong to no feature.
     pub(crate) preferences: Preferences,
-    /// The commands that follow this one.
+    /// The follow-up commands, which run after the current one.
     pub(in crate::features) next: VecDeque<Command>,
 }
 
-/// What the tools in parts tell the rest of the page, which can't ask them.
+/// The state that lazy features publish for the rest of the page, which can't call their code.
 #[derive(Default)]
 pub(crate) struct ToolFacts {
     /// Whether nothing may say what is wrong with the servers, because the visitor wants to find out.
@@ -79,7 +79,8 @@ pub(crate) struct ToolFacts {
 pub(crate) struct Preferences {
     /// Whether the visitor has switched single-character shortcuts off.
     pub(crate) ignores_characters: bool,
-    /// The stored lines that no feature has read yet.
+    /// The stored lines that no feature has read yet. They are written back, because they may belong to a part that this
+    /// visit doesn't load.
     pub(crate) unclaimed: Vec<String>,
     /// Whether any preference has changed.
     pub(crate) has_changed: bool,
@@ -100,7 +101,7 @@ pub(crate) enum Redraw {
 }
 
 impl Screen {
-    /// Runs another feature's command after this one. It needs no control of its own.
+    /// Queues a command, usually another feature's, to run after the current one. Locks don't apply to it.
     pub(crate) fn then(&mut self, command: impl Into<Command>) {
         self.next.push_back(command.into());
     }
@@ -114,7 +115,7 @@ impl Screen {
         match event {
             PlayerEvent::RunBegan => (self.filter.rule, self.dialog, self.is_unpacking) = (None, None, false),
             PlayerEvent::Chose if self.tab == Tab::Scenario => self.tab = self.panels.first_tab(),
-            PlayerEvent::Reopened(source, view) => self.view_as(view, source.is_again()),
+            PlayerEvent::Reopened(source, view) => self.restore_view(view, source.is_again()),
             PlayerEvent::Answered(request, answer) => {
                 self.effects.push(SideEffect::Answer(*request, answer.clone()))
             }
@@ -171,7 +172,7 @@ impl Screen {
         }
     }
 
-    /// The same, if it isn't opened by its tab. It gets the focus, so that a screen reader announces it.
+    /// Opens a panel from elsewhere than its tab, and focuses it so that a screen reader announces it.
     pub(crate) fn enter_tab(&mut self, tab: Tab) {
         let before = self.open_panel();
         self.open_tab(tab);
@@ -204,8 +205,8 @@ impl Screen {
 
     /// Closes the open dialog with its notices, and returns the focus to where it was before.
     pub(crate) fn close_dialog(&mut self, player: &mut Player) {
-        if let Some((_, told)) = self.dialog.take() {
-            player.notices.drop_since(told);
+        if let Some((_, notice_count)) = self.dialog.take() {
+            player.notices.drop_since(notice_count);
             self.focus(Focus::Back);
         }
     }
@@ -231,7 +232,7 @@ impl Screen {
         vec![format!("tab {}", self.tab.name()), format!("speed {}", player.speed())]
     }
 
-    /// The session with these lines.
+    /// The session as text, with these lines for the state of the view.
     pub(crate) fn session_with(
         &self,
         mut view: Vec<String>,
@@ -241,7 +242,7 @@ impl Screen {
         player.session_with(view)
     }
 
-    fn view_as(&mut self, view: &[String], is_again: bool) {
+    fn restore_view(&mut self, view: &[String], is_again: bool) {
         self.filter.routine = view.iter().any(|line| line.split(' ').next() == Some("routine"));
         for name in view.iter().filter_map(|line| line.strip_prefix("tab ")) {
             // A shared moment opens with its explanation, not with the list of lessons.

@@ -6,7 +6,7 @@ use player::{Player, SessionSource};
 use super::allowed::locked_content;
 use super::screen::Screen;
 
-/// The host page's own sessions may use locked controls.
+/// Whether a session from this source may use locked controls, as the host page's own may.
 pub(crate) fn is_trusted(source: SessionSource) -> bool {
     matches!(source, SessionSource::Page | SessionSource::Return)
 }
@@ -20,9 +20,9 @@ pub(crate) fn open_text(
 ) -> Result<(), String> {
     let session = Session::parse(text).map_err(|error| error.to_string())?;
     if !is_trusted(source)
-        && let Some(right) = screen.allowed.missing_for_session(&session, player)
+        && let Some(id) = screen.allowed.missing_for_session(&session, player)
     {
-        return Err(locked_content(right));
+        return Err(locked_content(id));
     }
     player.open_session(source, session);
     Ok(())

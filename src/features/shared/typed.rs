@@ -1,4 +1,4 @@
-//! Typing and setting the value of a dial.
+//! The text inputs for settings of the world: editing, validating and applying a value.
 
 use sim::{Action, Refused};
 
@@ -6,7 +6,7 @@ use super::quantity::Value;
 use crate::features::prelude::*;
 use crate::features::shared::dial::WorldSetting;
 
-/// What is being typed for a dial, and what is wrong with the latest value.
+/// The text that is being typed for a setting, and the error of the latest value.
 #[derive(Default)]
 pub(crate) struct Typed {
     typed: Option<(WorldSetting, String)>,
@@ -15,53 +15,56 @@ pub(crate) struct Typed {
 
 impl Typed {
     /// The value that is being typed for this setting.
-    pub(crate) fn typed(&self, dial: WorldSetting) -> Option<&str> {
-        self.typed.as_ref().filter(|(known, _)| *known == dial).map(|(_, text)| &**text)
+    pub(crate) fn typed(&self, setting: WorldSetting) -> Option<&str> {
+        self.typed.as_ref().filter(|(known, _)| *known == setting).map(|(_, text)| &**text)
     }
 
     /// What is wrong with the latest value of this setting, and what to do.
-    pub(crate) fn wrong(&self, dial: WorldSetting) -> Option<&str> {
-        self.wrong.as_ref().filter(|(known, _)| *known == dial).map(|(_, why)| &**why)
+    pub(crate) fn wrong(&self, setting: WorldSetting) -> Option<&str> {
+        self.wrong.as_ref().filter(|(known, _)| *known == setting).map(|(_, why)| &**why)
     }
 
     /// The value of a setting, as it is or as it was typed.
-    pub(crate) fn value_of(&self, dial: WorldSetting, player: &Player) -> String {
-        self.typed(dial).map_or_else(|| dial.write(dial.read(player.world()).value), str::to_owned)
+    pub(crate) fn value_of(&self, setting: WorldSetting, player: &Player) -> String {
+        self.typed(setting).map_or_else(|| setting.write(setting.read(player.world()).value), str::to_owned)
     }
 
-    pub(crate) fn type_in(&mut self, dial: WorldSetting, text: String, player: &Player) {
+    /// Stores the text that is being typed for a setting.
+    pub(crate) fn type_in(&mut self, setting: WorldSetting, text: String, player: &Player) {
         // An error stays until it is corrected.
-        let check = |deed: &Action| player.world().check(deed).map_err(refusal);
-        let checked = || deeds(dial, dial.parse(&text), &text, player)?.iter().try_for_each(check);
-        self.wrong = self.wrong(dial).and_then(|_| checked().err()).map(|why| (dial, why));
-        self.typed = Some((dial, text));
+        let check = |action: &Action| player.world().check(action).map_err(refusal);
+        let checked =
+            || actions_for(setting, setting.parse(&text), &text, player)?.iter().try_for_each(check);
+        self.wrong = self.wrong(setting).and_then(|_| checked().err()).map(|why| (setting, why));
+        self.typed = Some((setting, text));
     }
 
-    /// A slider or a handle was released here.
-    pub(crate) fn release(&mut self, dial: WorldSetting, value: Option<Value>, player: &mut Player) {
+    /// Applies the value at which a slider or a handle was released.
+    pub(crate) fn release(&mut self, setting: WorldSetting, value: Option<Value>, player: &mut Player) {
         self.typed = None;
-        self.set(dial, Ok(value), &dial.write(value), player);
+        self.set(setting, Ok(value), &setting.write(value), player);
     }
 
-    pub(crate) fn enter(&mut self, dial: WorldSetting, player: &mut Player) {
-        let Some(text) = self.typed(dial).map(str::to_owned) else {
+    /// Applies the text that was typed for a setting.
+    pub(crate) fn enter(&mut self, setting: WorldSetting, player: &mut Player) {
+        let Some(text) = self.typed(setting).map(str::to_owned) else {
             return;
         };
-        self.set(dial, dial.parse(&text), &text, player);
+        self.set(setting, setting.parse(&text), &text, player);
         // An invalid value stays, so that it can be corrected.
         if self.wrong.is_none() {
             self.typed = None;
         }
     }
 
-    fn set(&mut self, dial: WorldSetting, value: TypedValue, text: &str, player: &mut Player) {
-        let shown = dial.read(player.world());
-        let is_so = !shown.differs && value == Ok(shown.value);
-        let done = match deeds(dial, value, text, player) {
-            _ if is_so => Ok(()),
-            deeds => deeds.and_then(|deeds| player.act_all(deeds).map_err(refusal)),
+    fn set(&mut self, setting: WorldSetting, value: TypedValue, text: &str, player: &mut Player) {
+        let shown = setting.read(player.world());
+        let is_unchanged = !shown.differs && value == Ok(shown.value);
+        let done = match actions_for(setting, value, text, player) {
+            _ if is_unchanged => Ok(()),
+            actions => actions.and_then(|actions| player.act_all(actions).map_err(refusal)),
         };
-        self.wrong = done.err().map(|why| (dial, why));
+        self.wrong = done.err().map(|why| (setting, why));
     }
 }
 
@@ -69,8 +72,13 @@ impl Typed {
 type TypedValue = Result<Option<Value>, &'static str>;
 
 /// The actions that set a value, or what is wrong with it and what to do.
-fn deeds(dial: WorldSetting, value: TypedValue, text: &str, player: &Player) -> Result<Vec<Action>, String> {
-    value.and_then(|value| dial.deeds(value, player.world())).map_err(|expected| match text.trim() {
+fn actions_for(
+    setting: WorldSetting,
+    value: TypedValue,
+    text: &str,
+    player: &Player,
+) -> Result<Vec<Action>, String> {
+    value.and_then(|value| setting.deeds(value, player.world())).map_err(|expected| match text.trim() {
         "" => text::capital(expected),
         text => format!("“{text}” is not valid: {expected}"),
     })

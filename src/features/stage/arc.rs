@@ -13,7 +13,7 @@ use crate::ui::{Movement, moving};
 pub(super) enum Left {
     /// In thousandths.
     Part(u64),
-    /// All of it, and the browser lets it run out, between two moments of the page's timeline.
+    /// The browser animates the whole arc, between these two times of the document timeline.
     Runs([f64; 2]),
 }
 
@@ -25,14 +25,14 @@ pub(super) struct Remaining {
 }
 
 impl Remaining {
-    /// What is left of it, in thousandths.
+    /// The remaining part, in thousandths.
     pub(super) fn part(self) -> u64 {
         /// About a pixel of the arc.
         const STEP: u64 = 4;
         self.left.as_micros() * (1_000 / STEP) / self.all.as_micros().max(1) * STEP
     }
 
-    /// The same, for the browser if time passes steadily.
+    /// The remaining part for the arc: an animation during steady playback, otherwise a fixed value.
     pub(super) fn on(self, host: &Host, now: Time, pace: Option<SteadyPace>) -> Left {
         let Some(pace) = pace else {
             return Left::Part(self.part());

@@ -12,18 +12,18 @@ pub(crate) struct Bar {
     buttons: Vec<CheckedCommand>,
     /// How to use the selected tool.
     hint: Option<String>,
-    /// The ways of the chosen link, from the lower number to the higher one and back, and whether each is cut.
+    /// The directions of the chosen link, from the lower number to the higher one and back, and whether each is cut.
     link: Option<[(ServerId, ServerId, bool); 2]>,
     /// The number of the visitor's requests that are queued.
     pub(super) waiting: usize,
-    /// Whether it stands beside the task of a lesson, and leaves the stage its room.
+    /// Whether it is shown beside the task of a lesson instead of on the stage.
     pub(super) is_with_task: bool,
 }
 
 /// The current toolbar.
 pub(crate) fn bar(cx: &FeatureContext<State>) -> Bar {
-    use stage::Command::{Choose, Cut, HealAll, Part, PutAway, Send};
-    let all = [Send, Cut, Choose, Part, PutAway, HealAll];
+    use stage::Command::{CancelTool, Choose, Cut, HealAll, Part, Send};
+    let all = [Send, Cut, Choose, Part, CancelTool, HealAll];
     let world = cx.player.world();
     let client = world.clients().iter().find(|client| client.id() == cx.player.request.client);
     let link = cx.state.link.filter(|(_, high)| world.host(*high).is_some());
@@ -67,15 +67,15 @@ pub(super) fn tools((bar, on): &(Bar, Callback<Command>)) -> Html {
             if let Some(hint) = &bar.hint {
                 <p class="tool-hint" role="status">{ hint }</p>
             }
-            if let Some(ways) = bar.link {
-                { link_bar(ways, on) }
+            if let Some(directions) = bar.link {
+                { link_bar(directions, on) }
             }
         </div>
     }
 }
 
-fn link_bar(ways: [(ServerId, ServerId, bool); 2], on: &Callback<Command>) -> Html {
-    let [(low, high, _), _] = ways;
+fn link_bar(directions: [(ServerId, ServerId, bool); 2], on: &Callback<Command>) -> Html {
+    let [(low, high, _), _] = directions;
     let way = |command: stage::Command, (from, to, cut): (ServerId, ServerId, bool)| {
         let sentence = if cut { "is cut. Heal it" } else { "is intact. Cut it" };
         html! {
@@ -88,8 +88,8 @@ fn link_bar(ways: [(ServerId, ServerId, bool); 2], on: &Callback<Command>) -> Ht
     };
     html! {
         <div class="tool-row link-bar" role="group" aria-label={format!("Link {low}–{high}")}>
-            { way(stage::Command::TurnForth, ways[0]) }
-            { way(stage::Command::TurnBack, ways[1]) }
+            { way(stage::Command::ToggleForward, directions[0]) }
+            { way(stage::Command::ToggleBackward, directions[1]) }
             { button(look::Command::Close, None, on) }
         </div>
     }

@@ -4,7 +4,7 @@ use player::Highlight;
 use sim::BranchId;
 
 use super::inputs::StageInputs;
-use super::picture::{PictureView, ground, picture, view};
+use super::picture::{PictureView, background, picture, view};
 use crate::features::look;
 use crate::features::prelude::*;
 use crate::ui::memo;
@@ -30,7 +30,7 @@ pub(crate) fn beside(cx: &ViewContext, on: &Callback<Command>) -> Html {
     };
     let end = (now < cx.player.world().now()).then(|| format!(" at its end ({} s)", text::seconds(now)));
     let name = name(cx.player, compare.branches[1]) + &end.unwrap_or_default();
-    html! { <Beside view={view(ground(inputs), inputs)} {name} {on} /> }
+    html! { <Beside view={view(background(inputs), inputs)} {name} {on} /> }
 }
 
 /// The name of the current branch, during a comparison.

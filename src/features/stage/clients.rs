@@ -33,7 +33,7 @@ fn client(asked: &Asked, server: ServerId, ring: Ring) -> Html {
         operation => text::operation(operation),
     };
     let reads = matches!(asked.operation, Operation::Get { .. });
-    let (told, is_done) = match asked.end {
+    let (answer, is_done) = match asked.end {
         None => ("waiting".to_owned(), false),
         Some((_, End::GaveUp)) => ("no answer".to_owned(), false),
         Some((_, End::Answered(Answer::Done { value: Some(value) }))) if reads => (value.to_string(), true),
@@ -41,11 +41,11 @@ fn client(asked: &Asked, server: ServerId, ring: Ring) -> Html {
         Some(_) => ("done ✓".to_owned(), true),
     };
     html! {
-        <g key={server.number()} class={classes!("asker", is_done.then_some("told"))} transform={translate(place(ring, server))}
-            role="img" aria-label={format!("A client asks {server}: {asks}. {told}")}>
+        <g key={server.number()} class={classes!("asker", is_done.then_some("told"))} transform={translate(position(ring, server))}
+            role="img" aria-label={format!("A client asks {server}: {asks}. {answer}")}>
             <rect x={px(-HALF.x)} y={px(-HALF.y)} width={px(2.0 * HALF.x)} height={px(2.0 * HALF.y)} rx="8" />
             <text y="-4">{ asks }</text>
-            <text class="answer-given" y="16">{ told }</text>
+            <text class="answer-given" y="16">{ answer }</text>
         </g>
     }
 }
@@ -54,8 +54,8 @@ fn client(asked: &Asked, server: ServerId, ring: Ring) -> Html {
 const HALF: Vector = Vector { x: 58.0, y: 24.0 };
 
 /// Where there is room for a client: beside its server, or else on the side away from the server's name.
-fn place(ring: Ring, server: ServerId) -> Vector {
-    let at = ring.place(server);
+fn position(ring: Ring, server: ServerId) -> Vector {
+    let at = ring.position(server);
     let [left, _, width, _] = ring.view_box();
     let edge = left + width - HALF.x;
     let beside = at.x + ring.side(server) * (ring.body + 14.0 + HALF.x);

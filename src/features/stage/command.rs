@@ -3,7 +3,7 @@
 use player::servers::{all_of, is_any_cut};
 use sim::{LinkAction, Links};
 
-use super::tools::{around, change_links, cut_across, part, turn_between};
+use super::tools::{around, change_links, cut_across, partition, toggle_between};
 use super::{State, Tool};
 use crate::features::prelude::*;
 
@@ -23,22 +23,22 @@ commands! {
         Cut = button("cut", "Cut", "Cut links").icon(icon::CUT)
             .help("Draw a line across links or around servers, or select two servers by number").keys(&["q"]);
         /// Cancel the tool.
-        PutAway = button("put-away", "Cancel", "Cancel").keys(&["Escape", "q"]).always();
+        CancelTool = button("put-away", "Cancel", "Cancel").keys(&["Escape", "q"]).always();
         /// Cut or heal the chosen link from the lower to the higher number.
-        TurnForth = button("turn-forth", "→", "Cut or heal the link one way").keys(&["j"]);
-        /// Cut or heal it in the other direction.
-        TurnBack = button("turn-back", "←", "Cut or heal the link the other way").keys(&["J"]);
+        ToggleForward = button("turn-forth", "→", "Cut or heal the link one way").keys(&["j"]);
+        /// Cut or heal the chosen link from the higher to the lower number.
+        ToggleBackward = button("turn-back", "←", "Cut or heal the link the other way").keys(&["J"]);
         /// Draw a line across these links, each pair once.
         Stroke(Vec<(ServerId, ServerId)>) = one_of(&["cut"]);
         /// Cut a link both ways, or heal it if it was cut in any way; then it is the chosen link.
-        TurnLink(ServerId, ServerId) = one_of(&["cut"]);
+        ToggleLink(ServerId, ServerId) = one_of(&["cut"]);
         /// Separate this group from the others.
         Split(ServerSet) = button("part", "Partition", "Separate the selected servers");
         /// Heal all links between a group and the others.
         Rejoin(ServerSet) = one_of(&["heal-all"]);
         /// Use the tool on a server.
         Pick(ServerId);
-        /// Put the tool and the chosen link away.
+        /// Cancel the tool and deselect the link.
         Clear;
     }
 }
@@ -59,11 +59,13 @@ impl CommandHandler<State> for Command {
             }
             (Command::Part, _) => Availability::Hidden,
             (Command::Clear, tool) => Availability::visible_if(tool.is_some() || cx.state.link.is_some()),
-            (Command::PutAway | Command::Pick(_), tool) => Availability::visible_if(tool.is_some()),
+            (Command::CancelTool | Command::Pick(_), tool) => Availability::visible_if(tool.is_some()),
             (Command::HealAll, _) => {
                 Availability::disabled_if(!is_any_cut(cx.player.world()), "No link is cut")
             }
-            (Command::TurnForth | Command::TurnBack, _) => Availability::visible_if(cx.state.link.is_some()),
+            (Command::ToggleForward | Command::ToggleBackward, _) => {
+                Availability::visible_if(cx.state.link.is_some())
+            }
             _ => Availability::Enabled,
         }
     }
@@ -77,21 +79,21 @@ impl CommandHandler<State> for Command {
             Command::Send => player.send(player.selected_server()),
             Command::Choose => state.tool = Some(Tool::Part(ServerSet::EMPTY)),
             Command::Cut => state.tool = Some(Tool::Cut(None)),
-            Command::PutAway => state.tool = None,
+            Command::CancelTool => state.tool = None,
             Command::Clear => (state.tool, state.link) = (None, None),
             Command::Pick(server) => state.use_tool(server, player),
             Command::Part => {
                 if let Some(Tool::Part(chosen)) = state.tool.take() {
-                    part(chosen, player);
+                    partition(chosen, player);
                 }
             }
-            Command::Split(group) => part(group, player),
+            Command::Split(group) => partition(group, player),
             Command::Stroke(crossed) => cut_across(&crossed, player),
-            Command::TurnLink(one, other) => state.turn_link(one, other, player),
-            Command::TurnForth | Command::TurnBack => {
+            Command::ToggleLink(one, other) => state.toggle_link(one, other, player),
+            Command::ToggleForward | Command::ToggleBackward => {
                 if let Some((low, high)) = state.link {
-                    let (from, to) = if self == Command::TurnForth { (low, high) } else { (high, low) };
-                    turn_between(from, to, false, player);
+                    let (from, to) = if self == Command::ToggleForward { (low, high) } else { (high, low) };
+                    toggle_between(from, to, false, player);
                 }
             }
             Command::Rejoin(group) => change_links(around(group, player.world()), LinkAction::Heal, player),

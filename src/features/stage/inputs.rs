@@ -54,7 +54,7 @@ impl<'a> StageInputs<'a> {
         }
     }
 
-    /// The same as the visitor sees it.
+    /// The player's world as the visitor sees it, with the tool and the highlights.
     pub(crate) fn of(cx: &FeatureContext<'a, State>) -> StageInputs<'a> {
         let (state, player, screen) = (cx.state, cx.player, cx.screen);
         let is_fast = player.is_playing() && (!player.speed().is_readable() || player.is_hurrying());
@@ -99,7 +99,7 @@ pub(super) fn progress(now: Time, inputs: StageInputs<'_>, id: MessageId, flight
 }
 
 /// Makes a shape a button: it reacts to clicks, and to Enter and Space unless it is selected.
-pub(super) fn pressed(
+pub(super) fn press_handlers(
     on: &Callback<Command>,
     action: Command,
     is_chosen: bool,

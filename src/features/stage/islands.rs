@@ -5,7 +5,7 @@ use player::servers::{able, decides, sides};
 use raft::Flaw;
 use sim::Status;
 
-use super::inputs::pressed;
+use super::inputs::press_handlers;
 use super::ring::{Ring, Trajectory, translate};
 use crate::features::prelude::*;
 use crate::features::stage;
@@ -17,16 +17,16 @@ pub(crate) struct NetworkSide {
     pub(crate) servers: ServerSet,
     /// The number of running voters in the group, and of all voters.
     votes: (u32, u32),
-    standing: Standing,
+    quorum: QuorumStatus,
 }
 
 /// What a group can do.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Standing {
+enum QuorumStatus {
     /// It has a majority, so it can elect a leader and commit entries.
-    Decides,
+    Majority,
     /// It has a leader, but cannot commit entries.
-    LeadsInVain(ServerId),
+    LeaderWithoutMajority(ServerId),
     /// It has no majority, but because of a flaw, that may not matter.
     Flawed,
     /// It cannot elect a leader.
@@ -55,13 +55,13 @@ fn group(world: &World, servers: ServerSet) -> NetworkSide {
     let leads = hosts().find(|host| host.status() == Status::Leader);
     let membership = hosts().max_by_key(|host| host.term()).map(Host::membership).unwrap_or_default();
     let voters = membership.voters.union(membership.outgoing);
-    let standing = match leads {
-        _ if decides(world, servers) => Standing::Decides,
-        Some(_) if world.setup().flaws().has(Flaw::CommitWithoutQuorum) => Standing::Flawed,
-        Some(leader) => Standing::LeadsInVain(leader.id()),
-        None => Standing::NoLeader,
+    let quorum = match leads {
+        _ if decides(world, servers) => QuorumStatus::Majority,
+        Some(_) if world.setup().flaws().has(Flaw::CommitWithoutQuorum) => QuorumStatus::Flawed,
+        Some(leader) => QuorumStatus::LeaderWithoutMajority(leader.id()),
+        None => QuorumStatus::NoLeader,
     };
-    NetworkSide { servers, votes: (able.intersection(voters).len(), voters.len()), standing }
+    NetworkSide { servers, votes: (able.intersection(voters).len(), voters.len()), quorum }
 }
 
 impl NetworkSide {
@@ -70,12 +70,12 @@ impl NetworkSide {
         format!("{} of {}", self.votes.0, self.votes.1)
     }
 
-    fn standing(&self) -> String {
-        match self.standing {
-            Standing::Decides => "majority".to_owned(),
-            Standing::LeadsInVain(leader) => format!("{leader} can't commit"),
-            Standing::Flawed => "no majority".to_owned(),
-            Standing::NoLeader => "no leader".to_owned(),
+    fn quorum(&self) -> String {
+        match self.quorum {
+            QuorumStatus::Majority => "majority".to_owned(),
+            QuorumStatus::LeaderWithoutMajority(leader) => format!("{leader} can't commit"),
+            QuorumStatus::Flawed => "no majority".to_owned(),
+            QuorumStatus::NoLeader => "no leader".to_owned(),
         }
     }
 
@@ -86,7 +86,7 @@ impl NetworkSide {
         match seen {
             Labels::Servers => format!("{servers} can reach each other"),
             Labels::Share => format!("{servers}: {share}"),
-            Labels::Everything => format!("{servers}: {share}, {}", self.standing()),
+            Labels::Everything => format!("{servers}: {share}, {}", self.quorum()),
         }
     }
 }
@@ -112,7 +112,7 @@ pub(super) struct Bridge {
 
 /// The line between a group and the others, with the position of its button.
 #[derive(Clone, PartialEq, Debug)]
-pub(super) struct Tear {
+pub(super) struct Gap {
     group: ServerSet,
     path: String,
     heal: Vector,
@@ -128,12 +128,12 @@ const LANE: f64 = 30.0;
 const ARC: f64 = 10.0;
 
 pub(super) fn island(ring: Ring, group: ServerSet, groups: &[NetworkSide]) -> Island {
-    let discs: Vec<Vector> = group.iter().map(|server| ring.place(server)).collect();
+    let discs: Vec<Vector> = group.iter().map(|server| ring.position(server)).collect();
     let has_area = 2 < discs.len();
     let edges = if has_area { discs.len() } else { discs.len() - 1 };
     let is_alone = groups.iter().all(|other| other.servers == group || !cross(ring, group, other.servers));
-    let band = |place: usize| {
-        let (from, to) = (discs[place], discs[(place + 1) % discs.len()]);
+    let band = |index: usize| {
+        let (from, to) = (discs[index], discs[(index + 1) % discs.len()]);
         let half_width = half_width(ring, from, to, group);
         // Where islands cross, they are only connected by narrow bands.
         Bridge { from, to, half_width: if is_alone { half_width } else { half_width.min(PATH) } }
@@ -145,7 +145,7 @@ pub(super) fn island(ring: Ring, group: ServerSet, groups: &[NetworkSide]) -> Is
 fn half_width(ring: Ring, from: Vector, to: Vector, group: ServerSet) -> f64 {
     let others = ring.servers.difference(group);
     let space =
-        others.iter().map(|other| ring.place(other).distance_to_line(from, to) - ring.body - SHORE - 4.0);
+        others.iter().map(|other| ring.position(other).distance_to_line(from, to) - ring.body - SHORE - 4.0);
     space.fold(ring.body + SHORE, f64::min).max(5.0)
 }
 
@@ -162,7 +162,7 @@ fn name_size(ring: Ring) -> Vector {
     if ring.is_large { Vector { x: 33.0, y: 10.0 } } else { Vector { x: 48.0, y: 14.0 } }
 }
 
-/// The same for a button.
+/// Half the width and height of a button.
 fn button_size(ring: Ring) -> Vector {
     if ring.is_large { Vector { x: 46.0, y: 21.0 } } else { Vector { x: 31.0, y: 14.0 } }
 }
@@ -173,11 +173,11 @@ pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
     let (half, mut names) = (name_size(ring), Vec::new());
     for NetworkSide { servers, .. } in groups {
         let share = 1.0 / f64::from(servers.len());
-        let middle = servers.iter().fold(ORIGIN, |sum, server| sum.plus(ring.place(server), share));
+        let middle = servers.iter().fold(ORIGIN, |sum, server| sum.plus(ring.position(server), share));
         let is_free =
             |at| is_clear(ring, at, half) && names.iter().all(|other| are_apart(at, *other, half, half));
         let away = |at: Vector, servers: ServerSet| {
-            servers.iter().map(|id| ring.place(id).distance(at)).fold(f64::MAX, f64::min)
+            servers.iter().map(|id| ring.position(id).distance(at)).fold(f64::MAX, f64::min)
         };
         let is_beside = |at, by: f64| {
             away(at, *servers) + by < away(at, ring.servers.difference(*servers)) && is_free(at)
@@ -185,8 +185,8 @@ pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
         let is_best =
             |at| is_outside(ring, groups, at, half) && is_beside(at, 12.0) && leaves_clients(ring, at, half);
         let is_good = |at| is_outside(ring, &[], at, half) && is_beside(at, -12.0);
-        let wishes: [&dyn Fn(Vector) -> bool; 3] = [&is_best, &is_good, &is_free];
-        let found = wishes.into_iter().find_map(|settings| nearest(ring, middle, half, settings));
+        let criteria: [&dyn Fn(Vector) -> bool; 3] = [&is_best, &is_good, &is_free];
+        let found = criteria.into_iter().find_map(|accepts| nearest(ring, middle, half, accepts));
         names.push(found.unwrap_or(middle));
     }
     names
@@ -201,27 +201,27 @@ fn is_outside(ring: Ring, groups: &[NetworkSide], at: Vector, half: Vector) -> b
         points
             .as_flattened()
             .iter()
-            .all(|point| space < point.distance_to_line(ring.place(one), ring.place(other)))
+            .all(|point| space < point.distance_to_line(ring.position(one), ring.position(other)))
     };
     let is_land =
         |one, other| groups.iter().any(|group| group.servers.contains(one) && group.servers.contains(other));
     let space = |one, other| if is_land(one, other) { ring.body + SHORE + 3.0 } else { LANE };
 
     edges().any(|(one, other)| {
-        at.minus(ring.place(one)).dot(ring.place(other).minus(ring.place(one)).turned()) < 0.0
+        at.minus(ring.position(one)).dot(ring.position(other).minus(ring.position(one)).turned()) < 0.0
     }) && edges().all(|(one, other)| keeps(one, other, space(one, other)) && keeps(one, one, space(one, one)))
 }
 
 /// Whether a rectangle of this size leaves room beside each server for a client and its messages.
 fn leaves_clients(ring: Ring, at: Vector, half: Vector) -> bool {
-    let middle = |server| ring.place(server).towards(ring.client(server), 0.75);
+    let middle = |server| ring.position(server).towards(ring.client(server), 0.75);
     ring.servers.iter().all(|server| are_apart(at, middle(server), half, Vector { x: 70.0, y: 25.0 }))
 }
 
 /// A free position close to a point, for a rectangle of this size within the picture.
 fn nearest(ring: Ring, to: Vector, half: Vector, is_free: impl Fn(Vector) -> bool) -> Option<Vector> {
     const STEP: f64 = 8.0;
-    /// Further than from the centre of the largest picture to its edge.
+    /// Further than from the center of the largest picture to its edge.
     const STEPS: i32 = 60;
     let [left, top, width, height] = ring.view_box();
     let is_visible = |at: &Vector| {
@@ -231,8 +231,8 @@ fn nearest(ring: Ring, to: Vector, half: Vector, is_free: impl Fn(Vector) -> boo
     (0..=STEPS).find_map(|size| {
         let square =
             (-size..=size).flat_map(|along| [(along, -size), (along, size), (-size, along), (size, along)]);
-        let places = square.map(|(x, y)| to.plus(Vector { x: x.into(), y: y.into() }, STEP));
-        places
+        let positions = square.map(|(x, y)| to.plus(Vector { x: x.into(), y: y.into() }, STEP));
+        positions
             .filter(|at| is_visible(at) && is_free(*at))
             .min_by(|one, other| one.distance(to).total_cmp(&other.distance(to)))
     })
@@ -241,7 +241,7 @@ fn nearest(ring: Ring, to: Vector, half: Vector, is_free: impl Fn(Vector) -> boo
 /// Whether a rectangle of this size covers no server and no label.
 fn is_clear(ring: Ring, at: Vector, half: Vector) -> bool {
     ring.servers.iter().all(|server| {
-        let away = ring.place(server).minus(at);
+        let away = ring.position(server).minus(at);
         let beyond = Vector { x: (away.x.abs() - half.x).max(0.0), y: (away.y.abs() - half.y).max(0.0) };
         let (label, label_half) = ring.label(server);
         ring.body + ARC <= beyond.distance(ORIGIN) && are_apart(at, label, half, label_half)
@@ -254,9 +254,9 @@ fn are_apart(one: Vector, other: Vector, half: Vector, other_half: Vector) -> bo
     half.x + other_half.x <= away.x.abs() || half.y + other_half.y <= away.y.abs()
 }
 
-/// The buttons between the islands: the centre of each, and half its size.
+/// The buttons between the islands: the center of each, and half its size.
 pub(super) fn buttons(ring: Ring, groups: &[NetworkSide]) -> Vec<(Vector, Vector)> {
-    tears(ring, groups).into_iter().map(|tear| (tear.heal, button_size(ring))).collect()
+    gaps(ring, groups).into_iter().map(|gap| (gap.heal, button_size(ring))).collect()
 }
 
 /// The position on a path that is closest to this part of it, in thousandths, and where an ✕ covers no
@@ -265,43 +265,43 @@ pub(super) fn clear_of(buttons: &[(Vector, Vector)], way: Trajectory, thousandth
     const CROSS: Vector = Vector { x: 9.0, y: 9.0 };
     let is_clear = |at: &Vector| buttons.iter().all(|(button, half)| are_apart(*at, *button, CROSS, *half));
     let around = (0..20).flat_map(|step| [thousandths.saturating_sub(step * 25), thousandths + step * 25]);
-    let mut places = around.map(|place| way.at(place.min(1_000)));
-    places.find(is_clear).unwrap_or(way.at(thousandths))
+    let mut positions = around.map(|part| way.at(part.min(1_000)));
+    positions.find(is_clear).unwrap_or(way.at(thousandths))
 }
 
 /// The gaps between the groups: one around each group except the largest, if its servers are neighbours.
-pub(super) fn tears(ring: Ring, groups: &[NetworkSide]) -> Vec<Tear> {
+pub(super) fn gaps(ring: Ring, groups: &[NetworkSide]) -> Vec<Gap> {
     let main = groups.iter().map(|group| group.servers).max_by_key(|servers| servers.len());
     let others = groups.iter().filter(|group| Some(group.servers) != main);
     let mut taken = Vec::new();
-    let tear = |group: &NetworkSide| {
-        let tear = tear(ring, group.servers, &taken)?;
-        taken.push(tear.heal);
-        Some(tear)
+    let place_gap = |group: &NetworkSide| {
+        let gap = gap_around(ring, group.servers, &taken)?;
+        taken.push(gap.heal);
+        Some(gap)
     };
-    others.filter_map(tear).collect()
+    others.filter_map(place_gap).collect()
 }
 
 /// The gap around a group, with a free position for its button.
-fn tear(ring: Ring, group: ServerSet, taken: &[Vector]) -> Option<Tear> {
+fn gap_around(ring: Ring, group: ServerSet, taken: &[Vector]) -> Option<Gap> {
     let all: Vec<ServerId> = ring.servers.iter().collect();
     let size = all.len();
-    let member = |place: usize| group.contains(all[place % size]);
-    let begins = |place: &usize| member(*place) && !member(place + size - 1);
+    let member = |index: usize| group.contains(all[index % size]);
+    let begins = |index: &usize| member(*index) && !member(index + size - 1);
     let first = (0..size).find(begins)?;
     if 1 < (0..size).filter(begins).count() {
         return None;
     }
     let last = first + group.len() as usize - 1;
-    let place = |place: usize| ring.place(all[place % size]);
-    let (before, after) = (place(first + size - 1), place(last + 1));
-    let middle = (first..=last).fold(ORIGIN, |sum, member| sum.plus(place(member), 1.0)).unit();
-    // How far the islands on both sides extend towards the centre.
+    let position = |index: usize| ring.position(all[index % size]);
+    let (before, after) = (position(first + size - 1), position(last + 1));
+    let middle = (first..=last).fold(ORIGIN, |sum, member| sum.plus(position(member), 1.0)).unit();
+    // How far the islands on both sides extend towards the center.
     let shore = ring.body + SHORE;
-    let own = if first == last { shore } else { half_width(ring, place(first), place(last), group) };
+    let own = if first == last { shore } else { half_width(ring, position(first), position(last), group) };
     let others = ring.servers.difference(group);
     let theirs = if before == after { shore } else { half_width(ring, before, after, others) };
-    let (inner, outer) = (before.dot(middle) + theirs, place(first).dot(middle) - own);
+    let (inner, outer) = (before.dot(middle) + theirs, position(first).dot(middle) - own);
     let bend = ORIGIN.plus(middle, (inner + outer) / 2.0);
     // Through the gaps on both sides.
     let gap = |one: Vector, other: Vector| {
@@ -309,14 +309,14 @@ fn tear(ring: Ring, group: ServerSet, taken: &[Vector]) -> Option<Tear> {
         let outward = if between.distance(ORIGIN) < 1.0 { one.turned() } else { between.unit() };
         (between, ring.beyond(outward))
     };
-    let ((near, start), (far, end)) = (gap(before, place(first)), gap(place(last), after));
+    let ((near, start), (far, end)) = (gap(before, position(first)), gap(position(last), after));
     let end = if size == 2 { ORIGIN.plus(start, -1.0) } else { end };
     let control = ORIGIN.plus(bend, 2.0).plus(near, -0.5).plus(far, -0.5);
     let path = format!("M{start}L{near}Q{control} {far}L{end}");
     let half = button_size(ring);
     let is_free =
         |at| is_clear(ring, at, half) && taken.iter().all(|other| are_apart(at, *other, half, half));
-    Some(Tear { group, path, heal: nearest(ring, bend, half, is_free).unwrap_or(bend) })
+    Some(Gap { group, path, heal: nearest(ring, bend, half, is_free).unwrap_or(bend) })
 }
 
 // ── Drawing ──
@@ -333,7 +333,7 @@ pub(super) fn draw_islands((groups, seen, ring): &(Vec<NetworkSide>, Labels, Rin
 }
 
 fn draw(group: &NetworkSide, seen: Labels, island: &Island, ring: Ring) -> Html {
-    let class = if group.standing == Standing::Decides { "island decides" } else { "island" };
+    let class = if group.quorum == QuorumStatus::Majority { "island decides" } else { "island" };
     html! {
         <g {class} role="img" aria-label={group.label(seen)} data-group={text::servers(group.servers)}>
             { ground("shore", island, ring, 1.5) }
@@ -342,7 +342,7 @@ fn draw(group: &NetworkSide, seen: Labels, island: &Island, ring: Ring) -> Html 
     }
 }
 
-/// The same shape twice, first a little larger, gives an outline.
+/// The shape of an island, enlarged by `more`. Drawing it twice, first a little larger, gives an outline.
 fn ground(class: &'static str, island: &Island, ring: Ring, more: f64) -> Html {
     let corners: Vec<String> = island.discs.iter().map(Vector::to_string).collect();
     html! {
@@ -362,7 +362,7 @@ fn ground(class: &'static str, island: &Island, ring: Ring, more: f64) -> Html {
 }
 
 /// The gaps between the islands, and the labels. Beginners reconnect the network below the stage.
-pub(super) fn draw_tears(
+pub(super) fn draw_gaps(
     (groups, ring, is_plain, on): &(Vec<NetworkSide>, Ring, bool, Callback<Command>),
 ) -> Html {
     html! {
@@ -371,15 +371,15 @@ pub(super) fn draw_tears(
                 <text class="island-name" aria-hidden="true" transform={translate(name)}>
                     <tspan class="share" x="0" y={if ring.is_large { "6" } else { "-3" }}>{ group.share() }</tspan>
                     if !ring.is_large {
-                        <tspan x="0" y="11">{ group.standing() }</tspan>
+                        <tspan x="0" y="11">{ group.quorum() }</tspan>
                     }
                 </text>
             }
-            for tear in tears(*ring, groups) {
+            for gap in gaps(*ring, groups) {
                 <g class="tear">
-                    <path d={tear.path.clone()} />
+                    <path d={gap.path.clone()} />
                     if !is_plain {
-                        { heal(&tear, on) }
+                        { heal(&gap, on) }
                     }
                 </g>
             }
@@ -387,8 +387,8 @@ pub(super) fn draw_tears(
     }
 }
 
-fn heal(Tear { group, heal, .. }: &Tear, on: &Callback<Command>) -> Html {
-    let (onclick, onkeydown) = pressed(on, stage::Command::Rejoin(*group).into(), false);
+fn heal(Gap { group, heal, .. }: &Gap, on: &Callback<Command>) -> Html {
+    let (onclick, onkeydown) = press_handlers(on, stage::Command::Rejoin(*group).into(), false);
     let label = format!("Heal all links between {} and the others", text::servers(*group));
     html! {
         <g class="heal" role="button" tabindex="0" aria-label={label} transform={translate(*heal)}

@@ -93,7 +93,7 @@ fn draw_flight(player: &Player, class: &str) -> Option<Html> {
     Some(drawing(30.0, draw_message(&(view, Callback::noop()))))
 }
 
-/// What is around the origin, up to this distance. It can't be used, only seen.
+/// An inert SVG that shows the content around the origin, up to this distance.
 fn drawing(reach: f64, content: Html) -> Html {
     let view_box = [-reach, -reach, 2.0 * reach, 2.0 * reach].map(|number| px(number).to_string()).join(" ");
     html! { <span class="symbol" inert=true><svg viewBox={view_box}>{ content }</svg></span> }

@@ -3,7 +3,7 @@
 use raft::Pace;
 use sim::{Endpoint, Status};
 
-use super::inputs::{StageInputs, pressed};
+use super::inputs::{StageInputs, press_handlers};
 use super::islands::NetworkSide;
 use super::ring::{Ring, translate, turn};
 use super::shape;
@@ -28,9 +28,9 @@ pub(super) struct LinksView {
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct LinkView {
     /// From the lower number to the higher, and back.
-    ways: [WayView; 2],
+    directions: [DirectionView; 2],
     /// Whether it connects two sides of a partition, whose gap shows that it is cut.
-    parts: bool,
+    crosses_partition: bool,
     /// Whether both servers are running.
     runs: bool,
     chosen: bool,
@@ -38,7 +38,7 @@ pub(super) struct LinkView {
 
 /// One direction of a link.
 #[derive(Clone, PartialEq, Eq, Debug)]
-struct WayView {
+struct DirectionView {
     from: ServerId,
     to: ServerId,
     cut: bool,
@@ -53,8 +53,8 @@ pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView
     let world = inputs.run.world();
     let side = |host: &Host| groups.iter().position(|group| group.servers.contains(host.id()));
     let link = |(a, b): (&Host, &Host)| LinkView {
-        ways: [way(world, a, b), way(world, b, a)],
-        parts: side(a) != side(b),
+        directions: [way(world, a, b), way(world, b, a)],
+        crosses_partition: side(a) != side(b),
         runs: a.status() != Status::Crashed && b.status() != Status::Crashed,
         chosen: inputs.link == Some((a.id(), b.id())),
     };
@@ -62,21 +62,21 @@ pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView
     let pairs = hosts.iter().enumerate().flat_map(|(i, a)| hosts[i + 1..].iter().map(move |b| (a, b)));
     let mut links: Vec<LinkView> = pairs.map(link).collect();
     let mut everywhere = String::new();
-    let all = || links.iter().flat_map(|link| &link.ways);
+    let all = || links.iter().flat_map(|link| &link.directions);
     if let Some(first) = all().next()
         && 2 < all().count()
         && all().all(|way| way.faults == first.faults)
     {
         everywhere.clone_from(&first.faults);
-        links.iter_mut().flat_map(|link| &mut link.ways).for_each(|way| way.faults.clear());
+        links.iter_mut().flat_map(|link| &mut link.directions).for_each(|way| way.faults.clear());
     }
     LinksView { links, everywhere, reachable: inputs.cuts(), is_plain: inputs.is_plain }
 }
 
-fn way(world: &World, from: &Host, to: &Host) -> WayView {
+fn way(world: &World, from: &Host, to: &Host) -> DirectionView {
     let link = world.link(from.id(), to.id());
     let faults = dial::faults(link, world.setup().latency);
-    WayView { from: from.id(), to: to.id(), cut: link.cut, faults, snapshot: snapshot(from, to) }
+    DirectionView { from: from.id(), to: to.id(), cut: link.cut, faults, snapshot: snapshot(from, to) }
 }
 
 /// The progress of a snapshot from a leader to a follower.
@@ -93,7 +93,7 @@ fn snapshot(from: &Host, to: &Host) -> Option<String> {
 impl LinkView {
     /// A description of the link for screen readers.
     pub(super) fn label(&self) -> String {
-        let [WayView { from: low, to: high, cut, .. }, back] = &self.ways;
+        let [DirectionView { from: low, to: high, cut, .. }, back] = &self.directions;
         let cut = match (cut, back.cut) {
             (false, false) => "intact".to_owned(),
             (true, true) => "cut in both directions".to_owned(),
@@ -101,7 +101,7 @@ impl LinkView {
             (false, true) => format!("cut from {high} to {low}"),
         };
         let mut label = format!("Link {low}–{high}: {cut}");
-        for WayView { from, to, faults, snapshot, .. } in &self.ways {
+        for DirectionView { from, to, faults, snapshot, .. } in &self.directions {
             label.extend((!faults.is_empty()).then(|| format!("; {from} to {to}: {faults}")));
             label.extend(snapshot.as_ref().map(|snapshot| format!("; {snapshot} sent to {to}")));
         }
@@ -112,10 +112,10 @@ impl LinkView {
         classes!(
             "link",
             (!self.runs).then_some("idle"),
-            self.parts.then_some("parts"),
-            self.ways.iter().all(|way| way.cut).then_some("cut"),
+            self.crosses_partition.then_some("parts"),
+            self.directions.iter().all(|way| way.cut).then_some("cut"),
             self.chosen.then_some("chosen"),
-            self.ways.iter().any(|way| !way.faults.is_empty()).then_some("faulty"),
+            self.directions.iter().any(|way| !way.faults.is_empty()).then_some("faulty"),
         )
     }
 }
@@ -132,16 +132,16 @@ pub(super) fn draw_links((view, ring, on): &(LinksView, Ring, Callback<Command>)
 }
 
 fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -> Html {
-    let WayView { from: low, to: high, .. } = link.ways[0];
-    let (from, to) = (ring.place(low), ring.place(high));
-    let (onclick, onkeydown) = pressed(on, stage::Command::TurnLink(low, high).into(), false);
+    let DirectionView { from: low, to: high, .. } = link.directions[0];
+    let (from, to) = (ring.position(low), ring.position(high));
+    let (onclick, onkeydown) = press_handlers(on, stage::Command::ToggleLink(low, high).into(), false);
     let label = link.label();
     let line = |class: &'static str| {
         html! { <line {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} /> }
     };
     if view.is_plain {
         // Only a cut is worth mentioning.
-        let is_cut = link.ways.iter().any(|way| way.cut);
+        let is_cut = link.directions.iter().any(|way| way.cut);
         return html! {
             <g class={link.class()} role={is_cut.then_some("img")} aria-label={is_cut.then_some(label)} aria-hidden={(!is_cut).then_some("true")}>
                 { line("line") }
@@ -170,38 +170,38 @@ pub(super) fn draw_faults((view, ring): &(LinksView, Ring)) -> Html {
     }
 }
 
-fn faults(LinkView { ways, parts, .. }: &LinkView, ring: Ring) -> Html {
-    let [forth, back] = ways;
-    let along = |way: &WayView, part| ring.place(way.from).towards(ring.place(way.to), part);
+fn faults(LinkView { directions, crosses_partition, .. }: &LinkView, ring: Ring) -> Html {
+    let [forward, back] = directions;
+    let along = |way: &DirectionView, part| ring.position(way.from).towards(ring.position(way.to), part);
     html! {
         <>
-            if !parts && forth.cut && back.cut {
-                <path class="cross" transform={translate(along(forth, NEAR))} d={CROSS} />
-            } else if !parts {
-                { for ways.iter().filter(|way| way.cut).map(|way| one_way(way, ring)) }
+            if !crosses_partition && forward.cut && back.cut {
+                <path class="cross" transform={translate(along(forward, NEAR))} d={CROSS} />
+            } else if !crosses_partition {
+                { for directions.iter().filter(|way| way.cut).map(|way| one_way(way, ring)) }
             }
-            if forth.faults == back.faults {
-                { words("fault", along(forth, FAR), &forth.faults) }
+            if forward.faults == back.faults {
+                { words("fault", along(forward, FAR), &forward.faults) }
             } else {
-                for way in ways.iter().filter(|way| !way.faults.is_empty()) {
+                for way in directions.iter().filter(|way| !way.faults.is_empty()) {
                     { words("fault", along(way, 0.3), &format!("→{} {}", way.to, way.faults)) }
                 }
             }
-            for way in ways.iter() {
+            for way in directions.iter() {
                 { way.snapshot.as_ref().map(|snapshot| words("fault snap", along(way, 0.62), snapshot)) }
             }
         </>
     }
 }
 
-/// Not in the middle, where links cross.
+/// The position of the ✕ along a link: not in the middle, where links cross.
 const NEAR: f64 = 0.4;
 const FAR: f64 = 0.56;
 /// An ✕ at the origin.
 pub(super) const CROSS: &str = "M-7 -7L7 7M-7 7L7 -7";
 
 /// An arrow for the direction that is cut, with an ✕ on it.
-fn one_way(way: &WayView, ring: Ring) -> Html {
+fn one_way(way: &DirectionView, ring: Ring) -> Html {
     let way = shape::between(Endpoint::Server(way.from), Endpoint::Server(way.to), ring, 0.0);
     html! {
         <g class="one-way" transform={translate(way.at(400))}>

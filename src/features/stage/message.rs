@@ -2,7 +2,7 @@
 
 use sim::{Flight, MessageId};
 
-use super::inputs::{StageInputs, pressed};
+use super::inputs::{StageInputs, press_handlers};
 use super::ring::{translate, turn};
 use super::shape;
 use crate::features::look;
@@ -54,7 +54,7 @@ pub(super) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
         flight.doomed.then_some("doomed"),
         is_twice.then_some("twice"),
     );
-    let (onclick, onkeydown) = pressed(on, look::Command::SelectMessage(*id).into(), *is_selected);
+    let (onclick, onkeydown) = press_handlers(on, look::Command::SelectMessage(*id).into(), *is_selected);
     html! {
         <g {class} tabindex={(!is_plain).then_some("0")} role={(!is_plain).then_some("button")} aria-label={(!is_plain).then(|| label(flight, *is_twice))}
             aria-pressed={(!is_plain).then(|| is_selected.to_string())} aria-hidden={is_plain.then_some("true")} data-message={id.0.to_string()}

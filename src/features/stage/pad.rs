@@ -20,16 +20,16 @@ pub(super) fn Pad(PadProps { ring, on }: &PadProps) -> Html {
     let (ring, on) = (*ring, on.clone());
     let [left, top, width, height] = ring.pad();
     let points: Vec<String> = stroke.iter().map(|at| format!("{},{}", px(at.x), px(at.y))).collect();
-    let pointer = Callback::from(move |event: PointerEvent| match (&*event.type_(), place(&event, ring)) {
+    let pointer = Callback::from(move |event: PointerEvent| match (&*event.type_(), locate(&event, ring)) {
         ("pointerdown", Some((pad, at))) => {
             event.prevent_default();
             // If this fails, a line ends at the edge.
             let _ = pad.set_pointer_capture(event.pointer_id());
             stroke.set(vec![at]);
         }
-        ("pointermove", Some((_, at))) if goes_on(&stroke, at) => stroke.set([&stroke[..], &[at]].concat()),
+        ("pointermove", Some((_, at))) if continues(&stroke, at) => stroke.set([&stroke[..], &[at]].concat()),
         ("pointerup", _) => {
-            meaning(&stroke, ring).into_iter().for_each(|command| on.emit(command.into()));
+            command_for(&stroke, ring).into_iter().for_each(|command| on.emit(command.into()));
             stroke.set(Vec::new());
         }
         ("pointercancel", _) => stroke.set(Vec::new()),
@@ -46,16 +46,16 @@ pub(super) fn Pad(PadProps { ring, on }: &PadProps) -> Html {
 
 /// The distance between two points of a line.
 const STEP: f64 = 5.0;
-/// The most points of a line.
+/// The maximum number of points in a line.
 const MAX_POINTS: usize = 1_000;
 
 /// Whether a point is the next one of a line.
-fn goes_on(stroke: &[Vector], at: Vector) -> bool {
+fn continues(stroke: &[Vector], at: Vector) -> bool {
     stroke.last().is_some_and(|last| STEP <= last.distance(at)) && stroke.len() < MAX_POINTS
 }
 
 /// The area, and the position of an event.
-fn place(event: &PointerEvent, ring: Ring) -> Option<(Element, Vector)> {
+fn locate(event: &PointerEvent, ring: Ring) -> Option<(Element, Vector)> {
     let pad: Element = event.target_dyn_into()?;
     let on_screen = pad.get_bounding_client_rect();
     let [left, top, width, height] = ring.pad();
@@ -65,32 +65,33 @@ fn place(event: &PointerEvent, ring: Ring) -> Option<(Element, Vector)> {
 }
 
 /// The action for a line. A click is meant for the link below it.
-fn meaning(stroke: &[Vector], ring: Ring) -> Option<stage::Command> {
+fn command_for(stroke: &[Vector], ring: Ring) -> Option<stage::Command> {
     let at = *stroke.first()?;
     if stroke.len() == 1 {
-        let reach =
-            |&(one, other): &(ServerId, ServerId)| at.distance_to_line(ring.place(one), ring.place(other));
+        let reach = |&(one, other): &(ServerId, ServerId)| {
+            at.distance_to_line(ring.position(one), ring.position(other))
+        };
         let near = pairs(ring.servers).min_by(|one, other| reach(one).total_cmp(&reach(other)))?;
-        return (reach(&near) <= CLICK).then_some(stage::Command::TurnLink(near.0, near.1));
+        return (reach(&near) <= MAX_CLICK_DISTANCE).then_some(stage::Command::ToggleLink(near.0, near.1));
     }
     let crossed = crossed(stroke, ring);
     (!crossed.is_empty()).then_some(stage::Command::Stroke(crossed))
 }
 
 /// The largest distance between a click and its link.
-const CLICK: f64 = 16.0;
+const MAX_CLICK_DISTANCE: f64 = 16.0;
 /// A line that ends this close to its start counts as closed.
-const CLOSED: f64 = 70.0;
+const MAX_LOOP_GAP: f64 = 70.0;
 
 /// The links that a line crosses an odd number of times. A loop around servers therefore cuts exactly the
 /// links between inside and outside.
 pub(super) fn crossed(stroke: &[Vector], ring: Ring) -> Vec<(ServerId, ServerId)> {
     let length: f64 = stroke.windows(2).map(|pair| pair[0].distance(pair[1])).sum();
-    let is_closed = |gap: f64| gap <= CLOSED && 4.0 * gap < length;
+    let is_closed = |gap: f64| gap <= MAX_LOOP_GAP && 4.0 * gap < length;
     let ends = stroke.last().zip(stroke.first());
     let closing = ends.filter(|(last, first)| is_closed(first.distance(**last)));
     let is_crossed = |&(one, other): &(ServerId, ServerId)| {
-        let link = (ring.place(one), ring.place(other));
+        let link = (ring.position(one), ring.position(other));
         let lines = stroke.iter().zip(stroke.iter().skip(1)).chain(closing);
         lines.filter(|(from, to)| intersect(link, (**from, **to))).count() % 2 == 1
     };
@@ -139,7 +140,7 @@ mod tests {
         for servers in 2..=9 {
             let ring = ring(servers);
             for server in ring.servers.iter() {
-                let (middle, r) = (ring.place(server), ring.body + 20.0);
+                let (middle, r) = (ring.position(server), ring.body + 20.0);
                 let corners = [(1.0, 1.0), (-1.0, 1.0), (-1.0, -1.0), (1.0, -1.0), (1.0, 0.6)];
                 let corners = corners.map(|(x, y)| middle.plus(Vector { x, y }, r));
                 let alone = [server].into_iter().collect();
@@ -156,9 +157,10 @@ mod tests {
             for first in 0..usize::from(servers) {
                 for count in 1..usize::from(servers) {
                     let all: Vec<ServerId> = ring.servers.iter().collect();
-                    let at = |place: usize| all[place % all.len()];
+                    let at = |index: usize| all[index % all.len()];
                     let side: ServerSet = (first..first + count).map(at).collect();
-                    let gap = |one, other| ORIGIN.plus(ring.place(one), 0.8).plus(ring.place(other), 0.8);
+                    let gap =
+                        |one, other| ORIGIN.plus(ring.position(one), 0.8).plus(ring.position(other), 0.8);
                     let enters = gap(at(first + all.len() - 1), at(first));
                     let leaves = gap(at(first + count - 1), at(first + count));
                     let stroke = drawn(&[enters, Vector { x: 7.0, y: 5.0 }, leaves]);
@@ -172,8 +174,8 @@ mod tests {
     fn a_line_cuts_the_links_that_it_crosses_once() {
         let ring = ring(5);
         let [one, other] = [1, 3].map(ServerId::new);
-        let middle = ORIGIN.plus(ring.place(one), 0.5).plus(ring.place(other), 0.5);
-        let across = ring.place(other).minus(ring.place(one)).unit().turned();
+        let middle = ORIGIN.plus(ring.position(one), 0.5).plus(ring.position(other), 0.5);
+        let across = ring.position(other).minus(ring.position(one)).unit().turned();
         let ends = [middle.plus(across, -9.0), middle.plus(across, 9.0)];
         let there = crossed(&drawn(&ends), ring);
         assert!(there.contains(&(one, other)) && there.len() < 4, "{there:?}");
@@ -184,8 +186,8 @@ mod tests {
     fn a_click_is_meant_for_the_link_below_it() {
         let ring = ring(5);
         let [s1, s2] = [1, 2].map(ServerId::new);
-        let on_it = ORIGIN.plus(ring.place(s1), 0.5).plus(ring.place(s2), 0.5);
-        assert_eq!(meaning(&[on_it], ring), Some(stage::Command::TurnLink(s1, s2)));
-        assert_eq!(meaning(&[ORIGIN.plus(on_it, 3.0)], ring), None);
+        let on_it = ORIGIN.plus(ring.position(s1), 0.5).plus(ring.position(s2), 0.5);
+        assert_eq!(command_for(&[on_it], ring), Some(stage::Command::ToggleLink(s1, s2)));
+        assert_eq!(command_for(&[ORIGIN.plus(on_it, 3.0)], ring), None);
     }
 }

@@ -22,13 +22,13 @@ use crate::ui::{Movement, keyed, memo, moving};
 
 /// The parts of the stage that only change when something happens.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Ground {
+pub(crate) struct Background {
     ring: Ring,
     /// The sides of a partition, if there is one.
     groups: Vec<NetworkSide>,
     links: LinksView,
     servers: Vec<ServerView>,
-    /// What can be seen of these.
+    /// What the labels of the sides show.
     seen: Labels,
     /// Whether drawn lines cut links.
     cuts: bool,
@@ -37,18 +37,18 @@ pub(crate) struct Ground {
 }
 
 /// Most frames share the same background, and an [`Rc`] only compares addresses first if its content is `Eq`.
-impl Eq for Ground {}
+impl Eq for Background {}
 
 /// The content of the stage.
 #[derive(Clone, PartialEq)]
 pub(crate) struct PictureView {
-    ground: Rc<Ground>,
+    background: Rc<Background>,
     /// The remaining part of each server's election timeout.
     timers: Vec<(ServerId, Left)>,
     /// The remaining part of each leader's lease.
     leases: Vec<(ServerId, Left)>,
     /// The messages in flight, and where they are.
-    messages: Vec<(MessageView, Course)>,
+    messages: Vec<(MessageView, Placement)>,
     losses: Vec<LossView>,
     flows: String,
     chain: Html,
@@ -69,10 +69,10 @@ fn ring(inputs: StageInputs<'_>) -> Ring {
 }
 
 /// The current background.
-pub(super) fn ground(inputs: StageInputs<'_>) -> Rc<Ground> {
+pub(super) fn background(inputs: StageInputs<'_>) -> Rc<Background> {
     let world = inputs.run.world();
     let (ring, groups) = (ring(inputs), islands::groups(world));
-    Rc::new(Ground {
+    Rc::new(Background {
         ring,
         links: links::view(&groups, inputs),
         servers: world.hosts().iter().map(|host| server::view(host, ring, inputs)).collect(),
@@ -88,8 +88,8 @@ pub(super) fn ground(inputs: StageInputs<'_>) -> Rc<Ground> {
 }
 
 /// The moving parts, on a known background.
-pub(super) fn view(ground: Rc<Ground>, inputs: StageInputs<'_>) -> PictureView {
-    let (world, ring, player) = (inputs.run.world(), ground.ring, inputs.player);
+pub(super) fn view(background: Rc<Background>, inputs: StageInputs<'_>) -> PictureView {
+    let (world, ring, player) = (inputs.run.world(), background.ring, inputs.player);
     let left = |(host, left): (&Host, Remaining)| (host.id(), left.on(host, world.now(), inputs.pace));
     let each = |of: fn(&World, &Host) -> Option<Remaining>| {
         world.hosts().iter().filter_map(|host| Some(left((host, of(world, host)?)))).collect()
@@ -103,7 +103,7 @@ pub(super) fn view(ground: Rc<Ground>, inputs: StageInputs<'_>) -> PictureView {
         leases: each(server::lease),
         messages: messages(ring, inputs),
         losses: if inputs.traffic.is_none() {
-            traces::losses(inputs, ring, &ground.groups)
+            traces::losses(inputs, ring, &background.groups)
         } else {
             Vec::new()
         },
@@ -116,22 +116,22 @@ pub(super) fn view(ground: Rc<Ground>, inputs: StageInputs<'_>) -> PictureView {
             true => draw_clients(player.run.operations(), ring),
             false => Html::default(),
         },
-        ground,
+        background,
     }
 }
 
 /// Where a message is, or where it comes from if the browser moves it.
 #[derive(Clone, PartialEq)]
-pub(super) struct Course {
-    place: Vector,
+pub(super) struct Placement {
+    position: Vector,
     movement: Option<Movement>,
 }
 
-fn course(way: Trajectory, id: MessageId, flight: &Flight, inputs: StageInputs<'_>) -> Course {
-    let stands = flight.waits || flight.held.is_some() || inputs.reduced_motion;
-    let Some(pace) = inputs.pace.filter(|_| !stands) else {
-        return Course {
-            place: way.at(progress(inputs.run.world().now(), inputs, id, flight)),
+fn placement(way: Trajectory, id: MessageId, flight: &Flight, inputs: StageInputs<'_>) -> Placement {
+    let is_still = flight.waits || flight.held.is_some() || inputs.reduced_motion;
+    let Some(pace) = inputs.pace.filter(|_| !is_still) else {
+        return Placement {
+            position: way.at(progress(inputs.run.world().now(), inputs, id, flight)),
             movement: None,
         };
     };
@@ -141,7 +141,7 @@ fn course(way: Trajectory, id: MessageId, flight: &Flight, inputs: StageInputs<'
     let times = [sent, arrives, arrives + 1_000.0];
     let moved = |at: Vector| format!("translate({}px,{}px)", px(at.x), px(at.y)).into();
     let transforms = [way.start, end, end].map(moved);
-    Course { place: way.start, movement: Some(Movement { times, transforms }) }
+    Placement { position: way.start, movement: Some(Movement { times, transforms }) }
 }
 
 /// Messages that wait at a paused server form a row of this length. More of them would only be on top of the last one,
@@ -149,23 +149,24 @@ fn course(way: Trajectory, id: MessageId, flight: &Flight, inputs: StageInputs<'
 const MAX_ROW_LENGTH: usize = 4;
 
 /// The visible messages: all of them, or at high speeds only those that do not move.
-fn messages(ring: Ring, inputs: StageInputs<'_>) -> Vec<(MessageView, Course)> {
+fn messages(ring: Ring, inputs: StageInputs<'_>) -> Vec<(MessageView, Placement)> {
     let is_selected = |id| inputs.selection == Some(Selected::Message(id));
-    let stands = |id, flight: &Flight| flight.held.is_some() || flight.waits || is_selected(id);
-    let is_shown = |(id, flight): &(MessageId, &Flight)| inputs.traffic.is_none() || stands(*id, flight);
+    let is_still = |id, flight: &Flight| flight.held.is_some() || flight.waits || is_selected(id);
+    let is_shown = |(id, flight): &(MessageId, &Flight)| inputs.traffic.is_none() || is_still(*id, flight);
     let row = |flight: &Flight| (flight.waits, flight.packet.from(), flight.packet.to());
-    let mut views: Vec<(MessageView, Course)> = Vec::new();
+    let mut views: Vec<(MessageView, Placement)> = Vec::new();
     for (id, flight) in inputs.run.world().flights().filter(is_shown) {
         let way = shape::way(&flight.packet, ring);
-        let mut course = course(way, id, flight, inputs);
+        let mut placement = placement(way, id, flight, inputs);
         if flight.waits {
             let before = views.iter().filter(|(other, _)| row(&other.flight) == row(flight)).count();
             if MAX_ROW_LENGTH <= before && !is_selected(id) && inputs.highlight.number(id).is_none() {
                 continue;
             }
-            course.place = course.place.plus(way.heading, -24.0 * before.min(MAX_ROW_LENGTH - 1) as f64);
+            placement.position =
+                placement.position.plus(way.heading, -24.0 * before.min(MAX_ROW_LENGTH - 1) as f64);
         }
-        views.push((message::view(id, flight, way.heading, inputs), course));
+        views.push((message::view(id, flight, way.heading, inputs), placement));
     }
     views
 }
@@ -173,30 +174,30 @@ fn messages(ring: Ring, inputs: StageInputs<'_>) -> Vec<(MessageView, Course)> {
 /// The stage, with its toolbar if it has one. This function renders what moves in every frame; the other parts are only
 /// rendered when something happens to them.
 pub(super) fn picture((view, bar, on): &(PictureView, Option<Bar>, Callback<Command>)) -> Html {
-    let ground = &view.ground;
-    let ring = ground.ring;
+    let background = &view.background;
+    let ring = background.ring;
     let is_main = bar.is_some();
     let view_box = ring.view_box().map(|number| px(number).to_string()).join(" ");
     let arcs = |class, all: &[(ServerId, Left)], r| {
-        let arcs = all.iter().map(|&(id, left)| arc(class, ring.place(id), r, left, id.number()));
+        let arcs = all.iter().map(|&(id, left)| arc(class, ring.position(id), r, left, id.number()));
         html! { <g>{ for arcs }</g> }
     };
     html! {
-        <div class={classes!("picture", ground.cuts.then_some("cutting"), ground.is_plain.then_some("plain-picture"), ring.is_large.then_some("large"))}>
-            if !ground.links.everywhere.is_empty() {
-                <p class="everywhere">{ format!("All links: {}", ground.links.everywhere) }</p>
+        <div class={classes!("picture", background.cuts.then_some("cutting"), background.is_plain.then_some("plain-picture"), ring.is_large.then_some("large"))}>
+            if !background.links.everywhere.is_empty() {
+                <p class="everywhere">{ format!("All links: {}", background.links.everywhere) }</p>
             }
             <svg viewBox={view_box} role="group" aria-label="Cluster" aria-owns={is_main.then_some(LINKS)}>
-                { memo(below, (ground.clone(), is_main, on.clone())) }
+                { memo(below, (background.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
                 { arcs("deadline", &view.timers, ring.body + 7.0) }
                 { arcs("lease", &view.leases, ring.body - 6.0) }
-                { memo(above, (ground.clone(), on.clone())) }
+                { memo(above, (background.clone(), on.clone())) }
                 { view.chain.clone() }
                 <g>{ for view.losses.iter().map(traces::loss) }</g>
                 <g>
                     for (message, at) in view.messages.iter() {
-                        { moving(message.id.0, translate(at.place), at.movement.clone(), memo(draw_message, (message.clone(), on.clone()))) }
+                        { moving(message.id.0, translate(at.position), at.movement.clone(), memo(draw_message, (message.clone(), on.clone()))) }
                     }
                 </g>
                 { view.clients.clone() }
@@ -213,8 +214,8 @@ const LINKS: &str = "links";
 
 /// The parts below the messages: sides of a partition, links and servers. The picture of another branch is not the main
 /// one.
-fn below((ground, is_main, on): &(Rc<Ground>, bool, Callback<Command>)) -> Html {
-    let ring = ground.ring;
+fn below((background, is_main, on): &(Rc<Background>, bool, Callback<Command>)) -> Html {
+    let ring = background.ring;
     html! {
         <g>
             <defs>
@@ -222,17 +223,17 @@ fn below((ground, is_main, on): &(Rc<Ground>, bool, Callback<Command>)) -> Html 
                     <line class="hatch-line" y2="7" />
                 </pattern>
             </defs>
-            if !ground.groups.is_empty() {
-                { memo(islands::draw_islands, (ground.groups.clone(), ground.seen, ring)) }
+            if !background.groups.is_empty() {
+                { memo(islands::draw_islands, (background.groups.clone(), background.seen, ring)) }
             }
             <g id={is_main.then_some(LINKS)}>
-                { memo(links::draw_links, (ground.links.clone(), ring, on.clone())) }
+                { memo(links::draw_links, (background.links.clone(), ring, on.clone())) }
             </g>
-            if ground.cuts {
+            if background.cuts {
                 <Pad {ring} {on} />
             }
             <g>
-                for server in ground.servers.iter() {
+                for server in background.servers.iter() {
                     { keyed(u64::from(server.id.number()), server::draw_server, (server.clone(), on.clone())) }
                 }
             </g>
@@ -241,13 +242,13 @@ fn below((ground, is_main, on): &(Rc<Ground>, bool, Callback<Command>)) -> Html 
 }
 
 /// The parts between servers and messages: faults, and buttons to heal links.
-fn above((ground, on): &(Rc<Ground>, Callback<Command>)) -> Html {
-    let ring = ground.ring;
+fn above((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
+    let ring = background.ring;
     html! {
         <g>
-            { memo(links::draw_faults, (ground.links.clone(), ring)) }
-            if !ground.groups.is_empty() {
-                { memo(islands::draw_tears, (ground.groups.clone(), ring, ground.is_plain, on.clone())) }
+            { memo(links::draw_faults, (background.links.clone(), ring)) }
+            if !background.groups.is_empty() {
+                { memo(islands::draw_gaps, (background.groups.clone(), ring, background.is_plain, on.clone())) }
             }
         </g>
     }
@@ -255,12 +256,12 @@ fn above((ground, on): &(Rc<Ground>, Callback<Command>)) -> Html {
 
 /// The picture of the cluster, on a background that only changes with an event or a lease.
 pub(crate) const PANE: Pane = Pane::new(Follows::Events, |cx, _| {
-    let ground = ground(StageInputs::of(&cx.for_feature()));
-    Drawing::Moving(Box::new(Scenery { ground, of: depends_on(cx.player.world()) }))
+    let background = background(StageInputs::of(&cx.for_feature()));
+    Drawing::Moving(Box::new(StageBackdrop { background, of: depends_on(cx.player.world()) }))
 });
 
-struct Scenery {
-    ground: Rc<Ground>,
+struct StageBackdrop {
+    background: Rc<Background>,
     of: (u64, ServerSet),
 }
 
@@ -270,7 +271,7 @@ fn depends_on(world: &World) -> (u64, ServerSet) {
     (world.events(), holders.map(Host::id).collect())
 }
 
-impl Backdrop for Scenery {
+impl Backdrop for StageBackdrop {
     fn fits(&self, cx: &ViewContext) -> bool {
         self.of == depends_on(cx.player.world())
     }
@@ -279,7 +280,7 @@ impl Backdrop for Scenery {
         let cx = cx.for_feature();
         let has_task = cx.player.is_readers_turn() && !cx.player.is_plain();
         let bar = ((cx.player.scene == Scene::Full || has_task) && !cx.player.presents).then(|| bar(&cx));
-        memo(picture, (view(self.ground.clone(), StageInputs::of(&cx)), bar, on.clone()))
+        memo(picture, (view(self.background.clone(), StageInputs::of(&cx)), bar, on.clone()))
     }
 }
 

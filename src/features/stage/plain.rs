@@ -22,7 +22,7 @@ pub(crate) struct StoredValue {
 }
 
 impl StoredValue {
-    /// Its classes: colour by term, and solid if it is safe.
+    /// Its classes: color by term, and solid if it is safe.
     pub(crate) fn class(&self) -> Classes {
         classes!("value", term_class(self.term), committed_class(self.safe))
     }
@@ -66,20 +66,20 @@ pub(super) fn timers(world: &World) -> impl Iterator<Item = (&Host, Remaining)> 
 }
 
 /// A description of the server for screen readers.
-pub(super) fn label(host: &Host, values: &[StoredValue], touch: Option<&ClickAction>) -> String {
+pub(super) fn label(host: &Host, values: &[StoredValue], click_action: Option<&ClickAction>) -> String {
     let role = match host.status() {
         Status::Leader => ", leader",
         Status::Candidate => ", asks for votes",
         Status::Crashed => ", crashed",
         Status::Follower => "",
     };
-    let told = |value: &StoredValue| match value.safe {
+    let describe = |value: &StoredValue| match value.safe {
         Some(false) => format!("{} (not safe yet)", value.text),
         _ => value.text.clone(),
     };
-    let stored: Vec<String> = values.iter().map(told).collect();
+    let stored: Vec<String> = values.iter().map(describe).collect();
     let stored = if stored.is_empty() { "nothing stored".to_owned() } else { stored.join(", ") };
-    let act = match touch {
+    let act = match click_action {
         None => "",
         Some(ClickAction::Answer(_) | ClickAction::Choose) => ". Press to choose it",
         Some(ClickAction::Act(ServerAction::Restart)) => ". Press to restart it",
@@ -90,17 +90,18 @@ pub(super) fn label(host: &Host, values: &[StoredValue], touch: Option<&ClickAct
 
 /// What a question can depend on and only the picture shows, in words: the arcs, and the values that aren't safe yet.
 pub(crate) fn drawn(player: &Player) -> String {
-    let mut told = Vec::new();
+    let mut sentences = Vec::new();
     if player.reading.explains_timers() {
         let left = timers(player.world()).map(|(host, left)| format!("{} {} %", host.id(), left.part() / 10));
-        told.push(format!("Time left to wait: {}.", left.collect::<Vec<_>>().join(", ")));
+        sentences.push(format!("Time left to wait: {}.", left.collect::<Vec<_>>().join(", ")));
     }
     for host in player.world().hosts() {
         let values = values(player.world(), host, player.hides_commits()).into_iter();
         let unsafe_values = values.filter(|value| value.safe == Some(false));
-        told.extend(unsafe_values.map(|value| format!("{} on {} isn't safe yet.", value.text, host.id())));
+        sentences
+            .extend(unsafe_values.map(|value| format!("{} on {} isn't safe yet.", value.text, host.id())));
     }
-    told.join(" ")
+    sentences.join(" ")
 }
 
 /// There is room for two values: the latest one, and the latest safe one before it.
@@ -110,12 +111,12 @@ fn shown(values: &[StoredValue]) -> Vec<&StoredValue> {
     safe.or(earlier.last()).into_iter().chain([latest]).collect()
 }
 
-/// The name of the server, in its disc below a sign if it has one, and its latest values above or below it.
-pub(super) fn name(server: ServerId, has_sign: bool, values: &[StoredValue], ring: Ring) -> Html {
-    const LETTER: f64 = 12.6;
+/// The name of the server, in its disc below a symbol if it has one, and its latest values above or below it.
+pub(super) fn name(server: ServerId, has_symbol: bool, values: &[StoredValue], ring: Ring) -> Html {
+    const CHAR_WIDTH: f64 = 12.6;
     const GAP: f64 = 5.0;
     let shown = shown(values);
-    let width = |text: &str| text.chars().count() as f64 * LETTER + 10.0;
+    let width = |text: &str| text.chars().count() as f64 * CHAR_WIDTH + 10.0;
     let all = shown.iter().map(|value| width(&value.text) + GAP).sum::<f64>() - GAP;
     let y = if ring.label_above(server) { -ring.body - 35.0 } else { ring.body + 35.0 };
     let mut left = ring.shift_of(server, (all / 10.8) as usize) - all / 2.0;
@@ -130,7 +131,7 @@ pub(super) fn name(server: ServerId, has_sign: bool, values: &[StoredValue], rin
         }
     };
     let cells: Html = shown.into_iter().map(cell).collect();
-    html! { <g><text class="name" y={if has_sign { "25" } else { "6" }}>{ server.to_string() }</text><g class="values">{ cells }</g></g> }
+    html! { <g><text class="name" y={if has_symbol { "25" } else { "6" }}>{ server.to_string() }</text><g class="values">{ cells }</g></g> }
 }
 
 #[cfg(test)]

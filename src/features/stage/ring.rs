@@ -56,17 +56,17 @@ impl Ring {
         Ring { servers, body, radius, flatness: 1.0, is_large: false, label: LABEL, aside }
     }
 
-    /// The same with room for notes beyond the labels.
+    /// This ring with room for notes beyond the labels.
     pub(super) fn with_notes(self) -> Ring {
         Ring { label: LABEL + NOTES, aside: 1.4 * self.aside, ..self }
     }
 
-    /// The same with large letters, and as narrow as possible.
+    /// This ring with large text, and as narrow as possible.
     pub(super) fn large(self) -> Ring {
         Ring { is_large: true, aside: 0.0, ..self }
     }
 
-    /// Lower, so that servers of the same size leave room for the logs. The notes take the place of the last entries.
+    /// A flatter ring, so that servers of the same size leave room for the logs. The notes replace the last entries.
     pub(super) fn flat(self) -> Ring {
         let ring = Ring { label: LABEL + 8.0, is_large: true, ..self };
         // More servers would touch each other.
@@ -74,7 +74,7 @@ impl Ring {
     }
 
     /// The position of a server.
-    pub(crate) fn place(self, server: ServerId) -> Vector {
+    pub(crate) fn position(self, server: ServerId) -> Vector {
         let (cos, sin) = TURNS[(self.servers.len().clamp(1, 9) - 1) as usize];
         let mut unit = Vector { x: 0.0, y: -1.0 };
         for _ in self.servers.iter().take_while(|other| *other < server) {
@@ -83,7 +83,7 @@ impl Ring {
         Vector { x: self.radius * unit.x, y: self.flatness * self.radius * unit.y }
     }
 
-    /// The point in this direction from the centre that lies outside the ring, but before the labels.
+    /// The point in this direction from the center that lies outside the ring, but before the labels.
     pub(super) fn beyond(self, outward: Vector) -> Vector {
         let margin = if self.flatness < 1.0 { self.body / 2.0 } else { self.body + 14.0 };
         Vector {
@@ -94,47 +94,48 @@ impl Ring {
 
     /// How far the middle of a server's label is to the right of the server.
     pub(super) fn shift(self, server: ServerId) -> f64 {
-        let across = self.place(server).x / self.radius.max(1.0);
+        let across = self.position(server).x / self.radius.max(1.0);
         self.aside * across * across * across
     }
 
-    /// The same for a line with this many letters, which must stay visible.
-    pub(super) fn shift_of(self, server: ServerId, letters: usize) -> f64 {
-        let ([left, ..], x) = (self.view_box(), self.place(server).x);
-        let most = (-left - letters as f64 * if self.is_large { 5.4 } else { 3.6 }).max(0.0);
-        (x + self.shift(server)).max(-most).min(most) - x
+    /// The shift of a server's label for a line with this many characters, limited so that the line stays visible.
+    pub(super) fn shift_of(self, server: ServerId, chars: usize) -> f64 {
+        let ([left, ..], x) = (self.view_box(), self.position(server).x);
+        let max = (-left - chars as f64 * if self.is_large { 5.4 } else { 3.6 }).max(0.0);
+        (x + self.shift(server)).max(-max).min(max) - x
     }
 
-    /// Whether the label of a server is above it, away from the centre.
+    /// Whether the label of a server is above it, away from the center.
     pub(crate) fn label_above(self, server: ServerId) -> bool {
-        self.place(server).y < 1.0
+        self.position(server).y < 1.0
     }
 
-    /// The centre of a server's label, with half its width and height.
+    /// The center of a server's label, with half its width and height.
     pub(super) fn label(self, server: ServerId) -> (Vector, Vector) {
         let half = Vector { x: if self.is_large { 60.0 } else { 50.0 }, y: (self.label - 18.0) / 2.0 };
         let away =
             (self.body + self.label - half.y - 2.0) * if self.label_above(server) { -1.0 } else { 1.0 };
-        (self.place(server).plus(Vector { x: self.shift(server), y: away }, 1.0), half)
+        (self.position(server).plus(Vector { x: self.shift(server), y: away }, 1.0), half)
     }
 
     /// Where messages between clients and this server start and end: beside it, because its label is above
     /// or below.
     pub(crate) fn client(self, server: ServerId) -> Vector {
-        self.place(server).plus(Vector { x: self.side(server), y: 0.0 }, self.body + 92.0)
+        self.position(server).plus(Vector { x: self.side(server), y: 0.0 }, self.body + 92.0)
     }
 
-    /// The side of a server that is away from the centre: -1 for left, 1 for right.
+    /// The side of a server that is away from the center: -1 for left, 1 for right.
     pub(super) fn side(self, server: ServerId) -> f64 {
-        if self.place(server).x < -1.0 { -1.0 } else { 1.0 }
+        if self.position(server).x < -1.0 { -1.0 } else { 1.0 }
     }
 
     /// The visible area: left, top, width, height.
     pub(crate) fn view_box(self) -> [f64; 4] {
-        let places = || self.servers.iter().map(|server| (server, self.place(server)));
-        let reach = places().map(|(n, p)| (p.x + self.shift(n)).abs()).fold(0.0, f64::max) + LABEL_HALF_WIDTH;
-        let top = places().map(|(n, p)| p.y - self.edge(self.label_above(n)));
-        let bottom = places().map(|(n, p)| p.y + self.edge(!self.label_above(n)));
+        let positions = || self.servers.iter().map(|server| (server, self.position(server)));
+        let reach =
+            positions().map(|(n, p)| (p.x + self.shift(n)).abs()).fold(0.0, f64::max) + LABEL_HALF_WIDTH;
+        let top = positions().map(|(n, p)| p.y - self.edge(self.label_above(n)));
+        let bottom = positions().map(|(n, p)| p.y + self.edge(!self.label_above(n)));
         let (top, bottom) = (top.fold(0.0, f64::min), bottom.fold(0.0, f64::max));
         let reach = reach.max(self.body + LABEL_HALF_WIDTH);
         [-reach, top, 2.0 * reach, bottom - top]
@@ -214,18 +215,18 @@ mod tests {
     fn the_ring_closes() {
         for servers in 1..=9 {
             let (ring, id) = (ring(servers), ServerId::new);
-            let gap = distance(ring.place(id(servers)), ring.place(id(1)));
-            let first = distance(ring.place(id(1)), ring.place(id(if servers == 1 { 1 } else { 2 })));
+            let gap = distance(ring.position(id(servers)), ring.position(id(1)));
+            let first = distance(ring.position(id(1)), ring.position(id(if servers == 1 { 1 } else { 2 })));
             assert!((gap - first).abs() < 0.1, "{servers}: {gap} and {first}");
         }
     }
 
     /// The rectangles that a server and its label take up.
     fn boxes(ring: Ring, server: ServerId) -> [[f64; 4]; 2] {
-        let (place, r) = (ring.place(server), ring.body + 7.0);
+        let (position, r) = (ring.position(server), ring.body + 7.0);
         let (middle, half) = ring.label(server);
         let label = [middle.x - half.x, middle.y - half.y, middle.x + half.x, middle.y + half.y];
-        [[place.x - r, place.y - r, place.x + r, place.y + r], label]
+        [[position.x - r, position.y - r, position.x + r, position.y + r], label]
     }
 
     #[test]
@@ -257,12 +258,16 @@ mod tests {
         for ring in (3..=9).flat_map(|servers| [ring(servers), ring(servers).with_notes()]) {
             let pairs = || ring.servers.iter().flat_map(|from| ring.servers.iter().map(move |to| (from, to)));
             for (from, to) in pairs().filter(|(from, to)| from != to) {
-                let way =
-                    Trajectory::new(ring.place(from), ring.place(to), ring.body + 14.0, ring.body + 14.0);
+                let way = Trajectory::new(
+                    ring.position(from),
+                    ring.position(to),
+                    ring.body + 14.0,
+                    ring.body + 14.0,
+                );
                 for (middle, half) in ring.servers.iter().map(|server| ring.label(server)) {
-                    let mut places = (0..=20).map(|part| way.at(50 * part).minus(middle));
+                    let mut positions = (0..=20).map(|part| way.at(50 * part).minus(middle));
                     let is_clear =
-                        places.all(|at| half.x + MESSAGE < at.x.abs() || half.y + MESSAGE < at.y.abs());
+                        positions.all(|at| half.x + MESSAGE < at.x.abs() || half.y + MESSAGE < at.y.abs());
                     assert!(is_clear, "{from} to {to} of {}", ring.servers.len());
                 }
             }
@@ -274,7 +279,7 @@ mod tests {
         let ids = [2, 5, 9].map(ServerId::new);
         let ring = Ring::new(ids.into_iter().collect());
         let whole = self::ring(3);
-        assert_eq!(ids.map(|id| ring.place(id)), [1, 2, 3].map(|n| whole.place(ServerId::new(n))));
+        assert_eq!(ids.map(|id| ring.position(id)), [1, 2, 3].map(|n| whole.position(ServerId::new(n))));
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! A server on the stage: its role by shape, its term by number and colour, its votes, and the end of its
+//! A server on the stage: its role by shape, its term by number and color, its votes, and the end of its
 //! log.
 
 use player::Commits;
@@ -7,7 +7,7 @@ use raft::{Entry, Membership, Progress, Role, Term};
 use sim::{ClockRate, Status};
 
 use super::arc::Remaining;
-use super::inputs::{StageInputs, pressed};
+use super::inputs::{StageInputs, press_handlers};
 use super::plain;
 use super::ring::{Ring, translate};
 use crate::features::look;
@@ -27,17 +27,17 @@ pub(super) struct ServerView {
     /// A description for screen readers.
     pub(super) label: AttrValue,
     class: Classes,
-    place: Vector,
+    position: Vector,
     drawing: Html,
 }
 
 /// The number of entries that are shown.
-const SHOWN: usize = 6;
+const MAX_ENTRIES_SHOWN: usize = 6;
 
 /// Draws a server.
 pub(super) fn view(host: &Host, ring: Ring, inputs: StageInputs<'_>) -> ServerView {
     let world = inputs.run.world();
-    let (id, status, term, place) = (host.id(), host.status(), host.term(), ring.place(host.id()));
+    let (id, status, term, position) = (host.id(), host.status(), host.term(), ring.position(host.id()));
     let membership = membership_for(host, world);
     let is_selected = inputs.selection == Some(Selected::Server(id));
     let is_outside = !membership.all().contains(id);
@@ -54,15 +54,15 @@ pub(super) fn view(host: &Host, ring: Ring, inputs: StageInputs<'_>) -> ServerVi
         is_outside.then_some("outside"),
     );
     let (what, notes, numbers) =
-        (what(host, membership), notes(host, world), inputs.highlight.numbers_of(id));
+        (role_text(host, membership), notes(host, world), inputs.highlight.numbers_of(id));
     // Two large labels that long would run into each other, and the sign says that it has crashed.
     let short = if ring.is_large { what.trim_start_matches("crashed, ") } else { what };
-    let sign = sign(host);
+    let symbol = symbol(host);
     let has_lease = lease(world, host).is_some();
     // A large label has no last entries, because the logs stand beside it, and the word doesn't fit into the disc.
     let shown = [&*notes, if has_lease && ring.is_large { "lease" } else { "" }];
     let shown = shown.into_iter().filter(|note| !note.is_empty()).collect::<Vec<_>>().join(", ");
-    // On the side away from the centre of the ring, where no messages fly.
+    // On the side away from the center of the ring, where no messages fly.
     let (name_at, notes_at) = match (ring.label_above(id), ring.is_large) {
         (true, true) => (-ring.body - 25.0, -ring.body - 44.0),
         (false, true) => (ring.body + 36.0, ring.body + 55.0),
@@ -76,23 +76,23 @@ pub(super) fn view(host: &Host, ring: Ring, inputs: StageInputs<'_>) -> ServerVi
             <circle class="halo" r={px(ring.body + 14.0)} />
             { body(host, !is_outside && !membership.is_voter(id), ring) }
             if inputs.is_plain {
-                <text class="big role" y="3">{ sign }</text>
+                <text class="big role" y="3">{ symbol }</text>
             } else {
                 <text class="term" y="9">{ term.0 }</text>
-                <text class="role" y={px(-ring.body * 0.45)}>{ sign }</text>
+                <text class="role" y={px(-ring.body * 0.45)}>{ symbol }</text>
             }
             if has_lease && !ring.is_large {
                 <text class="lease-word" y={px(ring.body * 0.6)}>{ "lease" }</text>
             }
             <g>
                 for (row, votes) in votes.iter().enumerate() {
-                    for (place, &vote) in votes.iter().enumerate() {
-                        { pip(vote, is_pre_candidate(host), (place, votes.len()), row, ring) }
+                    for (index, &vote) in votes.iter().enumerate() {
+                        { pip(vote, is_pre_candidate(host), (index, votes.len()), row, ring) }
                     }
                 }
             </g>
             if let Some(values) = &values {
-                { plain::name(id, !sign.is_empty(), values, ring) }
+                { plain::name(id, !symbol.is_empty(), values, ring) }
             } else {
                 <text class="name" x={px(ring.shift_of(id, short.len() + 3))} y={px(name_at)}>{ id }<tspan class="what">{ " " }{ short }</tspan></text>
                 if !ring.is_large {
@@ -107,13 +107,13 @@ pub(super) fn view(host: &Host, ring: Ring, inputs: StageInputs<'_>) -> ServerVi
             }
         </>
     };
-    let touch = if inputs.is_plain { inputs.player.touch_on(id) } else { None };
+    let click_action = if inputs.is_plain { inputs.player.touch_on(id) } else { None };
     let label = match values {
-        Some(values) => plain::label(host, &values, touch.as_ref()),
+        Some(values) => plain::label(host, &values, click_action.as_ref()),
         None => label(world, host, inputs, what, notes),
     };
-    let is_button = !inputs.is_plain || touch.is_some();
-    ServerView { id, status, term, is_selected, is_button, label: label.into(), class, place, drawing }
+    let is_button = !inputs.is_plain || click_action.is_some();
+    ServerView { id, status, term, is_selected, is_button, label: label.into(), class, position, drawing }
 }
 
 fn role(host: &Host) -> Option<&Role> {
@@ -126,7 +126,7 @@ fn is_pre_candidate(host: &Host) -> bool {
 }
 
 /// The text after its name: its role, or why it has none.
-fn what(host: &Host, membership: Membership) -> &'static str {
+fn role_text(host: &Host, membership: Membership) -> &'static str {
     let held = host.disk().held();
     let is_blank = held.current_term == Term::ZERO && held.entries.is_empty() && held.snapshot.is_none();
     match host.status() {
@@ -170,10 +170,10 @@ pub(super) fn lease(world: &World, host: &Host) -> Option<Remaining> {
 }
 
 /// The last entries of its log, and whether each is on disk.
-fn end(host: &Host) -> Vec<(&Entry, bool)> {
+fn last_entries(host: &Host) -> Vec<(&Entry, bool)> {
     let durable = host.server().map(|server| server.state().log().durable_index());
     let is_durable = |entry: &Entry| durable.is_none_or(|durable| entry.index <= durable);
-    host.log().iter().rev().take(SHOWN).rev().map(|entry| (entry, is_durable(entry))).collect()
+    host.log().iter().rev().take(MAX_ENTRIES_SHOWN).rev().map(|entry| (entry, is_durable(entry))).collect()
 }
 
 /// A description of the server for screen readers.
@@ -191,7 +191,7 @@ fn label(world: &World, host: &Host, inputs: StageInputs<'_>, what: &str, notes:
     parts.extend((!numbers.is_empty()).then(|| format!("evidence {numbers}")));
     parts.extend(Some(notes).filter(|notes| !notes.is_empty()));
     parts.push(format!("log {}", text::count(host.log().last_index().0, "entry", "entries")));
-    let unsynced = end(host).iter().filter(|(_, is_durable)| !is_durable).count();
+    let unsynced = last_entries(host).iter().filter(|(_, is_durable)| !is_durable).count();
     parts.extend((unsynced != 0).then(|| format!("{unsynced} not on disk yet")));
     let server = host.server().filter(|_| !inputs.player.hides_commits());
     parts.extend(server.map(|server| format!("committed {}", server.state().commit_index())));
@@ -226,10 +226,10 @@ pub(super) fn votes(host: &Host) -> Vec<Vec<&'static str>> {
 
 /// A server that reacts to clicks.
 pub(super) fn draw_server((view, on): &(ServerView, Callback<Command>)) -> Html {
-    let pressed = || pressed(on, look::Command::Select(view.id).into(), view.is_selected);
-    let (onclick, onkeydown) = view.is_button.then(pressed).unzip();
+    let press_handlers = || press_handlers(on, look::Command::Select(view.id).into(), view.is_selected);
+    let (onclick, onkeydown) = view.is_button.then(press_handlers).unzip();
     html! {
-        <g class={view.class.clone()} transform={translate(view.place)} tabindex={view.is_button.then_some("0")}
+        <g class={view.class.clone()} transform={translate(view.position)} tabindex={view.is_button.then_some("0")}
             role={if view.is_button { "button" } else { "img" }} aria-label={&view.label}
             aria-pressed={view.is_button.then(|| view.is_selected.to_string())}
             data-server={view.id.number().to_string()} data-role={view.status.name()}
@@ -270,7 +270,7 @@ fn body(host: &Host, is_learner: bool, ring: Ring) -> Html {
     }
 }
 
-fn sign(host: &Host) -> &'static str {
+fn symbol(host: &Host) -> &'static str {
     match host.status() {
         _ if host.is_paused() => "❚❚",
         Status::Candidate if is_pre_candidate(host) => "?",
@@ -280,9 +280,9 @@ fn sign(host: &Host) -> &'static str {
 
 /// A vote: filled if granted, crossed if refused, hollow if pending. A pre-vote is square, because it is
 /// not a vote yet.
-fn pip(class: &'static str, pre_vote: bool, (place, all): (usize, usize), row: usize, ring: Ring) -> Html {
+fn pip(class: &'static str, pre_vote: bool, (index, all): (usize, usize), row: usize, ring: Ring) -> Html {
     let gap = (1.5 * ring.body / all as f64).min(12.0);
-    let x = (place as f64 - (all - 1) as f64 / 2.0) * gap;
+    let x = (index as f64 - (all - 1) as f64 / 2.0) * gap;
     let y = ring.body * 0.64 - x * x / 60.0 - row as f64 * 11.0;
     let r = (gap * 0.4).min(4.6);
     if pre_vote {
@@ -295,18 +295,18 @@ fn pip(class: &'static str, pre_vote: bool, (place, all): (usize, usize), row: u
 /// The last entries of the server's log, below its name. Entries that are not on disk yet are half as high.
 fn log_end(host: &Host, inputs: StageInputs<'_>, Vector { x, y }: Vector) -> Html {
     const STEP: f64 = 15.0;
-    let (end, hides_commits) = (end(host), inputs.player.hides_commits());
+    let (end, hides_commits) = (last_entries(host), inputs.player.hides_commits());
     let left = x - end.len() as f64 * STEP / 2.0 + 1.0;
     let is_committed = Commits::of(inputs.run).in_log_of(host);
     let committed = |entry| committed_class((!hides_commits).then(|| is_committed(entry)));
     html! {
         <g>
-            if SHOWN < host.log().len() {
+            if MAX_ENTRIES_SHOWN < host.log().len() {
                 <text class="earlier" x={px(left - 4.0)} y={px(y + 8.0)}>{ "…" }</text>
             }
-            for (place, (entry, is_durable)) in end.into_iter().enumerate() {
+            for (index, (entry, is_durable)) in end.into_iter().enumerate() {
                 <rect class={classes!("cell", term_class(entry.term), committed(entry))}
-                    x={px(left + place as f64 * STEP)} y={px(y)} width="13"
+                    x={px(left + index as f64 * STEP)} y={px(y)} width="13"
                     height={if is_durable { "9" } else { "4" }} rx="3" />
             }
         </g>

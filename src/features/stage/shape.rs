@@ -43,13 +43,13 @@ pub(super) fn of(packet: &Packet) -> Shape {
     }
 }
 
-fn diamond(class: &'static str, sign: &'static str) -> Shape {
-    let form = html! { <g><path class="box" d="M0 -15L15 0L0 15L-15 0z" /><text y="5">{ sign }</text></g> };
+fn diamond(class: &'static str, symbol: &'static str) -> Shape {
+    let form = html! { <g><path class="box" d="M0 -15L15 0L0 15L-15 0z" /><text y="5">{ symbol }</text></g> };
     Shape { class, half: (15.0, 15.0), form }
 }
 
-fn circle(class: &'static str, sign: &'static str) -> Shape {
-    let form = html! { <g><circle class="box" r="10.5" /><text y="5">{ sign }</text></g> };
+fn circle(class: &'static str, symbol: &'static str) -> Shape {
+    let form = html! { <g><circle class="box" r="10.5" /><text y="5">{ symbol }</text></g> };
     Shape { class, half: (11.0, 11.0), form }
 }
 
@@ -65,18 +65,18 @@ fn words(class: &'static str, half: f64, corner: &'static str, text: &str) -> Sh
 
 /// The terms of the first few entries, and the number of the others.
 fn entries(request: &AppendEntries) -> Shape {
-    const SHOWN: usize = 4;
+    const MAX_ENTRIES_SHOWN: usize = 4;
     /// The width of an entry, including the gap.
     const STEP: f64 = 14.0;
-    let more = request.entries.len().saturating_sub(SHOWN);
-    let places = (request.entries.len() - more + usize::from(0 < more)) as f64;
-    let half = (places.max(1.0) * STEP / 2.0 + 4.0).max(11.0);
-    let left = -places * STEP / 2.0 + 1.0;
+    let more = request.entries.len().saturating_sub(MAX_ENTRIES_SHOWN);
+    let slots = (request.entries.len() - more + usize::from(0 < more)) as f64;
+    let half = (slots.max(1.0) * STEP / 2.0 + 4.0).max(11.0);
+    let left = -slots * STEP / 2.0 + 1.0;
     let form = html! {
         <g>
             { rounded(half, "5") }
-            for (place, entry) in request.entries.iter().take(SHOWN).enumerate() {
-                <rect class={classes!("cell", term_class(entry.term))} x={px(left + place as f64 * STEP)}
+            for (index, entry) in request.entries.iter().take(MAX_ENTRIES_SHOWN).enumerate() {
+                <rect class={classes!("cell", term_class(entry.term))} x={px(left + index as f64 * STEP)}
                     y="-6" width="12" height="12" rx="2" />
             }
             if 0 < more {
@@ -128,13 +128,13 @@ pub(super) fn between(from: Endpoint, to: Endpoint, ring: Ring, half: f64) -> Tr
     let beside = ring.body + 10.0 + half;
     match (from, to) {
         (Endpoint::Server(from), Endpoint::Server(to)) => {
-            Trajectory::new(ring.place(from), ring.place(to), margin, margin)
+            Trajectory::new(ring.position(from), ring.position(to), margin, margin)
         }
         (Endpoint::Server(server), Endpoint::Client(_)) => {
-            Trajectory::new(ring.place(server), ring.client(server), beside, 0.0)
+            Trajectory::new(ring.position(server), ring.client(server), beside, 0.0)
         }
         (Endpoint::Client(_), Endpoint::Server(server)) => {
-            Trajectory::new(ring.client(server), ring.place(server), 0.0, beside)
+            Trajectory::new(ring.client(server), ring.position(server), 0.0, beside)
         }
         // Clients do not send messages to each other.
         (Endpoint::Client(_), Endpoint::Client(_)) => Trajectory::new(ORIGIN, ORIGIN, 0.0, 0.0),

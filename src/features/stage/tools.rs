@@ -7,7 +7,7 @@ use super::{State, Tool};
 use crate::features::prelude::*;
 
 impl State {
-    /// A server was clicked, or its number pressed.
+    /// Applies the tool to a server that was clicked, or whose number was pressed.
     pub(super) fn use_tool(&mut self, server: ServerId, player: &mut Player) {
         match &mut self.tool {
             Some(Tool::Part(chosen)) if chosen.contains(server) => *chosen = chosen.without(server),
@@ -15,16 +15,16 @@ impl State {
             Some(Tool::Cut(first)) => match first.take() {
                 None => *first = Some(server),
                 Some(first) if first == server => {}
-                Some(first) => self.turn_link(first, server, player),
+                Some(first) => self.toggle_link(first, server, player),
             },
             None => {}
         }
     }
 
-    pub(super) fn turn_link(&mut self, one: ServerId, other: ServerId, player: &mut Player) {
+    pub(super) fn toggle_link(&mut self, one: ServerId, other: ServerId, player: &mut Player) {
         let (low, high) = (one.min(other), one.max(other));
         self.link = Some((low, high));
-        turn_between(low, high, true, player);
+        toggle_between(low, high, true, player);
     }
 }
 
@@ -34,7 +34,7 @@ pub(super) fn around(group: ServerSet, world: &World) -> Links {
 }
 
 /// Separates a group from all other servers. Links that are already cut stay cut.
-pub(super) fn part(group: ServerSet, player: &mut Player) {
+pub(super) fn partition(group: ServerSet, player: &mut Player) {
     if is_any_cut(player.world()) {
         change_links(around(group, player.world()), LinkAction::Cut, player);
     } else {
@@ -54,7 +54,7 @@ pub(super) fn cut_across(crossed: &[(ServerId, ServerId)], player: &mut Player) 
     let far = beyond(first);
     let near = all.difference(far);
     if near.iter().all(|server| beyond(server) == far) && far.iter().all(|server| beyond(server) == near) {
-        return part(if near.len() < far.len() { near } else { far }, player);
+        return partition(if near.len() < far.len() { near } else { far }, player);
     }
     for from in all.iter() {
         let to: ServerSet = beyond(from).iter().filter(|to| from < *to).collect();
@@ -66,7 +66,7 @@ pub(super) fn cut_across(crossed: &[(ServerId, ServerId)], player: &mut Player) 
 }
 
 /// Cuts the link between two servers, or heals it if it was cut in any of these ways.
-pub(super) fn turn_between(from: ServerId, to: ServerId, both_ways: bool, player: &mut Player) {
+pub(super) fn toggle_between(from: ServerId, to: ServerId, both_ways: bool, player: &mut Player) {
     let [from, to] = [from, to].map(|server| ServerSet::from_iter([server]));
     let links = Links { from, to, both_ways };
     let is_cut = links.iter().any(|(from, to)| player.world().link(from, to).cut);

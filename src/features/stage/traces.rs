@@ -69,15 +69,15 @@ pub(super) fn flows(traffic: &Traffic, ring: Ring) -> String {
     let client = Endpoint::Client(World::VISITOR);
     let ends: Vec<Endpoint> = ring.servers.iter().map(Endpoint::Server).chain([client]).collect();
     let ways = ends.iter().flat_map(|from| ends.iter().map(move |to| (*from, *to)));
-    let wedge = |(from, to)| match traffic.breadth(from, to) {
+    let wedge = |(from, to)| match traffic.flow_width(from, to) {
         0 => String::new(),
-        breadth => wedge(shape::between(from, to, ring, 4.0), breadth),
+        flow_width => wedge(shape::between(from, to, ring, 4.0), flow_width),
     };
     ways.map(wedge).collect()
 }
 
-fn wedge(way: Trajectory, breadth: u8) -> String {
-    let half = [0.0, 2.2, 4.0, 6.5, 9.0][usize::from(breadth).min(4)];
+fn wedge(way: Trajectory, flow_width: u8) -> String {
+    let half = [0.0, 2.2, 4.0, 6.5, 9.0][usize::from(flow_width).min(4)];
     let edges = |at: Vector, half: f64| [half, -half].map(|half| at.plus(way.heading.turned(), half));
     let ([a, d], [b, c]) = (edges(way.start, half), edges(way.end, 0.6));
     format!("M{a}L{b}L{c}L{d}z")
@@ -94,11 +94,11 @@ pub(super) fn draw_chain(arrows: &[(Endpoint, Endpoint, u32)], ring: Ring) -> Ht
 
 fn arrow(from: Endpoint, to: Endpoint, number: u32, ring: Ring) -> Html {
     // Only if the server exists: the other branch may have fewer.
-    let stands = |end| match end {
+    let exists = |end| match end {
         Endpoint::Server(server) => ring.servers.contains(server),
         Endpoint::Client(_) => true,
     };
-    if from == to || !stands(from) || !stands(to) {
+    if from == to || !exists(from) || !exists(to) {
         return html! {};
     }
     let way = shape::between(from, to, ring, 0.0);

@@ -7,7 +7,7 @@ use sim::{Endpoint, Event, EventKind, Setup};
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub(super) struct Traffic {
     /// From each server to each other server; index 0 stands for the clients.
-    rates: [[Rate; PLACES]; PLACES],
+    rates: [[Rate; ENDPOINTS]; ENDPOINTS],
     /// The counts fade as time passes. After a jump back they start again.
     pub(super) now: Time,
 }
@@ -16,30 +16,30 @@ pub(super) struct Traffic {
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 struct Rate {
     /// In fractions of a message.
-    parts: u32,
+    weight: u32,
     at: Time,
 }
 
-const PLACES: usize = Setup::MAX_SERVERS as usize + 1;
+const ENDPOINTS: usize = Setup::MAX_SERVERS as usize + 1;
 /// How long a message counts. Its weight fades over this time.
 const WINDOW_US: u64 = 200_000;
 /// The weight of a new message.
-const WHOLE: u32 = 256;
+const MESSAGE_WEIGHT: u32 = 256;
 
 impl Traffic {
     /// Counts the messages of new events.
-    pub(super) fn note(&mut self, happened: &[Event]) {
+    pub(super) fn record(&mut self, happened: &[Event]) {
         for event in happened {
             if let EventKind::Sent { packet, .. } = &event.kind {
-                let rate = &mut self.rates[place(packet.from())][place(packet.to())];
-                *rate = Rate { parts: rate.parts(event.at).saturating_add(WHOLE), at: event.at };
+                let rate = &mut self.rates[index(packet.from())][index(packet.to())];
+                *rate = Rate { weight: rate.weight(event.at).saturating_add(MESSAGE_WEIGHT), at: event.at };
             }
         }
     }
 
     /// The width of the flow from one end to another, from 0 for none to 4.
-    pub(super) fn breadth(&self, from: Endpoint, to: Endpoint) -> u8 {
-        match self.rates[place(from)][place(to)].parts(self.now) / (WHOLE / 2) {
+    pub(super) fn flow_width(&self, from: Endpoint, to: Endpoint) -> u8 {
+        match self.rates[index(from)][index(to)].weight(self.now) / (MESSAGE_WEIGHT / 2) {
             0 => 0,
             1..=4 => 1,
             5..=14 => 2,
@@ -51,18 +51,18 @@ impl Traffic {
 
 impl Rate {
     /// The weight that is left.
-    fn parts(self, now: Time) -> u32 {
+    fn weight(self, now: Time) -> u32 {
         if now < self.at {
             return 0;
         }
         let passed = now.since(self.at).as_micros().min(WINDOW_US);
-        (u64::from(self.parts) * (WINDOW_US - passed) / WINDOW_US) as u32
+        (u64::from(self.weight) * (WINDOW_US - passed) / WINDOW_US) as u32
     }
 }
 
-fn place(end: Endpoint) -> usize {
+fn index(end: Endpoint) -> usize {
     match end {
-        Endpoint::Server(server) => usize::from(server.number()).min(PLACES - 1),
+        Endpoint::Server(server) => usize::from(server.number()).min(ENDPOINTS - 1),
         Endpoint::Client(_) => 0,
     }
 }
@@ -82,15 +82,15 @@ mod tests {
             page.update(Command::Time(time::Command::Pass(20_000)), &mut Vec::new());
         }
         let leader = page.world().leader().expect("a second is enough");
-        let breadth = |page: &Page, from, to| {
-            page.features.stage.traffic.breadth(Endpoint::Server(from), Endpoint::Server(to))
+        let flow_width = |page: &Page, from, to| {
+            page.features.stage.traffic.flow_width(Endpoint::Server(from), Endpoint::Server(to))
         };
         let mut followers = page.world().hosts().iter().map(sim::Host::id).filter(|id| *id != leader);
         let (one, other) = (followers.next().unwrap(), followers.next().unwrap());
-        assert!(0 < breadth(&page, leader, one) && 0 < breadth(&page, one, leader));
-        assert_eq!(breadth(&page, one, other), 0, "followers say nothing to each other");
+        assert!(0 < flow_width(&page, leader, one) && 0 < flow_width(&page, one, leader));
+        assert_eq!(flow_width(&page, one, other), 0, "followers say nothing to each other");
         let mut traffic = page.features.stage.traffic.clone();
         traffic.now = page.world().now() + raft::Duration::from_micros(WINDOW_US);
-        assert!(traffic.rates.as_flattened().iter().all(|rate| rate.parts(traffic.now) == 0));
+        assert!(traffic.rates.as_flattened().iter().all(|rate| rate.weight(traffic.now) == 0));
     }
 }

@@ -6,7 +6,7 @@ use crate::features::{Command, look, server, time};
 
 const S1: raft::ServerId = raft::ServerId::new(1);
 
-/// A model whose caption is of the highest weight: the visitor has just crashed S1.
+/// A page whose caption is of the highest weight: the visitor has just crashed S1.
 fn crashed() -> Page {
     let mut page = Page::new(&Options { autoplay: Some(false), ..Options::default() }, 1, Vec::new());
     for action in
@@ -23,7 +23,7 @@ fn update(page: &mut Page, action: impl Into<Command>) -> Option<&str> {
 }
 
 /// The announcements in this many seconds of playback.
-fn heard(page: &mut Page, seconds: u64) -> Vec<String> {
+fn announcements(page: &mut Page, seconds: u64) -> Vec<String> {
     let mut heard = Vec::new();
     for _ in 0..seconds * 60 {
         let before = page.caption.times_spoken();
@@ -40,7 +40,7 @@ fn the_election_is_announced_and_then_there_is_a_pause() {
     let load = Some(raft::Duration::from_millis(250));
     let mut page = Page::new(&Options { load, ..Options::default() }, 1, Vec::new());
     page.update(Command::Time(time::Command::SetSpeed(player::Speed::parse("1").unwrap())), &mut Vec::new());
-    let heard = heard(&mut page, 60);
+    let heard = announcements(&mut page, 60);
     let words: usize = heard.iter().map(|words| words.split(' ').count()).sum();
     assert!(heard[0].contains("leader") || heard[0].contains("election"), "{heard:?}");
     assert!(words <= 45, "{words} words a minute: {heard:?}");
@@ -54,7 +54,7 @@ fn in_figure_8_the_election_is_announced_and_not_the_dropped_messages() {
     while page.has_next_sentence() {
         let next = page.next_without_answer();
         page.update(next, &mut Vec::new());
-        all.extend(heard(&mut page, 4));
+        all.extend(announcements(&mut page, 4));
         all.push(page.caption.spoken().to_owned());
     }
     assert!(all.iter().any(|words| words.contains("S5 becomes leader")), "{all:?}");

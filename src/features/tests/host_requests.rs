@@ -31,7 +31,7 @@ fn frames(page: &mut Page) -> Vec<Answer> {
 }
 
 /// Three servers, paused, with the first as the leader.
-fn led() -> Page {
+fn with_leader() -> Page {
     let mut page = page("servers=3&seed=8&paused");
     assert!(request(&mut page, 0, "elect S1").is_empty() || page.world().leader().is_some());
     frames(&mut page);
@@ -45,7 +45,7 @@ fn said((_, answer): &Answer) -> String {
 
 #[test]
 fn an_instant_statement_gets_its_reply_at_once_and_can_be_undone() {
-    let mut page = led();
+    let mut page = with_leader();
     let told = request(&mut page, 7, "crash leader");
     assert_eq!(told.len(), 1);
     assert!(told[0].0 == 7 && said(&told[0]).starts_with("S1 crashes"), "{told:?}");
@@ -60,7 +60,7 @@ fn an_instant_statement_gets_its_reply_at_once_and_can_be_undone() {
 
 #[test]
 fn orders_run_one_after_the_other_and_each_gets_a_reply() {
-    let mut page = led();
+    let mut page = with_leader();
     let mut told = request(&mut page, 1, "wait 60s");
     assert!(told.is_empty() && page.is_moving(), "it takes several frames");
     told.extend(request(&mut page, 2, "crash S1\nuntil S2 leads within 1ms\nrestart S1"));
@@ -74,7 +74,7 @@ fn orders_run_one_after_the_other_and_each_gets_a_reply() {
 
 #[test]
 fn an_order_with_several_lines_returns_all_results() {
-    let mut page = led();
+    let mut page = with_leader();
     let told = request(&mut page, 1, "# two of them\ncrash S2\n\nsay Done.\n");
     assert!(said(&told[0]).starts_with("S2 crashes") && said(&told[0]).ends_with("Done."), "{told:?}");
 }
@@ -89,7 +89,7 @@ fn another_action_cancels_all_orders_and_each_gets_a_reply() {
         Command::Files(files::Command::OpenFile(Ok("servers 3\nwait 1s\n".to_owned()))),
     ];
     for other in others {
-        let mut page = led();
+        let mut page = with_leader();
         request(&mut page, 1, "wait 600s");
         request(&mut page, 2, "crash S1");
         let told = answers(update(&mut page, other.clone()));
@@ -103,7 +103,7 @@ fn another_action_cancels_all_orders_and_each_gets_a_reply() {
 
 #[test]
 fn an_order_waits_for_jumps_and_links() {
-    let mut page = led();
+    let mut page = with_leader();
     let sent = page.session().expect("it can be told");
     request(&mut page, 1, "wait 60s");
     frames(&mut page);
@@ -121,7 +121,7 @@ fn an_order_waits_for_jumps_and_links() {
 
 #[test]
 fn the_queue_is_limited() {
-    let mut page = led();
+    let mut page = with_leader();
     request(&mut page, 1, "wait 600s");
     for id in 0..200 {
         assert_eq!(request(&mut page, 10 + id, "say Later."), []);

@@ -96,7 +96,7 @@ const STATEMENTS: &[(&str, &[&str])] = &[
 ];
 
 /// Controls with the same effect. One that is allowed is enough.
-const TWINS: &[&[&str]] = &[
+const EQUIVALENTS: &[&[&str]] = &[
     &["request", "send", "ask"],
     &["hand-over", "lead"],
     &["add-voter", "promote"],
@@ -107,7 +107,7 @@ const TWINS: &[&[&str]] = &[
 ];
 
 /// Three servers, of which the first leads; playback is paused, and the second is selected.
-fn led(controls: &str) -> Page {
+fn with_leader(controls: &str) -> Page {
     let (options, notices) = Options::parse(&format!("servers=3&paused&controls={controls}"));
     assert_eq!(notices, [""; 0], "{controls}");
     let mut page = Page::new(&options, 8, Vec::new());
@@ -118,7 +118,7 @@ fn led(controls: &str) -> Page {
 
 fn locked(ids: &[&str]) -> Page {
     let ids: Vec<String> = ids.iter().map(|id| format!("-{id}")).collect();
-    led(&ids.join("+"))
+    with_leader(&ids.join("+"))
 }
 
 fn carry_out(page: &mut Page, statement: &str, is_author: bool) -> Result<Vec<String>, String> {
@@ -144,13 +144,13 @@ fn frames(page: &mut Page, out: &mut Vec<SideEffect>) {
 }
 
 /// The session, to compare two states.
-fn seen(page: &Page) -> String {
+fn snapshot(page: &Page) -> String {
     page.session().expect("it can be told")
 }
 
 /// Performs an action of the visitor. Returns whether it was rejected because of a lock.
 fn is_refused(page: &mut Page, action: impl Into<Command>) -> bool {
-    let (before, told) = (seen(page), page.notices.list().last().map_or(0, |notice| notice.id));
+    let (before, told) = (snapshot(page), page.notices.list().last().map_or(0, |notice| notice.id));
     let mut out = Vec::new();
     page.update(action, &mut out);
     frames(page, &mut out);
@@ -158,7 +158,7 @@ fn is_refused(page: &mut Page, action: impl Into<Command>) -> bool {
     let is_refused =
         said.is_some_and(|notice| notice.text.contains("not allow") || notice.text.contains("has locked"));
     assert!(
-        !is_refused || seen(page) == before && out.is_empty(),
+        !is_refused || snapshot(page) == before && out.is_empty(),
         "it is refused, and yet something is done"
     );
     is_refused
@@ -177,15 +177,15 @@ fn type_into_console(page: &mut Page, line: &str) -> StatementResult {
 fn a_locked_statement_is_rejected_except_from_the_host_page() {
     for (statement, ids) in STATEMENTS {
         let mut page = locked(ids);
-        let before = seen(&page);
+        let before = snapshot(&page);
         let why = format!("{LOCKED}: “{}” is locked", ids[0]);
         assert_eq!(carry_out(&mut page, statement, false), Err(why.clone()), "{statement}: a message");
         let typed = type_into_console(&mut page, statement);
         assert_eq!(typed, StatementResult::Refused(why.clone()), "{statement}: typed");
-        assert_eq!(seen(&page), before, "{statement}: nothing is done");
+        assert_eq!(snapshot(&page), before, "{statement}: nothing is done");
         assert_ne!(carry_out(&mut page, statement, true), Err(why.clone()), "{statement}: the author");
 
-        let mut free = led("all");
+        let mut free = with_leader("all");
         assert_ne!(carry_out(&mut free, statement, false), Err(why), "{statement}: not locked");
     }
 }
@@ -220,7 +220,7 @@ fn a_locked_action_is_rejected_in_links_files_reloads_and_scenarios() {
         );
 
         // The same for a session that contains the action, if the action is possible there.
-        let mut free = led("all");
+        let mut free = with_leader("all");
         carry_out(&mut free, "wait 40ms", true).expect("time goes on");
         let before = free.world().events();
         let result = carry_out(&mut free, statement, true);
@@ -230,14 +230,17 @@ fn a_locked_action_is_rejected_in_links_files_reloads_and_scenarios() {
         if !is_deed || result.is_err() || free.world().events() == before {
             continue;
         }
-        let session = seen(&free);
+        let session = snapshot(&free);
         for source in [SessionSource::Link, SessionSource::File, SessionSource::Reload] {
             let open = |source| match source {
                 SessionSource::File => Command::from(files::Command::OpenFile(Ok(session.clone()))),
                 source => sessions::Command::OpenText(source, Ok(session.clone())).into(),
             };
             assert!(is_refused(&mut locked(ids), open(source)), "{statement}: {source:?}");
-            assert!(!is_refused(&mut led("all"), open(source)), "{statement}: {source:?}, not locked");
+            assert!(
+                !is_refused(&mut with_leader("all"), open(source)),
+                "{statement}: {source:?}, not locked"
+            );
         }
         for source in [SessionSource::Page, SessionSource::Return] {
             let own = Command::Sessions(sessions::Command::OpenText(source, Ok(session.clone())));
@@ -297,20 +300,20 @@ fn one_of_each() -> Vec<(&'static str, Command)> {
 #[test]
 fn a_locked_control_has_no_button_no_key_and_no_effect() {
     for (id, command) in one_of_each() {
-        let twins = TWINS.iter().find(|twins| twins.contains(&id));
+        let twins = EQUIVALENTS.iter().find(|twins| twins.contains(&id));
         let mut page = locked(twins.map_or(&[id][..], |twins| twins));
         assert_eq!(page.availability(&command), Availability::Hidden, "{id}");
         for key in command.control().keys {
             assert_ne!(page.key(key), Some(command.clone()), "{id}: {key}");
         }
         assert!(is_refused(&mut page, &command), "{id}");
-        assert!(!is_refused(&mut led("all"), command), "{id}, not locked");
+        assert!(!is_refused(&mut with_leader("all"), command), "{id}, not locked");
     }
 }
 
 #[test]
 fn with_everything_locked_the_visitor_can_still_look_and_close() {
-    let mut page = led("none");
+    let mut page = with_leader("none");
     for (id, command) in one_of_each() {
         assert!(is_refused(&mut page, command), "{id}");
     }
@@ -336,7 +339,7 @@ fn with_everything_locked_the_visitor_can_still_look_and_close() {
 #[test]
 fn the_help_does_not_list_locked_controls() {
     let tells = |controls, words: &str| {
-        let page = led(controls);
+        let page = with_leader(controls);
         shortcuts(&page.screen.allowed)
             .into_iter()
             .flat_map(|(_, lines)| lines)
@@ -344,14 +347,14 @@ fn the_help_does_not_list_locked_controls() {
     };
     assert!(tells("all", "Crash or restart"));
     assert!(!tells("-crash", "Crash") && tells("-crash", "Restart") && tells("-crash", "Pause"));
-    let page = led("none");
+    let page = with_leader("none");
     let left = shortcuts(&page.screen.allowed).into_iter().flat_map(|(_, lines)| lines);
     assert_eq!(left.map(|line| line.text).collect::<Vec<_>>(), ["Close, cancel, or leave a text field"]);
 }
 
 #[test]
 fn lessons_and_the_host_page_may_use_locked_controls() {
-    let mut page = led("-crash");
+    let mut page = with_leader("-crash");
     page.update(Command::Lesson(lesson::Command::Open("election-leader-crash")), &mut Vec::new());
     assert_eq!(page.lesson(), Some("election-leader-crash"));
     page.update(Command::Time(time::Command::Play), &mut Vec::new());
@@ -366,9 +369,9 @@ fn lessons_and_the_host_page_may_use_locked_controls() {
     }
     assert!(page.is_over() && page.run.failures().is_empty());
     // A session of a lesson can be opened even if its actions are locked.
-    let session = seen(&page);
+    let session = snapshot(&page);
     let open = Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(session)));
-    assert!(!is_refused(&mut led("-crash"), open));
+    assert!(!is_refused(&mut with_leader("-crash"), open));
 }
 
 #[test]
@@ -386,7 +389,7 @@ fn a_scenario_of_the_visitor_cannot_set_up_what_is_locked() {
         let text = format!("servers 3\n{line}\nstart\nsay Done.\n");
         let open = |text: &str| Command::Files(files::Command::OpenFile(Ok(text.to_owned())));
         assert!(is_refused(&mut locked(&[id]), open(&text)), "{line}");
-        assert!(!is_refused(&mut led("all"), open(&text)), "{line}, not locked");
+        assert!(!is_refused(&mut with_leader("all"), open(&text)), "{line}, not locked");
         assert!(!is_refused(&mut locked(&[id]), open("servers 3\nseed 4\nsay Done.\n")), "{id}");
     }
 }
@@ -427,6 +430,6 @@ fn every_control_that_changes_the_world_has_a_tested_statement() {
 #[test]
 fn where_a_crash_is_locked_its_key_does_not_advise_one() {
     let key = |page: &Page| page.key("c");
-    assert!(matches!(key(&led("all")), Some(Command::Server(_))));
+    assert!(matches!(key(&with_leader("all")), Some(Command::Server(_))));
     assert_eq!(key(&locked(&["crash"])), None);
 }

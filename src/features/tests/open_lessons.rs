@@ -68,15 +68,15 @@ fn frames(page: &mut Page, seconds: u32) {
 }
 
 fn sentence(page: &Page) -> &str {
-    let place = page.sentence().expect("something was said");
-    page.sentences().nth(place).expect("it is there").1.as_str()
+    let index = page.sentence().expect("something was said");
+    page.sentences().nth(index).expect("it is there").1.as_str()
 }
 
 /// The steps of a lesson if the reader presses *Next* whenever it pauses, or *Show answer* at a question, with their
 /// times.
 fn read_through(page: &mut Page) -> Vec<(usize, Moment)> {
     let mut read = Vec::new();
-    read.extend(page.sentence().map(|place| (place, page.run.moment())));
+    read.extend(page.sentence().map(|index| (index, page.run.moment())));
     while page.has_next_sentence() {
         act(page, page.next_without_answer());
         for _ in 0..10_000 {
@@ -87,7 +87,7 @@ fn read_through(page: &mut Page) -> Vec<(usize, Moment)> {
         }
         assert!(!page.is_moving() || page.is_readers_turn(), "{:?} stops by itself", page.lesson());
         let here = (page.sentence().expect("something was said"), page.run.moment());
-        if read.last().map(|(place, _)| *place) != Some(here.0) {
+        if read.last().map(|(index, _)| *index) != Some(here.0) {
             read.push(here);
         }
     }
@@ -99,17 +99,17 @@ fn every_lesson_can_be_read_step_by_step_and_back() {
     for lesson in LESSONS {
         let mut page = page(&format!("scenario={}&speed=1/2", lesson.name));
         let read = read_through(&mut page);
-        let places: Vec<usize> = read.iter().map(|(place, _)| *place).collect();
-        assert!(places.iter().copied().eq(0..page.sentences().count()), "{}: {places:?}", lesson.name);
+        let indexes: Vec<usize> = read.iter().map(|(index, _)| *index).collect();
+        assert!(indexes.iter().copied().eq(0..page.sentences().count()), "{}: {indexes:?}", lesson.name);
         assert_eq!(page.run.failures(), [], "{}", lesson.name);
-        for (place, moment) in read.iter().rev() {
+        for (index, moment) in read.iter().rev() {
             // The answer to a question comes before the question.
             for _ in 0..2 {
-                if (page.sentence(), page.run.moment()) != (Some(*place), *moment) {
+                if (page.sentence(), page.run.moment()) != (Some(*index), *moment) {
                     act(&mut page, lesson::Command::Back);
                 }
             }
-            assert_eq!((page.sentence(), page.run.moment()), (Some(*place), *moment), "{}", lesson.name);
+            assert_eq!((page.sentence(), page.run.moment()), (Some(*index), *moment), "{}", lesson.name);
         }
         assert_eq!(page.run.history().branches().len(), 1, "to read changes nothing");
     }
@@ -149,7 +149,7 @@ fn pressing_next_twice_skips_to_the_next_step() {
 }
 
 /// A scenario that only tells something.
-const TOLD: &str = "\
+const NARRATION: &str = "\
 servers 5
 seed 7
 say Five servers have just started. They don't have a leader yet.
@@ -163,8 +163,8 @@ say Each heartbeat resets the timers.
 #[test]
 fn auto_play_shows_each_step_long_enough_to_read_it() {
     let mut page = page("speed=1");
-    act(&mut page, lesson::Command::OpenText(TOLD.to_owned()));
-    act(&mut page, lesson::Command::OnItsOwn);
+    act(&mut page, lesson::Command::OpenText(NARRATION.to_owned()));
+    act(&mut page, lesson::Command::StartAutoPlay);
     assert!(page.is_playing());
     frames(&mut page, 3);
     assert!(sentence(&page).starts_with("Five servers"), "eleven words take longer");
@@ -179,8 +179,8 @@ fn auto_play_shows_each_step_long_enough_to_read_it() {
 #[test]
 fn auto_play_never_waits_long_for_the_next_step() {
     let mut page = page("speed=1/1000");
-    act(&mut page, lesson::Command::OpenText(TOLD.to_owned()));
-    act(&mut page, lesson::Command::OnItsOwn);
+    act(&mut page, lesson::Command::OpenText(NARRATION.to_owned()));
+    act(&mut page, lesson::Command::StartAutoPlay);
     frames(&mut page, 120);
     assert!(page.is_over(), "two seconds of heartbeats would take half an hour at this speed");
 }
@@ -321,7 +321,7 @@ fn time_stops_at_a_question_however_it_passes() {
         }
     };
     let own: fn(&mut Page) = |page| {
-        act(page, lesson::Command::OnItsOwn);
+        act(page, lesson::Command::StartAutoPlay);
         frames(page, 60);
     };
     for come in [next, free, own] {
@@ -457,7 +457,7 @@ fn a_page_that_shows_no_questions_does_not_wait_for_answers() {
 #[test]
 fn auto_play_goes_on_after_an_answer() {
     let mut page = asked(LOST_LEADER);
-    act(&mut page, lesson::Command::OnItsOwn);
+    act(&mut page, lesson::Command::StartAutoPlay);
     frames(&mut page, 60);
     answer(&mut page, lesson::Command::ShowMe);
     frames(&mut page, 60);
@@ -484,9 +484,9 @@ fn answer_through(page: &mut Page, which: usize) {
     for _ in 0..200 {
         if page.waits_for_answer() {
             let question = page.quiz().expect("it waits").question;
-            let checked: Vec<_> =
+            let offered: Vec<_> =
                 question.answer.into_iter().chain(question.replies.iter().map(|reply| reply.1)).collect();
-            let answer = checked.get(which % checked.len().max(1)).copied();
+            let answer = offered.get(which % offered.len().max(1)).copied();
             act(page, answer.map_or(lesson::Command::ShowMe, lesson::Command::Answer));
         } else if page.has_next_sentence() && !page.is_readers_turn() {
             act(page, lesson::Command::Next);
@@ -739,7 +739,7 @@ fn whatever_the_visitor_does_to_the_cluster_every_lesson_can_be_read_to_its_end(
             assert!(!page.progress.has_done(lesson), "{}", lesson.name);
             if !has_changed
                 && !page.waits_for_answer()
-                && page.sentence().map_or(0, |place| place + 1) == at % steps
+                && page.sentence().map_or(0, |index| index + 1) == at % steps
             {
                 page.act(deeds[at % 3](&page));
                 has_changed = true;

@@ -42,7 +42,7 @@ fn played() -> Page {
     page
 }
 
-fn place(page: &Page) -> (u64, sim::Moment, sim::Moment, sim::Moment) {
+fn position(page: &Page) -> (u64, sim::Moment, sim::Moment, sim::Moment) {
     let run = &page.run;
     (page.world().digest(), page.beginning(), run.moment(), run.end())
 }
@@ -53,7 +53,7 @@ fn an_opened_session_shows_the_same_moment_and_panel() {
     let text = sent.session().expect("it can be told");
     let mut other = page("servers=3");
     open(&mut other, SessionSource::Link, &text);
-    assert_eq!(place(&other), place(&sent));
+    assert_eq!(position(&other), position(&sent));
     assert_eq!(
         (other.screen.tab, other.selection, other.speed()),
         (sent.screen.tab, sent.selection, sent.speed())
@@ -72,7 +72,7 @@ fn a_reload_continues_playback_without_a_notice() {
     update(&mut sent, Command::Time(time::Command::Play));
     let mut other = page("servers=3&paused");
     open(&mut other, SessionSource::Reload, &sent.session().expect("it can be told"));
-    assert_eq!(place(&other), place(&sent));
+    assert_eq!(position(&other), position(&sent));
     assert!(other.is_playing() && other.notices.list().is_empty());
 }
 
@@ -124,10 +124,10 @@ fn a_session_from_an_older_version_opens_with_one_notice() {
 #[test]
 fn an_invalid_session_is_reported_and_changes_nothing() {
     let mut page = played();
-    let (before, text) = (place(&page), page.session().expect("it can be told"));
+    let (before, text) = (position(&page), page.session().expect("it can be told"));
     let mut check = |source, text: &str, expected: &str| {
         open(&mut page, source, text);
-        assert_eq!(place(&page), before);
+        assert_eq!(position(&page), before);
         let told = &page.notices.list().last().expect("it is said").text;
         assert!(told.starts_with(expected), "{told}");
     };
@@ -163,7 +163,7 @@ fn an_invalid_session_is_reported_and_changes_nothing() {
     assert_eq!(page.notices.list().len(), notices, "other fragments are ignored");
 }
 
-fn bring(page: &mut Page, name: &str, bytes: &[u8]) -> Vec<SideEffect> {
+fn open_file(page: &mut Page, name: &str, bytes: &[u8]) -> Vec<SideEffect> {
     let (name, size, bytes) = (name.to_owned(), bytes.len() as u64, bytes.to_vec());
     update(page, Command::Files(files::Command::OpenPart(FilePart { name, size, from: 0, bytes })))
 }
@@ -176,8 +176,8 @@ fn a_scenario_with_errors_opens_in_the_editor_with_all_of_them() {
     {
         let mut page = page("");
         page.scene = scene;
-        let before = place(&page);
-        let out = bring(&mut page, name, text.as_bytes());
+        let before = position(&page);
+        let out = open_file(&mut page, name, text.as_bytes());
         let lines: Vec<u32> =
             page.state::<scenarios::State>().errors().iter().map(|error| error.line).collect();
         assert_eq!((&*page.state::<scenarios::State>().text(&page), lines), (text, vec![2, 4, 6]), "{name}");
@@ -188,10 +188,10 @@ fn a_scenario_with_errors_opens_in_the_editor_with_all_of_them() {
         );
         let told = &page.notices.list().last().expect("it is said").text;
         assert!(told.ends_with("did you mean “servers”? (the first of 3 errors)"), "{told}");
-        assert_eq!(place(&page), before, "the cluster goes on");
+        assert_eq!(position(&page), before, "the cluster goes on");
     }
     let mut hidden = page("panels=why");
-    bring(&mut hidden, "mine.raft", text.as_bytes());
+    open_file(&mut hidden, "mine.raft", text.as_bytes());
     let told = &hidden.notices.list().last().expect("it is said").text;
     assert!(told.starts_with("Can't open mine.raft: line 2, column 1: "), "{told}");
 }
@@ -200,7 +200,7 @@ fn a_scenario_with_errors_opens_in_the_editor_with_all_of_them() {
 fn other_files_are_answered_with_what_can_be_opened() {
     let mut page = page("");
     let mut check = |name: &str, bytes: &[u8]| {
-        bring(&mut page, name, bytes);
+        open_file(&mut page, name, bytes);
         let told = &page.notices.list().last().expect("it is said").text;
         assert!(told.starts_with(&format!("Can't open {name}: ")) && told.ends_with(OPENABLE), "{told}");
     };
@@ -242,7 +242,7 @@ fn playback_waits_until_a_link_is_open() {
     update(&mut page, FRAME);
     assert_eq!((page.screen.is_unpacking, page.run.moment()), (true, before));
     open(&mut page, SessionSource::Link, &sent.session().expect("it can be told"));
-    assert_eq!((page.screen.is_unpacking, place(&page)), (false, place(&sent)));
+    assert_eq!((page.screen.is_unpacking, position(&page)), (false, position(&sent)));
 }
 
 #[test]
@@ -255,11 +255,11 @@ fn opening_a_link_can_be_canceled() {
         sent.session().expect("it can be told")
     };
     let mut page = played();
-    let before = place(&page);
+    let before = position(&page);
     update(&mut page, Command::Files(files::Command::OpenFile(Ok(text))));
     assert!(page.percent_opened().is_some_and(|percent| 0 < percent && percent < 100));
     update(&mut page, Command::Look(look::Command::Close));
-    assert_eq!((page.percent_opened(), place(&page)), (None, before));
+    assert_eq!((page.percent_opened(), position(&page)), (None, before));
 }
 
 #[test]

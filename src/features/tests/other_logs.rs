@@ -14,8 +14,8 @@ fn update(page: &mut Page, action: impl Into<Command>) {
 /// Opens a file that arrives in parts of this size.
 fn open(text: &str, bytes: usize) -> Page {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
-    for (place, part) in text.as_bytes().chunks(bytes).enumerate() {
-        let (name, size, from) = ("test.log".to_owned(), text.len() as u64, (place * bytes) as u64);
+    for (index, part) in text.as_bytes().chunks(bytes).enumerate() {
+        let (name, size, from) = ("test.log".to_owned(), text.len() as u64, (index * bytes) as u64);
         let part = FilePart { name, size, from, bytes: part.to_vec() };
         update(&mut page, Command::Files(files::Command::OpenPart(part)));
     }
@@ -29,7 +29,7 @@ fn arrive(page: &mut Page) {
     }
 }
 
-fn told(page: &Page) -> Vec<&str> {
+fn notices(page: &Page) -> Vec<&str> {
     page.notices.list().iter().map(|notice| &*notice.text).collect()
 }
 
@@ -69,7 +69,7 @@ fn a_file_without_events_is_refused_and_the_run_stays() {
     let text = "{\"level\":\"info\"}\n".repeat(100_000);
     let page = open(&text, 500_000);
     assert!(!page.world().is_replaying());
-    assert!(told(&page)[0].starts_with("Can't open test.log: "), "{:?}", told(&page));
+    assert!(notices(&page)[0].starts_with("Can't open test.log: "), "{:?}", notices(&page));
 }
 
 #[test]
@@ -111,5 +111,8 @@ fn the_faults_of_a_log_can_be_tried_on_correct_raft() {
     arrive(&mut page);
     assert!(!page.world().is_replaying());
     assert_eq!(page.run.branch().name(), "correct Raft");
-    assert_eq!(told(&page), ["On correct Raft, no guarantee is broken. Press b to compare both branches."]);
+    assert_eq!(
+        notices(&page),
+        ["On correct Raft, no guarantee is broken. Press b to compare both branches."]
+    );
 }

@@ -9,7 +9,7 @@ fn update(page: &mut Page, action: impl Into<Command>) {
 }
 
 /// Goes on to the question, or to the end.
-fn go_on(page: &mut Page) {
+fn advance(page: &mut Page) {
     for _ in 0..100 {
         if !page.waits_for_answer() {
             update(page, Command::Lesson(lesson::Command::Next));
@@ -21,11 +21,11 @@ fn go_on(page: &mut Page) {
 /// Answers a new question, and returns the number of servers in it.
 fn practise(page: &mut Page, answer: impl Fn(&Page) -> lesson::Command) -> u64 {
     update(page, practice::Command::Practice(Practice::Win));
-    go_on(page);
+    advance(page);
     assert!(page.waits_for_answer());
     let answer = answer(page);
     update(page, answer);
-    go_on(page);
+    advance(page);
     assert!(page.is_over());
     u64::from(page.world().setup().servers)
 }

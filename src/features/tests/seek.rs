@@ -25,7 +25,7 @@ fn open(query: &str, text: Option<&str>) -> Page {
     page
 }
 
-fn told(page: &Page) -> Vec<&str> {
+fn notices(page: &Page) -> Vec<&str> {
     page.notices.list().iter().map(|notice| &*notice.text).collect()
 }
 
@@ -34,7 +34,7 @@ fn a_run_can_start_paused_at_a_time() {
     let check = |query: &str, micros, plays| {
         let page = open(query, None);
         assert_eq!((page.world().now().as_micros(), page.is_playing()), (micros, plays), "{query}");
-        assert_eq!(told(&page), [""; 0], "{query}");
+        assert_eq!(notices(&page), [""; 0], "{query}");
     };
     check("start=2.4s", 2_400_000, false);
     check("start=2400ms&autoplay=false", 2_400_000, false);
@@ -54,7 +54,7 @@ fn a_run_can_start_paused_at_a_time() {
 fn a_run_can_start_at_a_line_of_the_text() {
     let check = |line: u32, sentence: Option<usize>, is_running: bool| {
         let page = open(&format!("start=line+{line}"), Some(TEXT));
-        assert_eq!(told(&page), [""; 0], "line {line}");
+        assert_eq!(notices(&page), [""; 0], "line {line}");
         assert_eq!(page.sentence(), sentence, "line {line}");
         let s1 = page.world().host(S1).expect("it is there");
         assert_eq!((s1.server().is_some(), page.is_playing()), (is_running, false), "line {line}");
@@ -97,7 +97,7 @@ fn a_jump_gets_to_the_same_state_whatever_was_done_there_or_on_the_way() {
         for _ in 0..2 {
             go(&mut page, early);
             page.act(sim::Action::Server(S1, sim::ServerAction::Crash));
-            assert_eq!((go(&mut page, place), told(&page)), (first, Vec::new()), "{place:?}");
+            assert_eq!((go(&mut page, place), notices(&page)), (first, Vec::new()), "{place:?}");
         }
     }
 }
@@ -106,7 +106,7 @@ fn a_jump_gets_to_the_same_state_whatever_was_done_there_or_on_the_way() {
 fn a_missing_place_is_reported() {
     let check = |query: &str, text, expected: &[&str]| {
         let page = open(query, text);
-        assert_eq!(told(&page), expected, "{query}");
+        assert_eq!(notices(&page), expected, "{query}");
         assert!(!page.has_past() && !page.is_playing(), "{query}: one stays at the beginning");
     };
     check("start=line+3", None, &["no scenario is open, so there are no lines"]);
@@ -141,14 +141,14 @@ fn a_long_jump_takes_several_frames_and_can_be_canceled() {
 fn a_pin_reports_differences() {
     let pin = Pin::of(open("seed=3&start=4s", None).world());
     let same = open(&format!("seed=3&start=4s&pin={pin}"), None);
-    assert_eq!(told(&same), [""; 0]);
+    assert_eq!(notices(&same), [""; 0]);
     let other = open(&format!("seed=4&start=4s&pin={pin}"), None);
-    let [notice] = &told(&other)[..] else { panic!("one is told") };
+    let [notice] = &notices(&other)[..] else { panic!("one is told") };
     assert!(notice.starts_with(
         "This moment has changed since the page was written, because Raft Playground was updated: "
     ));
     let begin = Pin::of(open("seed=3", Some(TEXT)).world());
-    assert_eq!(told(&open(&format!("seed=3&pin={begin}"), Some(TEXT))), [""; 0], "at the beginning, too");
+    assert_eq!(notices(&open(&format!("seed=3&pin={begin}"), Some(TEXT))), [""; 0], "at the beginning, too");
 }
 
 #[test]
@@ -161,5 +161,5 @@ fn a_script_can_go_to_a_place_from_anywhere() {
         assert_eq!((page.sentence(), page.is_playing()), (expected, false), "{place:?}");
     }
     assert_eq!(page.world().now(), Time::from_micros(20_000_000));
-    assert_eq!(told(&page), [""; 0]);
+    assert_eq!(notices(&page), [""; 0]);
 }

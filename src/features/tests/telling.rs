@@ -9,7 +9,7 @@ fn press(page: &mut Page, key: &str) {
     update(page, action);
 }
 
-fn told(page: &Page) -> Vec<&str> {
+fn notices(page: &Page) -> Vec<&str> {
     page.notices.list().iter().map(|notice| &*notice.text).collect()
 }
 
@@ -19,13 +19,13 @@ fn a_notice_goes_with_the_next_thing_that_the_visitor_does() {
     for next in next {
         let mut page = page("paused");
         press(&mut page, "t");
-        assert_eq!(told(&page), ["Select a server first. Click it or press its number"]);
+        assert_eq!(notices(&page), ["Select a server first. Click it or press its number"]);
         for waiting in [FRAME, Command::Opening(opening::Command::Drag(false))] {
             update(&mut page, waiting);
             assert_eq!(page.notices.list().len(), 1, "nothing was done");
         }
         update(&mut page, next);
-        assert_eq!(told(&page), [""; 0]);
+        assert_eq!(notices(&page), [""; 0]);
     }
 }
 
@@ -40,7 +40,7 @@ fn what_came_of_a_deed_is_told_even_if_it_is_refused_again() {
         "a screen reader says it again"
     );
     press(&mut page, "d");
-    assert_eq!(told(&page), ["Select a message first. Click it or press m"]);
+    assert_eq!(notices(&page), ["Select a message first. Click it or press m"]);
 }
 
 #[test]
@@ -52,12 +52,12 @@ fn an_error_in_the_request_stays_until_it_is_corrected() {
     };
     write(&mut page, "set x");
     press(&mut page, "r");
-    assert!(told(&page)[0].starts_with("Fix the request first"), "{:?}", told(&page));
+    assert!(notices(&page)[0].starts_with("Fix the request first"), "{:?}", notices(&page));
     press(&mut page, "ArrowRight");
     write(&mut page, "set x y");
     assert_eq!(page.notices.list().len(), 1, "it is still wrong");
     write(&mut page, "set x 5");
-    assert_eq!(told(&page), [""; 0]);
+    assert_eq!(notices(&page), [""; 0]);
 }
 
 #[test]
@@ -72,6 +72,6 @@ fn a_wrong_setting_in_the_address_is_told_until_it_is_dismissed() {
     let mut other = crate::features::tests::page("speeed=1&paused");
     update(&mut page, Command::Notices(notices::Command::Dismiss(wrong)));
     press(&mut other, "Escape");
-    assert_eq!((told(&page), told(&other)), (vec![], vec![]));
+    assert_eq!((notices(&page), notices(&other)), (vec![], vec![]));
     assert_eq!(other.key("Escape"), None, "it is left to the host page");
 }

@@ -29,7 +29,7 @@ fn two_leaders() -> Page {
 
 fn names(page: &Page) -> Vec<Property> {
     let violations = page.run.judges().violations();
-    broken(violations).into_iter().map(|(place, _)| violations[place].property).collect()
+    broken(violations).into_iter().map(|(index, _)| violations[index].property).collect()
 }
 
 #[test]

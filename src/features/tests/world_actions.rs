@@ -27,7 +27,7 @@ impl Situation {
     }
 
     /// A cluster with a leader that has committed an entry of its term.
-    fn led(servers: u8) -> Situation {
+    fn with_leader(servers: u8) -> Situation {
         let mut at = Situation::new(servers);
         at.until(|world| world.leader().is_some());
         at.act(cluster(ClusterAction::Request {
@@ -39,8 +39,8 @@ impl Situation {
         at
     }
 
-    fn act(&mut self, deed: impl Into<Deed>) {
-        deed.into().carry_out(&mut self.0);
+    fn act(&mut self, action: impl Into<Deed>) {
+        action.into().carry_out(&mut self.0);
     }
 
     fn press(&mut self, command: impl Into<Command>) -> &mut Situation {
@@ -111,7 +111,7 @@ fn each_unavailable_control_gives_its_reason() {
             assert!(fits, "{name}, {control:?}: “{told}” and not “{why}”");
         }
     };
-    let mut at = Situation::led(3);
+    let mut at = Situation::with_leader(3);
     check(
         "nothing is selected",
         &at,
@@ -203,7 +203,7 @@ fn each_unavailable_control_gives_its_reason() {
 #[test]
 fn each_server_control_works() {
     use server::Command::*;
-    let mut at = Situation::led(3);
+    let mut at = Situation::with_leader(3);
     let (leader, follower) = (at.leader(), at.follower());
     let host = |at: &Situation| at.world().host(follower).expect("it is there").clone();
 
@@ -254,7 +254,7 @@ fn each_server_control_works() {
 
 #[test]
 fn a_lossy_disk_loses_confirmed_writes() {
-    let mut at = Situation::led(3);
+    let mut at = Situation::with_leader(3);
     let leader = at.leader();
     let last = |at: &Situation| at.world().host(leader).expect("it is there").log().last_index().0;
     assert_eq!(last(&at), 1);
@@ -264,7 +264,7 @@ fn a_lossy_disk_loses_confirmed_writes() {
 
 #[test]
 fn leadership_is_transferred_to_the_selected_server() {
-    let mut at = Situation::led(3);
+    let mut at = Situation::with_leader(3);
     let follower = at.follower();
     at.select(follower).press(server::Command::HandOver);
     at.until(|world| world.leader() == Some(follower));
@@ -272,7 +272,7 @@ fn leadership_is_transferred_to_the_selected_server() {
 
 #[test]
 fn a_read_uses_the_key_of_the_request() {
-    let mut at = Situation::led(3);
+    let mut at = Situation::with_leader(3);
     let leader = at.leader();
     at.act(Command::Server(server::Command::TypeRequest("set x 9".to_owned())));
     at.select(leader).press(server::Command::Read);
@@ -289,7 +289,7 @@ fn a_read_uses_the_key_of_the_request() {
 
 #[test]
 fn a_request_uses_the_selected_client() {
-    let mut at = Situation::led(3);
+    let mut at = Situation::with_leader(3);
     at.act(Command::Clients(clients::Command::As(ClientId(7))));
     at.press(server::Command::Request);
     assert!(at.world().clients().iter().any(|client| client.id() == ClientId(7) && client.call().is_some()));
@@ -302,7 +302,7 @@ fn a_request_uses_the_selected_client() {
 
 #[test]
 fn each_message_control_works() {
-    let mut at = Situation::led(3);
+    let mut at = Situation::with_leader(3);
     assert_eq!(at.why_not(message::Command::Do(MessageAction::Deliver)).as_deref(), Some(NO_MESSAGE));
     let id = at.choose_entries();
     let flight = |at: &Situation| at.world().flight(id).cloned();
@@ -310,7 +310,7 @@ fn each_message_control_works() {
     at.press(message::Command::DELAY);
     assert_eq!(
         flight(&at).map(|flight| flight.arrives),
-        Some(before.arrives + crate::features::message::LATER)
+        Some(before.arrives + crate::features::message::EXTRA_DELAY)
     );
     assert!(
         at.why_not(message::Command::Do(MessageAction::Release))
@@ -342,7 +342,7 @@ fn each_message_control_works() {
 
 #[test]
 fn a_message_for_a_paused_server_cannot_be_delivered() {
-    let mut at = Situation::led(2);
+    let mut at = Situation::with_leader(2);
     let follower = at.follower();
     at.choose_entries();
     at.act(Deed::World(sim::Action::Server(follower, sim::ServerAction::Pause)));
@@ -352,7 +352,7 @@ fn a_message_for_a_paused_server_cannot_be_delivered() {
 
 #[test]
 fn messages_can_be_selected_in_both_directions() {
-    let mut at = Situation::led(5);
+    let mut at = Situation::with_leader(5);
     at.until(|world| 3 <= world.flights().count());
     let ids: Vec<MessageId> = at.world().flights().map(|(id, _)| id).collect();
     let mut walk = |key: &str| {
@@ -365,14 +365,14 @@ fn messages_can_be_selected_in_both_directions() {
     let last = ids.len() - 1;
     assert_eq!(
         ["m", "m", "M", "M", "m", "M"].map(&mut walk),
-        [0, 1, 0, last, 0, last].map(|place| ids[place])
+        [0, 1, 0, last, 0, last].map(|index| ids[index])
     );
 }
 
 #[test]
 fn members_are_added_promoted_demoted_replaced_and_removed() {
     use cluster::Command::*;
-    let mut at = Situation::led(3);
+    let mut at = Situation::with_leader(3);
     let [s2, s3, s4, s5] = [2, 3, 4, 5].map(ServerId::new);
     let committed = |at: &mut Situation| {
         at.until(|world| {
@@ -417,7 +417,7 @@ fn members_are_added_promoted_demoted_replaced_and_removed() {
     let expected: ServerSet = [stays, victim, s5].into_iter().collect();
     assert_eq!(committed(&mut at).voters, expected);
     assert_eq!(at.0.state::<members::State>().chosen_voters(&at.0), expected, "the choice begins anew");
-    let alone = Situation::led(1);
+    let alone = Situation::with_leader(1);
     assert!(alone.why_not(Remove(ServerId::new(1))).is_some_and(|why| why.contains("Keep at least one")));
 }
 
@@ -451,7 +451,7 @@ fn a_message_rule_can_be_removed() {
 
 #[test]
 fn only_links_of_the_selected_server_are_healed() {
-    let mut at = Situation::led(3);
+    let mut at = Situation::with_leader(3);
     let (leader, follower) = (at.leader(), at.follower());
     let third = other(leader, follower);
     let links = sim::Links {

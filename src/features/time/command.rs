@@ -11,9 +11,9 @@ use crate::features::shared::screen::Redraw;
 /// The next or the previous event of a kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Step {
-    /// The next one, however far away.
+    /// The next event of this kind, however far away.
     Next(Landmark),
-    /// The previous one.
+    /// The previous event of this kind.
     Previous(Landmark),
 }
 
@@ -27,7 +27,7 @@ commands! {
         NextEvent = button("next-event", "", "Step forward").icon(icon::FORWARD).keys(&["ArrowRight"]);
         /// Step one event back and pause.
         PreviousEvent = button("previous-event", "", "Step back").icon(icon::BACK).keys(&["ArrowLeft"]);
-        /// Go to such an event and pause.
+        /// Go to the next or previous event of a kind, and pause.
         To(Step) => STEPS;
         /// Go back to the beginning and pause.
         Beginning = button("beginning", "", "Go to the beginning").icon(icon::BEGINNING).keys(&["Home"]);
@@ -35,14 +35,14 @@ commands! {
         End = button("end", "", "Go to the end").icon(icon::END).keys(&["End"]);
         /// Undo the visitor's latest action.
         Undo = button("undo", "", "Undo").icon(icon::UNDO).help("Undo your latest action").keys(&["Ctrl+z"]);
-        /// Redo it.
+        /// Redo the action that was undone last.
         Redo = button("redo", "", "Redo").icon(icon::REDO).help("Redo the action you undid").keys(&["Ctrl+y", "Ctrl+Shift+z"]);
         /// Play faster.
         Faster = button("faster", "Faster", "Faster").keys(&["+", "="]);
         /// Play slower.
         Slower = button("slower", "Slower", "Slower").keys(&["−", "-", "_"]);
         /// Choose the step size of the step buttons; `None` is one event.
-        StepBy(Option<Landmark>) => MEASURES;
+        StepBy(Option<Landmark>) => STEP_SIZES;
         /// Set the playback speed.
         SetSpeed(Speed) = button("speed", "", "Set the playback speed");
         /// Go to this time with the next frame and pause, while the visitor drags the timeline.
@@ -94,7 +94,7 @@ const STEPS: &[(Step, Control)] = {
 };
 
 /// The step sizes to choose from.
-pub(crate) const MEASURES: &[(Option<Landmark>, Control)] = {
+pub(crate) const STEP_SIZES: &[(Option<Landmark>, Control)] = {
     use Landmark::*;
     &[
         (None, button("step-by-event", "event", "Step by event")),
@@ -111,17 +111,17 @@ pub(crate) const MEASURES: &[(Option<Landmark>, Control)] = {
 
 impl Command {
     /// Steps forward by this size.
-    pub fn forward(measure: Option<Landmark>) -> Command {
-        measure.map_or(Command::NextEvent, |landmark| Command::To(Step::Next(landmark)))
+    pub fn forward(size: Option<Landmark>) -> Command {
+        size.map_or(Command::NextEvent, |landmark| Command::To(Step::Next(landmark)))
     }
 
     /// Steps back by this size.
-    pub fn back(measure: Option<Landmark>) -> Command {
-        measure.map_or(Command::PreviousEvent, |landmark| Command::To(Step::Previous(landmark)))
+    pub fn back(size: Option<Landmark>) -> Command {
+        size.map_or(Command::PreviousEvent, |landmark| Command::To(Step::Previous(landmark)))
     }
 
-    /// Whether time goes on, which has to wait while a question is open.
-    fn goes_on(&self, player: &Player) -> bool {
+    /// Whether the command advances time, which has to wait while a question is open.
+    fn advances(&self, player: &Player) -> bool {
         match self {
             Command::Play | Command::NextEvent | Command::To(Step::Next(_)) | Command::End => true,
             Command::Scrub(time) => player.world().now() < *time,
@@ -154,7 +154,7 @@ impl CommandHandler<State> for Command {
                 Availability::disabled_if(cx.player.speed().slower().is_none(), "This is the lowest speed")
             }
             _ => Availability::disabled_if(
-                self.goes_on(cx.player) && cx.player.waits_for_answer(),
+                self.advances(cx.player) && cx.player.waits_for_answer(),
                 ANSWER_FIRST,
             ),
         }
@@ -170,7 +170,7 @@ impl CommandHandler<State> for Command {
             Command::PreviousEvent => player.previous_event(),
             Command::To(Step::Next(landmark)) => player.go_to_next(landmark),
             Command::To(Step::Previous(landmark)) => player.go_to_previous(landmark),
-            Command::StepBy(measure) => state.step_by = measure,
+            Command::StepBy(size) => state.step_by = size,
             Command::Seek(place) => player.seek(place),
             Command::Beginning => player.go(Destination::Beginning),
             Command::GoTo(moment) => player.go_to_moment(moment),

@@ -33,11 +33,11 @@ pub(crate) struct CursorView {
 /// The current cursor.
 pub(crate) fn cursor(player: &Player, timeline: &TimelineView, window: Option<[Time; 2]>) -> CursorView {
     let rounded = |percent: f64| (percent * 10.0).floor() / 10.0;
-    let [now, end] = times(player).map(|at| rounded(timeline.scale.place(at)));
+    let [now, end] = times(player).map(|at| rounded(timeline.scale.percent(at)));
 
     let window = window.map(|window| {
-        let [from, until] = window.map(|at| timeline.scale.place(at).min(100.0));
-        // The width by itself, because it would change in every frame as the difference of two rounded places.
+        let [from, until] = window.map(|at| timeline.scale.percent(at).min(100.0));
+        // The width by itself, because it would change in every frame as the difference of two rounded positions.
         [from, until - from].map(rounded)
     });
     CursorView { now, end, window }
@@ -54,17 +54,17 @@ fn times(player: &Player) -> [Time; 2] {
 pub(crate) struct Here {
     now_millis: AttrValue,
     end_millis: AttrValue,
-    told: AttrValue,
+    description: AttrValue,
 }
 
 /// The current time for screen readers.
 pub(crate) fn here(player: &Player) -> Here {
     let [now_millis, end_millis] = times(player).map(|at| millis(at).into());
-    Here { now_millis, end_millis, told: told(player).into() }
+    Here { now_millis, end_millis, description: description(player).into() }
 }
 
 /// *12.480 of 16.000 s, term 3, S2 leads*.
-fn told(player: &Player) -> String {
+fn description(player: &Player) -> String {
     let world = player.world();
     let [now, end] = [world.now(), player.run.end().at].map(text::seconds);
     let term = world.hosts().iter().map(sim::Host::term).max().unwrap_or_default();
@@ -102,7 +102,7 @@ pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &Timel
                 }
                 <div class="track" data-tape="" role="slider" tabindex="0" aria-label="Time" ref={track}
                     aria-valuemin={millis(timeline.scale.from)} aria-valuemax={&here.end_millis}
-                    aria-valuenow={&here.now_millis} aria-valuetext={&here.told} aria-describedby="tape-summary"
+                    aria-valuenow={&here.now_millis} aria-valuetext={&here.description} aria-describedby="tape-summary"
                     onpointerdown={&pointer} onpointermove={&pointer} onpointerleave={&pointer}>
                     <div class="frames">
                         { memo(marks, (timeline.clone(), width)) }
@@ -113,8 +113,8 @@ pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &Timel
                     if let Some([from, width]) = window {
                         <i class="bracket" ~style={moved(from)}><i ~style={style(format!("width: {}%", thousandths(width)))} /></i>
                     }
-                    if let Some(part) = *hover {
-                        { pointed_at(timeline, part, width) }
+                    if let Some(fraction) = *hover {
+                        { tooltip(timeline, fraction, width) }
                     }
                 </div>
                 if is_branched {
@@ -132,26 +132,26 @@ pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &Timel
     }
 }
 
-/// Sets the part of the timeline at which the pointer is.
+/// Sets the position of the pointer, as a fraction of the timeline.
 type SetHover = UseStateSetter<Option<f64>>;
 
-/// The pointer drags the current branch, or asks about a time on it.
+/// The pointer handler of the current branch: dragging scrubs, and hovering shows a tooltip.
 fn pointer(track: NodeRef, scale: Scale, hover: SetHover, on: Callback<Command>) -> Callback<PointerEvent> {
     Callback::from(move |event: PointerEvent| {
         let Some(track) = track.cast::<Element>() else { return };
-        let part = part(&track, event.client_x());
-        let scrub = |part| on.emit(time::Command::Scrub(scale.time(part)).into());
+        let fraction = fraction(&track, event.client_x());
+        let scrub = |fraction| on.emit(time::Command::Scrub(scale.time(fraction)).into());
         match &*event.type_() {
             "pointerdown" if event.button() == 0 => {
                 // This only fails if the pointer is gone, and then there is nothing to capture.
                 let _ = track.set_pointer_capture(event.pointer_id());
                 hover.set(None);
-                part.into_iter().for_each(scrub);
+                fraction.into_iter().for_each(scrub);
             }
             "pointermove" if track.has_pointer_capture(event.pointer_id()) => {
-                part.into_iter().for_each(scrub)
+                fraction.into_iter().for_each(scrub)
             }
-            "pointermove" => hover.set(part),
+            "pointermove" => hover.set(fraction),
             "pointerleave" => hover.set(None),
             _ => {}
         }
@@ -159,14 +159,14 @@ fn pointer(track: NodeRef, scale: Scale, hover: SetHover, on: Callback<Command>)
 }
 
 /// The tooltip for a time.
-fn pointed_at(timeline: &TimelineView, part: f64, width: u64) -> Html {
-    let place = 100.0 * part;
+fn tooltip(timeline: &TimelineView, fraction: f64, width: u64) -> Html {
+    let percent = 100.0 * fraction;
     html! {
         <>
-            <i class="hover" ~style={moved(place)} />
+            <i class="hover" ~style={moved(percent)} />
             <output class="hover-tells" aria-hidden="true"
-                ~style={style(format!("left: {place}%; transform: translateX(-{place}%)", place = thousandths(place)))}>
-                { timeline.tell(timeline.scale.time(part), timeline.scale.pixels(4, width)) }
+                ~style={style(format!("left: {percent}%; transform: translateX(-{percent}%)", percent = thousandths(percent)))}>
+                { timeline.describe(timeline.scale.time(fraction), timeline.scale.pixels(4, width)) }
             </output>
         </>
     }
@@ -175,14 +175,14 @@ fn pointed_at(timeline: &TimelineView, part: f64, width: u64) -> Html {
 /// The bands and marks of the current branch.
 fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
     let shown = &timeline.rows[0];
-    let parting = timeline.rows.iter().enumerate().skip(1).filter(|(place, row)| row.rise == *place);
+    let forks = timeline.rows.iter().enumerate().skip(1).filter(|(index, row)| row.rise == *index);
     html! {
         <>
             // The part after the end is hidden by an overlay.
             { bands(timeline, shown, *width, String::new()) }
             for mark in shown.merged(timeline.scale, *width) {
-                <i class={classes!("mark", mark.sort.class())} ~style={at(timeline.scale.place(mark.at))}>
-                    if 1 < mark.count && mark.sort.is_numbered() {
+                <i class={classes!("mark", mark.category.class())} ~style={at(timeline.scale.percent(mark.at))}>
+                    if 1 < mark.count && mark.category.is_numbered() {
                         <b>{ mark.count }</b>
                     }
                 </i>
@@ -190,8 +190,8 @@ fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
             if 1 < timeline.chances.len() {
                 { chances(timeline) }
             }
-            for (_, row) in parting {
-                <i class="joint" ~style={at(timeline.scale.place(row.from))} />
+            for (_, row) in forks {
+                <i class="joint" ~style={at(timeline.scale.percent(row.from))} />
             }
         </>
     }
@@ -200,7 +200,7 @@ fn marks((timeline, width): &(Rc<TimelineView>, u64)) -> Html {
 /// How likely an outcome was at earlier moments, as a line from the lower edge to the upper one.
 fn chances(timeline: &TimelineView) -> Html {
     let point = |(at, permille): &(Time, u64)| {
-        format!("{},{} ", thousandths(timeline.scale.place(*at) * 10.0), 1_000 - permille)
+        format!("{},{} ", thousandths(timeline.scale.percent(*at) * 10.0), 1_000 - permille)
     };
     let points: String = timeline.chances.iter().map(point).collect();
     html! {
@@ -237,13 +237,13 @@ fn lanes((timeline, width, on): &(Rc<TimelineView>, u64, Callback<Command>)) -> 
 /// A thin timeline, connected to the branch that it splits off from.
 fn lane(timeline: &TimelineView, row: &RowView, width: u64, on: &Callback<Command>) -> Html {
     let (scale, branch) = (timeline.scale, row.branch);
-    let (from, end) = (scale.place(row.from), scale.place(row.end));
+    let (from, end) = (scale.percent(row.from), scale.percent(row.end));
     let clip = format!("clip-path: inset(0 {}% 0 {}%)", thousandths(100.0 - end), thousandths(from));
     let joint = format!("left: {}%; height: calc({} * var(--lane) - 5px)", thousandths(from), row.rise);
     let onclick = on.reform(move |event: MouseEvent| {
         let track = event.target_dyn_into::<Element>().and_then(|element| element.closest(".track").ok()?);
-        let part = track.and_then(|track| part(&track, event.client_x()));
-        branches::Command::GoTo(branch, part.map(|part| scale.time(part))).into()
+        let fraction = track.and_then(|track| fraction(&track, event.client_x()));
+        branches::Command::GoTo(branch, fraction.map(|fraction| scale.time(fraction))).into()
     });
     html! {
         <div class="track" {onclick}>
@@ -264,31 +264,31 @@ fn bands(timeline: &TimelineView, row: &RowView, width: u64, clip: String) -> Ht
 }
 
 fn draw_band(timeline: &TimelineView, band: &Band, end: Time, width: u64) -> Html {
-    let from = timeline.scale.place(band.from);
-    let until = band.until.map_or(100.0, |until| timeline.scale.place(until));
+    let from = timeline.scale.percent(band.from);
+    let until = band.until.map_or(100.0, |until| timeline.scale.percent(until));
     let in_sight = band.until.unwrap_or(end).min(end);
-    let pixels = (timeline.scale.place(in_sight) - from) * width as f64 / 100.0;
+    let pixels = (timeline.scale.percent(in_sight) - from) * width as f64 / 100.0;
     let label = match pixels {
         pixels if 64.0 < pixels => format!("term {}", band.term),
         pixels if 14.0 < pixels => band.term.to_string(),
         _ => String::new(),
     };
-    let place = format!("left: {}%; width: {}%", thousandths(from), thousandths(until - from));
-    html! { <b class={term_class(band.term)} ~style={style(place)}>{ label }</b> }
+    let css = format!("left: {}%; width: {}%", thousandths(from), thousandths(until - from));
+    html! { <b class={term_class(band.term)} ~style={style(css)}>{ label }</b> }
 }
 
 /// The position of the pointer as a fraction of the width.
-fn part(track: &Element, x: i32) -> Option<f64> {
+fn fraction(track: &Element, x: i32) -> Option<f64> {
     let track = track.get_bounding_client_rect();
     (0.0 < track.width()).then(|| ((f64::from(x) - track.left()) / track.width()).clamp(0.0, 1.0))
 }
 
-fn at(place: f64) -> JsValue {
-    style(format!("left: {}%", thousandths(place)))
+fn at(percent: f64) -> JsValue {
+    style(format!("left: {}%", thousandths(percent)))
 }
 
-fn moved(place: f64) -> JsValue {
-    style(format!("transform: translateX({}%)", thousandths(place)))
+fn moved(percent: f64) -> JsValue {
+    style(format!("transform: translateX({}%)", thousandths(percent)))
 }
 
 fn millis(at: Time) -> String {

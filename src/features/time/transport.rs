@@ -3,7 +3,7 @@
 use player::Speed;
 
 use super::State;
-use super::command::MEASURES;
+use super::command::STEP_SIZES;
 use crate::features::prelude::*;
 use crate::features::shared::draw::menu;
 use crate::features::time;
@@ -17,7 +17,7 @@ pub(crate) fn state(cx: &FeatureContext<State>) -> impl PartialEq + use<> {
     (cx.player.is_moving(), cx.player.speed(), cx.state.step_by, cx.player.has_scenario(), refusals)
 }
 
-/// The controls.
+/// The playback controls.
 pub(crate) fn transport(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use time::Command::{Beginning, End, Pause, Play, Redo, Undo};
     let step_by = cx.state.step_by;
@@ -52,15 +52,15 @@ pub(crate) fn now(player: &Player) -> Html {
     }
 }
 
-/// The step size.
+/// The menu for the step size.
 fn steps(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let step_by = |measure| Command::Time(time::Command::StepBy(measure));
-    let mut measures = MEASURES.to_vec();
-    measures.retain(|(measure, _)| cx.view.availability(step_by(*measure)) == Availability::Enabled);
-    if measures.is_empty() {
+    let step_by = |size| Command::Time(time::Command::StepBy(size));
+    let mut sizes = STEP_SIZES.to_vec();
+    sizes.retain(|(size, _)| cx.view.availability(step_by(*size)) == Availability::Enabled);
+    if sizes.is_empty() {
         return Html::default();
     }
-    let items = measures.iter().map(|(measure, control)| (control.label.to_owned(), step_by(*measure)));
+    let items = sizes.iter().map(|(size, control)| (control.label.to_owned(), step_by(*size)));
     html! {
         <div class="steps" role="group" aria-label="Step size">
             <span>{ "step by" }</span>
@@ -71,10 +71,10 @@ fn steps(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 
 fn speeds(chosen: Speed, on: &Callback<Command>) -> Html {
     let names: Vec<String> = Speed::ALL.iter().map(|speed| format!("{speed}×")).collect();
-    let place = Speed::ALL.iter().position(|speed| *speed == chosen);
-    let choose = on.reform(|place: usize| time::Command::SetSpeed(Speed::ALL[place]).into());
+    let index = Speed::ALL.iter().position(|speed| *speed == chosen);
+    let choose = on.reform(|index: usize| time::Command::SetSpeed(Speed::ALL[index]).into());
     html! {
-        <Select id="speed" label="Speed" help="Playback speed: virtual time relative to wall-clock time" {names} chosen={place.unwrap_or(0)}
+        <Select id="speed" label="Speed" help="Playback speed: virtual time relative to wall-clock time" {names} chosen={index.unwrap_or(0)}
             on={choose} />
     }
 }

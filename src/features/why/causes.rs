@@ -15,13 +15,13 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
     let moments = causes.iter().map(|step| step.moment).chain([Some(story.moment)]);
     let mut all = moments.chain(effects.iter().map(|step| step.moment));
     // The number of the current moment.
-    let now = all.position(|moment| moment == Some(player.run.moment())).map(|place| place + 1);
+    let now = all.position(|moment| moment == Some(player.run.moment())).map(|index| index + 1);
     let go_to = |step: &Cause| step.moment.map(|moment| click(time::Command::GoTo(moment), on));
     html! {
         <div role="group" class="story" aria-label="Causes and effects">
             <div class="card-top">
                 <h2>{ if causes.is_empty() { "Not caused by a message" } else { "Causes" } }</h2>
-                { button(why::Command::EndStory, None, on) }
+                { button(why::Command::CloseCauses, None, on) }
             </div>
             <ol class="follows">
                 for (step, number) in causes.iter().zip(1..) {
@@ -30,7 +30,7 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
                 }
                 <li class="here" aria-current={(now == Some(here)).then_some("step")}>
                     <i>{ here }</i>
-                    <b>{ story.told.as_ref().map_or("technical event".to_owned(), |told| told.headline.clone()) }</b>
+                    <b>{ story.told.as_ref().map_or("technical event".to_owned(), |sentence| sentence.headline.clone()) }</b>
                 </li>
                 for (step, number) in effects.iter().zip(here + 1..) {
                     { line(step, number, now, follow(step, on)) }
@@ -45,8 +45,8 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
 
 /// Opens the causes and effects of an effect, or the card of a message in flight.
 fn follow(step: &Cause, on: &Callback<Command>) -> Option<Callback<MouseEvent>> {
-    let tell = step.moment.map(|moment| click(why::Command::Tell(moment, None), on));
-    tell.or_else(|| Some(click(look::Command::SelectMessage(step.message?), on)))
+    let explain = step.moment.map(|moment| click(why::Command::Tell(moment, None), on));
+    explain.or_else(|| Some(click(look::Command::SelectMessage(step.message?), on)))
 }
 
 fn line(step: &Cause, number: usize, now: Option<usize>, onclick: Option<Callback<MouseEvent>>) -> Html {

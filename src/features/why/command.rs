@@ -15,7 +15,7 @@ commands! {
         /// Go to the moment of an event, and show its causes and effects. The number is the one in the feed, if known.
         Tell(Moment, Option<u64>) = GOING;
         /// Close the causes and effects.
-        EndStory = button("end-story", "", "Close the causes").icon(icon::CLOSE).always();
+        CloseCauses = button("end-story", "", "Close the causes").icon(icon::CLOSE).always();
     }
 }
 
@@ -25,7 +25,7 @@ impl CommandHandler<State> for Command {
             Command::Routine => screen.filter.routine = !screen.filter.routine,
             Command::Filter(filter) => screen.filter = filter,
             Command::Tell(moment, number) => player.tell(moment, number),
-            Command::EndStory => player.spotlight = Spotlight::Off,
+            Command::CloseCauses => player.spotlight = Spotlight::Off,
         }
     }
 }

@@ -1,4 +1,7 @@
 //! The list of events with their reasons, newest first.
+//!
+//! The list doesn't move while the visitor reads it, because they would lose their place. New items wait behind a button,
+//! or until the visitor clicks on the timeline.
 
 use experiment::{Item, News};
 use player::servers::all_of;
@@ -20,12 +23,12 @@ use crate::words::{Explained, marked};
 
 /// The content of the list.
 #[derive(PartialEq)]
-struct Listed {
+struct EventList {
     filter: Filter,
     /// How many times the timeline was clicked or dragged.
     drags: u32,
     /// The number of the event whose causes are open.
-    told: Option<u64>,
+    explained: Option<u64>,
     /// The number of the event in the caption, which is highlighted so that both agree.
     headline: Option<u64>,
     items: Vec<EventRow>,
@@ -45,54 +48,54 @@ impl PartialEq for EventRow {
     }
 }
 
-/// The most events in the list.
+/// The maximum number of events in the list.
 const MAX_EVENTS: usize = 60;
-/// The most events that fit on the screen.
-const IN_SIGHT: usize = 12;
+/// The maximum number of events that fit on the screen.
+const MAX_VISIBLE: usize = 12;
 
 /// The current content of the list.
-fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<Listed> {
+fn view(cx: &FeatureContext<State>, extent: Extent) -> Rc<EventList> {
     let (run, filter) = ((cx.player.runs, cx.player.run.branch().id()), cx.screen.filter);
-    let told = |item: &Item| EventRow { run, item: item.clone() };
+    let to_row = |item: &Item| EventRow { run, item: item.clone() };
     let items = cx.player.run.feed().latest(filter.has_routine());
     // The current step stands above the cluster.
-    let is_told = |item: &Item| has_words(item) && !cx.player.is_current_or_unread(item);
-    let items = items.filter(|item| filter.admits(item) && is_told(item));
-    let most = if extent == Extent::Whole { MAX_EVENTS } else { IN_SIGHT };
-    let items: Vec<EventRow> = items.take(most).map(told).collect();
+    let is_listed = |item: &Item| has_sentence(item) && !cx.player.is_current_or_unread(item);
+    let items = items.filter(|item| filter.admits(item) && is_listed(item));
+    let limit = if extent == Extent::Whole { MAX_EVENTS } else { MAX_VISIBLE };
+    let items: Vec<EventRow> = items.take(limit).map(to_row).collect();
     let is_headline = |line: &&EventRow| text::sentence(&line.item).as_ref() == cx.player.headline();
-    Rc::new(Listed {
+    Rc::new(EventList {
         filter,
         drags: cx.state.drags,
-        told: cx.player.spotlight.story().and_then(|story| story.number),
-        headline: items.iter().take(IN_SIGHT).find(is_headline).map(|line| line.item.number),
+        explained: cx.player.spotlight.story().and_then(|story| story.number),
+        headline: items.iter().take(MAX_VISIBLE).find(is_headline).map(|line| line.item.number),
         items,
     })
 }
 
-/// Most lines of a scenario have no sentence of their own.
-fn has_words(item: &Item) -> bool {
+/// Whether an item has a sentence. Most lines of a scenario don't.
+fn has_sentence(item: &Item) -> bool {
     !matches!(&item.news, News::Line(_, line) if line.statement.prose().is_none())
 }
 
-impl Listed {
-    /// The list stays as it is while the visitor reads it, so that nothing moves. Items that no longer
-    /// apply, or do not match the filter, are removed anyway. A click on the timeline asks for another moment.
-    fn kept(&self, reads: &Rc<Listed>) -> Option<Rc<Listed>> {
-        let run = |list: &Listed| list.items.first().map(|line| line.run);
+impl EventList {
+    /// The `shown` list, if it can stay while the visitor reads it. `None` if the run, the branch or the filter has
+    /// changed, or after a click on the timeline, which asks for another moment.
+    fn kept(&self, shown: &Rc<EventList>) -> Option<Rc<EventList>> {
+        let run = |list: &EventList| list.items.first().map(|line| line.run);
         // At the beginning of the same run, nothing has happened yet.
-        let is_wanted = (reads.filter, reads.drags) == (self.filter, self.drags);
-        let is_same = is_wanted && (self.items.is_empty() || run(reads) == run(self));
-        (is_same && !reads.items.is_empty()).then(|| Rc::clone(reads))
+        let is_wanted = (shown.filter, shown.drags) == (self.filter, self.drags);
+        let is_same = is_wanted && (self.items.is_empty() || run(shown) == run(self));
+        (is_same && !shown.items.is_empty()).then(|| Rc::clone(shown))
     }
 
     fn newest(&self) -> u64 {
-        self.items.first().map_or(0, |told| told.item.number)
+        self.items.first().map_or(0, |row| row.item.number)
     }
 
     /// The number of items that are newer than this one.
     fn newer_than(&self, number: u64) -> usize {
-        self.items.iter().take_while(|told| number < told.item.number).count()
+        self.items.iter().take_while(|row| number < row.item.number).count()
     }
 }
 
@@ -150,7 +153,7 @@ fn chip(filter: Filter, server: Option<ServerId>, on: &Callback<Command>) -> Htm
 
 #[derive(PartialEq, Properties)]
 struct SentencesProps {
-    listed: Rc<Listed>,
+    listed: Rc<EventList>,
     on: Callback<Command>,
 }
 
@@ -161,26 +164,26 @@ fn Sentences(SentencesProps { listed, on }: &SentencesProps) -> Html {
     let kept = use_stored(|| Rc::clone(listed));
     let redraw = use_force_update();
     // The event with the focus.
-    let walked = use_state(|| 0);
+    let focused = use_state(|| 0);
     let dragged = use_stored(|| listed.drags);
     // Recorded when it is scrolled, because measuring during rendering would be slow.
     let is_down = use_stored(|| false);
     let (scrolled, noted) = (node.clone(), is_down.clone());
-    let note_place = move || noted.set(is_scrolled_down(&scrolled));
-    let note = note_place.clone();
+    let record_scroll = move || noted.set(is_scrolled_down(&scrolled));
+    let note = record_scroll.clone();
     let onscroll = move |_: Event| note();
     use_effect_with(node.clone(), |list| {
-        let listener = panel_of(list).map(|panel| Listener::new(panel, "scroll", note_place));
+        let listener = panel_of(list).map(|panel| Listener::new(panel, "scroll", record_scroll));
         move || drop(listener)
     });
     let has_jumped = dragged.replace(listed.drags) != listed.drags;
     let was_down = has_jumped && is_down.replace(false);
     use_effect_with((node.clone(), listed.drags), move |(list, _)| {
         if was_down {
-            go_up(list);
+            scroll_to_top(list);
         }
     });
-    let is_read = is_down.get() || node.cast().is_some_and(|list| is_in(&list));
+    let is_read = is_down.get() || node.cast().is_some_and(|list| has_pointer_or_focus(&list));
     let shown = is_read.then(|| listed.kept(&kept.get())).flatten().unwrap_or_else(|| Rc::clone(listed));
     kept.set(Rc::clone(&shown));
     let new = listed.newer_than(shown.newest());
@@ -188,19 +191,19 @@ fn Sentences(SentencesProps { listed, on }: &SentencesProps) -> Html {
 
     let (list, all) = (node.clone(), Rc::clone(listed));
     let show_new = move |_: MouseEvent| {
-        go_up(&list);
+        scroll_to_top(&list);
         kept.set(Rc::clone(&all));
         redraw.force_update();
     };
-    let came_to = walked.clone();
+    let set_focused = focused.clone();
     let onfocusin = move |event: FocusEvent| {
         let target = event.target_dyn_into::<Element>();
         if let Some(number) = target.and_then(|target| target.get_attribute("data-told")?.parse().ok()) {
-            came_to.set(number);
+            set_focused.set(number);
         }
     };
-    let is_there = shown.items.iter().any(|told| told.item.number == *walked);
-    let walked = if is_there { *walked } else { shown.newest() };
+    let is_there = shown.items.iter().any(|row| row.item.number == *focused);
+    let focused = if is_there { *focused } else { shown.newest() };
     html! {
         <div class="feed">
             if 0 < new {
@@ -209,19 +212,19 @@ fn Sentences(SentencesProps { listed, on }: &SentencesProps) -> Html {
                 </button>
             }
             <ol class="sentences" ref={node} aria-label="Events, newest first"
-                {onfocusin} {onscroll} onkeydown={walk}>
+                {onfocusin} {onscroll} onkeydown={move_focus}>
                 if shown.items.is_empty() {
                     <li class="nothing" key=0>
-                        { nothing(&shown.filter) }
+                        { empty_text(&shown.filter) }
                     </li>
                 }
-                for told in shown.items.iter() {
-                    { keyed(told.item.number, entry, EntryProps {
-                        told: told.clone(),
-                        is_later: now < told.item.number,
-                        is_told: listed.told == Some(told.item.number),
-                        is_walked: walked == told.item.number,
-                        is_headline: listed.headline == Some(told.item.number),
+                for row in shown.items.iter() {
+                    { keyed(row.item.number, entry, EntryProps {
+                        row: row.clone(),
+                        is_later: now < row.item.number,
+                        is_explained: listed.explained == Some(row.item.number),
+                        is_focused: focused == row.item.number,
+                        is_headline: listed.headline == Some(row.item.number),
                         on: on.clone(),
                     }) }
                 }
@@ -230,7 +233,7 @@ fn Sentences(SentencesProps { listed, on }: &SentencesProps) -> Html {
     }
 }
 
-fn nothing(filter: &Filter) -> &'static str {
+fn empty_text(filter: &Filter) -> &'static str {
     if filter.server.is_none() && filter.topic.is_none() && filter.rule.is_none() {
         "Nothing has happened yet. Press play, or do something to a server."
     } else {
@@ -239,7 +242,7 @@ fn nothing(filter: &Filter) -> &'static str {
 }
 
 /// Whether the pointer or the focus is in the list.
-fn is_in(list: &Element) -> bool {
+fn has_pointer_or_focus(list: &Element) -> bool {
     list.matches(":hover").unwrap_or(false) || find::<Element>(list, ":focus-visible").is_some()
 }
 
@@ -255,12 +258,12 @@ fn is_scrolled_down(list: &NodeRef) -> bool {
 }
 
 /// Scrolls to the newest event.
-fn go_up(list: &NodeRef) {
+fn scroll_to_top(list: &NodeRef) {
     [list.cast(), panel_of(list)].iter().flatten().for_each(|part| part.set_scroll_top(0));
 }
 
-/// The arrow keys move between events.
-fn walk(event: KeyboardEvent) {
+/// The key handler that moves the focus between events.
+fn move_focus(event: KeyboardEvent) {
     let item = event.target_dyn_into::<Element>().and_then(|target| target.closest("li").ok()?);
     let next = item.and_then(|item| match &*event.key() {
         "ArrowDown" => item.next_element_sibling(),
@@ -278,13 +281,13 @@ fn walk(event: KeyboardEvent) {
 
 #[derive(PartialEq)]
 struct EntryProps {
-    told: EventRow,
+    row: EventRow,
     /// Whether it is later than the current moment.
     is_later: bool,
     /// Whether its causes are open.
-    is_told: bool,
+    is_explained: bool,
     /// Whether it is the one that Tab goes to.
-    is_walked: bool,
+    is_focused: bool,
     /// Whether it is in the caption.
     is_headline: bool,
     on: Callback<Command>,
@@ -292,26 +295,26 @@ struct EntryProps {
 
 /// An event in words. Only the one that is read has links and explanations, because more would be hard to pass
 /// with the Tab key.
-fn entry(EntryProps { told, is_later, is_told, is_walked, is_headline, on }: &EntryProps) -> Html {
-    let Some(sentence) = text::sentence(&told.item) else {
+fn entry(EntryProps { row, is_later, is_explained, is_focused, is_headline, on }: &EntryProps) -> Html {
+    let Some(sentence) = text::sentence(&row.item) else {
         return Html::default();
     };
-    let is = |class: &'static str, it_is: bool| it_is.then_some(class);
+    let is = |class: &'static str, condition: bool| condition.then_some(class);
     let class = classes!(
         sentence.term.map(term_class),
         is("routine", sentence.is_routine()),
         is("later", *is_later),
-        is("told", *is_told),
+        is("told", *is_explained),
         is("captioned", *is_headline),
     );
-    let (moment, number) = (told.item.moment(), told.item.number);
-    let is_read = *is_told || *is_walked || *is_headline;
+    let (moment, number) = (row.item.moment(), row.item.number);
+    let is_read = *is_explained || *is_focused || *is_headline;
     let onclick = click(why::Command::Tell(moment, Some(number)), on);
     html! {
-        <li {class} aria-current={is("true", *is_told)} {onclick}>
+        <li {class} aria-current={is("true", *is_explained)} {onclick}>
             <time>{ text::seconds(moment.at) }</time>
             <div>
-                <button type="button" tabindex={if *is_walked { "0" } else { "-1" }} data-told={number.to_string()}>
+                <button type="button" tabindex={if *is_focused { "0" } else { "-1" }} data-told={number.to_string()}>
                     { &sentence.headline }
                 </button>
                 if *is_later {
@@ -351,7 +354,7 @@ mod tests {
         }
     }
 
-    fn look(page: &mut Page, filter: Filter) -> Rc<Listed> {
+    fn look(page: &mut Page, filter: Filter) -> Rc<EventList> {
         page.update(Command::Why(why::Command::Filter(filter)), &mut Vec::new());
         view(&page.view_context().for_feature(), Extent::Whole)
     }
@@ -366,7 +369,7 @@ mod tests {
         for topic in Topic::ALL {
             let filter = Filter { topic: Some(topic), ..Filter::default() };
             let listed = look(&mut page, filter);
-            assert!(listed.items.iter().all(|told| told.item.topic() == Some(topic)), "{topic:?}");
+            assert!(listed.items.iter().all(|row| row.item.topic() == Some(topic)), "{topic:?}");
             of_topics += page.run.feed().latest(false).filter(|item| filter.admits(item)).count();
             assert_eq!(
                 listed.items.is_empty(),
@@ -379,7 +382,7 @@ mod tests {
         assert!(listed.items.len() < all);
         let newest = text::sentence(&listed.items[0].item).unwrap();
         assert_eq!(newest.headline, "S1 crashes");
-        assert!(listed.items.iter().all(|told| told.item.is_about(S1)));
+        assert!(listed.items.iter().all(|row| row.item.is_about(S1)));
     }
 
     #[test]
@@ -389,7 +392,7 @@ mod tests {
             view(&page.view_context().for_feature(), Extent::InSight),
             view(&page.view_context().for_feature(), Extent::Whole),
         );
-        assert_eq!(cut.items.len(), IN_SIGHT);
+        assert_eq!(cut.items.len(), MAX_VISIBLE);
         assert!(whole.items.starts_with(&cut.items) && cut.items.len() < whole.items.len());
     }
 

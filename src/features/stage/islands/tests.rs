@@ -12,18 +12,18 @@ fn ring(servers: u8) -> Ring {
 }
 
 fn group(servers: ServerSet) -> NetworkSide {
-    NetworkSide { servers, votes: (servers.len(), 9), standing: Standing::NoLeader }
+    NetworkSide { servers, votes: (servers.len(), 9), quorum: QuorumStatus::NoLeader }
 }
 
 /// All partitions of this many servers into at most this many groups.
-fn partitions(servers: u8, most: usize) -> Vec<Vec<NetworkSide>> {
+fn partitions(servers: u8, max: usize) -> Vec<Vec<NetworkSide>> {
     let mut all: Vec<Vec<ServerSet>> = vec![Vec::new()];
     for id in ServerSet::first(servers).iter() {
         let joined = |groups: &Vec<ServerSet>| {
             (0..=groups.len())
-                .map(|place| {
+                .map(|index| {
                     let mut groups = groups.clone();
-                    match groups.get_mut(place) {
+                    match groups.get_mut(index) {
                         Some(group) => drop(group.insert(id)),
                         None => groups.push([id].into_iter().collect()),
                     }
@@ -31,7 +31,7 @@ fn partitions(servers: u8, most: usize) -> Vec<Vec<NetworkSide>> {
                 })
                 .collect::<Vec<_>>()
         };
-        all = all.iter().flat_map(joined).filter(|groups| groups.len() <= most).collect();
+        all = all.iter().flat_map(joined).filter(|groups| groups.len() <= max).collect();
     }
     let several = all.into_iter().filter(|groups| 1 < groups.len());
     several.map(|groups| groups.into_iter().map(group).collect()).collect()
@@ -39,7 +39,7 @@ fn partitions(servers: u8, most: usize) -> Vec<Vec<NetworkSide>> {
 
 /// Whether a point lies within a polygon: a ray from it crosses the edges an odd number of times.
 fn is_inside(corners: &[Vector], at: Vector) -> bool {
-    let edges = (0..corners.len()).map(|place| (corners[place], corners[(place + 1) % corners.len()]));
+    let edges = (0..corners.len()).map(|index| (corners[index], corners[(index + 1) % corners.len()]));
     let crosses = |(a, b): &(Vector, Vector)| {
         (a.y <= at.y) != (b.y <= at.y) && at.x < a.x + (at.y - a.y) / (b.y - a.y) * (b.x - a.x)
     };
@@ -53,20 +53,21 @@ fn an_island_contains_its_servers_and_touches_no_other() {
         for groups in partitions(servers, groups_of(servers)) {
             for own in &groups {
                 let island = island(ring, own.servers, &groups);
-                let places: Vec<Vector> = own.servers.iter().map(|server| ring.place(server)).collect();
-                assert_eq!(island.discs, places);
+                let positions: Vec<Vector> = own.servers.iter().map(|server| ring.position(server)).collect();
+                assert_eq!(island.discs, positions);
                 for other in ring.servers.difference(own.servers).iter() {
-                    let place = ring.place(other);
-                    let shore = |band: &Bridge| place.distance_to_line(band.from, band.to) - band.half_width;
+                    let position = ring.position(other);
+                    let shore =
+                        |band: &Bridge| position.distance_to_line(band.from, band.to) - band.half_width;
                     let near = island.bands.iter().map(shore).fold(f64::MAX, f64::min);
                     // The band touches neither the server nor the arc around it.
                     assert!(ring.body + 10.0 < near, "{other} of {servers}: {near} from {:?}", own.servers);
                     assert!(
-                        !island.filled || !is_inside(&island.discs, place),
+                        !island.filled || !is_inside(&island.discs, position),
                         "{other} in {:?}",
                         own.servers
                     );
-                    let apart = places.iter().map(|own| own.distance(place)).fold(f64::MAX, f64::min);
+                    let apart = positions.iter().map(|own| own.distance(position)).fold(f64::MAX, f64::min);
                     assert!(2.0 * (ring.body + SHORE) < apart, "{other} of {servers}");
                 }
             }
@@ -82,9 +83,9 @@ fn every_island_has_a_label_that_covers_nothing() {
         for groups in partitions(servers, groups_of(servers)) {
             let (names, half) = (names(ring, &groups), name_size(ring));
             assert_eq!(names.len(), groups.len());
-            for (place, name) in names.iter().enumerate() {
+            for (index, name) in names.iter().enumerate() {
                 assert!(is_clear(ring, *name, half), "{servers}: {groups:?}");
-                let apart = names[..place].iter().all(|other| are_apart(*name, *other, half, half));
+                let apart = names[..index].iter().all(|other| are_apart(*name, *other, half, half));
                 assert!(apart, "{servers}: {groups:?} at {names:?}");
             }
         }
@@ -111,18 +112,18 @@ fn a_partition_can_be_healed_at_its_gap_unless_the_islands_cross() {
     for servers in 2..=MAX_SERVERS {
         let ring = ring(servers);
         for groups in partitions(servers, 2) {
-            let tears = tears(ring, &groups);
+            let gaps = gaps(ring, &groups);
             let across = cross(ring, groups[0].servers, groups[1].servers);
-            assert_eq!(tears.len(), usize::from(!across), "{servers}: {groups:?}");
-            for tear in tears {
+            assert_eq!(gaps.len(), usize::from(!across), "{servers}: {groups:?}");
+            for gap in gaps {
                 assert!(
-                    is_clear(ring, tear.heal, button_size(ring)),
+                    is_clear(ring, gap.heal, button_size(ring)),
                     "{servers}: {groups:?} at {:?}",
-                    tear.heal
+                    gap.heal
                 );
                 let clear = names(ring, &groups)
                     .iter()
-                    .all(|name| are_apart(*name, tear.heal, name_size(ring), button_size(ring)));
+                    .all(|name| are_apart(*name, gap.heal, name_size(ring), button_size(ring)));
                 assert!(clear, "{servers}: {groups:?}");
             }
         }
@@ -138,7 +139,7 @@ fn the_cross_of_a_lost_message_covers_no_button() {
         {
             for (from, to) in [(from, to), (to, from)] {
                 let margin = ring.body + 14.0;
-                let way = Trajectory::new(ring.place(from), ring.place(to), margin, margin);
+                let way = Trajectory::new(ring.position(from), ring.position(to), margin, margin);
                 let at = clear_of(&labels, way, 420);
                 let covers = |(label, half): &(Vector, Vector)| {
                     (at.x - label.x).abs() < half.x + 7.0 && (at.y - label.y).abs() < half.y + 7.0

@@ -8,7 +8,7 @@ use crate::features::{Command, Page, lesson, look, server, stage, time};
 
 fn view(page: &Page) -> PictureView {
     let inputs = StageInputs::of(&page.view_context().for_feature());
-    super::view(ground(inputs), inputs)
+    super::view(background(inputs), inputs)
 }
 
 fn page(query: &str) -> Page {
@@ -43,11 +43,14 @@ fn a_new_server_takes_its_place_in_the_ring() {
     let before = view(&page);
     add(&mut page, 4);
     let after = view(&page);
-    assert_eq!((before.ground.servers.len(), after.ground.servers.len()), (3, 4));
+    assert_eq!((before.background.servers.len(), after.background.servers.len()), (3, 4));
     assert_eq!(page.notices.list(), []);
-    let places: Vec<_> =
-        after.ground.servers.iter().map(|server| after.ground.ring.place(server.id)).collect();
-    assert!(places.iter().enumerate().all(|(i, place)| !places[..i].contains(place)), "{places:?}");
+    let positions: Vec<_> =
+        after.background.servers.iter().map(|server| after.background.ring.position(server.id)).collect();
+    assert!(
+        positions.iter().enumerate().all(|(i, position)| !positions[..i].contains(position)),
+        "{positions:?}"
+    );
 }
 
 #[test]
@@ -82,7 +85,7 @@ fn a_dropped_message_leaves_a_mark_that_fades() {
     let mut page = page("servers=3&paused");
     until(&mut page, |page| 1 < page.world().flights().count());
     let (id, _) = page.world().flights().last().unwrap();
-    let at = view(&page).messages.iter().find(|(message, _)| message.id == id).unwrap().1.place;
+    let at = view(&page).messages.iter().find(|(message, _)| message.id == id).unwrap().1.position;
     page.act(sim::Action::Message(id, sim::MessageAction::Drop));
     let marks = |page: &Page| view(page).losses.iter().map(|loss| (loss.id, loss.at)).collect::<Vec<_>>();
     assert_eq!(marks(&page), [(id, at)]);
@@ -126,12 +129,12 @@ fn both_sides_of_a_partition_are_labelled() {
     let parted = vec![[leader].into_iter().collect()];
     page.act(sim::Action::Cluster(sim::ClusterAction::Partition(parted)));
     let labels: Vec<String> =
-        view(&page).ground.groups.iter().map(|group| group.label(Labels::Everything)).collect();
+        view(&page).background.groups.iter().map(|group| group.label(Labels::Everything)).collect();
     assert_eq!(labels.len(), 2, "{labels:?}");
     let alone = format!("{leader}: cut off: 1 of 5, {leader} can't commit");
     assert!(labels.contains(&alone), "{labels:?}");
     assert!(labels.iter().any(|label| label.ends_with(": 4 of 5, majority")), "{labels:?}");
-    let of_leader = view(&page).ground.servers[usize::from(leader.number()) - 1].label.clone();
+    let of_leader = view(&page).background.servers[usize::from(leader.number()) - 1].label.clone();
     assert!(of_leader.contains(", leader, ") && of_leader.contains(", cut off, "), "{of_leader}");
 }
 
@@ -139,7 +142,7 @@ fn both_sides_of_a_partition_are_labelled() {
 fn paused_servers_empty_disks_and_slow_disks_are_labelled() {
     let mut page = page("servers=3&paused");
     let id = ServerId::new(2);
-    let label = |page: &Page| view(page).ground.servers[1].label.clone();
+    let label = |page: &Page| view(page).background.servers[1].label.clone();
     let act = |page: &mut Page, action| page.act(sim::Action::Server(id, action));
     act(&mut page, ServerAction::Pause);
     assert!(label(&page).starts_with("S2, paused, follower, term 0"), "{}", label(&page));
@@ -161,11 +164,11 @@ fn a_link_shows_its_cuts_and_faults() {
     act(&mut page, links(2, 1), sim::LinkAction::Cut);
     let loss = |permille| sim::LinkAction::SetLoss(sim::Permille::new(permille).unwrap());
     act(&mut page, links(1, 2), loss(200));
-    let label = view(&page).ground.links.links[0].label();
+    let label = view(&page).background.links.links[0].label();
     assert_eq!(label, "Link S1–S2: cut from S2 to S1; S1 to S2: 20 % lost");
-    assert_eq!(view(&page).ground.groups, [], "they reach each other by way of S3");
+    assert_eq!(view(&page).background.groups, [], "they reach each other by way of S3");
     act(&mut page, sim::Links::ALL, loss(25));
-    assert_eq!(view(&page).ground.links.everywhere, "2.5 % lost");
+    assert_eq!(view(&page).background.links.everywhere, "2.5 % lost");
 }
 
 #[test]
@@ -180,7 +183,7 @@ fn queued_requests_are_counted_next_to_the_button() {
 
 /// The servers that react to a click.
 fn buttons(page: &Page) -> usize {
-    view(page).ground.servers.iter().filter(|server| server.is_button).count()
+    view(page).background.servers.iter().filter(|server| server.is_button).count()
 }
 
 #[test]
@@ -227,9 +230,9 @@ fn what_a_question_depends_on_is_told_as_well_as_drawn() {
     assert_eq!(left.matches(" %").count(), 5, "{told}");
     let unsaved = asked("basics-5-unsaved");
     assert_eq!(plain::drawn(&unsaved), "x=2 on S1 isn't safe yet.");
-    let label = view(&unsaved).ground.servers[0].label.clone();
+    let label = view(&unsaved).background.servers[0].label.clone();
     assert_eq!(label, "S1, crashed, x=1, x=2 (not safe yet)");
     // The picture hides which side of a partition has a majority, and so do the words.
-    let split = view(&asked("basics-6-split")).ground;
+    let split = view(&asked("basics-6-split")).background;
     assert_eq!(split.groups[0].label(split.seen), "S1 and S2 can reach each other");
 }

@@ -22,7 +22,7 @@ pub(crate) struct TimelineView {
     pub(crate) named: Vec<String>,
 }
 
-/// The most items in that list.
+/// The maximum length of [`TimelineView::named`].
 const MAX_NAMED: usize = 12;
 
 /// A branch.
@@ -55,7 +55,7 @@ pub(crate) struct Band {
 /// A mark, or several that would overlap.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct MarkView {
-    pub(crate) sort: Sort,
+    pub(crate) category: MarkCategory,
     pub(crate) at: Time,
     pub(crate) until: Time,
     pub(crate) count: u32,
@@ -65,7 +65,7 @@ pub(crate) struct MarkView {
 
 /// The kind of a mark. More important kinds come later and are drawn on top.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum Sort {
+pub(crate) enum MarkCategory {
     Request,
     Commit,
     Line,
@@ -73,15 +73,15 @@ pub(crate) enum Sort {
     Violation,
 }
 
-impl Sort {
+impl MarkCategory {
     /// Its class in the style sheet, its width in pixels, and its name for one and for several.
     fn about(self) -> (&'static str, u64, &'static str, &'static str) {
         match self {
-            Sort::Request => ("request-mark", 5, "request", "requests"),
-            Sort::Commit => ("commit-mark", 5, "commit", "commits"),
-            Sort::Line => ("line-mark", 6, "line of the scenario", "lines of the scenario"),
-            Sort::Action => ("action-mark", 14, "manual action", "manual actions"),
-            Sort::Violation => ("violation-mark", 14, "violation", "violations"),
+            MarkCategory::Request => ("request-mark", 5, "request", "requests"),
+            MarkCategory::Commit => ("commit-mark", 5, "commit", "commits"),
+            MarkCategory::Line => ("line-mark", 6, "line of the scenario", "lines of the scenario"),
+            MarkCategory::Action => ("action-mark", 14, "manual action", "manual actions"),
+            MarkCategory::Violation => ("violation-mark", 14, "violation", "violations"),
         }
     }
 
@@ -91,7 +91,7 @@ impl Sort {
 
     /// Whether a merged mark shows how many it stands for.
     pub(super) fn is_numbered(self) -> bool {
-        matches!(self, Sort::Action | Sort::Violation)
+        matches!(self, MarkCategory::Action | MarkCategory::Violation)
     }
 
     fn count(self, count: u32) -> String {
@@ -109,45 +109,46 @@ impl TimelineView {
         let others = branches.iter().filter(|branch| branch.id() != shown);
         let order: Vec<&Branch> = std::iter::once(run.branch()).chain(others).collect();
         let scale = Scale::new(from, until);
-        let rows: Vec<RowView> = (0..order.len()).map(|place| row(player, &order, place, scale)).collect();
+        let rows: Vec<RowView> = (0..order.len()).map(|index| row(player, &order, index, scale)).collect();
         let chances = chances.iter().map(|chance| (chance.moment.at, chance.permille)).collect();
         let named = rows[0].named();
         TimelineView { scale, chances, rows, summary: summary(run.timeline()), named }
     }
 
     /// A description of a time on the current branch, including marks within this distance.
-    pub(crate) fn tell(&self, at: Time, near: Duration) -> String {
+    pub(crate) fn describe(&self, at: Time, near: Duration) -> String {
         let row = &self.rows[0];
         let mut parts = vec![text::seconds(at) + " s", row.leader(at)];
         let mut there: Vec<MarkView> = Vec::new();
         for mark in row.marks.iter().filter(|mark| mark.at - near <= at && at <= mark.until + near) {
             MarkView::join(&mut there, mark, |_| true);
         }
-        parts.extend(there.iter().map(MarkView::tell));
+        parts.extend(there.iter().map(MarkView::describe));
         parts.join(" · ")
     }
 }
 
 impl RowView {
-    fn take_in(&mut self, mark: &TimelineMark, actions: &[&[TimedAction]]) {
+    fn add_mark(&mut self, mark: &TimelineMark, actions: &[&[TimedAction]]) {
         let (at, count) = (mark.from.at.max(self.from), mark.count);
-        let (sort, what) = match mark.kind {
+        let (category, what) = match mark.kind {
             MarkKind::Leader(leader, term) => {
                 return self.bands.push(Band { from: at, until: mark.until, leader, term, count });
             }
             // The bands show it.
             MarkKind::Term(_) => return,
-            MarkKind::Commit(index) => (Sort::Commit, format!("entry {index} committed")),
-            MarkKind::Request => (Sort::Request, String::new()),
-            MarkKind::Action => (Sort::Action, name(actions, mark.from.events)),
-            MarkKind::Violation(property) => (Sort::Violation, format!("{} broken", property.name())),
-            MarkKind::Mistake(server, ..) => (Sort::Violation, format!("{server}'s wrong decision")),
-            MarkKind::Line(number) => (Sort::Line, format!("line {number}")),
+            MarkKind::Commit(index) => (MarkCategory::Commit, format!("entry {index} committed")),
+            MarkKind::Request => (MarkCategory::Request, String::new()),
+            MarkKind::Action => (MarkCategory::Action, name(actions, mark.from.events)),
+            MarkKind::Violation(property) => (MarkCategory::Violation, format!("{} broken", property.name())),
+            MarkKind::Mistake(server, ..) => (MarkCategory::Violation, format!("{server}'s wrong decision")),
+            MarkKind::Line(number) => (MarkCategory::Line, format!("line {number}")),
         };
         let what = if count == 1 { what } else { String::new() };
         // The last ones are drawn on top.
-        let place = self.marks.partition_point(|known| known.sort <= sort);
-        self.marks.insert(place, MarkView { sort, at, until: mark.until.unwrap_or(at).max(at), count, what });
+        let index = self.marks.partition_point(|known| known.category <= category);
+        self.marks
+            .insert(index, MarkView { category, at, until: mark.until.unwrap_or(at).max(at), count, what });
     }
 
     /// The leader at a time.
@@ -165,7 +166,7 @@ impl RowView {
     pub(crate) fn merged(&self, scale: Scale, width: u64) -> Vec<MarkView> {
         let mut merged: Vec<MarkView> = Vec::new();
         for mark in &self.marks {
-            let (_, pixels, ..) = mark.sort.about();
+            let (_, pixels, ..) = mark.category.about();
             let apart = scale.pixels(pixels, width);
             MarkView::join(&mut merged, mark, |last| mark.at < last.at + apart);
         }
@@ -174,17 +175,17 @@ impl RowView {
 
     /// The visitor's actions and the violations, each with its time.
     fn named(&self) -> Vec<String> {
-        let marks: Vec<&MarkView> = self.marks.iter().filter(|mark| mark.sort.is_numbered()).collect();
+        let marks: Vec<&MarkView> = self.marks.iter().filter(|mark| mark.category.is_numbered()).collect();
         let order = sorted_places(marks.iter().map(|mark| mark.at.as_micros()));
-        let last = order.skip(marks.len().saturating_sub(MAX_NAMED)).map(|place| marks[place]);
-        last.map(|mark| format!("{} s: {}", text::seconds(mark.at), mark.tell())).collect()
+        let last = order.skip(marks.len().saturating_sub(MAX_NAMED)).map(|index| marks[index]);
+        last.map(|mark| format!("{} s: {}", text::seconds(mark.at), mark.describe())).collect()
     }
 }
 
 impl MarkView {
     /// Adds a mark, or merges it with the previous one if that is of the same kind and close.
     fn join(marks: &mut Vec<MarkView>, mark: &MarkView, is_near: impl Fn(&MarkView) -> bool) {
-        match marks.last_mut().filter(|last| last.sort == mark.sort && is_near(last)) {
+        match marks.last_mut().filter(|last| last.category == mark.category && is_near(last)) {
             Some(last) => {
                 last.count += mark.count;
                 last.until = mark.until;
@@ -194,10 +195,10 @@ impl MarkView {
         }
     }
 
-    pub(crate) fn tell(&self) -> String {
-        match (&*self.what, self.sort) {
-            ("", sort) => sort.count(self.count),
-            (what, Sort::Action) => format!("you: {what}"),
+    pub(crate) fn describe(&self) -> String {
+        match (&*self.what, self.category) {
+            ("", category) => category.count(self.count),
+            (what, MarkCategory::Action) => format!("you: {what}"),
             (what, _) => what.to_owned(),
         }
     }
@@ -214,10 +215,11 @@ fn path(branches: &[Branch], branch: BranchId) -> Vec<(&Branch, Option<Time>)> {
     path
 }
 
-fn row(player: &Player, order: &[&Branch], place: usize, scale: Scale) -> RowView {
-    let (branch, is_shown) = (order[place], place == 0);
-    let [way, own_way] = [order[0], branch].map(|last| path(player.run.history().branches(), last.id()));
-    let leaves = way.iter().find(|(along, _)| along.id() == branch.id()).and_then(|(_, left)| *left);
+fn row(player: &Player, order: &[&Branch], index: usize, scale: Scale) -> RowView {
+    let (branch, is_shown) = (order[index], index == 0);
+    let [shown_path, own_path] =
+        [order[0], branch].map(|last| path(player.run.history().branches(), last.id()));
+    let leaves = shown_path.iter().find(|(along, _)| along.id() == branch.id()).and_then(|(_, left)| *left);
     let from = match leaves {
         _ if is_shown => player.beginning().at,
         // The current branch splits off from this one.
@@ -225,26 +227,26 @@ fn row(player: &Player, order: &[&Branch], place: usize, scale: Scale) -> RowVie
         None => branch.fork().at,
     };
     let parent = branch.parent().filter(|_| leaves.is_none());
-    let above = |id: BranchId| order[..place].iter().rposition(|above| above.id() == id);
+    let above = |id: BranchId| order[..index].iter().rposition(|above| above.id() == id);
     // The shared part is drawn on the current branch.
-    let is_on_way = |id: &BranchId| {
-        way.iter().any(|(along, left)| along.id() == *id && left.is_none_or(|left| from <= left))
+    let is_on_path = |id: &BranchId| {
+        shown_path.iter().any(|(along, left)| along.id() == *id && left.is_none_or(|left| from <= left))
     };
-    let parts_from = parent.filter(|id| !is_on_way(id)).and_then(above).unwrap_or(0);
+    let parent_row = parent.filter(|id| !is_on_path(id)).and_then(above).unwrap_or(0);
     let marks = player.run.timeline_of(branch.id()).into_iter().flat_map(Timeline::marks);
     // All actions up to the end of the branch, latest part first.
-    let actions: Vec<&[TimedAction]> = own_way.iter().map(|(along, _)| along.actions()).collect();
+    let actions: Vec<&[TimedAction]> = own_path.iter().map(|(along, _)| along.actions()).collect();
     let mut row = RowView {
         branch: branch.id(),
         name: branch.name().to_owned(),
         from,
-        end: if is_shown { scale.about(branch.end().at) } else { branch.end().at },
-        rise: place - parts_from,
+        end: if is_shown { scale.round_down(branch.end().at) } else { branch.end().at },
+        rise: index - parent_row,
         bands: Vec::new(),
         marks: Vec::new(),
     };
     for mark in marks.filter(|mark| mark.until.is_none_or(|until| from <= until.max(mark.from.at))) {
-        row.take_in(mark, &actions);
+        row.add_mark(mark, &actions);
     }
     row
 }
@@ -252,8 +254,8 @@ fn row(player: &Player, order: &[&Branch], place: usize, scale: Scale) -> RowVie
 /// A description of the action at this event.
 fn name(actions: &[&[TimedAction]], events: u64) -> String {
     let found = actions.iter().find_map(|actions| {
-        let place = actions.binary_search_by_key(&(events - 1), |timed| timed.moment.events).ok()?;
-        actions.get(place)
+        let index = actions.binary_search_by_key(&(events - 1), |timed| timed.moment.events).ok()?;
+        actions.get(index)
     });
     found.map_or_else(String::new, |timed| scenario::Instruction::from(&timed.action).to_string())
 }
@@ -264,13 +266,14 @@ fn summary(timeline: &Timeline) -> String {
     };
     let terms = count(|kind| matches!(kind, MarkKind::Term(_)));
     let counts = [
-        (Sort::Commit, count(|kind| matches!(kind, MarkKind::Commit(_)))),
-        (Sort::Request, count(|kind| matches!(kind, MarkKind::Request))),
-        (Sort::Action, count(|kind| matches!(kind, MarkKind::Action))),
-        (Sort::Violation, count(|kind| matches!(kind, MarkKind::Violation(_)))),
-        (Sort::Line, count(|kind| matches!(kind, MarkKind::Line(_)))),
+        (MarkCategory::Commit, count(|kind| matches!(kind, MarkKind::Commit(_)))),
+        (MarkCategory::Request, count(|kind| matches!(kind, MarkKind::Request))),
+        (MarkCategory::Action, count(|kind| matches!(kind, MarkKind::Action))),
+        (MarkCategory::Violation, count(|kind| matches!(kind, MarkKind::Violation(_)))),
+        (MarkCategory::Line, count(|kind| matches!(kind, MarkKind::Line(_)))),
     ];
-    let counts = counts.into_iter().filter(|(_, count)| *count != 0).map(|(sort, count)| sort.count(count));
+    let counts =
+        counts.into_iter().filter(|(_, count)| *count != 0).map(|(category, count)| category.count(count));
     let all: Vec<String> =
         std::iter::once(text::count(terms.into(), "term", "terms")).chain(counts).collect();
     all.join(", ")

@@ -25,19 +25,19 @@ impl Scale {
     }
 
     /// The position of a time, in percent.
-    pub(super) fn place(self, at: Time) -> f64 {
+    pub(super) fn percent(self, at: Time) -> f64 {
         100.0 * at.since(self.from).as_micros() as f64 / self.length.as_micros() as f64
     }
 
     /// The time, rounded down to a sixteenth of the range, so that it rarely changes.
-    pub(super) fn about(self, at: Time) -> Time {
+    pub(super) fn round_down(self, at: Time) -> Time {
         let step_us = self.length.as_micros() / 16;
         self.from + Duration::from_micros(at.since(self.from).as_micros() / step_us * step_us)
     }
 
     /// The time at a position.
-    pub(super) fn time(self, part: f64) -> Time {
-        let us = part.clamp(0.0, 1.0) * self.length.as_micros() as f64;
+    pub(super) fn time(self, fraction: f64) -> Time {
+        let us = fraction.clamp(0.0, 1.0) * self.length.as_micros() as f64;
         self.from + Duration::from_micros(us as u64)
     }
 

@@ -3,11 +3,11 @@ use sim::BranchId;
 
 use super::*;
 use crate::features::shared::options::Options;
-use crate::features::time::timeline::rows::{MarkView, Sort};
+use crate::features::time::timeline::rows::{MarkCategory, MarkView};
 use crate::features::{Command, Page, branches, time};
 use crate::text::letter;
 
-/// A model that has run for this long, at a speed of 1.
+/// A page that has run for this long, at a speed of 1.
 fn ran(query: &str, ms: u64) -> Page {
     let (options, notices) = Options::parse(query);
     let mut page = Page::new(&options, options.seed.unwrap_or(1), notices);
@@ -62,9 +62,9 @@ fn bands_show_leaders_and_the_gaps_between_them() {
     assert_eq!((first.leader, first.term, first.until), (old, Term(1), Some(crashed)));
     assert_eq!((last.leader, last.until), (new, None));
     let near = raft::Duration::from_millis(1);
-    assert_eq!(timeline.tell(at(1_900), near), format!("1.900 s · term 1 · {old} leads"));
+    assert_eq!(timeline.describe(at(1_900), near), format!("1.900 s · term 1 · {old} leads"));
     assert_eq!(
-        timeline.tell(crashed, near),
+        timeline.describe(crashed, near),
         format!("{} s · no leader · you: crash {old}", text::seconds(crashed))
     );
 }
@@ -80,17 +80,23 @@ fn marks_that_would_overlap_are_merged_with_a_number() {
     let timeline = timeline(&page);
     let row = &timeline.rows[0];
     let actions = |width| {
-        let marks = row.merged(timeline.scale, width).into_iter().filter(|mark| mark.sort == Sort::Action);
-        marks.map(|mark| (mark.count, mark.tell())).collect::<Vec<_>>()
+        let marks = row
+            .merged(timeline.scale, width)
+            .into_iter()
+            .filter(|mark| mark.category == MarkCategory::Action);
+        marks.map(|mark| (mark.count, mark.describe())).collect::<Vec<_>>()
     };
-    let one = |count: u32, told: &str| (count, told.to_owned());
+    let one = |count: u32, description: &str| (count, description.to_owned());
     assert_eq!(actions(1_000), [one(2, "2 manual actions"), one(1, "you: crash S4")]);
     assert_eq!(actions(10), [one(3, "3 manual actions")]);
     for width in [10, 300, 1_000, 10_000] {
         let count = |marks: &[MarkView]| marks.iter().map(|mark| mark.count).sum::<u32>();
         assert_eq!(count(&row.merged(timeline.scale, width)), count(&row.marks), "{width}");
     }
-    assert!(row.merged(timeline.scale, 10_000).is_sorted_by_key(|mark| mark.sort), "what matters comes last");
+    assert!(
+        row.merged(timeline.scale, 10_000).is_sorted_by_key(|mark| mark.category),
+        "what matters comes last"
+    );
     assert!(timeline.summary.ends_with("3 manual actions"), "{}", timeline.summary);
     assert_eq!(timeline.named.len(), 3);
     assert!(timeline.named[2].ends_with(" s: you: crash S4"), "{:?}", timeline.named);
@@ -144,10 +150,10 @@ fn during_playback_the_timeline_rarely_changes() {
 fn every_time_has_a_position_and_every_position_a_time() {
     for until_ms in [0, 1, 700, 16_000, 3_600_000] {
         let scale = scale::Scale::new(at(100), at(100 + until_ms));
-        assert!(scale.place(at(100 + until_ms)) <= 97.1, "there is room ahead of {until_ms} ms");
+        assert!(scale.percent(at(100 + until_ms)) <= 97.1, "there is room ahead of {until_ms} ms");
         for ms in [0, until_ms / 3, until_ms] {
-            let place = scale.place(at(100 + ms));
-            let back = scale.time(place / 100.0);
+            let percent = scale.percent(at(100 + ms));
+            let back = scale.time(percent / 100.0);
             assert!(back.since(at(100 + ms)).as_micros().max(at(100 + ms).since(back).as_micros()) <= 1);
         }
         assert_eq!(scale.time(-1.0), at(100));
@@ -166,6 +172,6 @@ fn the_timeline_is_described_for_screen_readers() {
     let leader = page.world().leader().unwrap();
     scrub(&mut page, 1_500);
     let end = text::seconds(page.run.end().at);
-    assert_eq!(told(&page), format!("1.500 of {end} s, term 1, {leader} leads"));
+    assert_eq!(description(&page), format!("1.500 of {end} s, term 1, {leader} leads"));
     assert!(timeline(&page).summary.starts_with("1 term, "), "{}", timeline(&page).summary);
 }
