@@ -1,8 +1,27 @@
 //! The parts of the program that are downloaded when they are first used, with a folder for each.
 //!
-//! The first file has no path to their code. It declares their commands and panels, and gets everything else through the
-//! `entry!` of a part, which waits for the download. So a part can't be missing, and `cargo xtask dist` splits the program by
-//! its call graph. Without the feature `split`, all parts are there from the start.
+//! The first wasm file has what a lesson and free play need. Everything else is a *part*, and the text of each lesson is
+//! downloaded on demand, too. `features!` in `src/features.rs` declares the parts, and `docs/size.md` lists their sizes.
+//!
+//! The first file declares a part's commands and panels, but has no path to its code. It gets function pointers from the
+//! part's `entry!`, which waits for the download, so no call can reach a part that is missing. `cargo xtask dist` builds
+//! with the feature `split`, and `xtask/split` divides the wasm by its call graph. Without that feature, as in
+//! `cargo xtask serve` and the native tests, everything is in one file.
+//!
+//! A command whose part or lesson is missing waits in `features::loading`, and a view shows a placeholder. The playground's
+//! own page prefetches likely parts when it is idle.
+//!
+//! The player and the crates keep tools out of the first file in two ways:
+//!
+//! - A value brings its own code, as `sim::Trace` and the player's `SideBySide` and `InProgress` do.
+//! - A part links the code when it arrives: the log reader in `Scenario::parse`, the texts of all lessons, and homework.
+//!
+//! # Invariants
+//!
+//! - The first file names nothing of a part but its commands and entries (`tests/architecture.rs`), and has none of its code
+//!   (`tests/page/sizes.test.mjs`). So a new tool adds only its buttons to the download for a lesson.
+//! - The name of each file has the version in it, because a part fits only the first file that it was built with. A 404 then
+//!   shows that the site was updated.
 
 pub mod cards;
 pub mod catch;

@@ -17,10 +17,10 @@ pub struct State {
     open: Open,
     /// How many hints are visible.
     hints: usize,
-    /// Whether only experts' words are visible: that the servers are broken, and not how.
+    /// Expert mode: the page says that the servers are broken, but not how.
     is_secret: bool,
     /// The latest attempt at the open level.
-    tried: Option<attempt::Tried>,
+    last_attempt: Option<attempt::AttemptResult>,
     /// The check of the tests for all flaws.
     checked: Option<suite::SuiteCheck>,
     /// The student's number for the completion code, as typed.
@@ -50,7 +50,7 @@ impl Feature for State {
     }
 
     fn tick(&mut self, _: u64, _: &mut Player, _: &mut Screen) {
-        self.check_on();
+        self.check_next_flaw();
     }
 
     fn is_busy(&self) -> bool {

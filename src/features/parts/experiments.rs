@@ -1,4 +1,4 @@
-//! What many runs measure, the search for a violation, and random faults.
+//! The Experiments panel: measurements over many runs, the search for a violation, and random faults.
 
 mod command;
 mod curves;
@@ -16,12 +16,12 @@ use crate::features::shared::part::entry;
 
 use decision::PastChances;
 use job::Explored;
-use task::{Limits, Origin, SearchState};
+use task::{ExplorationStart, Limits, SearchState};
 
 pub use command::Command;
 
 entry! {
-    /// [`job::work`], for a helper that has no panel.
+    /// [`job::work`], for the background worker, which has no panel.
     pub(crate) fn work() -> fn(&str, &dyn Fn() -> bool) -> String, in experiments { |request, is_late| job::work(request, is_late) }
 }
 
@@ -36,38 +36,38 @@ pub struct State {
     pub flaw: Option<Flaw>,
     /// How far the search got.
     pub search: SearchState,
-    /// What is traced back: the place in `outcomes`.
+    /// The outcome to trace back, as an index into `outcomes`.
     pub outcome: usize,
-    /// When it was decided.
+    /// How likely that outcome was at earlier moments.
     pub decision: Option<PastChances>,
-    /// How many timeouts, requests and crashes there may be while everything is visited, if the visitor has chosen.
+    /// The limits of the exhaustive search, if the visitor has chosen them.
     limits: Option<Limits>,
-    /// How far that got, and within which limits.
+    /// How far the exhaustive search got, and within which limits.
     explored: Option<(Explored, Limits)>,
-    /// Where it began.
-    origin: Option<Origin>,
-    /// What the helper does at the moment.
+    /// Where the exhaustive search began.
+    exploration_start: Option<ExplorationStart>,
+    /// The background worker's current task.
     task: Option<Job>,
     /// The task that began last. It may be over.
     latest: Option<Job>,
-    /// The number of requests to the helper. It may still answer one that is no longer wanted.
+    /// The number of requests to the worker. It may still answer one that is no longer wanted.
     requests: u64,
     /// How long the current task has taken.
     spent_ms: u64,
     /// Random faults, while they keep coming.
-    trouble: Option<Trouble>,
+    faults: Option<Trouble>,
 }
 
-/// What the helper does.
+/// A task for the background worker.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Job {
-    /// It measures.
+    /// Measure something in many runs.
     Measure,
-    /// It searches.
+    /// Search random runs for a violation.
     Search,
-    /// It finds out when something was decided.
+    /// Find out when an outcome was decided.
     Decide,
-    /// It visits everything that can happen.
+    /// Search all reachable states.
     Explore,
 }
 

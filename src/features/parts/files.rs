@@ -10,7 +10,7 @@ use ::trace::Names;
 use crate::features::prelude::*;
 
 use cluster_logs::PartlyRead;
-use fields::Unknown;
+use fields::UnmappedLog;
 
 pub use command::Command;
 
@@ -19,8 +19,8 @@ const DIALOG: &str = "fields";
 /// What the visitor opens, before the player gets it.
 #[derive(Default)]
 pub struct State {
-    /// A log whose fields aren't known yet.
-    unknown: Option<Unknown>,
+    /// A log whose fields the visitor has yet to map to known names.
+    unmapped: Option<UnmappedLog>,
     /// A large file that may be the log of a real cluster.
     cluster: Option<PartlyRead>,
     /// What the fields are called in the visitor's logs.
@@ -33,7 +33,7 @@ impl Feature for State {
     }
 
     fn sync(&mut self, _: &Player, screen: &mut Screen) {
-        self.unknown.take_if(|_| !screen.has_dialog(DIALOG));
+        self.unmapped.take_if(|_| !screen.has_dialog(DIALOG));
         screen.tools.percent_read = self.percent_of_cluster();
     }
 

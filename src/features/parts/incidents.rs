@@ -33,19 +33,19 @@ impl State {
     }
 }
 
-/// A Raft group of the logs, and where the visitor looks.
+/// A Raft group of the logs, and the visitor's selection in it.
 struct OpenIncident {
     logs: ClusterLogs,
     groups: Vec<RaftGroup>,
     group: RaftGroup,
     incident: Rc<Incident>,
-    /// The place of the insight in the headline.
+    /// The index of the insight in the headline.
     insight: usize,
-    /// The place of the episode whose lines are shown, instead of those of the insight.
+    /// The index of the episode whose lines are shown, instead of those of the insight.
     episode: Option<usize>,
-    /// Whether the picture has all the time of the logs.
+    /// Whether the picture spans the whole time range of the logs.
     is_whole: bool,
-    /// What the cluster shows.
+    /// The time at which the cluster is drawn.
     moment: Millis,
     /// Empty until the visitor asks for them.
     remedies: Vec<RemedyResult>,
@@ -69,23 +69,23 @@ impl OpenIncident {
             moment: 0,
             remedies: Vec::new(),
         };
-        open.tell(worst);
+        open.select_insight(worst);
         Some(open)
     }
 
-    fn tell(&mut self, place: usize) {
-        if let Some(insight) = self.incident.insights.get(place) {
+    fn select_insight(&mut self, index: usize) {
+        if let Some(insight) = self.incident.insights.get(index) {
             (self.insight, self.episode, self.is_whole, self.moment) =
-                (place, None, false, insight.from.midpoint(insight.to));
+                (index, None, false, insight.from.midpoint(insight.to));
             self.remedies.clear();
         }
     }
 
-    fn choose(&mut self, place: usize) {
+    fn select_episode(&mut self, index: usize) {
         let window = self.window();
-        if let Some(episode) = self.incident.episodes.get(place) {
+        if let Some(episode) = self.incident.episodes.get(index) {
             let [from, to] = [episode.from, episode.to].map(|at| at.clamp(window.from, window.to));
-            (self.episode, self.moment) = (Some(place), from.midpoint(to));
+            (self.episode, self.moment) = (Some(index), from.midpoint(to));
         }
     }
 
@@ -96,10 +96,10 @@ impl OpenIncident {
     /// The episode in the picture that follows the chosen one, or comes before it.
     fn neighbor(&self, is_next: bool) -> Option<usize> {
         let (window, episodes) = (self.window(), &self.incident.episodes);
-        let mut visible = (0..episodes.len()).filter(|place| window.shows(&episodes[*place]));
+        let mut visible = (0..episodes.len()).filter(|index| window.shows(&episodes[*index]));
         match is_next {
-            true => visible.find(|place| self.episode < Some(*place)),
-            false => visible.rfind(|place| self.episode.is_none_or(|chosen| *place < chosen)),
+            true => visible.find(|index| self.episode < Some(*index)),
+            false => visible.rfind(|index| self.episode.is_none_or(|chosen| *index < chosen)),
         }
     }
 }

@@ -19,12 +19,12 @@ const PREFERENCE_PREFIX: &str = "plan ";
 #[derive(Default)]
 pub struct State {
     form: PlanForm,
-    /// Whether the visitor or a link has set it, so that an earlier visit doesn't.
+    /// Whether the visitor or a link has set the form. Then the plan of an earlier visit is not restored.
     is_set: bool,
-    /// It stays while a field is wrong.
+    /// The forecast of the latest valid form. It stays while a field is invalid.
     forecast: Option<Forecast>,
     error: Option<(FormField, String)>,
-    /// The place of the chosen what-if, its name, and its forecast.
+    /// The index of the chosen what-if, its name, and its forecast.
     other: Option<(usize, String, Forecast)>,
     /// The latest report. It stays until a changed plan has one, so that the page doesn't jump.
     report: Option<Rc<planner::PlanReport>>,
@@ -65,18 +65,21 @@ impl Feature for State {
     }
 
     fn tick(&mut self, _: u64, _: &mut Player, _: &mut Screen) {
-        let Some(own) = self.forecast.as_mut().filter(|_| self.is_shown) else { return };
-        let (before, mut work) = (own.percent(), 0);
+        let Some(current) = self.forecast.as_mut().filter(|_| self.is_shown) else { return };
+        let (before, mut work) = (current.percent(), 0);
         while work < EVENTS_PER_FRAME {
-            let other =
-                self.other.as_mut().map(|(.., other)| other).filter(|other| other.percent() < own.percent());
-            match other.unwrap_or(own).sharpen() {
+            let other = self
+                .other
+                .as_mut()
+                .map(|(.., other)| other)
+                .filter(|other| other.percent() < current.percent());
+            match other.unwrap_or(current).sharpen() {
                 0 => break,
                 events => work += events,
             }
         }
-        if before < own.percent() {
-            (self.report, self.typical_crash) = (own.report().map(Rc::new), own.typical_crash());
+        if before < current.percent() {
+            (self.report, self.typical_crash) = (current.report().map(Rc::new), current.typical_crash());
         }
     }
 

@@ -4,7 +4,7 @@ use lessons::Practice;
 
 use crate::features::prelude::*;
 
-/// The player keeps the progress.
+/// Practice questions. They have no state: the player keeps the progress.
 #[derive(Default)]
 pub struct State;
 

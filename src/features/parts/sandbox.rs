@@ -35,14 +35,14 @@ entry! {
     pub(crate) fn runs() -> &'static SimulationCode, in sandbox { &SimulationCode { attempt, play } }
 }
 
-struct Functions<'a>(&'a LearnersServers);
+struct JsServers<'a>(&'a LearnersServers);
 
-/// JavaScript keeps the error itself.
+/// The message for an exception in the learner's code. JavaScript keeps the exception itself.
 fn failed(_: JsValue) -> String {
     "the code has failed".to_owned()
 }
 
-impl Programs for Functions<'_> {
+impl Programs for JsServers<'_> {
     fn begin_run(&mut self) {
         self.0.begin();
     }
@@ -71,7 +71,7 @@ impl Programs for Functions<'_> {
 fn attempt(servers: &LearnersServers, seed: u32, faults: &str, seconds: u32) -> Box<dyn Judged> {
     let plan =
         guests::plan(seed.into(), SERVERS, seconds.into(), |name| faults.split(' ').any(|one| one == name));
-    Box::new(guests::attempt(&plan, &mut Functions(servers)))
+    Box::new(guests::attempt(&plan, &mut JsServers(servers)))
 }
 
 fn play(servers: &LearnersServers, seed: u32, acts: &str, end_us: f64) -> Result<Box<dyn Judged>, String> {
@@ -83,14 +83,14 @@ fn play(servers: &LearnersServers, seed: u32, acts: &str, end_us: f64) -> Result
     let acts = acts.lines().map(|line| read(line).ok_or_else(|| format!("“{line}” is not an action")));
     let acts = acts.collect::<Result<Vec<_>, _>>()?;
     let setup = Plan::for_guests(seed.into(), SERVERS, &[]).setup;
-    Ok(Box::new(guests::play(&setup, &acts, Time::from_micros(end_us as u64), &mut Functions(servers))))
+    Ok(Box::new(guests::play(&setup, &acts, Time::from_micros(end_us as u64), &mut JsServers(servers))))
 }
 
 impl Judged for Attempt {
     fn verdict(&self, is_strict: bool) -> String {
         let Attempt { wrong, harmless, log, .. } = self;
         let first = wrong.as_ref().or(harmless.first().filter(|_| is_strict));
-        let told = |Wrong { at, line, headline, detail, rule, section, decision }: &Wrong| {
+        let to_json = |Wrong { at, line, headline, detail, rule, section, decision }: &Wrong| {
             json!({
                 "sign": decision.map_or(*rule, |(_, mistake)| mistake.code()),
                 "server": decision.map(|(server, _)| server.number()),
@@ -102,7 +102,7 @@ impl Judged for Attempt {
                 "section": section,
             })
         };
-        json!(first.map(told)).to_string()
+        json!(first.map(to_json)).to_string()
     }
 
     fn is_stuck(&self) -> bool {
@@ -111,12 +111,14 @@ impl Judged for Attempt {
 
     fn shortened(self: Box<Self>, servers: &LearnersServers, calls: f64) -> Box<dyn Judged> {
         let end = servers.work() + calls;
-        Box::new(guests::with_fewer_actions(*self, &|| end < servers.work(), &mut Functions(servers)))
+        Box::new(guests::with_fewer_actions(*self, &|| end < servers.work(), &mut JsServers(servers)))
     }
 
     fn acts(&self) -> String {
-        let deeds = self.outcome.deeds.iter().filter(|deed| deed.at <= self.outcome.end);
-        deeds.map(|deed| format!("{} {}\n", deed.at.as_micros(), Instruction::from(&deed.action))).collect()
+        let actions = self.outcome.deeds.iter().filter(|timed| timed.at <= self.outcome.end);
+        actions
+            .map(|timed| format!("{} {}\n", timed.at.as_micros(), Instruction::from(&timed.action)))
+            .collect()
     }
 
     fn end(&self) -> f64 {

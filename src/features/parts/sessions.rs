@@ -5,7 +5,7 @@ use player::SessionSource;
 use crate::features::prelude::*;
 use crate::features::shared::session::{is_trusted, open_text};
 
-/// The player replays the session.
+/// Opening a session. It has no state: the player replays the session.
 #[derive(Default)]
 pub struct State;
 

@@ -5,7 +5,7 @@ mod verdict;
 use crate::features::prelude::*;
 use crate::features::shared::part::entry;
 
-/// The player has the log.
+/// The verdict on a log. It has no state: the player has the log.
 #[derive(Default)]
 pub struct State;
 

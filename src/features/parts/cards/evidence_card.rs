@@ -8,7 +8,7 @@ use scenario::narrate_verdict;
 use crate::features::prelude::*;
 use crate::features::{Command as AnyCommand, evidence, look};
 
-/// The player has the evidence.
+/// The evidence card. It has no state: the player has the evidence.
 #[derive(Default)]
 pub struct State;
 
@@ -36,20 +36,20 @@ impl CommandHandler<State> for Command {
     }
 }
 
-/// *Election Safety is broken: S1 and S3 were both elected in term 4*. The card stays open at earlier moments, when it still
-/// holds.
+/// The headline: *Election Safety is broken: S1 and S3 were both elected in term 4*. The card stays open at earlier moments,
+/// when the guarantee still holds.
 fn headline(found: &Evidence, now: Moment) -> String {
-    let told = narrate_verdict(&found.verdict);
-    let detail = told.detail.trim_end_matches('.');
+    let sentence = narrate_verdict(&found.verdict);
+    let detail = sentence.detail.trim_end_matches('.');
     if now < moment_of(&found.verdict) {
         let (property, at) = (found.verdict.property.name(), text::seconds(found.verdict.at));
         return format!("{property} will be broken at {at} s: {detail}");
     }
-    format!("{}: {detail}", told.headline)
+    format!("{}: {detail}", sentence.headline)
 }
 
-/// Goes to the decisive moment: a second vote in the same term, or else the violation.
-fn deciding(found: &Evidence) -> evidence::Command {
+/// The command that goes to the decisive moment: a second vote in the same term, or else the violation.
+fn go_to_decisive_moment(found: &Evidence) -> evidence::Command {
     let shared = found.shared();
     let is_shared = |witness: &&Witness| witness.server.is_some_and(|server| shared.contains(server));
     if let Some(vote) = found.witnesses.iter().rfind(is_shared) {
@@ -80,7 +80,7 @@ fn card(cx: &ViewContext, on: &Callback<AnyCommand>) -> Option<Html> {
             }
             { majorities(found) }
             <div class="acts">
-                { cx.button(deciding(found), on) }
+                { cx.button(go_to_decisive_moment(found), on) }
                 { cx.button(Command::WithoutFlaws, on) }
                 { cx.buttons(clients, on) }
             </div>

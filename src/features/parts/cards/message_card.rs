@@ -10,7 +10,7 @@ use crate::features::shared::card::{card, section};
 use crate::features::{Command as AnyCommand, message};
 use crate::ui::CardFact;
 
-/// The player has the selection.
+/// The message card. It has no state: the player has the selection.
 #[derive(Default)]
 pub struct State;
 
@@ -36,20 +36,20 @@ fn message_card(cx: &ViewContext, id: MessageId, flight: &Flight, on: &Callback<
     facts.push(CardFact::new("sent", format!("{} s", text::seconds(flight.sent))));
     facts.push(arrival(cx.player, flight, &to));
     let hold = if flight.held.is_some() { Release } else { Hold };
-    let acts = cx.buttons(
+    let buttons = cx.buttons(
         [Deliver, hold, Drop, Duplicate]
             .map(message::Command::Do)
             .into_iter()
             .chain([message::Command::DELAY]),
         on,
     );
-    let foreseen = scenario::foresee(cx.player.world(), id).filter(|_| !cx.player.waits_for_answer());
-    let details = html! { <>{ foreseen.as_ref().map(draw_foreseen) }{ section("", &facts) }</> };
+    let prediction = scenario::foresee(cx.player.world(), id).filter(|_| !cx.player.waits_for_answer());
+    let details = html! { <>{ prediction.as_ref().map(draw_prediction) }{ section("", &facts) }</> };
     card(
         text::kind(packet),
         &format!("{from} → {to}"),
         term,
-        acts,
+        buttons,
         Html::default(),
         details,
         button(look::Command::Close, None, on),
@@ -64,8 +64,8 @@ fn arrival(player: &Player, flight: &Flight, to: &str) -> CardFact {
     }
 }
 
-/// What would happen if it arrived now.
-fn draw_foreseen(sentence: &Sentence) -> Html {
+/// What would happen if the message arrived now.
+fn draw_prediction(sentence: &Sentence) -> Html {
     html! {
         <p class="foreseen">
             <span>{ "If it arrived now: " }</span>
@@ -91,7 +91,7 @@ fn fields(packet: &Packet) -> Vec<CardFact> {
             fields
         }
         Packet::Answer { serial, answer, .. } => {
-            vec![field("serial number", serial), field("answer", answer_words(answer))]
+            vec![field("serial number", serial), field("answer", describe_answer(answer))]
         }
     }
 }
@@ -157,21 +157,21 @@ fn body_fields(body: &Body) -> Vec<CardFact> {
 }
 
 fn entries(request: &AppendEntries) -> String {
-    const SHOWN: usize = 4;
+    const MAX_SHOWN: usize = 4;
     if request.entries.is_empty() {
         return "none (heartbeat)".to_owned();
     }
     let one = |entry: &raft::Entry| {
         format!("{}: {} (term {})", entry.index, text::assignment(&entry.command), entry.term)
     };
-    let mut parts: Vec<String> = request.entries.iter().take(SHOWN).map(one).collect();
-    if SHOWN < request.entries.len() {
-        parts.push(format!("{} more", request.entries.len() - SHOWN));
+    let mut parts: Vec<String> = request.entries.iter().take(MAX_SHOWN).map(one).collect();
+    if MAX_SHOWN < request.entries.len() {
+        parts.push(format!("{} more", request.entries.len() - MAX_SHOWN));
     }
     parts.join(", ")
 }
 
-fn answer_words(answer: &Answer) -> String {
+fn describe_answer(answer: &Answer) -> String {
     match answer {
         Answer::Accepted => "done".to_owned(),
         Answer::Refused => "no effect".to_owned(),

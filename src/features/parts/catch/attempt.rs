@@ -7,14 +7,14 @@ use raft::Flaw;
 use scenario::{Line, Scenario, Statement, Text};
 use sim::{Action, Setting};
 
-use super::suite::first_tests;
+use super::suite::initial_tests;
 use super::{Open, State};
 use crate::features::prelude::*;
 
 /// What the latest test did.
-pub(super) struct Tried {
+pub(super) struct AttemptResult {
     pub(super) verdict: Verdict,
-    /// The number of the run that shows it on both.
+    /// The number of the run that shows the test on correct and on broken servers.
     pub(super) run: Option<u64>,
 }
 
@@ -26,20 +26,20 @@ impl State {
         }
     }
 
-    /// The name of the open text in the record.
+    /// The key of the open text in the `TestRecord`.
     fn test_name(&self) -> &'static str {
         self.level().map_or(TestRecord::ALL, |level| level.flaw.name())
     }
 
     /// The visitor's test.
     pub(super) fn test_text(&self, player: &Player) -> Rc<str> {
-        let first = || self.level().map_or_else(|| first_tests(player), |level| level.start()).into();
+        let first = || self.level().map_or_else(|| initial_tests(player), |level| level.start()).into();
         player.progress.tests.text(self.test_name()).unwrap_or_else(first)
     }
 
     pub(super) fn type_test(&mut self, text: &str, player: &mut Player) {
         player.progress.tests.keep(self.test_name(), 0, text);
-        (self.tried, self.checked) = (None, None);
+        (self.last_attempt, self.checked) = (None, None);
     }
 
     pub(super) fn show(&mut self, open: Open, player: &Player, screen: &mut Screen) {
@@ -70,7 +70,7 @@ impl State {
         }
     }
 
-    /// Plays the test on both, and shows the two runs side by side.
+    /// Plays the test on correct and on broken servers, and shows the two runs side by side.
     pub(super) fn play_on_both(&mut self, player: &mut Player, screen: &mut Screen) {
         let Some(level) = self.level() else { return };
         let text = self.test_text(player);
@@ -79,20 +79,21 @@ impl State {
         player.progress.tests.keep(level.flaw.name(), stars, &text);
         screen.remember_progress(player);
         let run = runs.and_then(|[_, broken]| show_both(broken, level, text, player)).map(|()| player.runs);
-        self.tried = Some(Tried { verdict, run });
+        self.last_attempt = Some(AttemptResult { verdict, run });
     }
 
     /// Whether the stage shows the two runs of a test while its panel is open.
     pub(crate) fn shows_both_runs(&self, player: &Player, screen: &Screen) -> bool {
-        screen.tab == Tab::Scenario && self.tried.as_ref().is_some_and(|tried| tried.run == Some(player.runs))
+        screen.tab == Tab::Scenario
+            && self.last_attempt.as_ref().is_some_and(|last_attempt| last_attempt.run == Some(player.runs))
     }
 
     /// Whether the page doesn't say what is wrong with the servers, because the visitor wants to find out.
     pub(super) fn keeps_secret(&self, player: &Player) -> bool {
-        let is_caught = |tried: &Tried| matches!(tried.verdict, Verdict::Caught(_));
+        let is_caught = |last_attempt: &AttemptResult| matches!(last_attempt.verdict, Verdict::Caught(_));
         self.is_secret
             && self.level().is_some_and(|level| player.world().setup().flaws().has(level.flaw))
-            && !self.tried.as_ref().is_some_and(is_caught)
+            && !self.last_attempt.as_ref().is_some_and(is_caught)
     }
 }
 
@@ -100,8 +101,8 @@ impl State {
 /// the test.
 fn show_both(mut broken: Scenario, level: Level, text: Rc<str>, player: &mut Player) -> Option<()> {
     broken.title = Text::new(level.title);
-    let told = Text::new("This is your test, on broken and on correct servers.")?;
-    broken.lines.insert(0, Line { number: 0, statement: Statement::Say(told) });
+    let caption = Text::new("This is your test, on broken and on correct servers.")?;
+    broken.lines.insert(0, Line { number: 0, statement: Statement::Say(caption) });
     let mut run = Experiment::new(broken).ok()?;
     let on_broken = run.branch().id();
     run.rename(on_broken, "broken servers").ok()?;
@@ -145,8 +146,8 @@ mod tests {
             update(&mut page, Command::Type(level.solution.to_owned()));
             update(&mut page, Command::Play);
             let name = level.flaw.name();
-            let tried = page.state::<State>().tried.as_ref().expect("it was played");
-            assert!(matches!(tried.verdict, Verdict::Caught(_)), "{name}: {}", tried.verdict);
+            let last_attempt = page.state::<State>().last_attempt.as_ref().expect("it was played");
+            assert!(matches!(last_attempt.verdict, Verdict::Caught(_)), "{name}: {}", last_attempt.verdict);
             assert!(page.state::<State>().shows_both_runs(&page, &page.screen), "{name}");
             let branches: Vec<BranchId> = page.run.history().branches().iter().map(sim::Branch::id).collect();
             assert!(!page.run.failures().is_empty(), "{name}: the broken servers fail the test");
@@ -158,7 +159,7 @@ mod tests {
         update(&mut page, Command::OpenAll);
         update(&mut page, Command::Check);
         while page.state::<State>().is_checking() {
-            page.state_mut::<State>().check_on();
+            page.state_mut::<State>().check_next_flaw();
         }
         let checked = page.state::<State>().checked.as_ref().expect("it was checked");
         assert!(checked.found.iter().all(|(_, by)| by.is_some()), "together, they catch all flaws");

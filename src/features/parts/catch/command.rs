@@ -18,7 +18,7 @@ commands! {
         Play = button("catch-play", "Play on both", "Play it on correct and on broken servers");
         /// Check which flaws the text catches.
         Check = button("catch-check", "Check all", "Check which flaws your tests catch");
-        /// Write down what was done in this run.
+        /// Turn the visitor's actions in this run into a test.
         TakeActions = button("catch-actions", "Use my actions", "Write down what you have done in this run");
         /// Show the next hint.
         Hint = button("catch-hint", "Hint", "Show the next hint");
@@ -39,7 +39,7 @@ impl CommandHandler<State> for Command {
             Command::Hint => Availability::visible_if(
                 cx.state.level().is_some_and(|level| cx.state.hints < level.hints.len()),
             ),
-            Command::CopyCode => Availability::visible_if(cx.state.code_of_tests(cx.player).is_some()),
+            Command::CopyCode => Availability::visible_if(cx.state.completion_code(cx.player).is_some()),
             _ => Availability::Enabled,
         }
     }
@@ -59,7 +59,7 @@ impl CommandHandler<State> for Command {
             Command::TakeActions => state.take_actions(player),
             Command::Hint => state.hints += 1,
             Command::KeepSecret(is_secret) => state.is_secret = is_secret,
-            Command::CopyCode => screen.effects.extend(state.code_of_tests(player).map(SideEffect::Copy)),
+            Command::CopyCode => screen.effects.extend(state.completion_code(player).map(SideEffect::Copy)),
             Command::Type(text) => state.type_test(&text, player),
             Command::TypeNumber(number) => state.number = number,
         }

@@ -3,14 +3,14 @@
 use catch::{Catch, Fault, Level, Verdict};
 
 use super::suite::SuiteCheck;
-use super::{Command as Own, Open, State};
+use super::{Command as CatchCommand, Open, State};
 use crate::features::branches;
 use crate::features::prelude::*;
 use crate::features::shared::draw::{switch, worded};
 use crate::features::shared::editor::{Editor, text_errors};
 use crate::ui::typed_in;
 
-/// The panel.
+/// The *Catch the bug* panel.
 pub(crate) fn catch(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     match cx.state.open {
         Open::Levels => levels(cx, on),
@@ -27,15 +27,15 @@ fn levels(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
             <p>
                 { "Each of these clusters has one bug. Write a test that correct Raft passes and the broken one fails." }
             </p>
-            { switch(Own::KeepSecret(!cx.state.is_secret), cx.state.is_secret, None,
+            { switch(CatchCommand::KeepSecret(!cx.state.is_secret), cx.state.is_secret, None,
                 html! { "For experts: don’t tell me the bug" }, on) }
             <p role="status">{ format!("{solved} of {} caught", Level::all().count()) }</p>
             <ol class="lessons">
                 for level in Level::all() {
                     <li key={level.flaw.name()}>
                         <button type="button" data-control="catch-level" data-lesson={level.flaw.name()}
-                            onclick={click(Own::Open(level.flaw), on)}>{ level.title }</button>
-                        { shown(stars(&level)) }
+                            onclick={click(CatchCommand::Open(level.flaw), on)}>{ level.title }</button>
+                        { draw_stars(stars(&level)) }
                         if !cx.state.is_secret {
                             <p>{ level.task() }</p>
                         }
@@ -43,15 +43,15 @@ fn levels(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                 }
             </ol>
             <p>{ "How many can you catch with one text? You can also hand it in as homework." }</p>
-            { cx.view.button(Own::OpenAll, on) }
+            { cx.view.button(CatchCommand::OpenAll, on) }
         </div>
     }
 }
 
-/// A text in which backticks mark code.
-fn coded(text: &str) -> Html {
-    let part = |(place, part): (usize, &str)| {
-        if place % 2 == 1 {
+/// Renders a text in which backticks mark code.
+fn with_code_spans(text: &str) -> Html {
+    let part = |(index, part): (usize, &str)| {
+        if index % 2 == 1 {
             html! { <code>{ part }</code> }
         } else {
             part.into()
@@ -60,29 +60,29 @@ fn coded(text: &str) -> Html {
     text.split('`').enumerate().map(part).collect()
 }
 
-/// Stars, also for screen readers.
-fn shown(stars: u8) -> Html {
-    let (words, signs) = (text::count(stars.into(), "star", "stars"), "★".repeat(stars.into()));
+/// A rating in stars, with a label for screen readers.
+fn draw_stars(stars: u8) -> Html {
+    let (label, symbols) = (text::count(stars.into(), "star", "stars"), "★".repeat(stars.into()));
     html! {
         if 0 < stars {
-            <span class="stars" role="img" aria-label={words}>{ signs }</span>
+            <span class="stars" role="img" aria-label={label}>{ symbols }</span>
         }
     }
 }
 
 fn level(cx: &FeatureContext<State>, level: Level, on: &Callback<Command>) -> Html {
-    let tried = cx.state.tried.as_ref();
-    let errors = match tried.map(|tried| &tried.verdict) {
+    let last_attempt = cx.state.last_attempt.as_ref();
+    let errors = match last_attempt.map(|last_attempt| &last_attempt.verdict) {
         Some(Verdict::Invalid(errors)) => text_errors(&errors.0),
         _ => Vec::new(),
     };
     html! {
         <div class="text catch">
-            <div class="text-acts">{ cx.view.button(Own::Leave, on) }<h3>{ level.title }</h3></div>
+            <div class="text-acts">{ cx.view.button(CatchCommand::Leave, on) }<h3>{ level.title }</h3></div>
             <p>
                 if cx.state.keeps_secret(cx.player) {
                     { "These servers have a bug. " }
-                    { worded(Own::KeepSecret(false), "What is it?", on) }
+                    { worded(CatchCommand::KeepSecret(false), "What is it?", on) }
                 } else {
                     { "The bug: " }<b>{ level.task() }</b>
                 }
@@ -92,20 +92,20 @@ fn level(cx: &FeatureContext<State>, level: Level, on: &Callback<Command>) -> Ht
                 { "New leaders add an empty entry (§8) only if your test needs it." }
             </p>
             <Editor label="Your test" text={cx.state.test_text(cx.player)} {errors}
-                on_input={on.reform(|text| Own::Type(text).into())} />
+                on_input={on.reform(|text| CatchCommand::Type(text).into())} />
             <div class="text-acts" role="group" aria-label="Test">
-                { cx.view.buttons([Own::Play, Own::TakeActions], on) }
-                { cx.view.visible_buttons([Own::Hint], on) }
+                { cx.view.buttons([CatchCommand::Play, CatchCommand::TakeActions], on) }
+                { cx.view.visible_buttons([CatchCommand::Hint], on) }
             </div>
             <div role="status">
-                if let Some(tried) = tried {
-                    { verdict(cx.player, &tried.verdict, level, on) }
+                if let Some(last_attempt) = last_attempt {
+                    { verdict(cx.player, &last_attempt.verdict, level, on) }
                 }
             </div>
             if 0 < cx.state.hints {
                 <ol class="hints" aria-label="Hints" aria-live="polite">
                     for hint in level.hints.iter().take(cx.state.hints) {
-                        <li>{ coded(hint) }</li>
+                        <li>{ with_code_spans(hint) }</li>
                     }
                 </ol>
             }
@@ -118,20 +118,20 @@ fn verdict(player: &Player, verdict: &Verdict, level: Level, on: &Callback<Comma
         Verdict::Invalid(errors) => html! {
             <ul class="errors" id="text-errors">
                 for (line, _, message) in text_errors(&errors.0) {
-                    <li><b>{ format!("line {line}") }</b>{ " " }{ coded(&message) }</li>
+                    <li><b>{ format!("line {line}") }</b>{ " " }{ with_code_spans(&message) }</li>
                 }
             </ul>
         },
         Verdict::FailsOnCorrect(failed) => html! {
             <>
-                <p class="missed"><b>{ "Your expectation is wrong. " }</b>{ coded(&text::capital(&failed.to_string())) }{ "." }</p>
+                <p class="missed"><b>{ "Your expectation is wrong. " }</b>{ with_code_spans(&text::capital(&failed.to_string())) }{ "." }</p>
                 for sentence in &failed.why {
                     <p>{ &sentence.headline }{ ". " }{ &sentence.detail }</p>
                 }
             </>
         },
         Verdict::Stopped(_) => {
-            html! { <p class="missed">{ coded(&text::capital(&verdict.to_string())) }{ "." }</p> }
+            html! { <p class="missed">{ with_code_spans(&text::capital(&verdict.to_string())) }{ "." }</p> }
         }
         Verdict::Unnoticed => html! {
             <p class="missed">
@@ -140,7 +140,7 @@ fn verdict(player: &Player, verdict: &Verdict, level: Level, on: &Callback<Comma
         },
         Verdict::Caught(Catch { failure, effort, stars, parted }) => html! {
             <>
-                <p class="caught"><b>{ "Caught! " }</b>{ shown(*stars) }</p>
+                <p class="caught"><b>{ "Caught! " }</b>{ draw_stars(*stars) }</p>
                 <p>{ format!("On the broken servers, {failure}.") }</p>
                 <p>
                     { format!("The two runs differ from {} s on. ", text::seconds(*parted)) }
@@ -149,7 +149,7 @@ fn verdict(player: &Player, verdict: &Verdict, level: Level, on: &Callback<Comma
                 <p>{ format!("Your test has {} points, and the shortest known one has {}. Each step is one point, and each fault one more.",
                     effort.points(), level.shortest().points()) }</p>
                 if let Some(next) = level.next() {
-                    { worded(Own::Open(next.flaw), "Next bug", on) }
+                    { worded(CatchCommand::Open(next.flaw), "Next bug", on) }
                 }
             </>
         },
@@ -165,30 +165,30 @@ fn all(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         });
     html! {
         <div class="text catch">
-            <div class="text-acts">{ cx.view.button(Own::Leave, on) }<h3>{ "One text for all" }</h3></div>
+            <div class="text-acts">{ cx.view.button(CatchCommand::Leave, on) }<h3>{ "One text for all" }</h3></div>
             <p>{ "Write several tests, each with a title. How many bugs do they catch?" }</p>
             <Editor label="Your test" text={cx.state.test_text(cx.player)} errors={errors.flatten().collect::<Vec<_>>()}
-                on_input={on.reform(|text| Own::Type(text).into())} />
-            <div class="text-acts">{ cx.view.button(Own::Check, on) }</div>
+                on_input={on.reform(|text| CatchCommand::Type(text).into())} />
+            <div class="text-acts">{ cx.view.button(CatchCommand::Check, on) }</div>
             if let Some(checked) = checked {
-                { found(cx, checked, on) }
+                { suite_results(cx, checked, on) }
             }
         </div>
     }
 }
 
-fn found(
+fn suite_results(
     cx: &FeatureContext<State>,
     SuiteCheck { suite, found }: &SuiteCheck,
     on: &Callback<Command>,
 ) -> Html {
     let caught = found.iter().filter(|(_, by)| by.is_some()).count();
-    let typed = on.reform(|event: InputEvent| Command::Catch(Own::TypeNumber(typed_in(event))));
+    let typed = on.reform(|event: InputEvent| Command::Catch(CatchCommand::TypeNumber(typed_in(event))));
     html! {
         <>
             for test in &suite.tests {
                 if let Err(fault) = &test.scenario {
-                    <p class="missed"><b>{ format!("{}: ", name(&test.title, test.line)) }</b>{ coded(&fault.to_string()) }</p>
+                    <p class="missed"><b>{ format!("{}: ", test_name(&test.title, test.line)) }</b>{ with_code_spans(&fault.to_string()) }</p>
                 }
             }
             <p role="status">
@@ -202,7 +202,7 @@ fn found(
                 for (level, by) in found {
                     <tr>
                         <th scope="row">{ if cx.state.is_secret { level.title.to_owned() } else { level.task() } }</th>
-                        <td>{ by.map_or("–".to_owned(), |place| name(&suite.tests[place].title, suite.tests[place].line)) }</td>
+                        <td>{ by.map_or("–".to_owned(), |index| test_name(&suite.tests[index].title, suite.tests[index].line)) }</td>
                     </tr>
                 }
             </table>
@@ -214,15 +214,15 @@ fn found(
                         <input value={cx.state.number.clone()} maxlength="40" autocomplete="off" oninput={typed} />
                     </label>
                 }
-                if let Some(code) = cx.state.code_of_tests(cx.player) {
-                    <div class="completion"><code>{ code }</code>{ cx.view.button(Own::CopyCode, on) }</div>
+                if let Some(code) = cx.state.completion_code(cx.player) {
+                    <div class="completion"><code>{ code }</code>{ cx.view.button(CatchCommand::CopyCode, on) }</div>
                 }
             }
         </>
     }
 }
 
-/// What a test is called.
-fn name(title: &str, line: u32) -> String {
+/// The title of a test, or its line if it has none.
+fn test_name(title: &str, line: u32) -> String {
     if title.is_empty() { format!("line {line}") } else { title.to_owned() }
 }

@@ -6,8 +6,8 @@ use homework::{Code, Number};
 use super::{Open, State};
 use crate::features::prelude::*;
 
-/// What a visitor begins with who hasn't caught anything yet.
-const FIRST_TEXT: &str = "\
+/// The initial text for a visitor who hasn't caught a bug yet.
+const INITIAL_TEXT: &str = "\
 # Each test begins with its title, and ends with what you expect.
 title An elected server leads
 servers 3
@@ -18,7 +18,7 @@ expect S1 leads
 /// Which flaws the tests catch.
 pub(super) struct SuiteCheck {
     pub(super) suite: Suite,
-    /// The flaws so far, each with the place of the first test that catches it.
+    /// The flaws so far, each with the index of the first test that catches it.
     pub(super) found: Vec<(Level, Option<usize>)>,
 }
 
@@ -28,8 +28,8 @@ impl State {
         self.checked.as_ref().is_some_and(|checked| checked.found.len() < Level::all().count())
     }
 
-    /// Checks the next flaw, so that the page stays alive.
-    pub(super) fn check_on(&mut self) {
+    /// Checks the next flaw. One per frame keeps the page responsive.
+    pub(super) fn check_next_flaw(&mut self) {
         let Some(SuiteCheck { suite, found }) = &mut self.checked else { return };
         if let Some(level) = Level::all().nth(found.len()) {
             found.push((level, suite.tests.iter().position(|test| test.catches(level.flaw))));
@@ -42,7 +42,7 @@ impl State {
     }
 
     /// The completion code, once all flaws are checked and the student's number is known.
-    pub(super) fn code_of_tests(&self, player: &Player) -> Option<String> {
+    pub(super) fn completion_code(&self, player: &Player) -> Option<String> {
         let checked = self.checked.as_ref().filter(|_| !self.is_checking())?;
         if self.open != Open::All || checked.found.iter().all(|(_, by)| by.is_none()) {
             return None;
@@ -52,11 +52,11 @@ impl State {
     }
 }
 
-/// What the visitor begins with: the tests of the solved levels.
-pub(super) fn first_tests(player: &Player) -> String {
+/// The initial text for all flaws: the tests of the solved levels.
+pub(super) fn initial_tests(player: &Player) -> String {
     let tests = &player.progress.tests;
     let solved = Level::all().filter(|level| 0 < tests.stars(level.flaw.name()));
     let text = |level: Level| Some(format!("title {}\n{}\n", level.title, tests.text(level.flaw.name())?));
     let texts: String = solved.filter_map(text).collect();
-    if texts.is_empty() { FIRST_TEXT.to_owned() } else { texts }
+    if texts.is_empty() { INITIAL_TEXT.to_owned() } else { texts }
 }

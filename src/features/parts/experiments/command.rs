@@ -1,4 +1,4 @@
-//! What many runs measure, the search for a violation, and random faults.
+//! The commands of the Experiments panel.
 
 use raft::Flaw;
 use trials::Question;
@@ -8,56 +8,56 @@ use super::{Job, State};
 use crate::control::{Control, button};
 use crate::features::prelude::*;
 
-const fn here(id: &'static str, label: &'static str, name: &'static str) -> Control {
+const fn panel_button(id: &'static str, label: &'static str, name: &'static str) -> Control {
     button(id, label, name).leads_to("experiments")
 }
 
 commands! {
     "experiments", "Experiments" {
-        /// Measure.
-        Measure = here("measure", "Measure", "Measure").help("Run this experiment with the cluster as it is now");
+        /// Start measuring.
+        Measure = panel_button("measure", "Measure", "Measure").help("Run this experiment with the cluster as it is now");
         /// Stop measuring.
-        StopMeasuring = here("stop-measuring", "Stop", "Stop measuring").always();
+        StopMeasuring = panel_button("stop-measuring", "Stop", "Stop measuring").always();
         /// Save the diagram.
-        SaveCurves = here("save-curves", "Save SVG", "Save the diagram");
+        SaveCurves = panel_button("save-curves", "Save SVG", "Save the diagram");
         /// Save all values.
-        SaveValues = here("save-values", "Save CSV", "Save the value of every run");
+        SaveValues = panel_button("save-values", "Save CSV", "Save the value of every run");
         /// Search for a violation.
-        Search = here("search", "Search", "Search for a violation")
+        Search = panel_button("search", "Search", "Search for a violation")
             .help("Run random clusters with random faults until a guarantee breaks");
         /// Stop searching.
-        StopSearch = here("stop-search", "Stop", "Stop searching").always();
+        StopSearch = panel_button("stop-search", "Stop", "Stop searching").always();
         /// Open the run with the violation, at the violation.
-        WatchFound = here("watch-found", "Watch it", "Watch it").help("Open this run where the guarantee breaks");
+        WatchFound = panel_button("watch-found", "Watch it", "Watch it").help("Open this run where the guarantee breaks");
         /// Let random faults keep coming while time passes.
-        Trouble = here("trouble", "Random faults", "Random faults")
+        StartFaults = panel_button("trouble", "Random faults", "Random faults")
             .help("Servers crash and links break by themselves while time passes");
-        /// End that.
-        EndTrouble = here("end-trouble", "End the faults", "End the faults").always();
-        /// Visit everything that can happen from here.
-        Explore = here("explore", "Try every order", "Try every order")
+        /// Stop the random faults.
+        StopFaults = panel_button("end-trouble", "End the faults", "End the faults").always();
+        /// Search all states that are reachable from here.
+        Explore = panel_button("explore", "Try every order", "Try every order")
             .help("Visit every state that can be reached from here, and check each one");
-        /// Stop that.
-        StopExploring = here("stop-exploring", "Stop", "Stop visiting").always();
+        /// Stop the exhaustive search.
+        StopExploring = panel_button("stop-exploring", "Stop", "Stop visiting").always();
         /// Find out when something was decided.
-        Decide = here("decide", "Find the moment", "Find out when it was decided")
+        Decide = panel_button("decide", "Find the moment", "Find out when it was decided")
             .help("Go back to earlier moments, and let each go on two hundred times");
-        /// Stop that.
-        StopDeciding = here("stop-deciding", "Stop", "Stop tracing back").always();
-        /// Go to the event that decided it.
-        ToDecision = here("to-decision", "Show the event", "Show the event")
+        /// Stop tracing back.
+        StopDeciding = panel_button("stop-deciding", "Stop", "Stop tracing back").always();
+        /// Go to the event that decided the outcome.
+        ToDecision = panel_button("to-decision", "Show the event", "Show the event")
             .help("Go to the event that made the difference");
         /// Open a run: on this curve, at this point, with this seed.
         OpenTrial(usize, usize, u64) = button("open-trial", "", "Open a run of an experiment");
         /// Choose what to measure.
-        Ask(Question);
+        ChooseQuestion(Question);
         /// Choose the flaw for the search, or none.
-        Suspect(Option<Flaw>);
-        /// Choose how much may happen while everything is visited: the place in `Limits`, and the largest number.
-        Bound(usize, u8);
-        /// Choose what to trace back: the place in `outcomes`.
-        Expect(usize);
-        /// The helper has answered the request with this number, after this many milliseconds.
+        ChooseFlaw(Option<Flaw>);
+        /// Set a limit of the exhaustive search: its index in `Limits`, and its value.
+        SetLimit(usize, u8);
+        /// Choose what to trace back, as an index into `outcomes`.
+        ChooseOutcome(usize);
+        /// The worker has answered the request with this number, after this many milliseconds.
         Answered(u64, String, u64) = IDLE;
     }
 }
@@ -73,13 +73,13 @@ impl CommandHandler<State> for Command {
             }
             Command::Search => task != Some(Job::Search),
             Command::StopSearch => task == Some(Job::Search),
-            Command::Trouble => cx.state.trouble.is_none(),
-            Command::EndTrouble => cx.state.trouble.is_some(),
+            Command::StartFaults => cx.state.faults.is_none(),
+            Command::StopFaults => cx.state.faults.is_some(),
             Command::Explore => task != Some(Job::Explore),
             Command::StopExploring => task == Some(Job::Explore),
             Command::Decide => task != Some(Job::Decide),
             Command::StopDeciding => task == Some(Job::Decide),
-            Command::ToDecision => cx.state.deciding(cx.player).is_some(),
+            Command::ToDecision => cx.state.decisive_moment(cx.player).is_some(),
             Command::WatchFound => cx.state.search.found.is_some(),
             _ => true,
         })
@@ -107,16 +107,16 @@ impl CommandHandler<State> for Command {
             Command::SaveCurves => state.save_curves(screen),
             Command::SaveValues => state.save_values(screen),
             Command::WatchFound => state.watch_found(player, screen),
-            Command::Trouble => state.begin_trouble(player),
-            Command::EndTrouble => state.trouble = None,
+            Command::StartFaults => state.start_faults(player),
+            Command::StopFaults => state.faults = None,
             Command::ToDecision => state.go_to_decision(player, screen),
             Command::OpenTrial(curve, point, seed) => {
                 open_trial(state.trial(curve, point, seed), player, screen)
             }
-            Command::Ask(question) => state.choose_question(question, screen),
-            Command::Suspect(flaw) => state.suspect(flaw, screen),
-            Command::Bound(limit, most) => state.bound(limit, most, screen),
-            Command::Expect(outcome) => state.outcome = outcome,
+            Command::ChooseQuestion(question) => state.choose_question(question, screen),
+            Command::ChooseFlaw(flaw) => state.choose_flaw(flaw, screen),
+            Command::SetLimit(limit, max) => state.set_limit(limit, max, screen),
+            Command::ChooseOutcome(outcome) => state.outcome = outcome,
             Command::Answered(request, answer, ms) => state.on_worker_message(request, &answer, ms, screen),
         }
     }

@@ -7,22 +7,23 @@ use crate::features::prelude::*;
 use crate::features::{experiments, time};
 use crate::ui::use_width;
 
-/// The longest coordinate. A diagram has no size of its own.
-const WHOLE: u64 = 10_000;
+/// The largest coordinate. Coordinates are relative, because a diagram has no size of its own.
+const SCALE: u64 = 10_000;
 /// The times at the ends of the axis for times without a leader. It is logarithmic, because they differ so much.
-const TIMES_US: [u64; 2] = [50_000, 20_000_000];
+const TIME_RANGE_US: [u64; 2] = [50_000, 20_000_000];
 
 /// A diagram.
 #[derive(PartialEq, Debug)]
 pub(super) struct Diagram {
     lines: Vec<Polyline>,
-    /// The places on both axes, with their names.
-    across: Vec<(u64, String)>,
-    up: Vec<(u64, String)>,
+    /// The ticks of the horizontal axis: positions and labels.
+    x_ticks: Vec<(u64, String)>,
+    /// The ticks of the vertical axis: positions and labels.
+    y_ticks: Vec<(u64, String)>,
     /// What the axes show.
-    names: [String; 2],
+    axis_labels: [String; 2],
     /// What a click on a point does.
-    how: &'static str,
+    hint: &'static str,
 }
 
 /// A curve.
@@ -33,12 +34,12 @@ struct Polyline {
     dots: Vec<Dot>,
 }
 
-/// A point that tells its value and leads to one of its runs.
+/// A point that shows its value and opens one of its runs.
 #[derive(PartialEq, Debug)]
 struct Dot {
     at: (u64, u64),
-    words: String,
-    opens: Command,
+    label: String,
+    on_click: Command,
 }
 
 impl Diagram {
@@ -54,11 +55,11 @@ impl Diagram {
         let known = decision.chances.known();
         let at = |chance: &Chance| chance.moment.at.as_micros();
         let [from, until] = [known.first(), known.last()].map(|chance| chance.map_or(0, at));
-        let x = |at: u64| (at - from) * WHOLE / (until - from).max(1);
+        let x = |at: u64| (at - from) * SCALE / (until - from).max(1);
         let dot = |chance: &Chance| Dot {
-            at: (x(at(chance)), chance.permille * WHOLE / 1_000),
-            words: format!("{} s: {}", text::seconds(chance.moment.at), Unit::Share.show(chance.permille)),
-            opens: time::Command::GoTo(chance.moment).into(),
+            at: (x(at(chance)), chance.permille * SCALE / 1_000),
+            label: format!("{} s: {}", text::seconds(chance.moment.at), Unit::Share.show(chance.permille)),
+            on_click: time::Command::GoTo(chance.moment).into(),
         };
         let dots: Vec<Dot> = known.iter().map(dot).collect();
         let tick = |part: u64| {
@@ -68,47 +69,52 @@ impl Diagram {
         let path = dots.iter().map(|dot| dot.at).collect();
         Diagram {
             lines: vec![Polyline { name: decision.outcome.clone(), path, dots }],
-            across: if until == from { Vec::new() } else { (0..=4).map(tick).collect() },
-            up: [0, 1, 2].map(|half| (half * WHOLE / 2, Unit::Share.show(half * 500))).into(),
-            names: ["time of the run".to_owned(), "chance".to_owned()],
-            how: "Select a point to read its value. Click it to go there.",
+            x_ticks: if until == from { Vec::new() } else { (0..=4).map(tick).collect() },
+            y_ticks: [0, 1, 2].map(|half| (half * SCALE / 2, Unit::Share.show(half * 500))).into(),
+            axis_labels: ["time of the run".to_owned(), "chance".to_owned()],
+            hint: "Select a point to read its value. Click it to go there.",
         }
     }
 }
 
-const OPENS: &str = "Select a point to read its value. Click it to open one of its runs.";
+const OPEN_HINT: &str = "Select a point to read its value. Click it to open one of its runs.";
 
 /// For each time, the share of runs that took no longer (Figure 16).
 fn distributions(survey: &Survey) -> Diagram {
-    const TOLD: [(u64, &str); 2] = [(500, "half"), (900, "90 %")];
+    const MARKED_QUANTILES: [(u64, &str); 2] = [(500, "half"), (900, "90 %")];
     let question = survey.question();
-    let line = |(place, curve): (usize, &trials::Curve)| {
+    let line = |(index, curve): (usize, &trials::Curve)| {
         let point = &curve.points[0];
         let count = point.values.len() as u64;
         let mut path = Vec::new();
-        for ((value, _), share) in point.values.iter().zip(1..).filter(|((value, _), _)| *value < TIMES_US[1])
+        for ((value, _), share) in
+            point.values.iter().zip(1..).filter(|((value, _), _)| *value < TIME_RANGE_US[1])
         {
-            path.push((time(*value), (share - 1) * WHOLE / count));
-            path.push((time(*value), share * WHOLE / count));
+            path.push((time_to_x(*value), (share - 1) * SCALE / count));
+            path.push((time_to_x(*value), share * SCALE / count));
         }
         let dot = |(share, name): (u64, &str)| {
-            let value = point.quantile(share).filter(|value| *value < TIMES_US[1])?;
+            let value = point.quantile(share).filter(|value| *value < TIME_RANGE_US[1])?;
             Some(Dot {
-                at: (time(value), share * WHOLE / 1_000),
-                words: format!("{}: {name} of the runs within {}", curve.name, question.unit().show(value)),
-                opens: open(place, 0, point, share),
+                at: (time_to_x(value), share * SCALE / 1_000),
+                label: format!("{}: {name} of the runs within {}", curve.name, question.unit().show(value)),
+                on_click: open(index, 0, point, share),
             })
         };
-        Polyline { name: curve.name.clone(), path, dots: TOLD.into_iter().filter_map(dot).collect() }
+        Polyline {
+            name: curve.name.clone(),
+            path,
+            dots: MARKED_QUANTILES.into_iter().filter_map(dot).collect(),
+        }
     };
-    let across = [100, 200, 500, 1_000, 2_000, 5_000, 10_000]
-        .map(|ms: u64| (time(1_000 * ms), Unit::Time.show(1_000 * ms)));
+    let x_ticks = [100, 200, 500, 1_000, 2_000, 5_000, 10_000]
+        .map(|ms: u64| (time_to_x(1_000 * ms), Unit::Time.show(1_000 * ms)));
     Diagram {
         lines: survey.curves().iter().enumerate().map(line).collect(),
-        across: across.into(),
-        up: vec![(0, "0".to_owned()), (WHOLE / 2, "half".to_owned()), (WHOLE, "all".to_owned())],
-        names: [question.measures().to_owned(), "runs".to_owned()],
-        how: OPENS,
+        x_ticks: x_ticks.into(),
+        y_ticks: vec![(0, "0".to_owned()), (SCALE / 2, "half".to_owned()), (SCALE, "all".to_owned())],
+        axis_labels: [question.measures().to_owned(), "runs".to_owned()],
+        hint: OPEN_HINT,
     }
 }
 
@@ -116,45 +122,45 @@ fn distributions(survey: &Survey) -> Diagram {
 fn averages(survey: &Survey, varies: &str) -> Diagram {
     let question = survey.question();
     let points = || survey.curves().iter().flat_map(|curve| &curve.points);
-    let most = match question.unit() {
+    let max = match question.unit() {
         Unit::Share => 1_000,
         // A round number of 20 ms.
         Unit::Time => points().filter_map(Point::average).max().unwrap_or(0).div_ceil(20_000).max(1) * 20_000,
     };
     let steps = survey.curves().first().map_or(1, |curve| curve.points.len() as u64 - 1).max(1);
-    let x = |place: usize| place as u64 * WHOLE / steps;
+    let x = |index: usize| index as u64 * SCALE / steps;
     let line = |(number, curve): (usize, &trials::Curve)| {
-        let dot = |(place, point): (usize, &Point)| {
+        let dot = |(index, point): (usize, &Point)| {
             let average = point.average()?;
             let (value, at) = (question.unit().show(average), question.place(point.at));
             Some(Dot {
-                at: (x(place), average * WHOLE / most),
-                words: format!("{}, {varies} {at}: {value} {}", curve.name, question.measures()),
-                opens: open(number, place, point, 500),
+                at: (x(index), average * SCALE / max),
+                label: format!("{}, {varies} {at}: {value} {}", curve.name, question.measures()),
+                on_click: open(number, index, point, 500),
             })
         };
         let dots: Vec<Dot> = curve.points.iter().enumerate().filter_map(dot).collect();
         Polyline { name: curve.name.clone(), path: dots.iter().map(|dot| dot.at).collect(), dots }
     };
-    let across = survey.curves().first().into_iter().flat_map(|curve| &curve.points).enumerate();
+    let x_ticks = survey.curves().first().into_iter().flat_map(|curve| &curve.points).enumerate();
     Diagram {
         lines: survey.curves().iter().enumerate().map(line).collect(),
-        across: across.map(|(place, point)| (x(place), question.place(point.at))).collect(),
-        up: [0, 1, 2].map(|half| (half * WHOLE / 2, question.unit().show(half * most / 2))).into(),
-        names: [varies.to_owned(), question.measures().to_owned()],
-        how: OPENS,
+        x_ticks: x_ticks.map(|(index, point)| (x(index), question.place(point.at))).collect(),
+        y_ticks: [0, 1, 2].map(|half| (half * SCALE / 2, question.unit().show(half * max / 2))).into(),
+        axis_labels: [varies.to_owned(), question.measures().to_owned()],
+        hint: OPEN_HINT,
     }
 }
 
-/// Opens the run whose value is at this share of all values.
+/// The command that opens the run at this quantile of a point's values.
 fn open(curve: usize, point: usize, of: &Point, permille: u64) -> Command {
     experiments::Command::OpenTrial(curve, point, of.run_at(permille).unwrap_or(1)).into()
 }
 
-/// The place of a time on the logarithmic axis.
-fn time(us: u64) -> u64 {
-    let [first, last] = TIMES_US.map(logarithm);
-    (logarithm(us.max(TIMES_US[0])) - first) * WHOLE / (last - first)
+/// The position of a time on the logarithmic axis.
+fn time_to_x(us: u64) -> u64 {
+    let [first, last] = TIME_RANGE_US.map(logarithm);
+    (logarithm(us.max(TIME_RANGE_US[0])) - first) * SCALE / (last - first)
 }
 
 /// The binary logarithm in 1024ths, without the browser's functions for floats.
@@ -176,12 +182,12 @@ fn logarithm(value: u64) -> u64 {
 
 // ── Drawing ──
 
-/// The size without the axes, and their margins.
+/// The height of the plot area. `LEFT`, `RIGHT` and `TOP` are its margins.
 const HEIGHT: u64 = 210;
 const LEFT: u64 = 52;
 const RIGHT: u64 = 24;
 const TOP: u64 = 22;
-/// Below the horizontal axis: its names, and then a row for each pair of curves.
+/// The space for the labels below the horizontal axis. A `ROW` follows for each pair of curves.
 const BELOW: u64 = 40;
 const ROW: u64 = 18;
 
@@ -200,14 +206,14 @@ pub(super) fn Curves(CurvesProps { diagram, on }: &CurvesProps) -> Html {
     let (node, chosen) = (use_node_ref(), use_state_eq(|| None::<usize>));
     let width = use_width(&node, 500);
     let dots: Vec<&Dot> = diagram.lines.iter().flat_map(|line| &line.dots).collect();
-    let told = (*chosen).and_then(|place| dots.get(place));
-    let (place, count, open) = (chosen.clone(), dots.len().max(1), on.clone());
-    let opens = told.map(|dot| dot.opens.clone());
+    let selected_dot = (*chosen).and_then(|index| dots.get(index));
+    let (selected, count, open) = (chosen.clone(), dots.len().max(1), on.clone());
+    let on_click = selected_dot.map(|dot| dot.on_click.clone());
     let onkeydown = move |event: KeyboardEvent| {
         match &*event.key() {
-            "ArrowRight" | "ArrowDown" => place.set(Some(place.map_or(0, |at| (at + 1) % count))),
-            "ArrowLeft" | "ArrowUp" => place.set(Some(place.map_or(0, |at| (at + count - 1) % count))),
-            "Enter" if place.is_some() => opens.iter().for_each(|opens| open.emit(opens.clone())),
+            "ArrowRight" | "ArrowDown" => selected.set(Some(selected.map_or(0, |at| (at + 1) % count))),
+            "ArrowLeft" | "ArrowUp" => selected.set(Some(selected.map_or(0, |at| (at + count - 1) % count))),
+            "Enter" if selected.is_some() => on_click.iter().for_each(|on_click| open.emit(on_click.clone())),
             _ => return,
         }
         event.prevent_default();
@@ -220,28 +226,28 @@ pub(super) fn Curves(CurvesProps { diagram, on }: &CurvesProps) -> Html {
             {onkeydown} {onpointerleave}>
             { draw(diagram, width.saturating_sub(LEFT + RIGHT).max(100), &chosen, on) }
             <p class="reading" aria-live="polite">
-                { told.map_or(diagram.how, |dot| &dot.words) }
+                { selected_dot.map_or(diagram.hint, |dot| &dot.label) }
             </p>
         </div>
     }
 }
 
 fn draw(diagram: &Diagram, width: u64, chosen: &ChosenPoint, on: &Callback<Command>) -> Html {
-    let x = |at: u64| LEFT + at * width / WHOLE;
-    let y = |at: u64| TOP + HEIGHT - at.min(WHOLE) * HEIGHT / WHOLE;
+    let x = |at: u64| LEFT + at * width / SCALE;
+    let y = |at: u64| TOP + HEIGHT - at.min(SCALE) * HEIGHT / SCALE;
     let points =
         |line: &Polyline| line.path.iter().map(|at| format!("{},{} ", x(at.0), y(at.1))).collect::<String>();
     let rows = diagram.lines.len().div_ceil(2) as u64;
-    let (right, bottom) = (x(WHOLE), y(0));
+    let (right, bottom) = (x(SCALE), y(0));
     let size = format!("0 0 {} {}", right + RIGHT, bottom + BELOW + rows * ROW);
-    let mut places = 0..;
+    let mut indexes = 0..;
     let mut draw_dot = |dot: &Dot| {
         let (x, y) = (x(dot.at.0).to_string(), y(dot.at.1).to_string());
-        let (place, choose) = (places.next(), chosen.setter());
-        let class = classes!("dot", (**chosen == place).then_some("chosen"));
-        let onpointerenter = move |_: PointerEvent| choose.set(place);
+        let (index, choose) = (indexes.next(), chosen.setter());
+        let class = classes!("dot", (**chosen == index).then_some("chosen"));
+        let onpointerenter = move |_: PointerEvent| choose.set(index);
         html! {
-            <g {class} {onpointerenter} onclick={click(&dot.opens, on)}>
+            <g {class} {onpointerenter} onclick={click(&dot.on_click, on)}>
                 // Larger than what is visible, for fingers.
                 <circle class="reach" cx={x.clone()} cy={y.clone()} r="12" />
                 <circle cx={x} cy={y} r="4" />
@@ -249,22 +255,22 @@ fn draw(diagram: &Diagram, width: u64, chosen: &ChosenPoint, on: &Callback<Comma
         }
     };
     html! {
-        <svg viewBox={size} role="img" aria-label={format!("{} and {}", diagram.names[0], diagram.names[1])}>
-            for (at, name) in diagram.across.iter() {
+        <svg viewBox={size} role="img" aria-label={format!("{} and {}", diagram.axis_labels[0], diagram.axis_labels[1])}>
+            for (at, name) in diagram.x_ticks.iter() {
                 <line class="grid" x1={x(*at).to_string()} x2={x(*at).to_string()} y1={TOP.to_string()} y2={bottom.to_string()} />
                 <text class="across" x={x(*at).to_string()} y={(bottom + 15).to_string()}>{ name }</text>
             }
-            for (at, name) in diagram.up.iter() {
+            for (at, name) in diagram.y_ticks.iter() {
                 <line class="grid" x1={LEFT.to_string()} x2={right.to_string()} y1={y(*at).to_string()} y2={y(*at).to_string()} />
                 <text class="up" x={(LEFT - 6).to_string()} y={(y(*at) + 4).to_string()}>{ name }</text>
             }
-            <text x="0" y="11">{ text::capital(&diagram.names[1]) }</text>
-            <text class="up" x={right.to_string()} y={(bottom + 31).to_string()}>{ &diagram.names[0] }</text>
+            <text x="0" y="11">{ text::capital(&diagram.axis_labels[1]) }</text>
+            <text class="up" x={right.to_string()} y={(bottom + 31).to_string()}>{ &diagram.axis_labels[0] }</text>
             for (number, line) in diagram.lines.iter().enumerate() {
                 <g class={format!("c{number}")}>
                     <polyline points={points(line)} />
                     { for line.dots.iter().map(&mut draw_dot) }
-                    { key(number as u64, &line.name, width, bottom + BELOW) }
+                    { legend_entry(number as u64, &line.name, width, bottom + BELOW) }
                 </g>
             }
         </svg>
@@ -272,7 +278,7 @@ fn draw(diagram: &Diagram, width: u64, chosen: &ChosenPoint, on: &Callback<Comma
 }
 
 /// The name of a curve, with a piece of its line. There are two in each row.
-fn key(number: u64, name: &str, width: u64, top: u64) -> Html {
+fn legend_entry(number: u64, name: &str, width: u64, top: u64) -> Html {
     let (x, y) = (LEFT + number % 2 * (width / 2), top + number / 2 * ROW + 6);
     html! {
         <>

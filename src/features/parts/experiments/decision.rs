@@ -11,13 +11,13 @@ use crate::features::prelude::*;
 pub struct PastChances {
     /// The outcome in words.
     pub outcome: String,
-    /// The chances.
+    /// The probability of the outcome at each sampled moment.
     pub chances: Chances,
     pub(super) condition: String,
     /// The scenario that repeats the run up to the outcome.
     pub(super) scenario: String,
     /// The run, and its branch.
-    of: (u64, BranchId),
+    run_and_branch: (u64, BranchId),
 }
 
 /// What can be traced back from here, in words and as a condition.
@@ -53,7 +53,7 @@ impl State {
             chances: Chances::new(player.run.moment().events),
             condition,
             scenario,
-            of: (player.runs, player.run.branch().id()),
+            run_and_branch: (player.runs, player.run.branch().id()),
         });
         self.begin_task(Job::Decide, screen);
     }
@@ -61,7 +61,7 @@ impl State {
     /// What was traced back, if it was on this branch.
     pub(super) fn decision_here(&self, player: &Player) -> Option<&PastChances> {
         let here = (player.runs, player.run.branch().id());
-        self.decision.as_ref().filter(|decision| decision.of == here)
+        self.decision.as_ref().filter(|decision| decision.run_and_branch == here)
     }
 
     /// The chances at earlier moments of this branch, if they were asked for.
@@ -69,13 +69,13 @@ impl State {
         self.decision_here(player).map_or(&[], |decision| decision.chances.known())
     }
 
-    /// The moment after the event that decided it.
-    pub(super) fn deciding(&self, player: &Player) -> Option<Moment> {
+    /// The moment after the event that decided the outcome.
+    pub(super) fn decisive_moment(&self, player: &Player) -> Option<Moment> {
         self.decision_here(player)?.chances.step().map(|[_, after]| after.moment)
     }
 
     pub(super) fn go_to_decision(&mut self, player: &mut Player, screen: &mut Screen) {
-        if let Some(moment) = self.deciding(player) {
+        if let Some(moment) = self.decisive_moment(player) {
             screen.enter_tab(Tab::Why);
             // It is often a heartbeat, which restarts a timer.
             screen.filter.routine = true;

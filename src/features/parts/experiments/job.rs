@@ -1,4 +1,7 @@
-//! Long work in pieces, for a helper beside the page. Requests and answers are texts.
+//! Long work, such as an experiment, done piece by piece.
+//!
+//! Requests and answers are text, so any instance of the program can answer one. `app::worker` sends it to a web worker
+//! (`www/worker.js`), or does the work on the page where there can't be a worker.
 
 use std::cell::Cell;
 
@@ -9,7 +12,7 @@ use scenario::{Condition, Scenario};
 use swarm::{Hunt, Plan};
 use trials::{Chance, Past, Question, Survey};
 
-/// Does a part of what a request asks for, at least one run, until it `is_late`. The answer is a text, too.
+/// Works on a request until `is_late` returns true, but for at least one run. Returns the answer as text.
 pub fn work(request: &str, is_late: impl Fn() -> bool) -> String {
     answer(request, is_late).unwrap_or_default()
 }
@@ -40,7 +43,7 @@ fn answer(request: &str, is_late: impl Fn() -> bool) -> Option<String> {
         // Everything that can happen from the end of a run, with so many timeouts, requests and crashes.
         ["explore", timeouts, requests, crashes] => {
             let limits = [timeouts.parse().ok()?, requests.parse().ok()?, crashes.parse().ok()?];
-            Some(explored(request, rest, limits, is_late))
+            Some(continue_exploring(request, rest, limits, is_late))
         }
         // Random runs with a flaw or none, beginning with this seed, until a guarantee breaks.
         ["search", name, from] => Some(search(Flaw::named(name), from.parse().ok()?, is_late)),
@@ -54,18 +57,18 @@ pub(super) fn first_line(text: &str) -> (&str, &str) {
 }
 
 thread_local! {
-    /// The search that is under way, with its request. The next piece of work continues it.
-    static UNDER_WAY: Cell<Option<(String, explore::Search)>> = const { Cell::new(None) };
+    /// The exhaustive search in progress, with its request. The next piece of work continues it.
+    static CURRENT_SEARCH: Cell<Option<(String, explore::Search)>> = const { Cell::new(None) };
 }
 
-/// A search ends here, so that it fits into the memory of a browser.
+/// An exhaustive search stops at this many states, so that it fits into the memory of a browser.
 const MAX_STATES: usize = 1_000_000;
 
 /// Continues a search, or begins it: *more 120000 17 2 3* with the numbers of the servers that can be elected, *whole* or
-/// *large* with the same, *broken 812 9 1* with the way in the following lines, or *not* with the reason.
-fn explored(request: &str, scenario: &str, limits: [u8; 3], is_late: impl Fn() -> bool) -> String {
-    let known = UNDER_WAY.take().filter(|(known, _)| known == request);
-    let mut search = match known.map_or_else(|| begun(scenario, limits), |(_, search)| Ok(search)) {
+/// *large* with the same, *broken 812 9 1* with a counterexample in the next lines, or *not* with the reason.
+fn continue_exploring(request: &str, scenario: &str, limits: [u8; 3], is_late: impl Fn() -> bool) -> String {
+    let known = CURRENT_SEARCH.take().filter(|(known, _)| known == request);
+    let mut search = match known.map_or_else(|| start_exploring(scenario, limits), |(_, search)| Ok(search)) {
         Ok(search) => search,
         Err(why) => return format!("not {why}"),
     };
@@ -82,13 +85,16 @@ fn explored(request: &str, scenario: &str, limits: [u8; 3], is_late: impl Fn() -
         None if search.is_over() => format!("whole {found}"),
         None if MAX_STATES <= search.states() => format!("large {found}"),
         None => {
-            UNDER_WAY.set(Some((request.to_owned(), search)));
+            CURRENT_SEARCH.set(Some((request.to_owned(), search)));
             format!("more {found}")
         }
     }
 }
 
-fn begun(scenario: &str, [timeouts, requests, crashes]: [u8; 3]) -> Result<explore::Search, String> {
+fn start_exploring(
+    scenario: &str,
+    [timeouts, requests, crashes]: [u8; 3],
+) -> Result<explore::Search, String> {
     let scenario = Scenario::parse(scenario).map_err(|errors| errors.to_string())?;
     let mut run = Experiment::guided(scenario).map_err(|error| error.to_string())?;
     run.finish(|_| {});
@@ -97,7 +103,7 @@ fn begun(scenario: &str, [timeouts, requests, crashes]: [u8; 3]) -> Result<explo
     Ok(explore::Search::new(start, bounds))
 }
 
-/// How far a search of everything got.
+/// The progress of an exhaustive search.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Explored {
     /// The number of states so far.
@@ -106,18 +112,18 @@ pub struct Explored {
     pub depth: u64,
     /// The servers that can be elected.
     pub elected: ServerSet,
-    /// What came of it, if it is over.
+    /// The result, if the search is over.
     pub end: Option<ExploreEnd>,
 }
 
-/// What came of a search of everything.
+/// The result of an exhaustive search.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ExploreEnd {
     /// Every state was visited, and every property holds.
     Safe,
     /// There are more states than fit into memory, or it would take too long.
     TooMany,
-    /// A property can be broken: its name, and a shortest way.
+    /// A property can be broken: its name, and a shortest counterexample.
     Broken(String, Vec<String>),
     /// The search can't begin here.
     Impossible(String),
@@ -144,11 +150,13 @@ impl Explored {
     }
 }
 
-/// The number of events for shortening a run: one or two seconds.
-const MAX_REPLAYED: u64 = 1_000_000;
+/// The budget of events for shrinking a run, which takes one or two seconds.
+const MAX_REPLAYED_EVENTS: u64 = 1_000_000;
 
-/// *nothing 20 9000* with the number of runs and events, or *found 3 14* with the number of runs, the number of actions
-/// in the last one, and in the following lines a scenario with those that are needed.
+/// Searches random runs for a violation.
+///
+/// Returns *nothing 20 9000* with the number of runs and events, or *found 3 14* with the number of runs, the number of
+/// actions in the last one, and in the following lines a scenario with those that are needed.
 fn search(flaw: Option<Flaw>, from: u64, is_late: impl Fn() -> bool) -> String {
     let mut events = 0;
     for seed in from.. {
@@ -156,7 +164,7 @@ fn search(flaw: Option<Flaw>, from: u64, is_late: impl Fn() -> bool) -> String {
         let outcome = plan.run();
         events += outcome.events;
         if let Some(failure) = &outcome.failure {
-            let replays = MAX_REPLAYED / outcome.events.max(1);
+            let replays = MAX_REPLAYED_EVENTS / outcome.events.max(1);
             let shrunk = outcome.shrink_within(u32::try_from(replays).unwrap_or(u32::MAX).max(50));
             let scenario =
                 shrunk.scenario(&failure.told()).map_or(String::new(), |scenario| scenario.to_string());

@@ -14,17 +14,18 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::menu;
 use crate::ui::aloud;
 
-/// The panel.
+/// The Experiments panel.
 pub(super) fn experiments(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use experiments::Command::*;
     let state = cx.state;
-    let questions = Question::ALL.map(|question| (question.title().to_owned(), Ask(question).into()));
+    let questions =
+        Question::ALL.map(|question| (question.title().to_owned(), ChooseQuestion(question).into()));
     let survey = state.survey.as_ref().filter(|survey| 0 < survey.done());
-    let (words, due) = spoken(cx);
+    let (words, due) = announcement(cx);
     html! {
         <div role="group" class="experiments" aria-label="Experiments" tabindex="0">
             <div class="unseen" role="status">{ aloud(words, due) }</div>
-            { menu("question", "Question", questions.into(), Ask(state.question), on) }
+            { menu("question", "Question", questions.into(), ChooseQuestion(state.question), on) }
             <p>{ state.question.method() }</p>
             if let Some(survey) = survey {
                 <Curves diagram={Rc::new(Diagram::new(survey))} {on} />
@@ -45,21 +46,21 @@ pub(super) fn experiments(cx: &FeatureContext<State>, on: &Callback<Command>) ->
 }
 
 /// The time between two announcements.
-const QUIET_MS: u64 = 15_000;
+const ANNOUNCEMENT_INTERVAL_MS: u64 = 15_000;
 
 /// What a screen reader reads: the start of a task, its progress now and then, and its end. The visible numbers change
-/// several times a second. It is due again when the second part differs.
-fn spoken(cx: &FeatureContext<State>) -> (String, (Option<Job>, u64)) {
+/// several times a second. The text is announced again when the second value changes.
+fn announcement(cx: &FeatureContext<State>) -> (String, (Option<Job>, u64)) {
     let state = cx.state;
-    let (begun, result) = match state.latest {
+    let (prefix, result) = match state.latest {
         None => ("", String::new()),
         Some(Job::Measure) => ("Measuring. ", progress(state)),
-        Some(Job::Search) => ("Searching. ", searched(cx)),
-        Some(Job::Decide) => ("Going back. ", decided(cx)),
-        Some(Job::Explore) => ("Trying every order. ", explored(cx)),
+        Some(Job::Search) => ("Searching. ", search_summary(cx)),
+        Some(Job::Decide) => ("Going back. ", decision_summary(cx)),
+        Some(Job::Explore) => ("Trying every order. ", exploration_summary(cx)),
     };
-    let begun = if state.task.is_some() { begun } else { "" };
-    (format!("{begun}{result}"), (state.task, state.spent_ms / QUIET_MS))
+    let prefix = if state.task.is_some() { prefix } else { "" };
+    (format!("{prefix}{result}"), (state.task, state.spent_ms / ANNOUNCEMENT_INTERVAL_MS))
 }
 
 /// How far a measurement got, and how long it will probably take; or how many runs there were.
@@ -74,8 +75,8 @@ fn progress(state: &State) -> String {
     format!("{} of {} runs{left}", text::thousands(done), text::thousands(all))
 }
 
-/// How many states there are, and what came of it.
-fn explored(cx: &FeatureContext<State>) -> String {
+/// The progress or the result of the exhaustive search, in words.
+fn exploration_summary(cx: &FeatureContext<State>) -> String {
     let Some((Explored { states, depth, elected, end }, from)) = cx.state.explored(cx.player) else {
         return String::new();
     };
@@ -104,8 +105,8 @@ fn explored(cx: &FeatureContext<State>) -> String {
     }
 }
 
-/// The moment that made the difference.
-fn decided(cx: &FeatureContext<State>) -> String {
+/// The event that decided the outcome, in words.
+fn decision_summary(cx: &FeatureContext<State>) -> String {
     let Some(decision) = cx.state.decision_here(cx.player) else {
         return String::new();
     };
@@ -128,8 +129,8 @@ fn decided(cx: &FeatureContext<State>) -> String {
     }
 }
 
-/// How far the search got.
-fn searched(cx: &FeatureContext<State>) -> String {
+/// The progress or the result of the search for a violation, in words.
+fn search_summary(cx: &FeatureContext<State>) -> String {
     let search = &cx.state.search;
     let runs = text::count(search.runs, "run", "runs");
     match &search.found {
@@ -145,16 +146,16 @@ fn searched(cx: &FeatureContext<State>) -> String {
     }
 }
 
-/// The most actions that are listed. Few runs need more.
-const MAX_TOLD: usize = 12;
+/// The maximum number of listed actions. Few runs need more.
+const MAX_LISTED_ACTIONS: usize = 12;
 
 /// The actions in the run that was found.
-fn told(found: &FoundRun) -> Vec<String> {
+fn action_lines(found: &FoundRun) -> Vec<String> {
     let line = |statement: &Statement| statement.to_string().split_whitespace().collect::<Vec<_>>().join(" ");
-    let mut told: Vec<String> = found.actions().take(MAX_TOLD).map(line).collect();
-    let more = found.actions().count() - told.len();
-    told.extend((0 < more).then(|| format!("… and {more} more")));
-    told
+    let mut action_lines: Vec<String> = found.actions().take(MAX_LISTED_ACTIONS).map(line).collect();
+    let more = found.actions().count() - action_lines.len();
+    action_lines.extend((0 < more).then(|| format!("… and {more} more")));
+    action_lines
 }
 
 /// The results as numbers.
@@ -181,10 +182,10 @@ fn table(rows: &[Vec<String>]) -> Html {
 }
 
 fn trace_back(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    use experiments::Command::{Decide, Expect, StopDeciding, ToDecision};
+    use experiments::Command::{ChooseOutcome, Decide, StopDeciding, ToDecision};
     let outcomes = outcomes(cx.player).into_iter().enumerate();
-    let outcomes: Vec<_> = outcomes.map(|(place, (words, _))| (words, Expect(place).into())).collect();
-    let chosen = Expect(cx.state.outcome.min(outcomes.len() - 1));
+    let outcomes: Vec<_> = outcomes.map(|(index, (words, _))| (words, ChooseOutcome(index).into())).collect();
+    let chosen = ChooseOutcome(cx.state.outcome.min(outcomes.len() - 1));
     html! {
         <section>
             <h2>{ "When was it decided?" }</h2>
@@ -196,19 +197,19 @@ fn trace_back(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
             if let Some(decision) = cx.state.decision_here(cx.player) {
                 <Curves diagram={Rc::new(Diagram::of_chances(decision))} {on} />
             }
-            <p>{ decided(cx) }</p>
+            <p>{ decision_summary(cx) }</p>
         </section>
     }
 }
 
-/// The names of the limits, and the largest numbers.
+/// The name and the maximum of each limit of the exhaustive search.
 const LIMITS: [(&str, u8); 3] = [("timeouts", 4), ("requests", 3), ("crashes", 3)];
 
 fn explore(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    use experiments::Command::{Bound, Explore, StopExploring};
-    let limit = |(place, (name, most)): (usize, (&'static str, u8))| {
-        let items = (0..=most).map(|count| (count.to_string(), Bound(place, count).into()));
-        let chosen = Bound(place, cx.state.limits()[place]);
+    use experiments::Command::{Explore, SetLimit, StopExploring};
+    let limit = |(index, (name, max)): (usize, (&'static str, u8))| {
+        let items = (0..=max).map(|count| (count.to_string(), SetLimit(index, count).into()));
+        let chosen = SetLimit(index, cx.state.limits()[index]);
         html! { <>{ menu(name, name, items.collect(), chosen, on) }<span>{ name }</span></> }
     };
     html! {
@@ -219,7 +220,7 @@ fn explore(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                 { for LIMITS.into_iter().enumerate().map(limit) }
                 { cx.view.visible_buttons([Explore, StopExploring], on) }
             </div>
-            <p>{ explored(cx) }</p>
+            <p>{ exploration_summary(cx) }</p>
             if let Some((Explored { end: Some(ExploreEnd::Broken(_, story)), .. }, _)) = cx.state.explored(cx.player) {
                 <ol>for line in story { <li>{ line }</li> }</ol>
             }
@@ -228,25 +229,25 @@ fn explore(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 }
 
 fn search(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    use experiments::Command::{EndTrouble, Search, StopSearch, Suspect, Trouble, WatchFound};
+    use experiments::Command::{ChooseFlaw, Search, StartFaults, StopFaults, StopSearch, WatchFound};
     let name = |flaw: Option<Flaw>| flaw.map_or("none", Flaw::name).replace('-', " ");
     let flaws = [None].into_iter().chain(Flaw::ALL.map(Some));
-    let flaws = flaws.map(|flaw| (name(flaw), Suspect(flaw).into()));
+    let flaws = flaws.map(|flaw| (name(flaw), ChooseFlaw(flaw).into()));
     html! {
         <section>
             <h2>{ "Break it" }</h2>
             <p>{ "Tests other clusters, with random faults, until a guarantee breaks. Choose a flaw to add a bug. Without one, nothing should ever break." }</p>
             <div class="acts">
                 <span>{ "Flaw" }</span>
-                { menu("suspect", "Flaw", flaws.collect(), Suspect(cx.state.flaw), on) }
-                { cx.view.visible_buttons([Search, StopSearch, WatchFound, Trouble, EndTrouble], on) }
+                { menu("suspect", "Flaw", flaws.collect(), ChooseFlaw(cx.state.flaw), on) }
+                { cx.view.visible_buttons([Search, StopSearch, WatchFound, StartFaults, StopFaults], on) }
             </div>
             if let Some(flaw) = cx.state.flaw {
                 <p>{ text::capital(flaw_does(flaw)) }{ "." }</p>
             }
-            <p>{ searched(cx) }</p>
+            <p>{ search_summary(cx) }</p>
             if let Some(found) = &cx.state.search.found {
-                <ol>for line in told(found) { <li><code>{ line }</code></li> }</ol>
+                <ol>for line in action_lines(found) { <li><code>{ line }</code></li> }</ol>
             }
         </section>
     }

@@ -24,14 +24,14 @@ impl Feature for State {
     }
 
     fn begin_run(&mut self) {
-        self.trouble = None;
+        self.faults = None;
     }
 
     /// Does the next random fault when its time has come. In the past, it waits.
     fn tick(&mut self, _: u64, player: &mut Player, _: &mut Screen) {
-        if let Some(trouble) =
-            self.trouble.as_mut().filter(|_| player.time_passes().is_some() && player.run.is_at_end())
-            && let Some(action) = trouble.next(player.world())
+        if let Some(faults) =
+            self.faults.as_mut().filter(|_| player.time_passes().is_some() && player.run.is_at_end())
+            && let Some(action) = faults.next(player.world())
         {
             // It may be impossible at the moment. Then the next one follows.
             let _ = player.run.act(action);
@@ -39,25 +39,25 @@ impl Feature for State {
     }
 }
 
-/// Where a visit to everything began.
-pub(super) struct Origin {
+/// Where an exhaustive search began.
+pub(super) struct ExplorationStart {
     /// The run, its branch, and the flaws.
-    of: (u64, BranchId, Flaws),
+    key: (u64, BranchId, Flaws),
     moment: Moment,
     /// The scenario that repeats the run up to there.
     scenario: String,
     limits: Limits,
 }
 
-/// How many timeouts, requests and crashes there may be.
+/// The maximum numbers of timeouts, requests and crashes in an exhaustive search.
 pub(super) type Limits = [u8; 3];
 
 /// Unless the visitor chooses the limits, they grow as long as there is time. How long each of them takes depends on the
 /// cluster: on the number of servers, and on the messages in flight.
-const GROWING: [Limits; 4] = [[1, 0, 0], [1, 1, 0], [1, 1, 1], [2, 1, 1]];
+const DEFAULT_LIMITS: [Limits; 4] = [[1, 0, 0], [1, 1, 0], [1, 1, 1], [2, 1, 1]];
 
-/// A visit to everything ends after this time, even if there is more.
-const MAX_MS: u64 = 8_000;
+/// An exhaustive search stops after this time, even if states are left.
+const MAX_EXPLORE_MS: u64 = 8_000;
 
 /// The search for a violation.
 #[derive(Default)]
@@ -74,7 +74,7 @@ pub struct SearchState {
 pub struct FoundRun {
     /// The scenario, shortened to what is needed.
     pub scenario: Scenario,
-    /// The number of actions before that.
+    /// The number of actions before it was shortened.
     pub actions: u64,
 }
 
@@ -109,7 +109,7 @@ impl State {
     }
 
     /// Chooses the flaw for the search, or none.
-    pub(super) fn suspect(&mut self, flaw: Option<Flaw>, screen: &mut Screen) {
+    pub(super) fn choose_flaw(&mut self, flaw: Option<Flaw>, screen: &mut Screen) {
         self.end_task(Job::Search, screen);
         self.flaw = flaw;
         self.search = SearchState::default();
@@ -120,16 +120,16 @@ impl State {
         self.begin_task(Job::Search, screen);
     }
 
-    pub(super) fn begin_trouble(&mut self, player: &mut Player) {
-        self.trouble = Some(Trouble::new(player.world()));
+    pub(super) fn start_faults(&mut self, player: &mut Player) {
+        self.faults = Some(Trouble::new(player.world()));
         player.set_playing(true);
     }
 
-    /// Chooses how much may happen while everything is visited.
-    pub(super) fn bound(&mut self, limit: usize, most: u8, screen: &mut Screen) {
+    /// Sets one limit of the exhaustive search.
+    pub(super) fn set_limit(&mut self, limit: usize, max: u8, screen: &mut Screen) {
         self.end_task(Job::Explore, screen);
         let mut limits = self.limits();
-        limits[limit] = most;
+        limits[limit] = max;
         self.limits = Some(limits);
         self.explored = None;
     }
@@ -140,11 +140,11 @@ impl State {
         }
     }
 
-    /// The helper has done some of the work.
+    /// Handles the worker's answer, and requests the next piece of work.
     pub(super) fn on_worker_message(&mut self, request: u64, answer: &str, ms: u64, screen: &mut Screen) {
         if request == self.requests && self.task.is_some() {
             self.spent_ms += ms;
-            self.task = self.note_answer(answer);
+            self.task = self.record_answer(answer);
             self.request(screen);
         }
         if self.task.is_some() {
@@ -167,9 +167,9 @@ impl State {
 
     pub(super) fn explore(&mut self, player: &mut Player, screen: &mut Screen) {
         if let Some(scenario) = run_up_to_here(player) {
-            let limits = self.limits.unwrap_or(GROWING[0]);
-            let (of, moment) = (explorable(player), player.run.moment());
-            self.origin = Some(Origin { of, moment, scenario, limits });
+            let limits = self.limits.unwrap_or(DEFAULT_LIMITS[0]);
+            let (key, moment) = (exploration_key(player), player.run.moment());
+            self.exploration_start = Some(ExplorationStart { key, moment, scenario, limits });
             self.explored = None;
             self.begin_task(Job::Explore, screen);
         }
@@ -178,13 +178,16 @@ impl State {
     /// The limits that the visitor has chosen, or those of the latest answer.
     pub(super) fn limits(&self) -> Limits {
         let answered = || self.explored.as_ref().map(|(_, limits)| *limits);
-        self.limits.or_else(answered).unwrap_or(GROWING[0])
+        self.limits.or_else(answered).unwrap_or(DEFAULT_LIMITS[0])
     }
 
-    /// What a visit to everything has found on this branch, and where it began.
+    /// What the exhaustive search has found on this branch, and where it began.
     pub(super) fn explored(&self, player: &Player) -> Option<(&Explored, Moment)> {
-        let origin = self.origin.as_ref().filter(|origin| origin.of == explorable(player))?;
-        Some((&self.explored.as_ref()?.0, origin.moment))
+        let exploration_start = self
+            .exploration_start
+            .as_ref()
+            .filter(|exploration_start| exploration_start.key == exploration_key(player))?;
+        Some((&self.explored.as_ref()?.0, exploration_start.moment))
     }
 
     pub(super) fn begin_task(&mut self, task: Job, screen: &mut Screen) {
@@ -199,7 +202,7 @@ impl State {
         }
     }
 
-    /// Requests the next piece of work, or dismisses the helper.
+    /// Requests the next piece of work, or stops the worker.
     fn request(&mut self, screen: &mut Screen) {
         let Some(job) = self.job() else {
             return screen.effects.push(SideEffect::DismissHelper);
@@ -227,8 +230,8 @@ impl State {
         }
     }
 
-    /// Notes an answer, and returns what is left to do.
-    fn note_answer(&mut self, answer: &str) -> Option<Job> {
+    /// Records an answer, and returns what is left to do.
+    fn record_answer(&mut self, answer: &str) -> Option<Job> {
         match self.task.filter(|_| !answer.is_empty())? {
             Job::Measure => {
                 let survey = self.survey.as_mut()?;
@@ -241,7 +244,7 @@ impl State {
                 chances.note(Chance { moment: Moment { events, at: Time::from_micros(at) }, permille });
                 chances.next_events().map(|_| Job::Decide)
             }
-            Job::Explore => self.hear_of_everything(Explored::parse(answer)?).then_some(Job::Explore),
+            Job::Explore => self.record_exploration(Explored::parse(answer)?).then_some(Job::Explore),
             Job::Search => {
                 let (first, scenario) = job::first_line(answer);
                 let (word, numbers) = first.split_once(' ')?;
@@ -258,16 +261,16 @@ impl State {
         }
     }
 
-    /// Notes how far a visit to everything got. True if there is more to do.
-    fn hear_of_everything(&mut self, mut explored: Explored) -> bool {
-        let Some(origin) = &mut self.origin else { return false };
-        let limits = origin.limits;
-        let larger = GROWING.iter().skip_while(|known| **known != limits).nth(1);
-        let is_late = MAX_MS <= self.spent_ms;
-        let goes_on = match (&explored.end, larger) {
+    /// Records the progress of the exhaustive search. True if there is more to do.
+    fn record_exploration(&mut self, mut explored: Explored) -> bool {
+        let Some(exploration_start) = &mut self.exploration_start else { return false };
+        let limits = exploration_start.limits;
+        let larger = DEFAULT_LIMITS.iter().skip_while(|known| **known != limits).nth(1);
+        let is_late = MAX_EXPLORE_MS <= self.spent_ms;
+        let continues = match (&explored.end, larger) {
             (None, _) => !is_late,
             (Some(ExploreEnd::Safe), Some(larger)) if self.limits.is_none() && !is_late => {
-                origin.limits = *larger;
+                exploration_start.limits = *larger;
                 true
             }
             _ => false,
@@ -276,13 +279,13 @@ impl State {
         let is_open = matches!(explored.end, None | Some(ExploreEnd::TooMany));
         let has_answer = matches!(self.explored, Some((Explored { end: Some(_), .. }, _)));
         if !is_open || !has_answer {
-            explored.end = explored.end.or((!goes_on).then_some(ExploreEnd::TooMany));
+            explored.end = explored.end.or((!continues).then_some(ExploreEnd::TooMany));
             self.explored = Some((explored, limits));
         }
-        goes_on
+        continues
     }
 
-    /// The next request to the helper; see [`job::work`].
+    /// The next request to the worker; see [`job::work`].
     fn job(&self) -> Option<String> {
         Some(match self.task? {
             Job::Measure => {
@@ -295,7 +298,8 @@ impl State {
                 format!("decide {}\n{condition}\n{scenario}", chances.next_events()?)
             }
             Job::Explore => {
-                let Origin { scenario, limits: [timeouts, requests, crashes], .. } = self.origin.as_ref()?;
+                let ExplorationStart { scenario, limits: [timeouts, requests, crashes], .. } =
+                    self.exploration_start.as_ref()?;
                 format!("explore {timeouts} {requests} {crashes}\n{scenario}")
             }
             Job::Search => {
@@ -304,13 +308,13 @@ impl State {
         })
     }
 
-    /// *raft-takeover*
+    /// The name of saved files without an extension, such as *raft-takeover*.
     fn file_name(&self) -> String {
         format!("raft-{}", self.question.name())
     }
 }
 
-fn explorable(player: &Player) -> (u64, BranchId, Flaws) {
+fn exploration_key(player: &Player) -> (u64, BranchId, Flaws) {
     (player.runs, player.run.branch().id(), player.world().setup().flaws())
 }
 

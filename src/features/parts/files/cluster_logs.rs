@@ -1,4 +1,4 @@
-//! Tells the ordinary logs of a real cluster from everything else.
+//! Recognizes and reads the ordinary logs of a real cluster.
 
 use incident::ClusterLogs;
 use player::FilePart;
@@ -16,7 +16,7 @@ pub(super) struct PartlyRead {
     size: u64,
 }
 
-/// Shows these logs, or says what they lack. False if they aren't those of a cluster.
+/// Shows these logs, or reports what is missing from them. False if they aren't those of a cluster.
 fn show(logs: ClusterLogs, name: &str, player: &mut Player, screen: &mut Screen) -> bool {
     let (has_raft, advice) = (!logs.groups().is_empty(), logs.advice());
     if has_raft || advice.is_some() {
@@ -65,7 +65,7 @@ impl State {
         show(logs, name, player, screen)
     }
 
-    /// Reads the next part of such a file. Parts of another file are ignored.
+    /// Reads the next part of the partly read log. Parts of another file are ignored.
     pub(super) fn read_cluster(&mut self, part: &FilePart, player: &mut Player, screen: &mut Screen) {
         let Some(mut file) = self
             .cluster
@@ -82,7 +82,7 @@ impl State {
         }
     }
 
-    /// How much of it is read.
+    /// How much of the partly read log is read, in percent.
     pub(super) fn percent_of_cluster(&self) -> Option<u64> {
         self.cluster.as_ref().map(|file| 100 * file.read / file.size)
     }

@@ -16,11 +16,11 @@ commands! {
         OpenFiles(Vec<FilePart>) = one_of(FILES);
         /// Stop reading the large log of a cluster.
         StopReading;
-        /// Say what a field of a log means.
-        SayField(usize, Option<&'static str>) = one_of(FILES);
+        /// Map the log's field at this index to a known name, or to none.
+        MapField(usize, Option<&'static str>) = one_of(FILES);
         /// Open the log with these names.
         OpenWithNames = button("open-fields", "Open the log", "Open the log with these fields").always();
-        /// Copy the line that tells the names.
+        /// Copy the header line that declares the field names.
         CopyNames = button("copy-fields", "Copy", "Copy this line").always();
         /// Close the dialog about the fields.
         CloseFields = button("close-fields", "", "Close").icon(icon::CLOSE).always();
@@ -48,7 +48,7 @@ impl CommandHandler<State> for Command {
                     state.open_files(files, player, screen);
                 }
             }
-            Command::SayField(place, known) => state.say_field(place, known),
+            Command::MapField(index, known) => state.map_field(index, known),
             Command::OpenWithNames => state.open_with_names(player, screen),
             Command::CopyNames => screen.effects.extend(state.names_line().map(SideEffect::Copy)),
             Command::CloseFields => screen.close_dialog(player),

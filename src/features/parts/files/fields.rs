@@ -8,21 +8,21 @@ use crate::features::files;
 use crate::features::prelude::*;
 use crate::ui::Select;
 
-/// A log whose fields aren't known yet.
-pub(crate) struct Unknown {
+/// A log whose fields the visitor has yet to map to known names.
+pub(crate) struct UnmappedLog {
     files: Vec<FilePart>,
-    /// The fields, each with what the visitor says that it means.
+    /// The fields, each with the known name that it maps to.
     fields: Vec<(FoundField, Option<&'static str>)>,
     /// Why it still can't be opened.
     problem: String,
 }
 
 /// The fields of an event that can have another name. The rest of the known names are values.
-fn known() -> impl Iterator<Item = &'static str> {
+fn known_fields() -> impl Iterator<Item = &'static str> {
     Names::KNOWN.into_iter().take_while(|name| *name != "follower")
 }
 
-impl Unknown {
+impl UnmappedLog {
     fn names(&self) -> Names {
         let mut names = Names::default();
         for (field, known) in &self.fields {
@@ -43,69 +43,70 @@ impl State {
         }
         screen.close_dialog(player);
         match read(&files, &self.names) {
-            Ok(read) => open_read(read, player),
+            Ok(read) => open_contents(read, player),
             Err(Problem::NoEvents { fields, .. }) if !fields.is_empty() => {
-                self.unknown = Some(Unknown { files, fields: with_meanings(fields), problem: String::new() });
+                self.unmapped =
+                    Some(UnmappedLog { files, fields: with_meanings(fields), problem: String::new() });
                 screen.open_dialog(DIALOG, player);
             }
-            Err(problem) => player.notify(format!("Can't open {}: {problem}", named(&files))),
+            Err(problem) => player.notify(format!("Can't open {}: {problem}", file_names(&files))),
         }
     }
 
-    pub(super) fn say_field(&mut self, place: usize, known: Option<&'static str>) {
-        if let Some(unknown) = &mut self.unknown {
-            let others = unknown.fields.iter_mut().filter(|(_, other)| known.is_some() && *other == known);
+    pub(super) fn map_field(&mut self, index: usize, known: Option<&'static str>) {
+        if let Some(unmapped) = &mut self.unmapped {
+            let others = unmapped.fields.iter_mut().filter(|(_, other)| known.is_some() && *other == known);
             others.for_each(|(_, other)| *other = None);
-            unknown.fields[place].1 = known;
-            unknown.problem.clear();
+            unmapped.fields[index].1 = known;
+            unmapped.problem.clear();
         }
     }
 
     /// Opens the log with the names that the visitor has given, and remembers them.
     pub(super) fn open_with_names(&mut self, player: &mut Player, screen: &mut Screen) {
-        let Some(unknown) = &mut self.unknown else { return };
-        let names = unknown.names();
-        match read(&unknown.files, &names) {
+        let Some(unmapped) = &mut self.unmapped else { return };
+        let names = unmapped.names();
+        match read(&unmapped.files, &names) {
             Ok(read) => {
                 screen.close_dialog(player);
                 self.names = names;
                 screen.preferences.has_changed = true;
-                open_read(read, player);
+                open_contents(read, player);
             }
-            Err(problem) => unknown.problem = problem.to_string(),
+            Err(problem) => unmapped.problem = problem.to_string(),
         }
     }
 
-    /// The line that tells the names at the top of a log.
+    /// The header line that declares the field names at the top of a log.
     pub(super) fn names_line(&self) -> Option<String> {
-        self.unknown.as_ref().map(|unknown| unknown.names().line())
+        self.unmapped.as_ref().map(|unmapped| unmapped.names().line())
     }
 }
 
-fn open_read((opened, problems): Contents, player: &mut Player) {
+fn open_contents((opened, problems): Contents, player: &mut Player) {
     player.open_log(IncomingLog::read(opened));
     problems.into_iter().for_each(|problem| player.notify(problem));
 }
 
 /// The fields, each with what it probably means. The visitor checks that.
 fn with_meanings(fields: Vec<FoundField>) -> Vec<(FoundField, Option<&'static str>)> {
-    let state = |field: &FoundField| known().find(|known| *known == field.name);
-    let mut taken: Vec<&str> = fields.iter().filter_map(state).collect();
-    let means = |field: FoundField| {
+    let exact_match = |field: &FoundField| known_fields().find(|known| *known == field.name);
+    let mut taken: Vec<&str> = fields.iter().filter_map(exact_match).collect();
+    let meaning = |field: FoundField| {
         // Inside `args` and `reply`, the same words mean something else.
         let is_inner = field.name.starts_with("args.") || field.name.starts_with("reply.");
         let likely = field.likely.filter(|likely| !is_inner && !taken.contains(likely));
         taken.extend(likely);
-        let means = state(&field).or(likely);
-        (field, means)
+        let meaning = exact_match(&field).or(likely);
+        (field, meaning)
     };
-    fields.into_iter().map(means).collect()
+    fields.into_iter().map(meaning).collect()
 }
 
-/// What each file has, with its name, and why others can't be read.
+/// The name and content of each readable file, and an error message for each other file.
 type Contents = (Vec<(String, trace::File)>, Vec<String>);
 
-/// What the files have that can be read, and why others can't. An error if none can.
+/// Parses the files. Fails only if none of them can be read.
 fn read(files: &[FilePart], names: &Names) -> Result<Contents, Problem> {
     let parts: Vec<(&str, &[u8])> = files.iter().map(|file| (&*file.name, &*file.bytes)).collect();
     let (mut opened, mut problems) = (Vec::new(), Vec::new());
@@ -118,29 +119,29 @@ fn read(files: &[FilePart], names: &Names) -> Result<Contents, Problem> {
     if opened.is_empty() && !problems.is_empty() {
         return Err(problems.remove(0).1);
     }
-    let told = problems.into_iter().map(|(name, problem)| format!("Can't open {name}: {problem}"));
-    Ok((opened, told.collect()))
+    let messages = problems.into_iter().map(|(name, problem)| format!("Can't open {name}: {problem}"));
+    Ok((opened, messages.collect()))
 }
 
-fn named(files: &[FilePart]) -> String {
+fn file_names(files: &[FilePart]) -> String {
     files.iter().map(|file| &*file.name).collect::<Vec<_>>().join(", ")
 }
 
 /// The dialog in which the visitor says what the fields mean.
 pub(crate) fn fields(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let Some(unknown) = &cx.state.unknown else { return Html::default() };
+    let Some(unmapped) = &cx.state.unmapped else { return Html::default() };
     let onclose = on.reform(|_: Event| Command::from(files::Command::CloseFields));
-    let meanings = || [None].into_iter().chain(known().map(Some));
-    let row = |(place, (field, means)): (usize, &(FoundField, Option<&'static str>))| {
-        let names: Vec<String> = meanings().map(|means| means.unwrap_or("–").to_owned()).collect();
-        let chosen = meanings().position(|other| other == *means).unwrap_or(0);
-        let say =
-            on.reform(move |chosen| files::Command::SayField(place, meanings().nth(chosen).flatten()).into());
+    let meanings = || [None].into_iter().chain(known_fields().map(Some));
+    let row = |(index, (field, meaning)): (usize, &(FoundField, Option<&'static str>))| {
+        let names: Vec<String> = meanings().map(|meaning| meaning.unwrap_or("–").to_owned()).collect();
+        let chosen = meanings().position(|other| other == *meaning).unwrap_or(0);
+        let on_choose =
+            on.reform(move |chosen| files::Command::MapField(index, meanings().nth(chosen).flatten()).into());
         html! {
             <tr>
                 <th scope="row"><code>{ &field.name }</code></th>
                 <td><code>{ &field.example }</code></td>
-                <td><Select id="field" label={format!("Meaning of {}", field.name)} {names} {chosen} on={say} /></td>
+                <td><Select id="field" label={format!("Meaning of {}", field.name)} {names} {chosen} on={on_choose} /></td>
             </tr>
         }
     };
@@ -150,14 +151,14 @@ pub(crate) fn fields(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
                 <h2 id="fields-title">{ "What do these fields mean?" }</h2>
                 { button(files::Command::CloseFields, None, on) }
             </div>
-            <p>{ format!("{} has fields with other names than the playground knows. Say at least which one is the server.", named(&unknown.files)) }</p>
+            <p>{ format!("{} has fields with other names than the playground knows. Say at least which one is the server.", file_names(&unmapped.files)) }</p>
             <div class="found">
                 <table>
                     <thead><tr><th scope="col">{ "field" }</th><th scope="col">{ "example" }</th><th scope="col">{ "means" }</th></tr></thead>
-                    <tbody>{ for unknown.fields.iter().enumerate().map(row) }</tbody>
+                    <tbody>{ for unmapped.fields.iter().enumerate().map(row) }</tbody>
                 </table>
             </div>
-            <p class="error" role="alert">{ &unknown.problem }</p>
+            <p class="error" role="alert">{ &unmapped.problem }</p>
             <p class="row">{ cx.view.button(files::Command::OpenWithNames, on) }</p>
             <p>{ "The playground remembers this. For others, put this line at the top of the log:" }</p>
             <p class="row"><code>{ cx.state.names_line() }</code>{ cx.view.button(files::Command::CopyNames, on) }</p>
@@ -177,10 +178,10 @@ mod tests {
 
     fn open(page: &mut Page, files: Vec<FilePart>) {
         update(page, files::Command::OpenFiles(files));
-        arrive(page);
+        finish_opening(page);
     }
 
-    fn arrive(page: &mut Page) {
+    fn finish_opening(page: &mut Page) {
         while page.percent_opened().is_some() || page.is_under_way() {
             update(page, time::Command::Pass(16_000));
         }
@@ -206,8 +207,9 @@ mod tests {
         let Err(Problem::NoEvents { fields, .. }) = trace::read(log.as_bytes()) else {
             panic!("it has no server")
         };
-        let unknown = Unknown { files: Vec::new(), fields: with_meanings(fields), problem: String::new() };
-        assert_eq!(unknown.names().line(), r#"{"fields":{"server":"node","currentTerm":"epoch"}}"#);
+        let unmapped =
+            UnmappedLog { files: Vec::new(), fields: with_meanings(fields), problem: String::new() };
+        assert_eq!(unmapped.names().line(), r#"{"fields":{"server":"node","currentTerm":"epoch"}}"#);
     }
 
     #[test]
@@ -215,16 +217,16 @@ mod tests {
         let mut page = page("seed=1");
         let log = "{\"who\":1,\"epoch\":2}\n{\"who\":2,\"epoch\":2}\n";
         open(&mut page, vec![file("a.log", log)]);
-        let place = |page: &Page, name: &str| {
-            let unknown = page.state::<State>().unknown.as_ref().expect("the page asks");
-            unknown.fields.iter().position(|(field, _)| field.name == name).expect("it was found")
+        let index_of = |page: &Page, name: &str| {
+            let unmapped = page.state::<State>().unmapped.as_ref().expect("the page asks");
+            unmapped.fields.iter().position(|(field, _)| field.name == name).expect("it was found")
         };
         assert!(page.screen.has_any_dialog());
-        let (who, epoch) = (place(&page, "who"), place(&page, "epoch"));
-        update(&mut page, files::Command::SayField(epoch, Some("currentTerm")));
+        let (who, epoch) = (index_of(&page, "who"), index_of(&page, "epoch"));
+        update(&mut page, files::Command::MapField(epoch, Some("currentTerm")));
         update(&mut page, files::Command::OpenWithNames);
         assert!(page.screen.has_any_dialog(), "it needs a server");
-        update(&mut page, files::Command::SayField(who, Some("server")));
+        update(&mut page, files::Command::MapField(who, Some("server")));
         assert_eq!(
             page.state::<State>().names_line().as_deref(),
             Some(r#"{"fields":{"server":"who","currentTerm":"epoch"}}"#)
@@ -233,7 +235,7 @@ mod tests {
         let preferences = out.iter().find_map(|effect| {
             if let SideEffect::Remember(text) = effect { Some(text.clone()) } else { None }
         });
-        arrive(&mut page);
+        finish_opening(&mut page);
         assert!(page.world().is_replaying() && !page.screen.has_any_dialog());
 
         let mut next = crate::features::tests::page("seed=1");

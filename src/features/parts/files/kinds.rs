@@ -1,4 +1,4 @@
-//! Tells what kind of file the visitor has brought, and opens it.
+//! Detects the kind of a file, and opens it.
 
 use experiment::Session;
 use player::{FilePart, IncomingLog, LearningProgress, SessionSource};
@@ -44,9 +44,9 @@ impl State {
         };
         screen.close_dialog(player);
         if IncomingLog::MAX_BYTES < part.size {
-            let most = IncomingLog::MAX_BYTES / 1_000_000;
+            let max_mb = IncomingLog::MAX_BYTES / 1_000_000;
             return player.notify(format!(
-                "Can't open {name}: it is larger than {most} MB. Keep the part around the failure"
+                "Can't open {name}: it is larger than {max_mb} MB. Keep the part around the failure"
             ));
         }
         player.open_log(incoming);
@@ -58,7 +58,7 @@ pub(super) fn read_head(file: &FilePart) -> Result<trace::File, Problem> {
     trace::read(&file.bytes[..file.bytes.len().min(2 * Session::MAX_BYTES)])
 }
 
-/// The trace of an own Raft has decisions from the beginning. Other JSON may have a field `server`, too.
+/// Whether a file begins with decisions, as the trace of a Raft does. Other JSON may have a field `server`, too.
 pub(super) fn has_decisions(head: &Result<trace::File, Problem>) -> bool {
     head.as_ref().is_ok_and(|head| head.runs.iter().any(|run| run.trace.has_decisions()))
 }

@@ -6,7 +6,7 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::worded;
 use crate::features::{Command as AnyCommand, incidents, lesson, look, opening, scenarios};
 
-/// The scene tells which page is shown.
+/// The pages for audiences. They have no state: the scene decides which one is shown.
 #[derive(Default)]
 pub struct State;
 
@@ -19,20 +19,21 @@ impl Feature for State {
 }
 
 /// Something that the playground has for an audience: its name, what it does, and how to get there.
-type AudienceEntry = (&'static str, &'static str, Reach);
+type AudienceEntry = (&'static str, &'static str, Target);
 
 /// Where an entry leads.
-enum Reach {
-    CommandHandler(AnyCommand),
+enum Target {
+    /// To a command of the playground.
+    Runs(AnyCommand),
     /// To another page of the same site.
-    Opens(&'static str),
+    Link(&'static str),
     /// To *Write Raft*.
-    Writes,
+    WriteRaft,
     /// To a command for a terminal.
-    Types(&'static str),
+    Terminal(&'static str),
 }
 
-use Reach::{CommandHandler, Opens, Types, Writes};
+use Target::{Link, Runs, Terminal, WriteRaft};
 
 /// `docs/teaching.md` has the minutes for each part.
 const LECTURE: &str = "homework.html#present=1&do=basics-1-crash&do=basics-2-majority&do=election-first&do=election-one-vote\
@@ -41,12 +42,12 @@ const LECTURE: &str = "homework.html#present=1&do=basics-1-crash&do=basics-2-maj
 const SHORT_LECTURE: &str = "homework.html#present=1&do=basics-1-crash&do=basics-2-majority&do=basics-3-leader\
     &do=basics-5-unsaved&do=basics-6-split";
 
-fn lesson(name: &'static str) -> Reach {
-    CommandHandler(lesson::Command::Open(name).into())
+fn lesson(name: &'static str) -> Target {
+    Runs(lesson::Command::Open(name).into())
 }
 
-fn panel(tab: Tab) -> Reach {
-    CommandHandler(look::Command::Open(tab).into())
+fn panel(tab: Tab) -> Target {
+    Runs(look::Command::Open(tab).into())
 }
 
 /// The headline of a page, and its sections.
@@ -56,13 +57,13 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<AudienceEnt
         Audience::Implementers => ("Find out whether your Raft is right.", [
             ("Test your code", vec![
                 ("Open logs", "See the first decision that Raft doesn't allow, and the rule that it breaks. The file never leaves this computer.",
-                    CommandHandler(opening::Command::PickFile.into())),
+                    Runs(opening::Command::PickFile.into())),
                 ("Run it under faults", "In a terminal, raft-lab runs your program with crashes, partitions and slow disks, and shortens the run that fails. It has adapters for Go, Python, JavaScript, Java and Rust.",
-                    Types("raft-lab try --help")),
+                    Terminal("raft-lab try --help")),
             ]),
             ("Test yourself", vec![
-                ("Write Raft", "Write Figure 2 here, beside your own five servers, and see their first wrong decision at once.", Writes),
-                ("Catch the bug", "Write a test that correct Raft passes, and a broken one fails.", CommandHandler(scenarios::Command::Show(ScenarioTab::Catch).into())),
+                ("Write Raft", "Write Figure 2 here, beside your own five servers, and see their first wrong decision at once.", WriteRaft),
+                ("Catch the bug", "Write a test that correct Raft passes, and a broken one fails.", Runs(scenarios::Command::Show(ScenarioTab::Catch).into())),
                 ("What goes wrong", "Lessons that each break one rule. Start by making two leaders in one term.", lesson("bug-your-turn")),
                 ("Watch Figure 2", "Each rule of the paper lights up when a server follows it.", panel(Tab::FigureTwo)),
             ]),
@@ -70,10 +71,10 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<AudienceEnt
         Audience::Operators => ("See what has happened to your cluster, and what can.", [
             ("With your own cluster", vec![
                 ("Open logs", "Why did it lose its leader? See it in the ordinary logs of etcd, Consul, Nomad, Vault or TiKV. They never leave this computer.",
-                    CommandHandler(look::Command::Show(Scene::Incident).into())),
-                ("See an incident", "An example from a real etcd cluster: 13.6 s without a leader.", CommandHandler(incidents::Command::Example.into())),
+                    Runs(look::Command::Show(Scene::Incident).into())),
+                ("See an incident", "An example from a real etcd cluster: 13.6 s without a leader.", Runs(incidents::Command::Example.into())),
                 ("Plan a cluster", "Choose regions and a disk. See how slow a write is, how long a crashed leader is missing, and which settings fit.",
-                    CommandHandler(look::Command::Show(Scene::Plan).into())),
+                    Runs(look::Command::Show(Scene::Plan).into())),
                 ("Set up a cluster", "Enter your latencies and timeouts, switch on pre-vote, and then break something.", panel(Tab::World)),
                 ("Measure it", "Find out in many runs how long a crashed leader is missing.", panel(Tab::Experiments)),
             ]),
@@ -89,23 +90,23 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<AudienceEnt
         ]),
         Audience::Lecturers => ("Let your class predict, and the cluster decide.", [
             ("In a lecture", vec![
-                ("A plan for 90 minutes", "Twelve questions, from majorities to Figure 8. A presentation remote is all you need.", Opens(LECTURE)),
-                ("A plan for 30 minutes", "Five questions for a class that has never heard of consensus.", Opens(SHORT_LECTURE)),
-                ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", CommandHandler(look::Command::Show(Scene::Lessons).into())),
+                ("A plan for 90 minutes", "Twelve questions, from majorities to Figure 8. A presentation remote is all you need.", Link(LECTURE)),
+                ("A plan for 30 minutes", "Five questions for a class that has never heard of consensus.", Link(SHORT_LECTURE)),
+                ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", Runs(look::Command::Show(Scene::Lessons).into())),
             ]),
             ("In a course", vec![
-                ("Write Raft", "Twelve exercises in the page, with nothing to install. You can set them as homework.", Writes),
-                ("Set homework", "Choose lessons and get one link. Each student gets a variant of their own, and needs no account.", Opens("homework.html")),
-                ("Check homework", "Paste the students' codes, and download their points.", Opens("check.html")),
-                ("A course page on elections", "Text with playgrounds in it, to link to or to copy.", Opens("course/elections.html")),
-                ("A course page on replication", "The same for the log.", Opens("course/replication.html")),
-                ("Embed it in your own pages", "Recipes for Moodle, Canvas, slides, notebooks and more.", Opens("course/recipes.html")),
+                ("Write Raft", "Twelve exercises in the page, with nothing to install. You can set them as homework.", WriteRaft),
+                ("Set homework", "Choose lessons and get one link. Each student gets a variant of their own, and needs no account.", Link("homework.html")),
+                ("Check homework", "Paste the students' codes, and download their points.", Link("check.html")),
+                ("A course page on elections", "Text with playgrounds in it, to link to or to copy.", Link("course/elections.html")),
+                ("A course page on replication", "The same for the log.", Link("course/replication.html")),
+                ("Embed it in your own pages", "Recipes for Moodle, Canvas, slides, notebooks and more.", Link("course/recipes.html")),
             ]),
         ]),
     }
 }
 
-/// The page.
+/// The page for an audience.
 fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
     let (headline, sections) = content(audience);
     html! {
@@ -123,18 +124,18 @@ fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html
     }
 }
 
-fn entry((name, about, route): AudienceEntry, address: &str, on: &Callback<AnyCommand>) -> Html {
+fn entry((name, about, target): AudienceEntry, address: &str, on: &Callback<AnyCommand>) -> Html {
     let folder = &address[..address.rfind('/').map_or(0, |last| last + 1)];
-    let (name, more) = match route {
-        CommandHandler(command) => (worded(command, name, on), None),
+    let (name, more) = match target {
+        Runs(command) => (worded(command, name, on), None),
         // The playground in a single file has no other pages.
-        Opens(_) if folder.starts_with("file:") => (
+        Link(_) if folder.starts_with("file:") => (
             html! { <b>{ name }</b> },
             Some(html! { <p>{ "This needs the playground on a web server." }</p> }),
         ),
-        Opens(page) => (html! { <a href={format!("{folder}{page}")}>{ name }</a> }, None),
-        Writes => (html! { <a href={format!("{address}?write")}>{ name }</a> }, None),
-        Types(command) => (html! { <b>{ name }</b> }, Some(html! { <code>{ command }</code> })),
+        Link(page) => (html! { <a href={format!("{folder}{page}")}>{ name }</a> }, None),
+        WriteRaft => (html! { <a href={format!("{address}?write")}>{ name }</a> }, None),
+        Terminal(command) => (html! { <b>{ name }</b> }, Some(html! { <code>{ command }</code> })),
     };
     html! { <li>{ name }<p>{ about }</p>{ more }</li> }
 }
@@ -146,10 +147,10 @@ mod tests {
     #[test]
     fn every_entry_leads_to_a_lesson_or_a_page_that_exists() {
         let sections = Audience::ALL.into_iter().flat_map(|audience| content(audience).1);
-        for (name, _, route) in sections.flat_map(|(_, entries)| entries) {
-            let lessons = match route {
-                CommandHandler(AnyCommand::Lesson(lesson::Command::Open(lesson))) => vec![lesson],
-                Opens(page) => {
+        for (name, _, target) in sections.flat_map(|(_, entries)| entries) {
+            let lessons = match target {
+                Runs(AnyCommand::Lesson(lesson::Command::Open(lesson))) => vec![lesson],
+                Link(page) => {
                     let file = format!("www/{}", page.split('#').next().unwrap_or_default());
                     assert!(std::path::Path::new(&file).exists(), "{name}");
                     page.split("&do=").skip(1).collect()

@@ -9,7 +9,7 @@ pub use command::Command;
 
 pub(in crate::features) const DIALOG: &str = "help";
 
-/// The screen and the player have what the visitor chooses here.
+/// The help dialog. It has no state: the screen and the player keep the visitor's choices.
 #[derive(Default)]
 pub struct State;
 

@@ -17,16 +17,16 @@ commands! {
         /// Show another region.
         Group(RaftGroup);
         /// Put this insight into the headline.
-        Tell(usize);
+        SelectInsight(usize);
         /// Show the lines of this episode.
-        Choose(usize);
-        /// The same for the previous episode in the picture.
+        SelectEpisode(usize);
+        /// Show the lines of the previous episode in the picture.
         Previous = button("incident-previous", "", "Show the previous event").icon(icon::BACK).always();
-        /// The same for the next one.
+        /// Show the lines of the next episode in the picture.
         Next = button("incident-next", "", "Show the next event").icon(icon::FORWARD).always();
         /// Show the cluster at this time.
-        Look(Millis);
-        /// Show all the time of the logs, or only that around the headline.
+        ShowMoment(Millis);
+        /// Show the whole time range of the logs, or only the time around the headline.
         Whole = button("incident-whole", "Whole logs", "Show all the time of the logs").always();
         /// Run our cluster in the same situation, with and without remedies.
         Prevent = button("incident-prevent", "What would have prevented this?", "Simulate this situation with other settings").always();
@@ -85,23 +85,23 @@ impl CommandHandler<State> for Command {
                 open.remedies.clear();
                 Some(open)
             }
-            (command, open) => open.map(|open| command.look(open, screen)),
+            (command, open) => open.map(|open| command.apply(open, screen)),
         };
     }
 }
 
 impl Command {
-    fn look(self, mut open: OpenIncident, screen: &mut Screen) -> OpenIncident {
+    fn apply(self, mut open: OpenIncident, screen: &mut Screen) -> OpenIncident {
         match self {
-            Command::Tell(place) => {
-                open.tell(place);
+            Command::SelectInsight(index) => {
+                open.select_insight(index);
                 screen.focus(Focus::Turn);
             }
-            Command::Choose(place) => open.choose(place),
+            Command::SelectEpisode(index) => open.select_episode(index),
             Command::Previous | Command::Next => {
-                open.neighbor(self == Command::Next).into_iter().for_each(|place| open.choose(place))
+                open.neighbor(self == Command::Next).into_iter().for_each(|index| open.select_episode(index))
             }
-            Command::Look(at) => open.moment = at,
+            Command::ShowMoment(at) => open.moment = at,
             Command::Whole => {
                 open.is_whole = !open.is_whole;
                 open.moment = open.moment.clamp(open.window().from, open.window().to);

@@ -29,7 +29,7 @@ pub(super) fn Lanes(Props { incident, window, moment, chosen, on }: &Props) -> H
     }
 }
 
-/// A click on an episode chooses it.
+/// Converts an SVG node to HTML. A click on an episode selects it.
 pub(super) fn element(node: SvgNode, chosen: Option<usize>, on: &Callback<Command>) -> Html {
     let mut tag = VTag::new(node.tag);
     let paints = node
@@ -42,9 +42,9 @@ pub(super) fn element(node: SvgNode, chosen: Option<usize>, on: &Callback<Comman
     }
     let text = (!node.text.is_empty()).then(|| Html::from(node.text));
     let children = text.into_iter().chain(node.children.into_iter().map(|child| element(child, chosen, on)));
-    if let Some(place) = node.episode {
-        let class = (chosen == Some(place)).then_some("chosen");
-        return html! { <g {class} data-episode={place.to_string()} onclick={click(incidents::Command::Choose(place), on)}>{ for children }</g> };
+    if let Some(index) = node.episode {
+        let class = (chosen == Some(index)).then_some("chosen");
+        return html! { <g {class} data-episode={index.to_string()} onclick={click(incidents::Command::SelectEpisode(index), on)}>{ for children }</g> };
     }
     tag.add_children(children);
     tag.into()

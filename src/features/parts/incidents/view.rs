@@ -10,15 +10,15 @@ use crate::features::shared::draw::{choice, menu, worded};
 use crate::features::{files, incidents, lesson, opening};
 use crate::ui::typed_in;
 
-const PRIVATE: &str = "Nothing leaves this browser.";
+const PRIVACY_NOTE: &str = "Nothing leaves this browser.";
 /// The list has the most serious insights, at most this many.
-const LISTED: usize = 50;
+const MAX_LISTED: usize = 50;
 /// The menu has the groups with the most elections, at most this many.
-const GROUPS: usize = 500;
-/// The stops of the slider.
-const STOPS: i64 = 500;
+const MAX_GROUPS: usize = 500;
+/// The number of stops of the slider.
+const SLIDER_STOPS: i64 = 500;
 
-/// The whole view.
+/// The incident view, or an invitation to open logs.
 pub(crate) fn incident(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <div class="incident">
@@ -31,7 +31,7 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let open = on.clone();
     let pasted = move |event: InputEvent| {
         let bytes = typed_in(event).into_bytes();
-        // A few letters were typed, not pasted.
+        // A few characters were typed, not pasted.
         if 40 < bytes.len() {
             let (name, size) = ("pasted text".to_owned(), bytes.len() as u64);
             open.emit(files::Command::OpenPart(FilePart { name, size, from: 0, bytes }).into());
@@ -40,7 +40,7 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <div key="invitation" class="incident-head invitation" role="group" aria-labelledby="headline" tabindex="-1">
             <h2 id="headline">{ "Why did your cluster lose its leader?" }</h2>
-            <p>{ "Drop the logs of all servers, or of one, as they are: etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV. " }<b>{ PRIVATE }</b></p>
+            <p>{ "Drop the logs of all servers, or of one, as they are: etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV. " }<b>{ PRIVACY_NOTE }</b></p>
             <div class="incident-acts">
                 if !cx.is_locked(opening::Command::PickFile) {
                     <span class="first">{ worded(opening::Command::PickFile, "Open logs", on) }</span>
@@ -84,7 +84,7 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
                     { button(incidents::Command::Save, None, on) }
                     { choice(incidents::Command::InventNames, cx.state.invents_names, on) }
                     { button(incidents::Command::Close, None, on) }
-                    <small>{ PRIVATE }</small>
+                    <small>{ PRIVACY_NOTE }</small>
                 </div>
                 <div aria-live="polite">{ remedies(&cx.view, insight, &open.remedies, on) }</div>
             </div>
@@ -116,7 +116,7 @@ fn groups(open: &OpenIncident, on: &Callback<Command>) -> Html {
     menu(
         "region",
         "Raft group",
-        open.groups.iter().take(GROUPS).map(item).collect(),
+        open.groups.iter().take(MAX_GROUPS).map(item).collect(),
         incidents::Command::Group(open.group),
         on,
     )
@@ -126,17 +126,20 @@ fn slider(open: &OpenIncident, on: &Callback<Command>) -> Html {
     let window = open.window();
     let length = (window.to - window.from).max(1);
     let oninput = on.reform(move |event| {
-        incidents::Command::Look(window.from + length * typed_in(event).parse().unwrap_or(0) / STOPS).into()
+        incidents::Command::ShowMoment(
+            window.from + length * typed_in(event).parse().unwrap_or(0) / SLIDER_STOPS,
+        )
+        .into()
     });
     html! {
-        <input type="range" min="0" max={STOPS.to_string()} value={(((open.moment - window.from) * STOPS + length / 2) / length).to_string()}
+        <input type="range" min="0" max={SLIDER_STOPS.to_string()} value={(((open.moment - window.from) * SLIDER_STOPS + length / 2) / length).to_string()}
             aria-label="Moment" aria-valuetext={open.incident.cluster_in_words(open.moment)} {oninput} />
     }
 }
 
 /// The lines of the chosen episode, or else of the headline.
 fn proof(open: &OpenIncident) -> Html {
-    let episode = open.episode.map(|place| &open.incident.episodes[place]);
+    let episode = open.episode.map(|index| &open.incident.episodes[index]);
     let title = episode
         .map_or("The lines behind the headline. Click anything in the picture for its lines.", |episode| {
             &episode.text
@@ -156,11 +159,11 @@ fn proof(open: &OpenIncident) -> Html {
 
 fn insights(open: &OpenIncident, on: &Callback<Command>) -> Html {
     let incident = &open.incident;
-    let entry = |place: usize| {
-        let insight = &incident.insights[place];
+    let entry = |index: usize| {
+        let insight = &incident.insights[index];
         html! {
             <li>
-                <button type="button" aria-current={(place == open.insight).then_some("true")} onclick={click(incidents::Command::Tell(place), on)}>
+                <button type="button" aria-current={(index == open.insight).then_some("true")} onclick={click(incidents::Command::SelectInsight(index), on)}>
                     <time>{ incident.moment(insight.from) }</time><span>{ &insight.headline }</span>
                 </button>
             </li>
@@ -169,13 +172,13 @@ fn insights(open: &OpenIncident, on: &Callback<Command>) -> Html {
     let number = incident.insights.len();
     html! {
         if 1 < number {
-            <h3>{ if number <= LISTED { "All findings".to_owned() } else { format!("The {LISTED} most serious of {number} findings") } }</h3>
-            <ul>{ for incident.most_serious(LISTED).into_iter().map(entry) }</ul>
+            <h3>{ if number <= MAX_LISTED { "All findings".to_owned() } else { format!("The {MAX_LISTED} most serious of {number} findings") } }</h3>
+            <ul>{ for incident.most_serious(MAX_LISTED).into_iter().map(entry) }</ul>
         }
     }
 }
 
-/// Each row opens its run.
+/// The results of the remedies. Each row opens its run.
 fn remedies(cx: &ViewContext, insight: &Insight, results: &[RemedyResult], on: &Callback<Command>) -> Html {
     let Some(first) = results.first() else { return Html::default() };
     let row = |RemedyResult { name, result, scenario, without_leader, .. }: &RemedyResult| {

@@ -10,7 +10,7 @@ use line::Prompt;
 
 pub use command::Command;
 
-/// The line.
+/// The state of the console.
 #[derive(Default)]
 pub struct State {
     /// The line and its results.
@@ -24,7 +24,7 @@ impl Feature for State {
 
     fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
         if let PlayerEvent::Concluded(outcome) = event {
-            self.line.amend(outcome.clone());
+            self.line.complete_pending(outcome.clone());
         }
     }
 }

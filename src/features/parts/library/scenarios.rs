@@ -44,7 +44,7 @@ impl Feature for State {
     }
 
     fn tick(&mut self, elapsed_us: u64, _: &mut Player, _: &mut Screen) {
-        self.tell_errors(elapsed_us);
+        self.announce_errors(elapsed_us);
     }
 
     fn is_busy(&self) -> bool {

@@ -20,7 +20,7 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::lazy(Follows::Time, LazyFeature::Compare).unless(Player::waits_for_answer),
 };
 
-/// The player has the comparison.
+/// The Compare panel. It has no state: the player has the comparison.
 #[derive(Default)]
 pub struct State;
 
@@ -30,11 +30,11 @@ impl Feature for State {
     }
 }
 
-/// The most events to compare.
+/// The maximum number of events listed for each branch.
 const MAX_LINES: usize = 24;
 
 /// The comparison, with the names of the current branch and the other one.
-fn open(player: &Player) -> Option<(&SideBySide, [String; 2])> {
+fn comparison(player: &Player) -> Option<(&SideBySide, [String; 2])> {
     let compare = player.comparison()?;
     Some((compare, compare.branches.map(|branch| text::full_name(branch, player.branch_name(branch)))))
 }
@@ -55,21 +55,21 @@ fn difference(found: &Comparison, names: &[String; 2], ends: [Time; 2]) -> Strin
     }
 }
 
-fn state(host: Option<&Host>) -> String {
+fn describe_host(host: Option<&Host>) -> String {
     let Some(host) = host else {
         return "does not exist".to_owned();
     };
     let log = text::count(host.log().last_index().0, "entry", "entries");
     let committed = host.server().map(|server| format!(", {} committed", server.state().commit_index()));
-    let (sign, status, term) = (text::sign(host.status()), host.status().name(), host.term());
-    let told = format!("{sign} {status}, term {term}, {log}{}", committed.unwrap_or_default());
-    told.trim_start().to_owned()
+    let (symbol, status, term) = (text::sign(host.status()), host.status().name(), host.term());
+    let description = format!("{symbol} {status}, term {term}, {log}{}", committed.unwrap_or_default());
+    description.trim_start().to_owned()
 }
 
 /// The comparison: first the current branch, then the other one.
 fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
     let player = cx.player;
-    let Some((compare, names)) = open(player) else {
+    let Some((compare, names)) = comparison(player) else {
         return html! {
             <div class="uncompared">
                 <p>{ "If you go back in time and change something, the run splits into two branches. Here you can see where they differ." }</p>
@@ -80,7 +80,7 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
     let (found, other) = (&compare.found, &compare.second);
     let worlds = [player.world(), other.world()];
     let ids: ServerSet = worlds.iter().flat_map(|world| world.hosts()).map(Host::id).collect();
-    let versus = ids.iter().map(|server| (server, worlds.map(|world| state(world.host(server)))));
+    let versus = ids.iter().map(|server| (server, worlds.map(|world| describe_host(world.host(server)))));
     let differ: Vec<_> = versus.filter(|(_, sides)| sides[0] != sides[1]).collect();
     // When each has this state, if that isn't now.
     let times = worlds.map(|world| match world.now() < player.world().now() {
@@ -117,8 +117,8 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
                     </table>
                 }
                 <div class="both">
-                    { told(&names[0], player.run.told_since(found.parted), found.parted.at) }
-                    { told(&names[1], other.told_since(found.parted), found.parted.at) }
+                    { events_since_split(&names[0], player.run.told_since(found.parted), found.parted.at) }
+                    { events_since_split(&names[1], other.told_since(found.parted), found.parted.at) }
                 </div>
             </div>
         </div>
@@ -126,19 +126,19 @@ fn compared(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
 }
 
 /// The events on a branch since the split.
-fn told<'a>(name: &str, items: impl Iterator<Item = &'a Item>, parted: Time) -> Html {
+fn events_since_split<'a>(name: &str, items: impl Iterator<Item = &'a Item>, parted: Time) -> Html {
     // The reader may not have come to a step of the lesson yet.
     let events = items.filter(|item| !matches!(item.news, News::Line(..)));
-    let told = events.filter_map(|item| Some((item, text::sentence(item)?.headline)));
-    let told: Vec<_> = told.take(MAX_LINES).collect();
+    let lines = events.filter_map(|item| Some((item, text::sentence(item)?.headline)));
+    let lines: Vec<_> = lines.take(MAX_LINES).collect();
     html! {
         <section aria-label={format!("On {name}")}>
             <h3>{ name }</h3>
-            if told.is_empty() {
+            if lines.is_empty() {
                 <p>{ "Nothing but routine messages." }</p>
             }
             <ul>
-                for (item, headline) in told {
+                for (item, headline) in lines {
                     <li key={item.number}>
                         <time>{ format!("+{}", text::millis(item.moment().at.since(parted))) }</time>{ headline }
                     </li>
@@ -161,7 +161,7 @@ mod tests {
     fn a_branch_that_ends_soon_after_the_split_is_reported_as_ended() {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
         let first = page.run.branch().id();
-        let mut act = |deed: Deed| deed.carry_out(&mut page);
+        let mut act = |step: Deed| step.carry_out(&mut page);
         for _ in 0..400 {
             act(time::Command::NextEvent.into());
         }
@@ -172,16 +172,19 @@ mod tests {
         act(crate::features::branches::Command::GoTo(first, None).into());
         act(time::Command::End.into());
         act(Command::CompareLast.into());
-        let said = texts(compared(&page.view_context(), &Callback::noop()));
-        let (_, [_, other]) = open(&page).expect("two are compared");
-        assert!(said.iter().any(|text| text.starts_with(&format!("{other} ends at "))), "{said:?}");
-        assert!(said.iter().any(|text| text == "now"), "they differ where the first one has come to");
+        let shown_texts = texts(compared(&page.view_context(), &Callback::noop()));
+        let (_, [_, other]) = comparison(&page).expect("two are compared");
+        assert!(
+            shown_texts.iter().any(|text| text.starts_with(&format!("{other} ends at "))),
+            "{shown_texts:?}"
+        );
+        assert!(shown_texts.iter().any(|text| text == "now"), "they differ where the first one has come to");
     }
 
     #[test]
     fn an_action_that_nothing_follows_from_yet_is_named_as_the_difference() {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
-        let mut act = |deed: Deed| deed.carry_out(&mut page);
+        let mut act = |step: Deed| step.carry_out(&mut page);
         for _ in 0..100 {
             act(time::Command::NextEvent.into());
         }
@@ -190,9 +193,9 @@ mod tests {
         }
         act(Deed::World(sim::Action::Server(ServerId::new(1), ServerAction::Crash)));
         act(Command::CompareLast.into());
-        let said = texts(compared(&page.view_context(), &Callback::noop()));
-        assert!(said.iter().any(|text| text.contains("crashed")));
+        let shown_texts = texts(compared(&page.view_context(), &Callback::noop()));
+        assert!(shown_texts.iter().any(|text| text.contains("crashed")));
         let only = " s. Only the actions differ up to that time.";
-        assert!(said.iter().any(|text| text.ends_with(only)), "{said:?}");
+        assert!(shown_texts.iter().any(|text| text.ends_with(only)), "{shown_texts:?}");
     }
 }

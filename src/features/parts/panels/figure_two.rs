@@ -15,7 +15,7 @@ use crate::platform::scroll;
 use crate::ui::facts;
 
 pub use command::Command;
-use lines::{FigureBox, RuleLine, RuleText};
+use lines::{FigureBox, RuleLine, Visibility};
 
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "figure-2",
@@ -28,7 +28,7 @@ pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     pane: Pane::lazy(Follows::Events, LazyFeature::FigureTwo),
 };
 
-/// It remembers nothing.
+/// The Figure 2 panel. It has no state.
 #[derive(Default)]
 pub struct State;
 
@@ -69,14 +69,15 @@ impl Fired {
     }
 }
 
-/// The panel. Unless time passes, the lines that have just fired are visible.
+/// The Figure 2 panel. While paused, it scrolls to the lines that have just fired.
 fn figure_two(cx: &ViewContext, on: &Callback<crate::features::Command>) -> Html {
-    let look = Look::new(cx);
+    let figure = FigureView::new(cx);
     let step = (!cx.player.is_playing()).then(|| cx.player.world().events());
-    let parts = |parts: &'static [FigureBox]| parts.iter().map(|part| look.part(part, on)).collect::<Html>();
+    let parts =
+        |parts: &'static [FigureBox]| parts.iter().map(|part| figure.part(part, on)).collect::<Html>();
     html! {
-        <Figure {step} server={look.server} rule={cx.screen.filter.rule}>
-            <div>{ look.state(on) }{ parts(lines::LEFT) }</div>
+        <Figure {step} server={figure.server} rule={cx.screen.filter.rule}>
+            <div>{ figure.state(on) }{ parts(lines::LEFT) }</div>
             <div>{ parts(lines::RIGHT) }</div>
             <div>{ parts(lines::MORE) }</div>
         </Figure>
@@ -116,8 +117,8 @@ fn server(cx: &ViewContext) -> ServerId {
     chosen.or(world.leader()).unwrap_or(ServerId::new(1))
 }
 
-/// What the lines depend on.
-struct Look<'a> {
+/// The inputs for drawing the lines of the figure.
+struct FigureView<'a> {
     cx: &'a ViewContext<'a>,
     /// The server whose values are shown. None while a question waits for its answer, which the run must not give away.
     server: Option<ServerId>,
@@ -133,13 +134,13 @@ struct Look<'a> {
 /// How long a line is highlighted during playback, in microseconds of wall-clock time.
 const GLOW_US: u64 = 600_000;
 
-impl<'a> Look<'a> {
-    fn new(cx: &'a ViewContext) -> Look<'a> {
+impl<'a> FigureView<'a> {
+    fn new(cx: &'a ViewContext) -> FigureView<'a> {
         let (world, server) = (cx.player.world(), Some(server(cx)).filter(|_| !cx.player.waits_for_answer()));
         let stepped = server.filter(|_| !cx.player.is_playing());
         let glow = Duration::from_micros(cx.player.speed().virtual_us(GLOW_US, 0).0);
         let choose = Command::ChooseRule(ServerId::new(1), Rule::AllServers1);
-        Look {
+        FigureView {
             cx,
             server,
             now: stepped.map_or_else(Vec::new, |server| latest_step(cx.player, server)),
@@ -170,9 +171,9 @@ impl<'a> Look<'a> {
                 if self.server.is_none() {
                     { answer_first() }
                 }
-                for (place, (name, values)) in self.values().iter().enumerate() {
+                for (index, (name, values)) in self.values().iter().enumerate() {
                     <h4>{ *name }</h4>
-                    if place == 0 {
+                    if index == 0 {
                         <ol class="named">{ self.draw(&self.line(&lines::ON_DISK, String::new()), on) }</ol>
                     }
                     { facts(values) }
@@ -195,7 +196,7 @@ impl<'a> Look<'a> {
                     if !heading.is_empty() {
                         <h4>{ heading }</h4>
                     }
-                    <ol class={(part.shown == RuleText::OneByOne).then_some("named")}>
+                    <ol class={(part.shown == Visibility::OneByOne).then_some("named")}>
                         { for lines.iter().map(|line| self.draw(line, on)) }
                     </ol>
                 }
@@ -203,12 +204,12 @@ impl<'a> Look<'a> {
         }
     }
 
-    fn group(&self, shown: RuleText, lines: &'static [RuleLine]) -> Vec<LineView> {
+    fn group(&self, shown: Visibility, lines: &'static [RuleLine]) -> Vec<LineView> {
         let mut mattering = lines.iter().filter(|line| line.rule.is_some_and(|rule| self.matters(rule)));
         let name = |line: &RuleLine| line.rule.map_or("", Rule::name).to_owned();
         match shown {
-            RuleText::OneByOne => mattering.map(|line| self.line(line, name(line))).collect(),
-            RuleText::With(rule) if !self.matters(rule) && mattering.next().is_none() => Vec::new(),
+            Visibility::OneByOne => mattering.map(|line| self.line(line, name(line))).collect(),
+            Visibility::With(rule) if !self.matters(rule) && mattering.next().is_none() => Vec::new(),
             _ => lines.iter().zip(1..).map(|(line, number)| self.line(line, number.to_string())).collect(),
         }
     }
@@ -226,14 +227,14 @@ impl<'a> Look<'a> {
     }
 
     fn line(&self, line: &'static RuleLine, label: String) -> LineView {
-        let place = self.now.iter().position(|(known, _)| Some(*known) == line.rule);
+        let index = self.now.iter().position(|(known, _)| Some(*known) == line.rule);
         let (rule, filter) = (line.rule, self.cx.screen.filter);
         let chosen = filter.server.zip(filter.rule);
         LineView {
             line,
             label,
-            fired: place.map(|place| Fired::InStep(place + 1)).or_else(|| self.fired(rule?)),
-            numbers: place.map_or_else(Vec::new, |place| self.now[place].1.clone()),
+            fired: index.map(|index| Fired::InStep(index + 1)).or_else(|| self.fired(rule?)),
+            numbers: index.map_or_else(Vec::new, |index| self.now[index].1.clone()),
             flaws: self.flaws(rule).collect(),
             is_listed: self.has_why && chosen.is_some() && chosen == self.server.zip(rule),
         }
@@ -264,7 +265,7 @@ impl<'a> Look<'a> {
                         <button type="button" data-rule={rule.name()} title={format!("{}: go to where it last fired", rule.section())}
                             onclick={click(Command::ChooseRule(server, rule), on)}>
                             { words }
-                            <span class="unseen">{ spoken(fired) }</span>
+                            <span class="unseen">{ screen_reader_text(fired) }</span>
                         </button>
                     } else {
                         <span>{ words }</span>
@@ -314,7 +315,7 @@ fn latest_step(player: &Player, server: ServerId) -> Vec<(Rule, Vec<String>)> {
 }
 
 /// When a line last fired, for a screen reader.
-fn spoken(fired: Fired) -> String {
+fn screen_reader_text(fired: Fired) -> String {
     match fired {
         Fired::InStep(number) => format!(" Number {number} in this step."),
         Fired::Lately => " Now.".to_owned(),

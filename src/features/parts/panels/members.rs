@@ -9,7 +9,7 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 
-/// What the visitor prepares.
+/// The membership change that the visitor is preparing.
 #[derive(Default)]
 pub struct State {
     /// The new set of voters, if the visitor has chosen one.

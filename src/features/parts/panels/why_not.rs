@@ -8,7 +8,7 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 
-/// The player keeps the question, because links contain it.
+/// The *Why not?* panel. It has no state: the player keeps the question, because links contain it.
 #[derive(Default)]
 pub struct State;
 

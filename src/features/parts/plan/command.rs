@@ -42,7 +42,7 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
-        let what_if = |state: &State, place: usize| state.what_ifs.get(place).cloned();
+        let what_if = |state: &State, index: usize| state.what_ifs.get(index).cloned();
         let mut change = |state: &mut State, form| {
             state.set(form);
             (state.is_set, screen.preferences.has_changed) = (true, true);
@@ -65,24 +65,24 @@ impl CommandHandler<State> for Command {
                 };
                 change(state, form.with(field, text));
             }
-            Command::WhatIf(place) => {
-                let chosen = what_if(state, place)
-                    .filter(|_| state.other.as_ref().is_none_or(|(shown, ..)| *shown != place));
+            Command::WhatIf(index) => {
+                let chosen = what_if(state, index)
+                    .filter(|_| state.other.as_ref().is_none_or(|(shown, ..)| *shown != index));
                 state.other =
-                    chosen.and_then(|(name, form)| Some((place, name, Forecast::alone(form.read().ok()?))));
+                    chosen.and_then(|(name, form)| Some((index, name, Forecast::alone(form.read().ok()?))));
             }
             Command::Adopt => {
-                if let Some((_, form)) = state.other.as_ref().and_then(|(place, ..)| what_if(state, *place)) {
+                if let Some((_, form)) = state.other.as_ref().and_then(|(index, ..)| what_if(state, *index)) {
                     change(state, form);
                     screen.focus(Focus::Turn);
                 }
             }
-            Command::CopySettings(place) => {
+            Command::CopySettings(index) => {
                 screen.effects.extend(
                     state
                         .report
                         .as_ref()
-                        .and_then(|report| report.settings.get(place))
+                        .and_then(|report| report.settings.get(index))
                         .cloned()
                         .map(SideEffect::Copy),
                 );

@@ -31,11 +31,11 @@ pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
             { error(state, FormField::Product) }
             { field(state, FormField::Flags, "Your flags, if any", &product.write(product.defaults()), on) }
             <h3>{ "Members" }</h3>
-            { places(state, FormField::Members, has_ping, on) }
+            { region_menus(state, FormField::Members, has_ping, on) }
             { field(state, FormField::Ping, "Or paste what ping printed: 1–2, 1–3, 2–3", "rtt min/avg/max/mdev = …", on) }
             if !has_ping {
                 <h3>{ "Clients" }</h3>
-                { places(state, FormField::Clients, false, on) }
+                { region_menus(state, FormField::Clients, false, on) }
             }
             <h3>{ "A write to disk" }</h3>
             <div class="pair">
@@ -47,8 +47,8 @@ pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
 }
 
 /// A menu for each member or client. With round trips from ping, only their number counts.
-fn places(state: &State, field: FormField, is_count: bool, on: &Callback<Command>) -> Html {
-    let (one, most) = if field == FormField::Members {
+fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<Command>) -> Html {
+    let (noun, max) = if field == FormField::Members {
         ("member", PlanForm::MOST_MEMBERS)
     } else {
         ("region", PlanForm::MOST_CLIENTS)
@@ -59,9 +59,9 @@ fn places(state: &State, field: FormField, is_count: bool, on: &Callback<Command
         change(&mut changed);
         plan::Command::Enter(field, changed.join(", "))
     };
-    let row = |place: usize| {
+    let row = |index: usize| {
         let items =
-            regions().map(|region| (region.to_owned(), with(&|list| list[place] = region).into())).collect();
+            regions().map(|region| (region.to_owned(), with(&|list| list[index] = region).into())).collect();
         menu(
             field.name(),
             if field == FormField::Members { "Region of a member" } else { "Region with clients" },
@@ -79,11 +79,11 @@ fn places(state: &State, field: FormField, is_count: bool, on: &Callback<Command
             if is_count {
                 <p>{ text::count(list.len() as u64, "member", "members") }{ ", spread over the sites" }</p>
             } else {
-                <div class="pair">{ for (0..list.len().min(most)).map(row) }</div>
+                <div class="pair">{ for (0..list.len().min(max)).map(row) }</div>
             }
             <div class="pair">
-                { count(format!("Add a {one}"), list.len() < most, with(&|list| list.push(list.first().copied().unwrap_or("East US")))) }
-                { count(format!("Remove a {one}"), 1 < list.len(), with(&|list| _ = list.pop())) }
+                { count(format!("Add a {noun}"), list.len() < max, with(&|list| list.push(list.first().copied().unwrap_or("East US")))) }
+                { count(format!("Remove a {noun}"), 1 < list.len(), with(&|list| _ = list.pop())) }
             </div>
             { error(state, field) }
         </>

@@ -28,21 +28,21 @@ fn headline(page: &mut Page) -> String {
 fn a_link_opens_the_same_plan_whatever_the_visitor_has_planned_before() {
     let mut first = page("plan");
     run(&mut first, plan::Command::Enter(FormField::Ping, "40 80 75".to_owned()));
-    let said = headline(&mut first);
+    let first_headline = headline(&mut first);
     let [SideEffect::Copy(link)] = &run(&mut first, plan::Command::CopyLink)[..] else {
         panic!("it is copied")
     };
     let mut second = page(link.split_once('?').unwrap().1);
     second.restore_preferences("plan product:k3s");
-    assert_eq!(headline(&mut second), said);
+    assert_eq!(headline(&mut second), first_headline);
 }
 
 #[test]
 fn a_wrong_field_keeps_the_last_figures_and_offers_no_link() {
     let mut page = page("plan");
-    let said = headline(&mut page);
+    let first_headline = headline(&mut page);
     run(&mut page, plan::Command::Enter(FormField::Disk, "slow".to_owned()));
-    assert_eq!(headline(&mut page)[..20], said[..20]);
+    assert_eq!(headline(&mut page)[..20], first_headline[..20]);
     assert_ne!(page.view_context().availability(plan::Command::CopyLink), Availability::Enabled);
 }
 

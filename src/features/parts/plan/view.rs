@@ -9,7 +9,7 @@ use crate::features::shared::draw::worded;
 use crate::features::{lesson, plan};
 use crate::ui::drawn;
 
-/// The whole view.
+/// The planner: its headline, the form and the report.
 pub(crate) fn plan(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let state = cx.state;
     let percent = state.forecasts().map(Forecast::percent).min().unwrap_or(100);
@@ -34,20 +34,20 @@ pub(crate) fn plan(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 
 fn answer(cx: &FeatureContext<State>, report: &PlanReport, on: &Callback<Command>) -> Html {
     let state = cx.state;
-    let what_if = |(place, (name, _)): (usize, &(String, _))| {
-        let is_chosen = state.other.as_ref().is_some_and(|(shown, ..)| *shown == place);
-        html! { <button type="button" aria-pressed={is_chosen.to_string()} onclick={click(plan::Command::WhatIf(place), on)}>{ name }</button> }
+    let what_if = |(index, (name, _)): (usize, &(String, _))| {
+        let is_chosen = state.other.as_ref().is_some_and(|(shown, ..)| *shown == index);
+        html! { <button type="button" aria-pressed={is_chosen.to_string()} onclick={click(plan::Command::WhatIf(index), on)}>{ name }</button> }
     };
     let compared = state
         .forecast
         .as_ref()
         .zip(state.other.as_ref())
-        .and_then(|(own, (_, name, other))| own.compared(name, other));
-    let copy = |(place, (name, flags)): (usize, (&str, &str))| {
+        .and_then(|(current, (_, name, other))| current.compared(name, other));
+    let copy = |(index, (name, flags)): (usize, (&str, &str))| {
         html! {
             <li>
                 <span>{ name }</span><code>{ flags }</code>
-                <button type="button" aria-label={format!("Copy: {name}")} onclick={click(plan::Command::CopySettings(place), on)}>{ "Copy" }</button>
+                <button type="button" aria-label={format!("Copy: {name}")} onclick={click(plan::Command::CopySettings(index), on)}>{ "Copy" }</button>
             </li>
         }
     };
@@ -99,7 +99,7 @@ fn section(ReportSection { title, rows, text, .. }: &ReportSection, more: Html) 
     }
 }
 
-/// A number stays on the line of its unit.
+/// Joins each number to its unit with a non-breaking space.
 fn unbroken(text: &str) -> String {
     let mut joined = String::new();
     for word in text.split(' ') {

@@ -9,7 +9,7 @@ mod start;
 use crate::features::prelude::*;
 
 use settings::EmbedSettings;
-use start::Finding;
+use start::StartSearch;
 
 pub use command::Command;
 
@@ -21,7 +21,7 @@ pub struct State {
     /// The settings.
     settings: EmbedSettings,
     /// What is known about the starting moment, while the dialog is open.
-    found: Option<Finding>,
+    start_search: Option<StartSearch>,
 }
 
 impl Feature for State {
@@ -30,14 +30,14 @@ impl Feature for State {
     }
 
     fn sync(&mut self, _: &Player, screen: &mut Screen) {
-        self.found.take_if(|_| !screen.has_dialog(DIALOG));
+        self.start_search.take_if(|_| !screen.has_dialog(DIALOG));
     }
 
     fn tick(&mut self, _: u64, _: &mut Player, screen: &mut Screen) {
-        self.go_on_to_start(screen);
+        self.continue_seeking(screen);
     }
 
     fn is_busy(&self) -> bool {
-        matches!(self.found, Some(Finding::Underway(..)))
+        matches!(self.start_search, Some(StartSearch::Seeking(..)))
     }
 }

@@ -14,7 +14,7 @@ pub const MAX_LINK_LENGTH: usize = 8_000;
 
 const DIALOG: &str = "share";
 
-/// The dialog.
+/// The state of the Share dialog.
 #[derive(Default)]
 pub struct State {
     /// What it shares; `None` while it is closed.

@@ -11,12 +11,13 @@ use crate::ui::memo;
 
 /// The strip above the cluster, for a run that comes from a log.
 pub(crate) fn trace(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let verdict = wrong(cx.player, on).or_else(|| harmless(cx.player)).ok_or_else(|| until(cx.player));
+    let verdict =
+        first_mistake(cx.player, on).or_else(|| harmless(cx.player)).ok_or_else(|| until(cx.player));
     html! {
         <section class="trace" aria-label="Log of your Raft">
             if let Some((log, shown)) = cx.player.log() {
                 { file(log, shown, on) }
-                { taken(log, shown) }
+                { assumptions(log, shown) }
                 { remarks(log.runs.get(shown).map(|(run, _)| run), |line| line_of(cx.player, line), verdict.as_ref().err().map(|until| &**until)) }
             } else if let Some(trace) = &cx.player.world().setup().trace {
                 { memo(reopened, Reopened { trace: trace.clone(), until: verdict.as_ref().err().cloned() }) }
@@ -32,14 +33,14 @@ pub(crate) fn trace(cx: &ViewContext, on: &Callback<Command>) -> Html {
 
 /// A choice of the file's runs, the servers' names in it, and how much of it isn't part of the trace.
 fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
-    let item = |(place, (run, is_wrong)): (usize, &(Run, bool))| {
-        let sign = match is_wrong {
+    let item = |(index, (run, is_wrong)): (usize, &(Run, bool))| {
+        let symbol = match is_wrong {
             true => '✗',
             false if run.trace.has_decisions() => '✓',
             false => '?',
         };
-        let name = run.name.clone().unwrap_or_else(|| format!("run {}", place + 1));
-        (format!("{sign} {name}"), traces::Command::ShowRun(place).into())
+        let name = run.name.clone().unwrap_or_else(|| format!("run {}", index + 1));
+        (format!("{symbol} {name}"), traces::Command::ShowRun(index).into())
     };
     let servers = log.runs.get(shown).map(|(run, _)| own_names(run)).unwrap_or_default();
     let skipped = log.file_of(shown).map_or(0, |file| file.skipped);
@@ -62,7 +63,7 @@ fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
 }
 
 /// How the log was read, where that isn't obvious.
-fn taken(log: &OpenLog, shown: usize) -> Html {
+fn assumptions(log: &OpenLog, shown: usize) -> Html {
     let of_file = log.file_of(shown).into_iter().flat_map(|file| &file.taken).map(String::as_str);
     let of_run = log.runs.get(shown).into_iter().flat_map(|(run, _)| run.taken.iter().copied());
     let all: Vec<&str> = of_file.chain(of_run).collect();
@@ -90,9 +91,9 @@ fn own_names(run: &Run) -> String {
 }
 
 /// What isn't understood, and the verdict if there is no mistake. It starts with how far the log reaches.
-fn remarks(run: Option<&Run>, place: impl Fn(u32) -> String, until: Option<&str>) -> Html {
+fn remarks(run: Option<&Run>, name_line: impl Fn(u32) -> String, until: Option<&str>) -> Html {
     let line =
-        |remark: &Remark| html! { <p class="file">{ format!("{}: {remark}.", place(remark.line)) }</p> };
+        |remark: &Remark| html! { <p class="file">{ format!("{}: {remark}.", name_line(remark.line)) }</p> };
     let verdict = run.map_or_else(|| "no mistake found".to_owned(), Run::verdict);
     html! {
         <>
@@ -124,8 +125,8 @@ fn reopened(Reopened { trace, until }: &Reopened) -> Html {
     }
 }
 
-/// The first wrong decision, with the way there.
-fn wrong(player: &Player, on: &Callback<Command>) -> Option<Html> {
+/// The first wrong decision, with a button that goes there.
+fn first_mistake(player: &Player, on: &Callback<Command>) -> Option<Html> {
     let mut mistakes = player::mistakes(&player.run);
     let Some(WrongDecision { moment, server, line, mistake }) = mistakes.next() else {
         return broken(player, on);
@@ -153,11 +154,11 @@ fn harmless(player: &Player) -> Option<Html> {
     let in_file = player.log().and_then(|(log, shown)| *log.harmless.get(shown)?);
     let made = in_file.or_else(|| player.world().harmless_mistakes().first().copied())?;
     let Sentence { headline, .. } = narrate_mistake(made.server, made.mistake);
-    let told = format!(
+    let sentence = format!(
         "{}: {headline}. This does no harm, and no other mistake was found.",
         line_of(player, made.line)
     );
-    Some(html! { <p class="follows">{ told }</p> })
+    Some(html! { <p class="follows">{ sentence }</p> })
 }
 
 fn go_there(player: &Player, moment: Moment, on: &Callback<Command>) -> Html {
@@ -168,7 +169,7 @@ fn go_there(player: &Player, moment: Moment, on: &Callback<Command>) -> Html {
     }
 }
 
-/// A log can break a guarantee although every decision in it looks right, because it doesn't tell everything.
+/// A broken guarantee. A log can break one although every decision in it looks right, because it is incomplete.
 fn broken(player: &Player, on: &Callback<Command>) -> Option<Html> {
     let is_in_log = |moment: &Moment| player::taken_over(&player.run).is_none_or(|end| *moment <= end);
     let (property, moment) = player::broken_guarantee(&player.run).filter(|(_, moment)| is_in_log(moment))?;

@@ -7,12 +7,12 @@ use crate::features::experiments::job::work;
 use crate::features::shared::options::Options;
 use crate::features::{Page, experiments, lesson, time};
 
-/// Does what the visitor asks for, with a helper that does one run at a time.
+/// Runs a command, with a worker that does one run at a time.
 fn act(page: &mut Page, action: impl Into<crate::features::Command>) {
     act_within(page, action, 10);
 }
 
-/// The same with a helper that takes this many milliseconds for each piece of work.
+/// Runs a command, with a worker that takes this many milliseconds for each piece of work.
 fn act_within(page: &mut Page, action: impl Into<crate::features::Command>, ms: u64) {
     let mut effects = Vec::new();
     page.update(action, &mut effects);
@@ -25,7 +25,7 @@ fn act_within(page: &mut Page, action: impl Into<crate::features::Command>, ms: 
 #[test]
 fn the_panel_measures_the_same_as_the_terminal() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
-    act(&mut page, experiments::Command::Ask(Question::Commit));
+    act(&mut page, experiments::Command::ChooseQuestion(Question::Commit));
     assert!(page.state::<experiments::State>().survey.is_none());
     act(&mut page, experiments::Command::Measure);
     let mut survey = Survey::new(Question::Commit, page.world().setup(), 200);
@@ -43,7 +43,7 @@ fn the_panel_measures_the_cluster_on_the_screen() {
     let mut page = after(3, 300);
     let far = sim::LinkAction::SetLatency(sim::Span::millis(175, 175));
     page.act(sim::Action::Links(sim::Links::ALL, far));
-    act(&mut page, experiments::Command::Ask(Question::Commit));
+    act(&mut page, experiments::Command::ChooseQuestion(Question::Commit));
     act(&mut page, experiments::Command::Measure);
     let table = page.state::<experiments::State>().survey.as_ref().expect("it is measured").table();
     let wait = &table[1][2];
@@ -54,15 +54,16 @@ fn the_panel_measures_the_cluster_on_the_screen() {
 #[test]
 fn a_search_finds_a_violation_and_opens_its_evidence() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
-    act(&mut page, experiments::Command::Suspect(Some(Flaw::VoteTwice)));
+    act(&mut page, experiments::Command::ChooseFlaw(Some(Flaw::VoteTwice)));
     act(&mut page, experiments::Command::Search);
     assert!(
-        searched(&page.view_context().for_feature()).contains("Found after"),
+        search_summary(&page.view_context().for_feature()).contains("Found after"),
         "{}",
-        searched(&page.view_context().for_feature())
+        search_summary(&page.view_context().for_feature())
     );
-    let told = told(page.state::<experiments::State>().search.found.as_ref().expect("it was found"));
-    assert!((1..10).contains(&told.len()), "{told:?}");
+    let action_lines =
+        action_lines(page.state::<experiments::State>().search.found.as_ref().expect("it was found"));
+    assert!((1..10).contains(&action_lines.len()), "{action_lines:?}");
     act(&mut page, experiments::Command::WatchFound);
     while page.is_under_way() {
         page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
@@ -78,7 +79,7 @@ fn the_chance_that_the_leader_leads_rises_at_one_event() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     act(&mut page, experiments::Command::Decide);
-    let words = decided(&page.view_context().for_feature());
+    let words = decision_summary(&page.view_context().for_feature());
     assert!(words.starts_with("It was decided at the beginning"), "{words}");
     let leader = page.world().leader().unwrap();
     page.act(sim::Action::Server(leader, sim::ServerAction::Crash));
@@ -86,7 +87,7 @@ fn the_chance_that_the_leader_leads_rises_at_one_event() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
     act(&mut page, experiments::Command::Decide);
-    let words = decided(&page.view_context().for_feature());
+    let words = decision_summary(&page.view_context().for_feature());
     assert!(words.starts_with("At 0.") && words.contains(" leads from "), "{words}");
     assert!(20 < page.state::<experiments::State>().chances(&page).len());
     act(&mut page, experiments::Command::ToDecision);
@@ -97,17 +98,15 @@ fn the_chance_that_the_leader_leads_rises_at_one_event() {
 #[test]
 fn random_faults_keep_coming_while_time_passes() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
-    act(&mut page, experiments::Command::Trouble);
+    act(&mut page, experiments::Command::StartFaults);
     let frame = Command::Time(time::Command::Pass(100_000));
     for _ in 0..10_000 {
         page.update(frame.clone(), &mut Vec::new());
     }
     let actions = page.run.history().actions(page.run.branch().id()).unwrap();
     assert!(10 < actions.len(), "{}", actions.len());
-    act(&mut page, experiments::Command::EndTrouble);
-    assert!(
-        page.state::<experiments::State>().trouble.is_none() && page.run.judges().violations().is_empty()
-    );
+    act(&mut page, experiments::Command::StopFaults);
+    assert!(page.state::<experiments::State>().faults.is_none() && page.run.judges().violations().is_empty());
 }
 
 #[test]
@@ -119,16 +118,16 @@ fn everything_that_can_happen_from_here_is_visited() {
     while !page.run.director().has_ended() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
-    for (limit, most) in [1, 0, 0].into_iter().enumerate() {
-        act(&mut page, experiments::Command::Bound(limit, most));
+    for (limit, max) in [1, 0, 0].into_iter().enumerate() {
+        act(&mut page, experiments::Command::SetLimit(limit, max));
     }
     act(&mut page, experiments::Command::Explore);
-    let safe = explored(&page.view_context().for_feature());
+    let safe = exploration_summary(&page.view_context().for_feature());
     let found = "Within these limits, no property can be broken. S2 and S3 can be elected.";
     assert!(safe.ends_with(found), "{safe}");
-    act(&mut page, experiments::Command::Bound(2, 1));
+    act(&mut page, experiments::Command::SetLimit(2, 1));
     act(&mut page, experiments::Command::Explore);
-    let broken = explored(&page.view_context().for_feature());
+    let broken = exploration_summary(&page.view_context().for_feature());
     assert!(broken.starts_with("Election Safety can be broken in "), "{broken}");
     let Some((Explored { end: Some(ExploreEnd::Broken(_, story)), .. }, _)) =
         page.state::<experiments::State>().explored(&page)
@@ -155,8 +154,10 @@ fn the_first_click_finds_out_who_can_be_elected_from_here() {
         let mut page = after(servers, events);
         act_within(&mut page, experiments::Command::Explore, 50);
         let found = format!("Within these limits, no property can be broken. {who} can be elected.");
-        let (words, limits) =
-            (explored(&page.view_context().for_feature()), page.state::<experiments::State>().limits());
+        let (words, limits) = (
+            exploration_summary(&page.view_context().for_feature()),
+            page.state::<experiments::State>().limits(),
+        );
         assert!(words.ends_with(&found), "{servers} servers after {events} events: {words}");
         assert!([1, 1, 0] <= limits, "more than one timeout was tried: {limits:?}");
     }
@@ -168,7 +169,7 @@ fn the_first_click_breaks_a_property_if_a_flaw_is_on() {
     let flaw = sim::Setting::Flaw(Flaw::VoteTwice, true);
     page.act(sim::Action::Set(flaw));
     act(&mut page, experiments::Command::Explore);
-    let words = explored(&page.view_context().for_feature());
+    let words = exploration_summary(&page.view_context().for_feature());
     assert!(words.starts_with("Election Safety can be broken in "), "{words}");
 }
 
@@ -176,7 +177,7 @@ fn the_first_click_breaks_a_property_if_a_flaw_is_on() {
 fn a_search_of_a_large_cluster_ends_with_what_is_certain() {
     let mut page = after(9, 300);
     act_within(&mut page, experiments::Command::Explore, 1_000);
-    let words = explored(&page.view_context().for_feature());
+    let words = exploration_summary(&page.view_context().for_feature());
     assert!(words.contains(" steps away. None of them breaks a property."), "{words}");
     assert_eq!(page.state::<experiments::State>().task, None);
 }
@@ -185,40 +186,40 @@ fn a_search_of_a_large_cluster_ends_with_what_is_certain() {
 fn a_result_says_from_when_on_it_holds_and_disappears_when_the_servers_change() {
     let mut page = after(3, 200);
     act_within(&mut page, experiments::Command::Explore, 1_000);
-    let words = explored(&page.view_context().for_feature());
+    let words = exploration_summary(&page.view_context().for_feature());
     let at = text::seconds(page.world().now());
     page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
-    assert_eq!(explored(&page.view_context().for_feature()), format!("From {at} s on: {words}"));
+    assert_eq!(exploration_summary(&page.view_context().for_feature()), format!("From {at} s on: {words}"));
     let flaw = sim::Setting::Flaw(Flaw::VoteTwice, true);
     page.act(sim::Action::Set(flaw));
-    assert_eq!(explored(&page.view_context().for_feature()), "");
+    assert_eq!(exploration_summary(&page.view_context().for_feature()), "");
 }
 
 #[test]
 fn a_screen_reader_hears_the_start_the_end_and_little_in_between() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
-    let mut heard = vec![spoken(&page.view_context().for_feature())];
-    let mut hear = |page: &Page| {
-        let spoken = spoken(&page.view_context().for_feature());
-        if heard.last().is_some_and(|last| last.1 != spoken.1) {
-            heard.push(spoken);
+    let mut announced = vec![announcement(&page.view_context().for_feature())];
+    let mut record = |page: &Page| {
+        let announcement = announcement(&page.view_context().for_feature());
+        if announced.last().is_some_and(|last| last.1 != announcement.1) {
+            announced.push(announcement);
         }
     };
     let mut effects = Vec::new();
     page.update(Command::Experiments(experiments::Command::Search), &mut effects);
-    hear(&page);
+    record(&page);
     // Correct Raft breaks no guarantee, so the search goes on until the visitor stops it.
     for _ in 0..240 {
         let Some(SideEffect::Request(request, _)) = effects.pop() else { panic!("it goes on") };
         let answer = "nothing 10 5000".to_owned();
         page.update(Command::Experiments(experiments::Command::Answered(request, answer, 125)), &mut effects);
-        hear(&page);
+        record(&page);
     }
     page.update(Command::Experiments(experiments::Command::StopMeasuring), &mut effects);
-    hear(&page);
-    let heard: Vec<String> = heard.into_iter().map(|(words, _)| words).collect();
+    record(&page);
+    let announced: Vec<String> = announced.into_iter().map(|(words, _)| words).collect();
     let so_far = ["1,200 runs with 600,000 events", "2,400 runs with 1,200,000 events"];
     let so_far = so_far.map(|so_far| format!("{so_far}, and no violation."));
     let now_and_then = so_far.each_ref().map(|so_far| format!("Searching. {so_far}"));
-    assert_eq!(heard, ["", "Searching. ", &now_and_then[0], &now_and_then[1], &so_far[1]]);
+    assert_eq!(announced, ["", "Searching. ", &now_and_then[0], &now_and_then[1], &so_far[1]]);
 }

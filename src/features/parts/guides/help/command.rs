@@ -21,7 +21,7 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Toggle if screen.has_dialog(DIALOG) => return screen.close_dialog(player),
             Command::Toggle => return screen.open_dialog(DIALOG, player),
-            Command::SetVerbosity(say) => player.caption.choose(say),
+            Command::SetVerbosity(verbosity) => player.caption.choose(verbosity),
             Command::Shortcuts => screen.preferences.ignores_characters ^= true,
         }
         screen.preferences.has_changed = true;

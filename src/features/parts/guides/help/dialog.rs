@@ -11,7 +11,7 @@ use crate::features::shared::keys::{HelpLine, shortcuts};
 use crate::features::{help, lesson, look};
 use crate::words::glossary::{GlossaryWord, WORDS};
 
-/// What to do without a keyboard.
+/// The touch gestures and their effects.
 const GESTURES: [(&str, &str); 5] = [
     ("Tap a server or a message", "See what is in it, and act on it"),
     ("Tap a line between two servers", "Cut or heal their connection"),
@@ -20,11 +20,12 @@ const GESTURES: [(&str, &str); 5] = [
     ("Drag along the timeline", "Go back and forward in time"),
 ];
 
-/// The symbols and words, and then the keys or gestures. The browser keeps the focus in the dialog while it is
+/// The help dialog: symbols and words, and then keys or gestures. The browser keeps the focus in the dialog while it is
 /// open.
 pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let allowed = &cx.screen.allowed;
-    let says = Verbosity::ALL.map(|say| (say.name().to_owned(), help::Command::SetVerbosity(say).into()));
+    let levels =
+        Verbosity::ALL.map(|level| (level.name().to_owned(), help::Command::SetVerbosity(level).into()));
     // The browser has other ways to close the dialog, so the model is told.
     let onclose = on.reform(|_: Event| Command::Help(help::Command::Toggle));
     let about = html! {
@@ -46,7 +47,7 @@ pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
             <h3>{ "Words" }</h3>
             <dl class="glossary">
                 for word in WORDS {
-                    { explained(word, allowed, on) }
+                    { glossary_entry(word, allowed, on) }
                 }
             </dl>
             <div class="gestures">
@@ -63,14 +64,14 @@ pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { shortcut_groups(allowed) }
             </div>
             <label class="say">{ "Screen reader announces " }
-                { menu("say", "What a screen reader announces", says.into(), help::Command::SetVerbosity(cx.player.caption.say), on) }
+                { menu("say", "What a screen reader announces", levels.into(), help::Command::SetVerbosity(cx.player.caption.say), on) }
             </label>
         </dialog>
     }
 }
 
 /// A word with its meaning, and the lesson that shows it if the visitor may open lessons.
-fn explained(word: &GlossaryWord, allowed: &Allowed, on: &Callback<Command>) -> Html {
+fn glossary_entry(word: &GlossaryWord, allowed: &Allowed, on: &Callback<Command>) -> Html {
     let open = |lesson: &Lesson| Command::from(lesson::Command::Open(lesson.name));
     let lesson = word.lesson.and_then(Lesson::named);
     let lesson = lesson.filter(|lesson| allowed.missing(open(lesson).control()).is_none()).map(|lesson| {

@@ -9,21 +9,21 @@ use crate::features::scenarios;
 const FORGOTTEN: &str =
     "This run is so long that its beginning is no longer in memory. Start again to record your actions";
 
-const fn here(id: &'static str, label: &'static str, name: &'static str) -> Control {
+const fn panel_button(id: &'static str, label: &'static str, name: &'static str) -> Control {
     button(id, label, name).leads_to("scenario")
 }
 
 commands! {
     "console", "Lessons" {
         /// Focus the input.
-        GoTo = here("console", ":", "Focus the console").keys(&[":"]);
+        GoTo = panel_button("console", ":", "Focus the console").keys(&[":"]);
         /// Run the line, or accept the suggestion that the visitor selected.
-        Enter = here("carry-out", "Run", "Run the statement");
+        Enter = panel_button("carry-out", "Run", "Run the statement");
         /// Open the visitor's actions as a scenario text.
-        WhatIDid = here("what-i-did", "My actions", "Show my actions")
+        WhatIDid = panel_button("what-i-did", "My actions", "Show my actions")
             .help("Turn your actions in this run into a scenario that replays them");
         /// Save the visitor's actions as a file.
-        SaveWhatIDid = here("save-what-i-did", "Save", "Save my actions as a file");
+        SaveWhatIDid = panel_button("save-what-i-did", "Save", "Save my actions as a file");
         /// Edit the line. The number is the position of the cursor, in bytes.
         Type(String, usize);
         /// Select the next suggestion, or go forward in the history.
@@ -66,14 +66,14 @@ impl CommandHandler<State> for Command {
                 None => player.notify(FORGOTTEN.to_owned()),
             },
             Command::Type(text, cursor) => line.type_line(text, cursor, player),
-            Command::Down => line.walk(true, screen),
-            Command::Up => line.walk(false, screen),
+            Command::Down => line.step_selection(true, screen),
+            Command::Up => line.step_selection(false, screen),
             Command::Accept => {
-                if let Some(place) = line.chosen() {
-                    line.accept(place, player, screen);
+                if let Some(index) = line.chosen() {
+                    line.accept(index, player, screen);
                 }
             }
-            Command::Write(place) => line.accept(place, player, screen),
+            Command::Write(index) => line.accept(index, player, screen),
             Command::CloseWords => line.close_words(),
         }
     }

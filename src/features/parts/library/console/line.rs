@@ -16,7 +16,7 @@ pub(crate) struct Prompt {
     open: bool,
     chosen: Option<usize>,
     /// Whether the visitor selected that suggestion, rather than typed its beginning.
-    by_hand: bool,
+    is_selected_by_hand: bool,
     history: Vec<String>,
     /// The position in the history, and the line that was being written before.
     back: usize,
@@ -38,12 +38,12 @@ pub(crate) struct LineResult {
 
 /// The length of the history.
 const MAX_LINES: usize = 100;
-/// The most results that are shown.
+/// The maximum number of results that are shown.
 const MAX_ANSWERS: usize = 20;
 const A_COMMENT: &str = "This is a comment, so nothing was run";
 
 impl Prompt {
-    /// Its text.
+    /// The text of the line.
     pub(crate) fn text(&self) -> &str {
         &self.text
     }
@@ -89,7 +89,7 @@ impl Prompt {
         }
     }
 
-    fn go_back(&mut self, forward: bool) -> bool {
+    fn step_history(&mut self, forward: bool) -> bool {
         let back = if forward { self.back.checked_sub(1) } else { Some(self.back + 1) };
         let Some(back) = back.filter(|back| *back <= self.history.len()) else {
             return false;
@@ -98,19 +98,19 @@ impl Prompt {
             self.draft.clone_from(&self.text);
         }
         self.back = back;
-        let place = self.history.len() - back;
-        self.write(self.history.get(place).unwrap_or(&self.draft).clone());
+        let index = self.history.len() - back;
+        self.write(self.history.get(index).unwrap_or(&self.draft).clone());
         true
     }
 
     fn choose(&mut self, forward: bool) {
         let words = self.completion.words.len();
-        let place = match self.chosen {
-            Some(place) => (place + if forward { 1 } else { words - 1 }) % words,
+        let index = match self.chosen {
+            Some(index) => (index + if forward { 1 } else { words - 1 }) % words,
             None if forward => 0,
             None => words - 1,
         };
-        (self.chosen, self.by_hand) = (Some(place), true);
+        (self.chosen, self.is_selected_by_hand) = (Some(index), true);
     }
 
     fn answer(&mut self, line: &str, outcome: StatementResult) {
@@ -121,8 +121,8 @@ impl Prompt {
         self.answers.push_back(LineResult { number: self.answered, line: line.to_owned(), outcome });
     }
 
-    /// The oldest line that was still running has ended.
-    pub(super) fn amend(&mut self, outcome: StatementResult) {
+    /// Sets the result of the oldest line that was still running.
+    pub(super) fn complete_pending(&mut self, outcome: StatementResult) {
         let is_running = |answer: &&mut LineResult| answer.outcome == StatementResult::UnderWay;
         if let Some(answer) = self.answers.iter_mut().find(is_running) {
             answer.outcome = outcome;
@@ -147,22 +147,22 @@ impl Prompt {
         let typed = line.get(completion.from..cursor).unwrap_or_default();
         let is_there = matches!(&*completion.words, [word] if word == typed);
         self.open = !line.trim().is_empty() && !completion.words.is_empty() && !is_there;
-        (self.chosen, self.by_hand) = ((self.open && is_begun).then_some(0), false);
+        (self.chosen, self.is_selected_by_hand) = ((self.open && is_begun).then_some(0), false);
         (self.text, self.completion) = (line, completion);
     }
 
-    pub(super) fn walk(&mut self, forward: bool, screen: &mut Screen) {
+    pub(super) fn step_selection(&mut self, forward: bool, screen: &mut Screen) {
         if self.open {
             self.choose(forward);
-        } else if self.go_back(forward) {
+        } else if self.step_history(forward) {
             self.put_line_caret(screen);
         }
     }
 
     /// Replaces the word at the cursor with a suggestion, followed by a space.
-    pub(super) fn accept(&mut self, place: usize, player: &Player, screen: &mut Screen) {
+    pub(super) fn accept(&mut self, index: usize, player: &Player, screen: &mut Screen) {
         let Completion { from, to, words, .. } = &self.completion;
-        let Some(word) = words.get(place) else { return };
+        let Some(word) = words.get(index) else { return };
         let (before, after) = (&self.text[..*from], self.text[*to..].trim_start());
         let line = format!("{before}{word} {after}");
         let cursor = from + word.len() + 1;
@@ -175,7 +175,7 @@ impl Prompt {
     /// Runs the line, or accepts the suggestion that the visitor selected.
     pub(super) fn enter_line(&mut self, player: &mut Player, screen: &mut Screen) {
         match self.chosen() {
-            Some(place) if self.by_hand => self.accept(place, player, screen),
+            Some(index) if self.is_selected_by_hand => self.accept(index, player, screen),
             _ => self.run_line(player, screen),
         }
     }
@@ -198,7 +198,7 @@ impl Prompt {
             },
             Ok(None) => StatementResult::Done(vec![A_COMMENT.to_owned()]),
             Err(StatementError::Elsewhere(why)) => StatementResult::Refused(why.to_owned()),
-            Err(StatementError::Wrong(error)) => wrong(&line, &error),
+            Err(StatementError::Wrong(error)) => error_result(&line, &error),
         };
         // A line with an error stays, so that it can be corrected.
         let stays = if matches!(outcome, StatementResult::Wrong(..)) { line.clone() } else { String::new() };
@@ -209,11 +209,11 @@ impl Prompt {
 }
 
 /// An error, with its position in the line.
-fn wrong(line: &str, error: &ScenarioError) -> StatementResult {
-    let place = |column: usize| line.char_indices().nth(column).map_or(line.len(), |(at, _)| at);
+fn error_result(line: &str, error: &ScenarioError) -> StatementResult {
+    let offset = |column: usize| line.char_indices().nth(column).map_or(line.len(), |(at, _)| at);
     let from = (error.column as usize).saturating_sub(1);
     let until = from + error.found.chars().count();
-    StatementResult::Wrong(place(from), place(until), text::capital(&error.message()))
+    StatementResult::Wrong(offset(from), offset(until), text::capital(&error.message()))
 }
 
 // The random numbers of proptest are not available in a browser.

@@ -39,7 +39,7 @@ pub(crate) fn console(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
             <div class="answers" role="log" aria-label="Results" tabindex="0">
                 // The newest comes first, because it is right below the input.
                 for answer in line.answers().rev() {
-                    { told(answer) }
+                    { draw_result(answer) }
                 }
             </div>
         </section>
@@ -50,7 +50,7 @@ fn field(line: &Prompt, on: &Callback<Command>) -> Html {
     let oninput = on.reform(|event: InputEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let (line, caret) = (field.value(), field.selection_start().ok().flatten());
-        let cursor = caret.map_or(line.len(), |caret| bytes(&line, caret));
+        let cursor = caret.map_or(line.len(), |caret| utf16_to_byte_offset(&line, caret));
         console::Command::Type(line, cursor).into()
     });
     let onkeydown = keys(line, on);
@@ -89,19 +89,19 @@ fn keys(line: &Prompt, on: &Callback<Command>) -> Callback<KeyboardEvent> {
 }
 
 /// Converts a position in UTF-16 units, as browsers count, to bytes.
-fn bytes(text: &str, units: u32) -> usize {
+fn utf16_to_byte_offset(text: &str, units: u32) -> usize {
     let mut left = units as usize;
-    for (at, letter) in text.char_indices() {
-        if left < letter.len_utf16() {
+    for (at, character) in text.char_indices() {
+        if left < character.len_utf16() {
             return at;
         }
-        left -= letter.len_utf16();
+        left -= character.len_utf16();
     }
     text.len()
 }
 
-fn word_id(place: usize) -> String {
-    format!("statement-word-{place}")
+fn word_id(index: usize) -> String {
+    format!("statement-word-{index}")
 }
 
 #[derive(PartialEq, Properties)]
@@ -125,10 +125,10 @@ fn Words(WordsProps { words, chosen, on }: &WordsProps) -> Html {
     let onmousedown = |event: MouseEvent| event.prevent_default();
     html! {
         <ul ref={list} id={WORDS} role="listbox" aria-label="Suggestions" hidden={words.is_empty()} {onmousedown}>
-            for (place, word) in words.iter().enumerate() {
-                <li ref={if Some(place) == *chosen { here.clone() } else { NodeRef::default() }} key={place}
-                    id={word_id(place)} role="option" aria-selected={(Some(place) == *chosen).to_string()}
-                    onclick={click(console::Command::Write(place), on)}>
+            for (index, word) in words.iter().enumerate() {
+                <li ref={if Some(index) == *chosen { here.clone() } else { NodeRef::default() }} key={index}
+                    id={word_id(index)} role="option" aria-selected={(Some(index) == *chosen).to_string()}
+                    onclick={click(console::Command::Write(index), on)}>
                     { word }
                 </li>
             }
@@ -136,7 +136,7 @@ fn Words(WordsProps { words, chosen, on }: &WordsProps) -> Html {
     }
 }
 
-/// What the line is missing, or a hint if it is empty.
+/// What is missing from the line, or a hint if it is empty.
 fn hint(line: &Prompt) -> &str {
     match line.text() {
         _ if !line.words().is_empty() => "",
@@ -146,10 +146,10 @@ fn hint(line: &Prompt) -> &str {
 }
 
 /// A line and its result. Whatever was typed is only treated as text.
-fn told(LineResult { number, line, outcome }: &LineResult) -> Html {
+fn draw_result(LineResult { number, line, outcome }: &LineResult) -> Html {
     let (class, words) = match outcome {
         StatementResult::UnderWay => ("under-way", "…".to_owned()),
-        StatementResult::Done(said) => ("done", said.join("\n")),
+        StatementResult::Done(lines) => ("done", lines.join("\n")),
         StatementResult::Refused(why) => ("refused", why.clone()),
         StatementResult::Wrong(_, _, why) => ("wrong", why.clone()),
     };
@@ -176,7 +176,7 @@ mod tests {
         for (text, units, expected) in
             [("crash", 2, 2), ("aé€", 2, 3), ("😀x", 2, 4), ("😀x", 1, 0), ("x", 9, 1)]
         {
-            assert_eq!(bytes(text, units), expected, "{text} {units}");
+            assert_eq!(utf16_to_byte_offset(text, units), expected, "{text} {units}");
         }
     }
 }

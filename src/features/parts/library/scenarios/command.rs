@@ -9,7 +9,7 @@ use crate::features::prelude::*;
 commands! {
     "scenario", "Lessons" {
         /// Open the panel with this tab.
-        Show(ScenarioTab) => PARTS;
+        Show(ScenarioTab) => TABS;
         /// Run the text from the beginning.
         Run = button("run-text", "Run", "Run the text").help("Run this text from the beginning");
         /// Copy the text to the clipboard.
@@ -29,7 +29,7 @@ commands! {
         Type(String);
         /// Put a text into the panel and show it.
         Write(String);
-        /// The same for a text with errors, whatever is visible at the moment.
+        /// Put a text with errors into the panel and show it, whatever scene is visible.
         Correct(String);
         /// Save what the visitor has learned as a file.
         SaveProgress = button("save-progress", "Save progress", "Save your progress as a file").always();
@@ -38,7 +38,7 @@ commands! {
     }
 }
 
-const PARTS: &[(ScenarioTab, Control)] = &[
+const TABS: &[(ScenarioTab, Control)] = &[
     (ScenarioTab::Library, button("show-library", "Lessons", "Show all lessons").leads_to("scenario")),
     (ScenarioTab::Text, button("show-text", "Text", "Show the scenario text").leads_to("scenario")),
     (
@@ -69,11 +69,11 @@ impl CommandHandler<State> for Command {
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::Show(part) => {
+            Command::Show(tab) => {
                 if player.scene != Scene::Full {
                     screen.then(look::Command::Show(Scene::Full));
                 }
-                screen.tools.scenario_tab = part;
+                screen.tools.scenario_tab = tab;
                 screen.enter_tab(Tab::Scenario);
             }
             Command::Run => state.run_text(player, screen),
@@ -81,7 +81,7 @@ impl CommandHandler<State> for Command {
             Command::Revert => state.revert_text(player),
             Command::BringBack => state.bring_back_text(player, screen),
             Command::ToLine(line) => state.go_to_line(line, player, screen),
-            Command::ToError(place) => state.go_to_error(place, player, screen),
+            Command::ToError(index) => state.go_to_error(index, player, screen),
             Command::Search(words) => state.search = words,
             Command::Type(text) => state.type_text(text, player),
             Command::Write(text) => state.write(text, player, screen),

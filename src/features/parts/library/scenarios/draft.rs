@@ -7,7 +7,7 @@ use crate::features::prelude::*;
 use crate::features::shared::allowed::locked_content;
 
 /// The text to start with when no scenario is open.
-const FIRST_TEXT: &str = "\
+const INITIAL_TEXT: &str = "\
 title My scenario
 servers 5
 start
@@ -22,7 +22,7 @@ say The others elect a new leader.
 ";
 
 /// After a pause of this length the errors are announced.
-const TELLING_US: u64 = 1_000_000;
+const ANNOUNCE_DELAY_US: u64 = 1_000_000;
 
 impl State {
     /// The errors in the text.
@@ -30,10 +30,10 @@ impl State {
         &self.errors
     }
 
-    /// Wall-clock time has passed.
-    pub(super) fn tell_errors(&mut self, elapsed_us: u64) {
+    /// Announces the errors to screen readers once the visitor has stopped typing.
+    pub(super) fn announce_errors(&mut self, elapsed_us: u64) {
         self.typed_us = self.typed_us.map(|passed_us| passed_us + elapsed_us);
-        if self.typed_us.take_if(|passed_us| TELLING_US <= *passed_us).is_some() {
+        if self.typed_us.take_if(|passed_us| ANNOUNCE_DELAY_US <= *passed_us).is_some() {
             self.told = match &self.errors[..] {
                 [] => String::new(),
                 [error] => error.to_string(),
@@ -47,13 +47,13 @@ impl State {
         let played = player.reading.text().map(|text| &**text);
         if played == self.edited.as_deref() {
             (self.edited, self.errors) = (None, Vec::new());
-        } else if played.is_some() && played != Some(before.unwrap_or(FIRST_TEXT)) && self.keep() {
+        } else if played.is_some() && played != Some(before.unwrap_or(INITIAL_TEXT)) && self.keep() {
             self.errors.clear();
             player.inform("Your text is kept. Choose Restore in the Scenario panel to get it back");
         }
     }
 
-    /// True if there was anything to keep.
+    /// Sets the edited text aside, so that it can be restored. True if there was one.
     fn keep(&mut self) -> bool {
         let edited = self.edited.take();
         let is_edited = edited.is_some();
@@ -126,14 +126,14 @@ impl State {
 
     pub(super) fn go_to_line(&mut self, line: u32, player: &Player, screen: &mut Screen) {
         let text = self.text(player);
-        let start = units_before(&text, line, 1);
-        let length = text.split('\n').nth(line.saturating_sub(1) as usize).map_or(0, units);
+        let start = utf16_offset(&text, line, 1);
+        let length = text.split('\n').nth(line.saturating_sub(1) as usize).map_or(0, utf16_len);
         self.put_caret(line, start, start + length, screen);
     }
 
-    pub(super) fn go_to_error(&mut self, place: usize, player: &Player, screen: &mut Screen) {
-        if let Some(error) = self.errors().get(place) {
-            let at = units_before(&self.text(player), error.line, error.column);
+    pub(super) fn go_to_error(&mut self, index: usize, player: &Player, screen: &mut Screen) {
+        if let Some(error) = self.errors().get(index) {
+            let at = utf16_offset(&self.text(player), error.line, error.column);
             self.put_caret(error.line, at, at, screen);
         }
     }
@@ -146,20 +146,21 @@ impl State {
 
 /// The text before any changes.
 fn original_text(player: &Player) -> Rc<str> {
-    player.reading.text().map_or_else(|| FIRST_TEXT.into(), Rc::clone)
+    player.reading.text().map_or_else(|| INITIAL_TEXT.into(), Rc::clone)
 }
 
 /// The length of a text in UTF-16 units, as browsers count.
-fn units(text: &str) -> u32 {
+fn utf16_len(text: &str) -> u32 {
     text.encode_utf16().count() as u32
 }
 
 /// The number of UTF-16 units before a character of a line. Both numbers start at 1.
-fn units_before(text: &str, line: u32, column: u32) -> u32 {
+fn utf16_offset(text: &str, line: u32, column: u32) -> u32 {
     let mut lines = text.split('\n');
-    let above: u32 = lines.by_ref().take(line.saturating_sub(1) as usize).map(|line| units(line) + 1).sum();
-    let letters = lines.next().unwrap_or_default().chars().take(column.saturating_sub(1) as usize);
-    (above + units(&letters.collect::<String>())).min(units(text))
+    let above: u32 =
+        lines.by_ref().take(line.saturating_sub(1) as usize).map(|line| utf16_len(line) + 1).sum();
+    let chars = lines.next().unwrap_or_default().chars().take(column.saturating_sub(1) as usize);
+    (above + utf16_len(&chars.collect::<String>())).min(utf16_len(text))
 }
 
 #[cfg(test)]
@@ -168,7 +169,7 @@ mod tests {
 
     #[test]
     fn positions_in_the_text_are_counted_like_in_a_browser() {
-        let check = |text, line, column, expected| assert_eq!(units_before(text, line, column), expected);
+        let check = |text, line, column, expected| assert_eq!(utf16_offset(text, line, column), expected);
         check("one\ntwo", 1, 1, 0);
         check("one\ntwo", 2, 1, 4);
         check("one\ntwo", 2, 4, 7);
@@ -179,7 +180,7 @@ mod tests {
 
     #[test]
     fn the_first_text_is_a_valid_scenario() {
-        let scenario = Scenario::parse(FIRST_TEXT).expect("it can be read");
+        let scenario = Scenario::parse(INITIAL_TEXT).expect("it can be read");
         let outcome = experiment::run(&scenario, &mut |_, _| {}).expect("it can work");
         assert_eq!(outcome.failures, []);
     }

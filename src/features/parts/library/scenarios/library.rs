@@ -9,7 +9,7 @@ use crate::features::shared::draw::worded;
 use crate::features::{lesson, opening, practice, scenarios};
 use crate::ui::typed_in;
 
-/// The list.
+/// The list of lessons.
 pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let oninput = on.reform(|event: InputEvent| scenarios::Command::Search(typed_in(event)).into());
     let (words, progress) = (&cx.state.search, &cx.player.progress);
@@ -30,11 +30,11 @@ pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
                 }
                 if words.is_empty() {
                     { practice(on) }
-                    { asked(on) }
+                    { common_questions(on) }
                     { user_study(&cx.view, on) }
                 }
                 if (progress.has_any() || progress.reviews.is_off) && words.is_empty() {
-                    { keeping(cx.player, on) }
+                    { progress_controls(cx.player, on) }
                 }
                 if found.is_empty() {
                     <p class="nothing">{ "No lesson has these words. Try other words, or fewer." }</p>
@@ -44,8 +44,8 @@ pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     }
 }
 
-/// What else there is for those who know Raft.
-fn also(address: &str, on: &Callback<Command>) -> Html {
+/// Links for visitors who already know Raft.
+fn for_experts(address: &str, on: &Callback<Command>) -> Html {
     html! {
         <div class="also">
             <p>{ "Do you know Raft already?" }</p>
@@ -74,7 +74,7 @@ fn practice(on: &Callback<Command>) -> Html {
 }
 
 /// The questions that people ask in forums and bug trackers.
-fn asked(on: &Callback<Command>) -> Html {
+fn common_questions(on: &Callback<Command>) -> Html {
     html! {
         <section aria-label="Questions that people ask">
             <h3>{ "Questions that people ask" }</h3>
@@ -116,8 +116,8 @@ fn user_study(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// What visitors can do with their progress.
-fn keeping(player: &Player, on: &Callback<Command>) -> Html {
+/// The buttons to review, save, open and reset progress.
+fn progress_controls(player: &Player, on: &Callback<Command>) -> Html {
     let is_off = player.progress.reviews.is_off;
     html! {
         <div class="progress">
@@ -142,7 +142,7 @@ fn topic(group: &[&'static Lesson], cx: &FeatureContext<State>, on: &Callback<Co
                 }
             </ul>
             if cx.state.search.is_empty() && group.iter().any(|lesson| lesson.is_basic()) {
-                { also(&cx.screen.address, on) }
+                { for_experts(&cx.screen.address, on) }
             }
         </section>
     }

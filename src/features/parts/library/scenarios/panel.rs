@@ -5,7 +5,7 @@ use crate::features::prelude::*;
 use crate::features::scenarios;
 use crate::features::shared::context::Slot;
 
-/// The panel.
+/// The Scenario panel.
 pub(crate) fn scenario(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let chosen = cx.screen.tools.scenario_tab;
     html! {

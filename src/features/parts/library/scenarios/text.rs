@@ -20,7 +20,7 @@ pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use scenarios::Command::{Copy, Revert, Run, ToError, ToLine};
     let (is_edited, errors) = (cx.state.edited.is_some(), errors(cx));
     let under_way = cx.player.line_under_way().filter(|_| !is_edited);
-    let state = match under_way {
+    let status = match under_way {
         _ if is_edited && errors.is_empty() => "Changed. Run it to see the result",
         _ if is_edited => "Changed, with errors",
         Some(_) => "▸ current line",
@@ -30,7 +30,7 @@ pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         <div class="text">
             <div class="text-acts" role="group" aria-label="Text">
                 { cx.view.buttons([Run, Copy, Revert], on) }
-                <span>{ state }</span>
+                <span>{ status }</span>
             </div>
             <Editor label="Scenario text" text={cx.state.text(cx.player)} {under_way} errors={errors.clone()}
                 on_input={on.reform(|text| super::Command::Type(text).into())} />
@@ -39,8 +39,8 @@ pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
             if !errors.is_empty() {
                 // The text of the open scenario is valid, so an error there comes from running it.
                 <ul class="errors" id="text-errors" aria-label="Errors">
-                    for (place, (line, _, message)) in errors.iter().enumerate() {
-                        { error(if is_edited { ToError(place) } else { ToLine(*line) }, *line, message, on) }
+                    for (index, (line, _, message)) in errors.iter().enumerate() {
+                        { error(if is_edited { ToError(index) } else { ToLine(*line) }, *line, message, on) }
                     }
                 </ul>
             }

@@ -25,8 +25,8 @@ pub(super) struct Chart<'a> {
     contradictions: Vec<&'a Arc<Contradiction>>,
 }
 
-/// The smallest distance between two labels of the axis, in columns.
-const APART: usize = 5;
+/// The minimum distance between two labels of the axis, in columns.
+const LABEL_SPACING: usize = 5;
 
 /// The current chart.
 pub(super) fn view<'a>(cx: &'a FeatureContext<State>) -> Chart<'a> {
@@ -35,17 +35,17 @@ pub(super) fn view<'a>(cx: &'a FeatureContext<State>) -> Chart<'a> {
     // Sorted by insertion, because a tree or a sort would make the download larger.
     let mut moments = Vec::new();
     for moment in shown.iter().flat_map(|asked| self::moments(asked)) {
-        if let Err(place) = moments.binary_search(&moment) {
-            moments.insert(place, moment);
+        if let Err(index) = moments.binary_search(&moment) {
+            moments.insert(index, moment);
         }
     }
     let mut lanes: Vec<(ClientId, Vec<&Asked>)> = Vec::new();
     for asked in shown {
-        let place = lanes.partition_point(|(client, _)| *client < asked.client);
-        if lanes.get(place).is_none_or(|(client, _)| *client != asked.client) {
-            lanes.insert(place, (asked.client, Vec::new()));
+        let index = lanes.partition_point(|(client, _)| *client < asked.client);
+        if lanes.get(index).is_none_or(|(client, _)| *client != asked.client) {
+            lanes.insert(index, (asked.client, Vec::new()));
         }
-        let (_, lane) = &mut lanes[place];
+        let (_, lane) = &mut lanes[index];
         lane.insert(lane.partition_point(|other| other.number < asked.number), asked);
     }
     Chart { moments, lanes, contradictions: cx.state.contradictions(cx.player) }
@@ -82,7 +82,7 @@ fn retries(asked: &Asked) -> impl Iterator<Item = Moment> {
     asked.attempts.iter().skip(1).map(|attempt| attempt.moment)
 }
 
-/// *x←3*, *x=2*, *x+5=7*: the operation, with its answer if that is a value.
+/// The operation, with its answer if that is a value: *x←3*, *x=2*, *x+5=7*.
 fn label(asked: &Asked) -> String {
     let asks = text::operation(asked.operation);
     match asked.end {
@@ -99,24 +99,24 @@ fn label(asked: &Asked) -> String {
     }
 }
 
-fn words(asked: &Asked, witness: Option<usize>) -> String {
+fn description(asked: &Asked, witness: Option<usize>) -> String {
     let client = scenario::client_name(asked.client);
-    let mut words = match asked.end {
+    let mut description = match asked.end {
         None => format!("{client} is waiting: {}", asked.operation),
         Some((_, End::GaveUp)) => format!("{client} gave up: {}", asked.operation),
         Some((_, End::Answered(_))) => scenario::narrate_exchange(&asked.exchange()),
     };
-    words += &format!(", {}", verdict::when(asked));
-    words.extend((1 < asked.times).then(|| format!(", {} attempts", asked.times)));
+    description += &format!(", {}", verdict::when(asked));
+    description.extend((1 < asked.times).then(|| format!(", {} attempts", asked.times)));
     for effect in asked.effects.iter() {
         let at = text::seconds(effect.moment.at);
-        words += &match effect.index {
+        description += &match effect.index {
             Some(index) => format!(", took effect at {at} s on {} as entry {index}", effect.server),
             None => format!(", read at {at} s on {}", effect.server),
         };
     }
-    words.extend(witness.map(|place| format!(". Contradicting operation {place}")));
-    text::capital(&words)
+    description.extend(witness.map(|number| format!(". Contradicting operation {number}")));
+    text::capital(&description)
 }
 
 /// The chart.
@@ -130,16 +130,16 @@ pub(super) fn chart(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
                 <ul ~style={style(format!("--columns: {}", columns + 1))}>
                     for (client, lane) in &chart.lanes {
                         <li key={client.0} class="lane">
-                            <b>{ short(*client) }</b>
-                            <ol onkeydown={to_neighbour}>
-                                for (place, asked) in (1..).zip(lane) {
-                                    { bar(&chart, asked, place == lane.len(), on) }
+                            <b>{ short_name(*client) }</b>
+                            <ol onkeydown={focus_neighbor}>
+                                for (number, asked) in (1..).zip(lane) {
+                                    { bar(&chart, asked, number == lane.len(), on) }
                                 }
                             </ol>
                         </li>
                     }
                     <li class="times" aria-hidden="true">
-                        for (column, moment) in chart.moments.iter().enumerate().step_by(APART) {
+                        for (column, moment) in chart.moments.iter().enumerate().step_by(LABEL_SPACING) {
                             <i ~style={style(format!("grid-column: {}", column + 2))}>{ text::seconds(moment.at) }</i>
                         }
                         if cx.state.until.is_none() {
@@ -171,8 +171,8 @@ fn bar(chart: &Chart, asked: &Asked, is_last: bool, on: &Callback<Command>) -> H
         Some((_, contradiction)) => Command::Clients(clients::Command::Follow(contradiction.clone(), moment)),
         None => Command::Time(time::Command::GoTo(moment)),
     };
-    let witness = witness.map(|(place, _)| place);
-    let words = words(asked, witness);
+    let witness = witness.map(|(number, _)| number);
+    let description = description(asked, witness);
     let (from, until) = chart.span(asked);
     let width = (until - from).max(1);
     let at = |moment: Moment| {
@@ -183,10 +183,10 @@ fn bar(chart: &Chart, asked: &Asked, is_last: bool, on: &Callback<Command>) -> H
     html! {
         <li key={asked.number} class={classes!(class, witness.map(|_| "against"))}
             ~style={style(format!("grid-column: {} / span {width}; --width: {width}", from + 1))}>
-            <button type="button" data-operation={asked.number.to_string()} title={words.clone()}
-                aria-label={words} {tabindex} onclick={click(action, on)}>
-                if let Some(place) = witness {
-                    <b class="witness">{ place }</b>
+            <button type="button" data-operation={asked.number.to_string()} title={description.clone()}
+                aria-label={description} {tabindex} onclick={click(action, on)}>
+                if let Some(number) = witness {
+                    <b class="witness">{ number }</b>
                 }
                 { label(asked) }
             </button>
@@ -201,22 +201,22 @@ fn bar(chart: &Chart, asked: &Asked, is_last: bool, on: &Callback<Command>) -> H
 }
 
 /// The arrow keys move between operations.
-fn to_neighbour(event: KeyboardEvent) {
+fn focus_neighbor(event: KeyboardEvent) {
     let item = event.target_dyn_into::<HtmlElement>().and_then(|button| button.parent_element());
-    let neighbour = item.and_then(|item| match &*event.key() {
+    let neighbor = item.and_then(|item| match &*event.key() {
         "ArrowRight" => item.next_element_sibling(),
         "ArrowLeft" => item.previous_element_sibling(),
         _ => None,
     });
-    if let Some(button) = neighbour.and_then(|item| find::<HtmlElement>(&item, "button")) {
+    if let Some(button) = neighbor.and_then(|item| find::<HtmlElement>(&item, "button")) {
         event.prevent_default();
         // This only fails for elements that cannot have the focus.
         let _ = button.focus();
     }
 }
 
-/// *C3*, or *load*.
-pub(super) fn short(client: ClientId) -> String {
+/// The short name of a client: *C3*, or *load*.
+pub(super) fn short_name(client: ClientId) -> String {
     if client == World::LOAD { "load".to_owned() } else { format!("C{}", client.0) }
 }
 

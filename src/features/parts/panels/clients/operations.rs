@@ -7,7 +7,7 @@ use experiment::{Asked, Contradiction};
 use super::State;
 use crate::features::prelude::*;
 
-/// The most operations in the chart.
+/// The maximum number of operations in the chart.
 pub(crate) const MAX_SHOWN: usize = 36;
 
 impl State {

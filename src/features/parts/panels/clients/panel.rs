@@ -4,14 +4,14 @@ use player::NextRequest;
 use raft::ClientId;
 use sim::Client;
 
-use super::chart::short;
+use super::chart::short_name;
 use super::{State, chart, verdict};
 use crate::features::prelude::*;
 use crate::features::shared::draw::menu;
 use crate::features::shared::request;
 use crate::features::{clients, cluster, server};
 
-/// The panel.
+/// The Clients panel.
 pub(super) fn clients(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
         <div role="group" class="clients" aria-label="Clients" tabindex="0">
@@ -87,7 +87,7 @@ fn table(all: &[Client], on: &Callback<Command>) -> Html {
 
 /// What a client waits for.
 fn row(client: &Client, on: &Callback<Command>) -> Html {
-    let (name, call) = (short(client.id()), client.call());
+    let (name, call) = (short_name(client.id()), client.call());
     let times = call.map(|call| format!(", {}", text::count(call.attempts.into(), "time", "times")));
     html! {
         <tr key={client.id().0} data-client={name.clone()}>

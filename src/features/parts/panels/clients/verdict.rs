@@ -9,7 +9,7 @@ use super::State;
 use crate::features::clients;
 use crate::features::prelude::*;
 
-/// The verdict.
+/// The verdict on linearizability, with all contradictions.
 pub(super) fn verdict(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let (judges, found) = (cx.player.run.judges(), cx.state.contradictions(cx.player));
     let is_ahead = |contradiction: &Contradiction| cx.player.run.moment() < contradiction.moment;
@@ -77,11 +77,11 @@ fn broken(contradiction: &Arc<Contradiction>, is_ahead: bool, on: &Callback<Comm
             </p>
             if !contradiction.operations.is_empty() {
                 <ol aria-label="Contradicting operations">
-                    for (place, asked) in (1..).zip(&contradiction.operations) {
+                    for (number, asked) in (1..).zip(&contradiction.operations) {
                         <li>
-                            <b class="witness" aria-hidden="true">{ place }</b>
+                            <b class="witness" aria-hidden="true">{ number }</b>
                             <span>{ witness(asked) }</span>
-                            <button type="button" class="small" data-witness={place.to_string()}
+                            <button type="button" class="small" data-witness={number.to_string()}
                                 title="Go to this moment" onclick={follow(asked.moment())}>
                                 { when(asked) }
                             </button>
@@ -100,7 +100,7 @@ fn witness(asked: &Asked) -> String {
     format!("{}.{twice}", scenario::narrate_exchange(&asked.exchange()))
 }
 
-/// *1.204 s to 1.236 s*.
+/// The time span of an operation: *1.204 s to 1.236 s*.
 pub(super) fn when(asked: &Asked) -> String {
     let called = text::seconds(asked.called.at);
     match asked.end {

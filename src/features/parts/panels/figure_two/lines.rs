@@ -7,13 +7,13 @@ pub(super) struct FigureBox {
     pub(super) name: &'static str,
     /// When its lines apply.
     pub(super) when: &'static str,
-    pub(super) shown: RuleText,
+    pub(super) shown: Visibility,
     lines: &'static [RuleLine],
 }
 
 /// When lines are shown.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum RuleText {
+pub(super) enum Visibility {
     /// Always, with the numbers of the paper.
     Always,
     /// As soon as this rule or one of the lines matters, with the numbers of the paper.
@@ -59,7 +59,7 @@ pub(super) const ON_DISK: RuleLine = line(Rule::PersistentState, "Write this to 
 pub(super) const LEFT: &[FigureBox] = &[FigureBox {
     name: "AppendEntries",
     when: "when it arrives",
-    shown: RuleText::Always,
+    shown: Visibility::Always,
     lines: &[
         line(Rule::AppendEntries1, "Refuse if its term is older than mine."),
         line(Rule::AppendEntries2, "Refuse if I don’t have the entry before the new ones."),
@@ -69,12 +69,12 @@ pub(super) const LEFT: &[FigureBox] = &[FigureBox {
     ],
 }];
 
-/// The boxes beside them.
+/// The boxes in the right column, as in the paper.
 pub(super) const RIGHT: &[FigureBox] = &[
     FigureBox {
         name: "RequestVote",
         when: "when it arrives",
-        shown: RuleText::Always,
+        shown: Visibility::Always,
         lines: &[
             line(Rule::RequestVote1, "Refuse if its term is older than mine."),
             line(
@@ -86,7 +86,7 @@ pub(super) const RIGHT: &[FigureBox] = &[
     FigureBox {
         name: "Rules for servers",
         when: "",
-        shown: RuleText::Always,
+        shown: Visibility::Always,
         lines: &[
             heading("All servers"),
             line(Rule::AllServers1, "Apply committed entries in order."),
@@ -116,7 +116,7 @@ pub(super) const MORE: &[FigureBox] = &[
     FigureBox {
         name: "InstallSnapshot",
         when: "when it arrives · Figure 13",
-        shown: RuleText::With(Rule::Compaction),
+        shown: Visibility::With(Rule::Compaction),
         lines: &[
             plain("Refuse if its term is older than mine."),
             plain("Start a new snapshot with the first part."),
@@ -134,7 +134,7 @@ pub(super) const MORE: &[FigureBox] = &[
     FigureBox {
         name: "More rules",
         when: "from the text and the thesis",
-        shown: RuleText::OneByOne,
+        shown: Visibility::OneByOne,
         lines: &[
             heading("Terms and leaders"),
             line(Rule::StaleTerms, "Ignore answers that are out of date."),
@@ -201,7 +201,7 @@ mod tests {
 
     #[test]
     fn lines_have_the_numbers_of_the_paper() {
-        for part in parts().filter(|part| part.shown != RuleText::OneByOne) {
+        for part in parts().filter(|part| part.shown != Visibility::OneByOne) {
             for (heading, lines) in part.groups() {
                 let heading = if heading.is_empty() { part.name } else { heading };
                 for (line, number) in lines.iter().zip(1..) {

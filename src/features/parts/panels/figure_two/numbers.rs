@@ -96,7 +96,7 @@ fn entries(first: LogIndex, last: LogIndex) -> String {
     if first == last { format!("entry {first}") } else { format!("entries {first}–{last}") }
 }
 
-/// *S1, S2 and S4: 3 of 5*. A joint configuration counts its old and its new voters separately (§6).
+/// A share of the voters: *S1, S2 and S4: 3 of 5*. A joint configuration counts its old and new voters separately (§6).
 fn share(servers: ServerSet, membership: Membership) -> String {
     let of = |half: ServerSet| format!("{} of {}", servers.intersection(half).len(), half.len());
     let new = of(membership.voters);

@@ -24,7 +24,7 @@ pub(super) fn groups(host: &Host, before: Option<&Host>) -> Groups {
     groups
 }
 
-/// The names alone.
+/// The names of a server's variables, with empty values.
 pub(super) fn without_values(host: &Host) -> Groups {
     state(host).map(|(name, facts)| (name, facts.iter().map(|fact| CardFact::new(fact.name, "")).collect()))
 }
@@ -56,7 +56,7 @@ fn state(host: &Host) -> Groups {
 
 /// The terms of the last entries: *1 1 2 3 3*. If there are more entries, also their number: *… 3 3 3 (24)*.
 fn log(host: &Host) -> String {
-    /// The most terms that fit.
+    /// The maximum number of terms that fit.
     const MAX_TERMS: usize = 6;
     let log = host.log();
     if log.last_index() == LogIndex::ZERO {

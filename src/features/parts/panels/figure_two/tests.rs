@@ -16,11 +16,11 @@ fn page() -> Page {
 
 fn lines(page: &Page) -> Vec<LineView> {
     let cx = page.view_context();
-    let look = Look::new(&cx);
+    let figure = FigureView::new(&cx);
     let parts = [lines::LEFT, lines::RIGHT, lines::MORE].into_iter().flatten();
     let groups = parts.flat_map(|part| part.groups().map(|(_, lines)| (part.shown, lines)));
-    let lines = groups.flat_map(|(shown, lines)| look.group(shown, lines));
-    [look.line(&lines::ON_DISK, String::new())].into_iter().chain(lines).collect()
+    let lines = groups.flat_map(|(shown, lines)| figure.group(shown, lines));
+    [figure.line(&lines::ON_DISK, String::new())].into_iter().chain(lines).collect()
 }
 
 fn line(page: &Page, rule: Rule) -> Option<LineView> {
@@ -28,7 +28,7 @@ fn line(page: &Page, rule: Rule) -> Option<LineView> {
 }
 
 fn value(page: &Page, name: &str) -> (String, bool) {
-    let mut facts = Look::new(&page.view_context()).values().into_iter().flat_map(|(_, facts)| facts);
+    let mut facts = FigureView::new(&page.view_context()).values().into_iter().flat_map(|(_, facts)| facts);
     facts.find(|fact| fact.name == name).map(|fact| (fact.value, fact.changed)).unwrap()
 }
 
@@ -122,10 +122,10 @@ fn the_panel_stays_at_the_server_of_the_chosen_line() {
         update(&mut page, Command::Time(time::Command::NextEvent));
     }
     let leader = page.world().leader();
-    assert_eq!(Look::new(&page.view_context()).server, leader);
+    assert_eq!(FigureView::new(&page.view_context()).server, leader);
     // At that moment there was no leader.
     update(&mut page, super::Command::ChooseRule(leader.unwrap(), Rule::Followers2).into());
-    assert_eq!((page.world().leader(), Look::new(&page.view_context()).server), (None, leader));
+    assert_eq!((page.world().leader(), FigureView::new(&page.view_context()).server), (None, leader));
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn nothing_is_given_away_while_a_question_waits() {
     while !page.waits_for_answer() {
         update(&mut page, Command::Lesson(lesson::Command::Next));
     }
-    assert_eq!(Look::new(&page.view_context()).server, None);
+    assert_eq!(FigureView::new(&page.view_context()).server, None);
     assert!(lines(&page).iter().all(|line| line.fired.is_none() && line.numbers.is_empty()));
     assert_eq!(value(&page, "commitIndex"), (String::new(), false));
     update(&mut page, Command::Lesson(lesson::Command::ShowMe));

@@ -8,7 +8,7 @@ use super::State;
 use crate::features::prelude::*;
 use crate::features::{cluster, members};
 
-/// The panel.
+/// The Cluster panel.
 pub(super) fn cluster(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use cluster::Command::{LineUpTimers, SpreadTimers};
     let world = cx.player.world();

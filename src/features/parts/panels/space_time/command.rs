@@ -28,17 +28,17 @@ commands! {
         /// Scroll to this time, while the visitor drags.
         BeginAt(Time) = IDLE;
         /// The visitor has stopped dragging.
-        Rest = IDLE;
+        EndDrag = IDLE;
         /// The pointer is here, in pixels, or has left.
         Hover(Option<Pixel>) = IDLE;
         /// The visitor clicked here: explain the message, or go to the time.
         Press(Pixel) = GOING;
         /// Select the next message in the order of sending, or the previous one.
-        Walk(bool);
+        SelectNext(bool);
         /// Select the message closest in time that was sent from the next lane, or from the previous one.
-        WalkLanes(bool);
+        SelectInNextLane(bool);
         /// Explain the selected message.
-        Tell = GOING;
+        Explain = GOING;
     }
 }
 
@@ -56,9 +56,9 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
-        let (from, quarter) = (state.from, state.part(4));
+        let (from, quarter) = (state.from, state.span_fraction(4));
         screen.redraw = match self {
-            Command::Press(_) | Command::Tell => Redraw::All,
+            Command::Press(_) | Command::Explain => Redraw::All,
             // Until the visitor stops, only the drawing follows.
             Command::BeginAt(_) | Command::Hover(_) => Redraw::Played(0),
             _ => Redraw::Panel,
@@ -76,12 +76,12 @@ impl CommandHandler<State> for Command {
             }
             Command::Measure(width, height) => state.size = (width.max(1), height),
             Command::BeginAt(time) => state.pan_to(time, player),
-            Command::Rest => {}
-            Command::Hover(spot) => state.pointed = spot.and_then(|spot| state.message_at(spot, player)),
-            Command::Press(spot) => state.press(spot, player, screen),
-            Command::Walk(forward) => state.point_at(state.next_sent(forward).cloned(), player),
-            Command::WalkLanes(down) => state.point_at(state.next_lane(down, player).cloned(), player),
-            Command::Tell => state.tell(state.pointed, player, screen),
+            Command::EndDrag => {}
+            Command::Hover(pixel) => state.pointed = pixel.and_then(|pixel| state.message_at(pixel, player)),
+            Command::Press(pixel) => state.press(pixel, player, screen),
+            Command::SelectNext(forward) => state.point_at(state.next_sent(forward).cloned(), player),
+            Command::SelectInNextLane(down) => state.point_at(state.next_lane(down, player).cloned(), player),
+            Command::Explain => state.explain(state.pointed, player, screen),
         }
     }
 }

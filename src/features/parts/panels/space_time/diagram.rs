@@ -4,8 +4,8 @@ use wasm_bindgen::JsValue;
 use web_sys::Element;
 
 use super::State;
-use super::drawing::{Plot, arrow, flying};
-use super::state::{Pixel, Sheet};
+use super::drawing::{Plot, arrow, in_flight};
+use super::state::{Layout, Pixel};
 use crate::features::prelude::*;
 use crate::features::space_time;
 use crate::text::{thousandths, thousandths as px};
@@ -16,7 +16,7 @@ pub(super) struct DiagramProps {
     pub(super) drawing: Option<Rc<Plot>>,
     /// The start of the visible part.
     pub(super) from: Time,
-    pub(super) sheet: Sheet,
+    pub(super) layout: Layout,
     /// The message under the pointer, in words.
     pub(super) words: AttrValue,
     /// What is drawn above the static part.
@@ -33,19 +33,19 @@ struct Press {
 }
 
 /// A pointer that has moved less than this counts as a click.
-const STILL: i32 = 4;
+const DRAG_THRESHOLD: i32 = 4;
 
 /// The diagram.
 #[component]
-pub(super) fn Diagram(DiagramProps { drawing, from, sheet, words, overlay, on }: &DiagramProps) -> Html {
-    use space_time::Command::{BeginAt, Hover, Measure, Rest};
+pub(super) fn Diagram(DiagramProps { drawing, from, layout, words, overlay, on }: &DiagramProps) -> Html {
+    use space_time::Command::{BeginAt, EndDrag, Hover, Measure};
     let node = use_node_ref();
     let press = use_stored(|| None::<Press>);
-    let tell = on.reform(|command: space_time::Command| command.into());
-    let measured = tell.clone();
+    let emit = on.reform(|command: space_time::Command| command.into());
+    let measured = emit.clone();
     use_size(&node, move |width, height| measured.emit(Measure(width, height)));
-    let (sheet, from, area, pointed) = (*sheet, *from, node.clone(), tell.clone());
-    let is_far = |x: i32, event: &PointerEvent| STILL < (event.client_x() - x).abs();
+    let (layout, from, area, pointed) = (*layout, *from, node.clone(), emit.clone());
+    let is_far = |x: i32, event: &PointerEvent| DRAG_THRESHOLD < (event.client_x() - x).abs();
     let pointer = Callback::from(move |event: PointerEvent| match (&*event.type_(), press.get()) {
         ("pointerdown", _) if event.button() == 0 => {
             // This only fails if the pointer is gone, and then there is nothing to capture.
@@ -54,13 +54,13 @@ pub(super) fn Diagram(DiagramProps { drawing, from, sheet, words, overlay, on }:
         }
         ("pointermove", Some(Press { x, from, has_moved })) if has_moved || is_far(x, &event) => {
             press.set(Some(Press { x, from, has_moved: true }));
-            pointed.emit(BeginAt(sheet.time(from, f64::from(x - event.client_x()))));
+            pointed.emit(BeginAt(layout.time(from, f64::from(x - event.client_x()))));
         }
-        ("pointermove", None) => pointed.emit(Hover(spot(&area, &event))),
+        ("pointermove", None) => pointed.emit(Hover(pixel_of(&area, &event))),
         ("pointerup", Some(Press { has_moved, .. })) => {
             press.set(None);
-            let clicked = spot(&area, &event).filter(|_| !has_moved);
-            pointed.emit(clicked.map_or(Rest, space_time::Command::Press));
+            let clicked = pixel_of(&area, &event).filter(|_| !has_moved);
+            pointed.emit(clicked.map_or(EndDrag, space_time::Command::Press));
         }
         ("pointercancel", _) => press.set(None),
         ("pointerleave", _) => pointed.emit(Hover(None)),
@@ -68,9 +68,9 @@ pub(super) fn Diagram(DiagramProps { drawing, from, sheet, words, overlay, on }:
     });
     let onkeydown = move |event: KeyboardEvent| {
         let held = event.alt_key() || event.ctrl_key() || event.meta_key() || event.shift_key();
-        if let Some(action) = walked(&event.key()).filter(|_| !held) {
+        if let Some(action) = command_for_key(&event.key()).filter(|_| !held) {
             event.prevent_default();
-            tell.emit(action);
+            emit.emit(action);
         }
     };
     html! {
@@ -83,9 +83,9 @@ pub(super) fn Diagram(DiagramProps { drawing, from, sheet, words, overlay, on }:
                    Enter to explain a message." }
             </p>
             <p class="unseen" aria-live="polite">{ words }</p>
-            <div class="sheet" ~style={style(format!("height:{}px", sheet.height().round() as i64))}>
+            <div class="sheet" ~style={style(format!("height:{}px", layout.height().round() as i64))}>
                 if let Some(drawing) = drawing {
-                    <div class="reel" ~style={moved(sheet.x(drawing.from, from))}>
+                    <div class="reel" ~style={translate_x(layout.x(drawing.from, from))}>
                         { drawing.picture.show("drawing") }
                     </div>
                 }
@@ -95,39 +95,39 @@ pub(super) fn Diagram(DiagramProps { drawing, from, sheet, words, overlay, on }:
     }
 }
 
-fn spot(node: &NodeRef, event: &PointerEvent) -> Option<Pixel> {
-    let place = node.cast::<Element>()?.get_bounding_client_rect();
-    Some(Pixel { x: event.client_x() - place.left() as i32, y: event.client_y() - place.top() as i32 })
+fn pixel_of(node: &NodeRef, event: &PointerEvent) -> Option<Pixel> {
+    let bounds = node.cast::<Element>()?.get_bounding_client_rect();
+    Some(Pixel { x: event.client_x() - bounds.left() as i32, y: event.client_y() - bounds.top() as i32 })
 }
 
-fn moved(x: f64) -> JsValue {
+fn translate_x(x: f64) -> JsValue {
     style(format!("transform:translateX({}px)", thousandths(x)))
 }
 
 /// What lies ahead of the cursor and of the end, the cursor, messages in flight, and the selected message.
 pub(super) fn overlay(cx: &FeatureContext<State>) -> Html {
     let (state, now) = (&cx.state, cx.player.world().now());
-    let sheet = state.sheet(cx.player.world());
-    let [x, end] = [now, cx.player.run.end().at.max(now)].map(|at| sheet.x(at, state.from));
-    let (width, height) = (f64::from(sheet.width), px(sheet.height()));
+    let layout = state.layout(cx.player.world());
+    let [x, end] = [now, cx.player.run.end().at.max(now)].map(|at| layout.x(at, state.from));
+    let (width, height) = (f64::from(layout.width), px(layout.height()));
     // The time stays visible at the edges. Without `clamp`, whose panic message would need all code for
     // printing floats.
     let label = x.min(width - 30.0).max(30.0);
-    let half_lane = sheet.pitch() / 2.0 - 1.0;
-    let [come, to_go] = flying(cx);
-    let alone = |id| Some(arrow(sheet.arrow(state.message(id)?, state.from, state.diagram()?)));
+    let half_lane = layout.pitch() / 2.0 - 1.0;
+    let [traveled, remaining] = in_flight(cx);
+    let alone = |id| Some(arrow(layout.arrow(state.message(id)?, state.from, state.diagram()?)));
     let selected = if let Some(Selected::Message(id)) = cx.player.selection { Some(id) } else { None };
     html! {
         <>
-            <i class="ahead" ~style={moved(x.max(0.0))} />
-            <i class="blank" ~style={moved(end.max(0.0))} />
-            <svg class="over" aria-hidden="true" width={sheet.width.to_string()} height={height.clone()}>
+            <i class="ahead" ~style={translate_x(x.max(0.0))} />
+            <i class="blank" ~style={translate_x(end.max(0.0))} />
+            <svg class="over" aria-hidden="true" width={layout.width.to_string()} height={height.clone()}>
                 if let Some(server) = cx.player.selected_server() {
-                    <rect class="chosen-lane" x="0" width={sheet.width.to_string()} height={px(2.0 * half_lane)}
-                        y={px(sheet.y(usize::from(server.number()) - 1) - half_lane)} />
+                    <rect class="chosen-lane" x="0" width={layout.width.to_string()} height={px(2.0 * half_lane)}
+                        y={px(layout.y(usize::from(server.number()) - 1) - half_lane)} />
                 }
-                <path class="come" d={come} />
-                <path class="to-go" d={to_go} />
+                <path class="come" d={traveled} />
+                <path class="to-go" d={remaining} />
                 if let Some(path) = alone(state.pointed) {
                     <path class="pointed" d={path} />
                 }
@@ -147,13 +147,13 @@ pub(super) fn overlay(cx: &FeatureContext<State>) -> Html {
 }
 
 /// What a key does while the diagram has the focus.
-fn walked(key: &str) -> Option<space_time::Command> {
+fn command_for_key(key: &str) -> Option<space_time::Command> {
     Some(match key {
-        "ArrowRight" => space_time::Command::Walk(true),
-        "ArrowLeft" => space_time::Command::Walk(false),
-        "ArrowDown" => space_time::Command::WalkLanes(true),
-        "ArrowUp" => space_time::Command::WalkLanes(false),
-        "Enter" => space_time::Command::Tell,
+        "ArrowRight" => space_time::Command::SelectNext(true),
+        "ArrowLeft" => space_time::Command::SelectNext(false),
+        "ArrowDown" => space_time::Command::SelectInNextLane(true),
+        "ArrowUp" => space_time::Command::SelectInNextLane(false),
+        "Enter" => space_time::Command::Explain,
         _ => return None,
     })
 }

@@ -6,7 +6,7 @@ use raft::Term;
 use sim::Status;
 
 use super::State;
-use super::state::Sheet;
+use super::state::Layout;
 use super::words::{change, note};
 use crate::features::prelude::*;
 use crate::features::shared::classes::term_class;
@@ -19,7 +19,7 @@ use crate::ui::point::{Vector, draw_arrow};
 pub(crate) struct Plot {
     pub(super) from: Time,
     pub(super) until: Time,
-    pub(super) sheet: Sheet,
+    pub(super) layout: Layout,
     /// The version of the events that it was drawn from.
     pub(super) version: u64,
     /// What it leaves out, if anything.
@@ -30,7 +30,7 @@ pub(crate) struct Plot {
 /// The arrows of all messages.
 struct Arrows {
     /// A path for each kind.
-    paths: [String; CLASSES.len()],
+    paths: [String; ARROW_CLASSES.len()],
     /// The number of messages, and the number of arrows.
     counts: [usize; 2],
     /// Arrows between the same two servers that are closer than this are merged.
@@ -46,10 +46,10 @@ struct LaneBar {
 }
 
 /// A symbol on a lane.
-struct Sign {
+struct Symbol {
     x: f64,
     lane: usize,
-    /// One of [`SIGNS`].
+    /// One of [`SYMBOL_CLASSES`].
     class: &'static str,
     words: String,
     term: Term,
@@ -65,11 +65,11 @@ struct LaneMark {
 
 /// The kinds of arrows in the style sheet. The last two are crosses for lost messages, and messages that are
 /// still in flight at the end of the diagram.
-const CLASSES: [&str; 7] = ["routine", "entries", "answers", "votes", "clients", "lost", "under-way"];
+const ARROW_CLASSES: [&str; 7] = ["routine", "entries", "answers", "votes", "clients", "lost", "under-way"];
 const LOST: usize = 5;
 const UNDER_WAY: usize = 6;
 /// The kinds of symbols in the style sheet, the most important one last.
-const SIGNS: [&str; 4] = ["commit", "election", "leads", "status"];
+const SYMBOL_CLASSES: [&str; 4] = ["commit", "election", "leads", "status"];
 
 /// More arrows than this cannot be told apart.
 const MAX_ARROWS: usize = 1_200;
@@ -78,22 +78,22 @@ const MAX_HEADS: usize = 600;
 /// The length of a head, and half its width.
 const HEAD: Option<(f64, f64)> = Some((7.0, 3.2));
 /// Symbols that are closer than this would overlap.
-const SIGN_WIDTH: f64 = 25.0;
-/// The same for the labels of actions.
-const WORDS_WIDTH: f64 = 96.0;
+const SYMBOL_WIDTH: f64 = 25.0;
+/// Labels of actions that are closer than this would overlap.
+const LABEL_WIDTH: f64 = 96.0;
 
 /// The current drawing.
 pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
     let (from, until) = cx.state.drawing();
-    let sheet = cx.state.sheet(cx.player.world());
-    let (width, height) = (px(sheet.x(until, from)), px(sheet.height()));
-    let times = times(sheet, from, until);
+    let layout = cx.state.layout(cx.player.world());
+    let (width, height) = (px(layout.x(until, from)), px(layout.height()));
+    let times = times(layout, from, until);
     let grid: String = times.iter().map(|(x, _)| format!("M{} 22V{height}", px(*x))).collect();
     let arrows = arrows(cx, diagram);
-    let bars = bars(sheet, diagram, from, until);
-    let (deeds, signs) = marks(sheet, diagram, &bars, from, until);
+    let bars = bars(layout, diagram, from, until);
+    let (lane_marks, symbols) = marks(layout, diagram, &bars, from, until);
     // On the page, names and cursor are separate elements. A saved picture includes them here.
-    let cursor = (!cx.player.is_playing()).then(|| px(sheet.x(cx.player.world().now(), from)));
+    let cursor = (!cx.player.is_playing()).then(|| px(layout.x(cx.player.world().now(), from)));
     let picture = html! {
         <svg class="drawing" aria-hidden="true" width={width.clone()} height={height.clone()}>
             <defs>
@@ -105,12 +105,12 @@ pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
             for (x, time) in times {
                 <text class="time" x={px(x)} y="12">{ time }</text>
             }
-            <path class="life clients" d={format!("M0 {}H{width}", px(sheet.y(sheet.lanes() - 1)))} />
-            { for bars.iter().map(|bar| draw_bar(sheet, bar)) }
-            for (class, path) in CLASSES.iter().zip(&arrows.paths) {
+            <path class="life clients" d={format!("M0 {}H{width}", px(layout.y(layout.lanes() - 1)))} />
+            { for bars.iter().map(|bar| draw_bar(layout, bar)) }
+            for (class, path) in ARROW_CLASSES.iter().zip(&arrows.paths) {
                 <path class={classes!("arrows", *class)} d={path.clone()} />
             }
-            for LaneMark { x, words, class } in deeds {
+            for LaneMark { x, words, class } in lane_marks {
                 <g {class}>
                     <path d={format!("M{} 20V{height}", px(x))} />
                     if !words.is_empty() {
@@ -118,40 +118,40 @@ pub(super) fn drawing(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Plot {
                     }
                 </g>
             }
-            { for signs.iter().map(|sign| draw_sign(sheet, sign)) }
-            { chain(cx.player, sheet, diagram, from) }
+            { for symbols.iter().map(|symbol| draw_symbol(layout, symbol)) }
+            { chain(cx.player, layout, diagram, from) }
             if let Some(x) = cursor {
                 <path class="cursor-line" d={format!("M{x} 16V{height}")} />
             }
-            for lane in 0..sheet.lanes() {
-                <text class="lane-name" x="3" y={px(sheet.y(lane) - 8.0)}>
-                    { if lane + 1 == sheet.lanes() { "clients".to_owned() } else { format!("S{}", lane + 1) } }
+            for lane in 0..layout.lanes() {
+                <text class="lane-name" x="3" y={px(layout.y(lane) - 8.0)}>
+                    { if lane + 1 == layout.lanes() { "clients".to_owned() } else { format!("S{}", lane + 1) } }
                 </text>
             }
         </svg>
     };
-    let note = note(diagram, sheet, arrows.counts, arrows.gap);
-    Plot { from, until, sheet, version: diagram.version(), note, picture: Drawn::new(picture) }
+    let note = note(diagram, layout, arrows.counts, arrows.gap);
+    Plot { from, until, layout, version: diagram.version(), note, picture: Drawn::new(picture) }
 }
 
 fn arrows(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Arrows {
     let (from, until) = cx.state.drawing();
-    let sheet = cx.state.sheet(cx.player.world());
+    let layout = cx.state.layout(cx.player.world());
     let messages: Vec<&Passage> = cx.state.messages_between(from, until).collect();
     let (mut drawn, mut gap) = (messages.clone(), 0.0);
     while MAX_ARROWS < drawn.len() && gap < 1_000.0 {
         gap = f64::max(2.0 * gap, 1.0);
-        drawn = thinned(&messages, sheet, from, gap);
+        drawn = thinned(&messages, layout, from, gap);
     }
     let counts = [messages.len(), drawn.len()];
     let head = HEAD.filter(|_| drawn.len() <= MAX_HEADS);
-    let mut paths: [String; CLASSES.len()] = Default::default();
+    let mut paths: [String; ARROW_CLASSES.len()] = Default::default();
     for message in drawn {
-        let line = sheet.arrow(message, from, diagram);
-        let sort = if message.end.is_none() { UNDER_WAY } else { sort(message) };
-        draw_arrow(&mut paths[sort], line, head.filter(|_| sort != LOST));
-        if sort == LOST {
-            cross(&mut paths[sort], line[1]);
+        let line = layout.arrow(message, from, diagram);
+        let class_index = if message.end.is_none() { UNDER_WAY } else { class_index(message) };
+        draw_arrow(&mut paths[class_index], line, head.filter(|_| class_index != LOST));
+        if class_index == LOST {
+            cross(&mut paths[class_index], line[1]);
         }
     }
     Arrows { paths, counts, gap }
@@ -159,63 +159,64 @@ fn arrows(cx: &FeatureContext<State>, diagram: &SpaceTime) -> Arrows {
 
 /// The lines for actions and violations, and the symbols.
 fn marks(
-    sheet: Sheet,
+    layout: Layout,
     diagram: &SpaceTime,
     bars: &[LaneBar],
     from: Time,
     until: Time,
-) -> (Vec<LaneMark>, Vec<Sign>) {
+) -> (Vec<LaneMark>, Vec<Symbol>) {
     use SpaceTimeMarkKind::{Commit, Deed, Election, Leads, Violation};
-    let (mut deeds, mut signs) = (Vec::new(), Vec::new());
+    let (mut lane_marks, mut symbols) = (Vec::new(), Vec::new());
     for mark in diagram.marks().filter(|mark| from <= mark.moment.at && mark.moment.at <= until) {
-        let x = sheet.x(mark.moment.at, from);
-        let mut sign = |server: &ServerId, class, words, term: &Term| {
-            signs.push(Sign { x, lane: usize::from(server.number()) - 1, class, words, term: *term });
+        let x = layout.x(mark.moment.at, from);
+        let mut symbol = |server: &ServerId, class, words, term: &Term| {
+            symbols.push(Symbol { x, lane: usize::from(server.number()) - 1, class, words, term: *term });
         };
         match &mark.kind {
-            Election(server, term) => sign(server, "election", term.to_string(), term),
-            Leads(server, term) => sign(server, "leads", format!("★{term}"), term),
-            Commit(server, index) => sign(server, "commit", format!("✓{index}"), &Term::ZERO),
-            Deed { words, by_scenario: true } => place_deed(&mut deeds, x, words, "line"),
-            Deed { words, by_scenario: false } => place_deed(&mut deeds, x, words, "deed"),
-            Violation(property) => place_deed(&mut deeds, x, property.name(), "violation"),
+            Election(server, term) => symbol(server, "election", term.to_string(), term),
+            Leads(server, term) => symbol(server, "leads", format!("★{term}"), term),
+            Commit(server, index) => symbol(server, "commit", format!("✓{index}"), &Term::ZERO),
+            Deed { words, by_scenario: true } => add_mark(&mut lane_marks, x, words, "line"),
+            Deed { words, by_scenario: false } => add_mark(&mut lane_marks, x, words, "deed"),
+            Violation(property) => add_mark(&mut lane_marks, x, property.name(), "violation"),
         }
     }
-    signs.extend(bars.windows(2).filter_map(status));
-    (deeds, apart(signs))
+    symbols.extend(bars.windows(2).filter_map(status));
+    (lane_marks, without_overlaps(symbols))
 }
 
 /// Adds a line for an action. Its label is left out if it would overlap another one; the list has it.
-fn place_deed(deeds: &mut Vec<LaneMark>, x: f64, words: &str, class: &'static str) {
+fn add_mark(lane_marks: &mut Vec<LaneMark>, x: f64, words: &str, class: &'static str) {
     const MAX_LABEL_CHARS: usize = 22;
-    let last = deeds.iter().rfind(|deed| !deed.words.is_empty());
-    let has_room = last.is_none_or(|last| WORDS_WIDTH <= x - last.x);
+    let last = lane_marks.iter().rfind(|lane_mark| !lane_mark.words.is_empty());
+    let has_room = last.is_none_or(|last| LABEL_WIDTH <= x - last.x);
     let words = match words.chars().count() {
         _ if !has_room => String::new(),
         ..=MAX_LABEL_CHARS => words.to_owned(),
         _ => words.chars().take(MAX_LABEL_CHARS - 1).chain(['…']).collect(),
     };
-    deeds.push(LaneMark { x, words, class });
+    lane_marks.push(LaneMark { x, words, class });
 }
 
 /// Removes messages of the same kind between the same two servers if they are closer than a gap.
-fn thinned<'a>(messages: &[&'a Passage], sheet: Sheet, from: Time, gap: f64) -> Vec<&'a Passage> {
-    let lanes = sheet.lanes();
-    let mut last = vec![f64::MIN; CLASSES.len() * lanes * lanes];
+fn thinned<'a>(messages: &[&'a Passage], layout: Layout, from: Time, gap: f64) -> Vec<&'a Passage> {
+    let lanes = layout.lanes();
+    let mut last = vec![f64::MIN; ARROW_CLASSES.len() * lanes * lanes];
     let is_apart = |message: &&&Passage| {
-        let place = (sort(message) * lanes + sheet.lane(message.from)) * lanes + sheet.lane(message.to);
-        let x = sheet.x(message.sent, from);
-        let is_apart = gap <= x - last[place];
+        let index =
+            (class_index(message) * lanes + layout.lane(message.from)) * lanes + layout.lane(message.to);
+        let x = layout.x(message.sent, from);
+        let is_apart = gap <= x - last[index];
         if is_apart {
-            last[place] = x;
+            last[index] = x;
         }
         is_apart
     };
     messages.iter().filter(is_apart).copied().collect()
 }
 
-/// The kind of a message, as an index into [`CLASSES`].
-fn sort(message: &Passage) -> usize {
+/// The kind of a message, as an index into [`ARROW_CLASSES`].
+fn class_index(message: &Passage) -> usize {
     match message.what {
         _ if message.end.is_some_and(|end| end.lost.is_some()) => LOST,
         _ if message.is_routine => 0,
@@ -227,39 +228,40 @@ fn sort(message: &Passage) -> usize {
 }
 
 /// A symbol where a server has crashed, restarted, paused or resumed.
-fn status(pair: &[LaneBar]) -> Option<Sign> {
+fn status(pair: &[LaneBar]) -> Option<Symbol> {
     let [before, bar] = pair else { return None };
-    let (sign, _) = change(&before.stretch, &bar.stretch).filter(|_| before.lane == bar.lane)?;
-    Some(Sign { x: bar.x, lane: bar.lane, class: "status", words: sign.to_owned(), term: Term::ZERO })
+    let (symbol, _) = change(&before.stretch, &bar.stretch).filter(|_| before.lane == bar.lane)?;
+    Some(Symbol { x: bar.x, lane: bar.lane, class: "status", words: symbol.to_owned(), term: Term::ZERO })
 }
 
 /// Keeps the most important of overlapping symbols, and the latest of equals.
-fn apart(signs: Vec<Sign>) -> Vec<Sign> {
-    let weight = |sign: &Sign| SIGNS.iter().position(|class| *class == sign.class);
-    let mut kept: Vec<Sign> = Vec::new();
-    for sign in signs {
-        let near =
-            kept.iter().rposition(|known| known.lane == sign.lane && (sign.x - known.x).abs() < SIGN_WIDTH);
+fn without_overlaps(symbols: Vec<Symbol>) -> Vec<Symbol> {
+    let weight = |symbol: &Symbol| SYMBOL_CLASSES.iter().position(|class| *class == symbol.class);
+    let mut kept: Vec<Symbol> = Vec::new();
+    for symbol in symbols {
+        let near = kept
+            .iter()
+            .rposition(|known| known.lane == symbol.lane && (symbol.x - known.x).abs() < SYMBOL_WIDTH);
         match near {
-            Some(place) if weight(&kept[place]) <= weight(&sign) => kept[place] = sign,
+            Some(index) if weight(&kept[index]) <= weight(&symbol) => kept[index] = symbol,
             Some(_) => {}
-            None => kept.push(sign),
+            None => kept.push(symbol),
         }
     }
     kept
 }
 
-fn bars(sheet: Sheet, diagram: &SpaceTime, from: Time, until: Time) -> Vec<LaneBar> {
+fn bars(layout: Layout, diagram: &SpaceTime, from: Time, until: Time) -> Vec<LaneBar> {
     let mut bars: Vec<LaneBar> = Vec::new();
     for (lane, stretches) in diagram.lanes().iter().enumerate() {
         let first = stretches.partition_point(|stretch| stretch.since <= from).saturating_sub(1);
         let begun = stretches.iter().enumerate().skip(first);
-        for (place, stretch) in begun.take_while(|(_, stretch)| stretch.since <= until) {
-            let end = stretches.get(place + 1).map_or(until, |next| next.since).min(until);
-            let x = sheet.x(stretch.since.max(from), from);
-            let width = sheet.x(end, from) - x;
+        for (index, stretch) in begun.take_while(|(_, stretch)| stretch.since <= until) {
+            let end = stretches.get(index + 1).map_or(until, |next| next.since).min(until);
+            let x = layout.x(stretch.since.max(from), from);
+            let width = layout.x(end, from) - x;
             // A period that is too short to see is left out, and the next one starts in its place.
-            if 0.4 <= width || place + 1 == stretches.len() {
+            if 0.4 <= width || index + 1 == stretches.len() {
                 bars.push(LaneBar { x, width, lane, stretch: *stretch });
             }
         }
@@ -267,9 +269,9 @@ fn bars(sheet: Sheet, diagram: &SpaceTime, from: Time, until: Time) -> Vec<LaneB
     bars
 }
 
-fn draw_bar(sheet: Sheet, LaneBar { x, width, lane, stretch }: &LaneBar) -> Html {
+fn draw_bar(layout: Layout, LaneBar { x, width, lane, stretch }: &LaneBar) -> Html {
     let half = if stretch.status == Status::Leader { 6.5 } else { 3.5 };
-    let (x, width, y) = (px(*x), px(*width), sheet.y(*lane));
+    let (x, width, y) = (px(*x), px(*width), layout.y(*lane));
     if stretch.status == Status::Crashed {
         return html! { <path class="life crashed" d={format!("M{x} {}h{width}", px(y))} /> };
     }
@@ -286,8 +288,8 @@ fn draw_bar(sheet: Sheet, LaneBar { x, width, lane, stretch }: &LaneBar) -> Html
     }
 }
 
-fn draw_sign(sheet: Sheet, Sign { x, lane, class, words, term }: &Sign) -> Html {
-    let y = sheet.y(*lane);
+fn draw_symbol(layout: Layout, Symbol { x, lane, class, words, term }: &Symbol) -> Html {
+    let y = layout.y(*lane);
     let half = 4.0 + 3.4 * words.chars().count() as f64;
     let shape = match *class {
         "election" => format!("M{} {}l12 -12l12 12l-12 12z", px(x - 12.0), px(y)),
@@ -302,19 +304,19 @@ fn draw_sign(sheet: Sheet, Sign { x, lane, class, words, term }: &Sign) -> Html 
 }
 
 /// Round times that are far enough apart for their labels.
-fn times(sheet: Sheet, from: Time, until: Time) -> Vec<(f64, String)> {
-    const ROOM: f64 = 62.0;
-    let room_us = sheet.time(Time::ZERO, ROOM).as_micros();
+fn times(layout: Layout, from: Time, until: Time) -> Vec<(f64, String)> {
+    const MIN_SPACING: f64 = 62.0;
+    let spacing_us = layout.time(Time::ZERO, MIN_SPACING).as_micros();
     let mut steps = (3..).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
-    let step = steps.find(|step| room_us <= *step).unwrap_or(room_us);
+    let step = steps.find(|step| spacing_us <= *step).unwrap_or(spacing_us);
     let first = from.as_micros().div_ceil(step);
     let last = until.as_micros() / step;
     let at = |number: u64| Time::from_micros(number * step);
-    (first..=last).map(|number| (sheet.x(at(number), from), text::seconds(at(number)))).collect()
+    (first..=last).map(|number| (layout.x(at(number), from), text::seconds(at(number)))).collect()
 }
 
 /// The arrows of the causes and effects, with the numbers of the list below the diagram.
-fn chain(player: &Player, sheet: Sheet, diagram: &SpaceTime, from: Time) -> Html {
+fn chain(player: &Player, layout: Layout, diagram: &SpaceTime, from: Time) -> Html {
     let Some(story) = player.spotlight.story() else {
         return Html::default();
     };
@@ -322,7 +324,7 @@ fn chain(player: &Player, sheet: Sheet, diagram: &SpaceTime, from: Time) -> Html
     let consequences = story.consequences(&player.run);
     let numbered = story.causes.iter().zip(1..).chain(consequences.iter().zip(here + 2..));
     let arrows = numbered.filter_map(|(step, number)| {
-        let [a, b] = sheet.arrow(diagram.message(step.message?)?, from, diagram);
+        let [a, b] = layout.arrow(diagram.message(step.message?)?, from, diagram);
         // Not in the middle, where the arrows of a broadcast cross.
         let at = a.towards(b, 0.42);
         Some(html! {
@@ -344,27 +346,27 @@ pub(super) fn arrow(line: [Vector; 2]) -> String {
 }
 
 /// Messages in flight at the cursor: the part of the way behind them, and the part ahead.
-pub(super) fn flying(cx: &FeatureContext<State>) -> [String; 2] {
-    let (mut come, mut to_go) = (String::new(), String::new());
-    let (sheet, from, now) = (cx.state.sheet(cx.player.world()), cx.state.from, cx.player.world().now());
+pub(super) fn in_flight(cx: &FeatureContext<State>) -> [String; 2] {
+    let (mut traveled, mut remaining) = (String::new(), String::new());
+    let (layout, from, now) = (cx.state.layout(cx.player.world()), cx.state.from, cx.player.world().now());
     let is_hidden = |id| cx.state.message(Some(id)).is_some_and(|known| !cx.state.shows(known));
     for (id, flight) in cx.player.world().flights() {
-        let x = |at| sheet.x(at, from);
+        let x = |at| layout.x(at, from);
         let (x0, x1, x_now) = (x(flight.sent), x(flight.arrives), x(now));
-        if is_hidden(id) || x1.max(x_now) < 0.0 || f64::from(sheet.width) < x0 {
+        if is_hidden(id) || x1.max(x_now) < 0.0 || f64::from(layout.width) < x0 {
             continue;
         }
-        let [y0, y1] = [flight.packet.from(), flight.packet.to()].map(|end| sheet.y(sheet.lane(end)));
+        let [y0, y1] = [flight.packet.from(), flight.packet.to()].map(|end| layout.y(layout.lane(end)));
         // A held message stays where it was.
         let x_here = flight.held.map_or(x_now, x).min(x1);
         let part = if x1 <= x0 { 1.0 } else { ((x_here - x0) / (x1 - x0)).clamp(0.0, 1.0) };
         let here = Vector { x: x_here, y: y0 + (y1 - y0) * part };
-        draw_arrow(&mut come, [Vector { x: x0, y: y0 }, here], None);
+        draw_arrow(&mut traveled, [Vector { x: x0, y: y0 }, here], None);
         let is_late = flight.held.is_some() || x1 < x_now;
         let bound = if is_late { Vector { x: x_now, y: here.y } } else { Vector { x: x1, y: y1 } };
-        draw_arrow(&mut to_go, [here, bound], None);
+        draw_arrow(&mut remaining, [here, bound], None);
     }
-    [come, to_go]
+    [traveled, remaining]
 }
 
 fn cross(path: &mut String, Vector { x, y }: Vector) {
@@ -398,7 +400,7 @@ mod tests {
     }
 
     /// Waits for all events of the visible part.
-    fn known(page: &mut Page) {
+    fn wait_for_events(page: &mut Page) {
         while page.state::<State>().is_busy() {
             update(page, Command::Time(time::Command::Pass(0)));
         }
@@ -414,21 +416,25 @@ mod tests {
         update(&mut page, Command::Time(time::Command::Play));
         update(&mut page, Command::Time(time::Command::Pass(10_000)));
         update(&mut page, Command::Time(time::Command::Pause));
-        known(&mut page);
+        wait_for_events(&mut page);
         let diagram = page.state::<State>().diagram().expect("it is open");
         let arrows = arrows(&page.view_context().for_feature(), diagram);
         assert_eq!(arrows.counts[0], arrows.counts[1]);
         let lines = |path: &str| path.matches('M').count();
         assert_eq!(lines(&arrows.paths[LOST]) % 3, 0, "a line and a cross each");
         assert!(0 < lines(&arrows.paths[LOST]) && 0 < lines(&arrows.paths[0]));
-        let (sheet, (from, until)) =
-            (page.state::<State>().sheet(page.world()), page.state::<State>().drawing());
-        let bars = bars(sheet, diagram, from, until);
-        let (deeds, signs) = marks(sheet, diagram, &bars, from, until);
-        assert!(deeds.iter().any(|deed| deed.words == format!("crash {other}") && deed.class == "deed"));
+        let (layout, (from, until)) =
+            (page.state::<State>().layout(page.world()), page.state::<State>().drawing());
+        let bars = bars(layout, diagram, from, until);
+        let (lane_marks, symbols) = marks(layout, diagram, &bars, from, until);
+        assert!(
+            lane_marks
+                .iter()
+                .any(|lane_mark| lane_mark.words == format!("crash {other}") && lane_mark.class == "deed")
+        );
         let lane = usize::from(other.number()) - 1;
         assert!(bars.iter().any(|bar| bar.lane == lane && bar.stretch.status == Status::Crashed));
-        assert!(signs.iter().any(|sign| sign.lane == lane && sign.words == "✕"));
+        assert!(symbols.iter().any(|symbol| symbol.lane == lane && symbol.words == "✕"));
     }
 
     #[test]
@@ -437,7 +443,7 @@ mod tests {
         for _ in 0..8 {
             update(&mut page, Command::SpaceTime(space_time::Command::ZoomOut));
         }
-        known(&mut page);
+        wait_for_events(&mut page);
         let diagram = page.state::<State>().diagram().expect("it is open");
         let arrows = arrows(&page.view_context().for_feature(), diagram);
         let [all, drawn] = arrows.counts;

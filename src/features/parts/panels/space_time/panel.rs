@@ -50,14 +50,14 @@ fn heading(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 
 /// The names of the lanes, which are buttons that select the servers.
 fn names(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let sheet = cx.state.sheet(cx.player.world());
-    let at = |lane: usize| style(format!("top:{}px", (sheet.y(lane) - 14.0).round() as i64));
+    let layout = cx.state.layout(cx.player.world());
+    let at = |lane: usize| style(format!("top:{}px", (layout.y(lane) - 14.0).round() as i64));
     let state_of = |host: &Host| if host.is_paused() { "paused" } else { host.status().name() };
     let hosts = cx.player.world().hosts();
     html! {
         <div class="lane-names">
-            for (place, host) in hosts.iter().enumerate() {
-                <button type="button" class={classes!("plain", term_class(host.term()))} ~style={at(place)}
+            for (lane, host) in hosts.iter().enumerate() {
+                <button type="button" class={classes!("plain", term_class(host.term()))} ~style={at(lane)}
                     aria-pressed={(cx.player.selected_server() == Some(host.id())).to_string()}
                     aria-label={format!("Select {}, {}, term {}", host.id(), state_of(host), host.term())}
                     onclick={click(look::Command::Select(host.id()), on)}>
@@ -94,21 +94,21 @@ impl Backdrop for SpaceTimeView {
             let is_known = cx.player.is_playing()
                 || state.diagram().is_some_and(|diagram| diagram.version() == drawing.version);
             let covers = drawing.from <= state.from && state.until() <= drawing.until;
-            is_known && covers && drawing.sheet == state.sheet(cx.player.world())
+            is_known && covers && drawing.layout == state.layout(cx.player.world())
         })
     }
 
     fn show(&self, cx: &ViewContext, on: &Callback<Command>) -> Html {
         let cx = cx.for_feature::<State>();
-        let (from, sheet) = (cx.state.from, cx.state.sheet(cx.player.world()));
+        let (from, layout) = (cx.state.from, cx.state.layout(cx.player.world()));
         let words = AttrValue::from(words::pointed(&cx));
         let note = self.drawing.as_ref().map_or("", |drawing| &drawing.note);
         html! {
             <div key="space-time" role="group" class="space-time" aria-label="Space–time diagram">
                 { self.heading.show("heading") }
-                <div class="strip" ~style={style(format!("min-height:{}px", sheet.lowest() as i64))}>
+                <div class="strip" ~style={style(format!("min-height:{}px", layout.min_height() as i64))}>
                     { self.names.show("names") }
-                    <Diagram drawing={self.drawing.clone()} {from} {sheet} words={&words} overlay={overlay(&cx)} {on} />
+                    <Diagram drawing={self.drawing.clone()} {from} {layout} words={&words} overlay={overlay(&cx)} {on} />
                 </div>
                 <div class="strip-foot">
                     <p class="strip-words" aria-hidden="true">

@@ -31,12 +31,12 @@ pub struct State {
 
 /// The zoom levels: the length of the visible part in milliseconds.
 const SPANS_MS: [u64; 11] = [10, 20, 50, 120, 250, 500, 1_000, 2_500, 5_000, 10_000, 30_000];
-/// The first zoom level, at which a round trip takes a tenth of the width.
-const FIRST_ZOOM: usize = 3;
-/// The most events to replay per frame. Missing ones follow with the next frames.
+/// The initial zoom level, at which a round trip takes a tenth of the width.
+const INITIAL_ZOOM: usize = 3;
+/// The maximum number of events to replay per frame. Missing ones follow with the next frames.
 const MAX_STEPS: u64 = 600;
 /// How close the pointer must be to an arrow, in pixels.
-const NEAR: f64 = 8.0;
+const HIT_DISTANCE: f64 = 8.0;
 
 /// A position in the diagram, in pixels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -51,7 +51,7 @@ impl Default for State {
     fn default() -> State {
         State {
             from: Time::ZERO,
-            zoom: FIRST_ZOOM,
+            zoom: INITIAL_ZOOM,
             is_pinned: false,
             hides_routine: false,
             size: (420, 240),
@@ -90,7 +90,7 @@ impl Feature for State {
         let run = &player.run;
         self.on_step(run);
         if !self.is_pinned {
-            self.keep_in_sight(run.world().now());
+            self.scroll_into_view(run.world().now());
         }
         screen.tools.window = Some([self.from, self.until()]);
         let (from, until) = self.drawing();
@@ -109,8 +109,8 @@ impl State {
         Duration::from_millis(SPANS_MS[self.zoom])
     }
 
-    /// A fraction of that.
-    pub(super) fn part(&self, parts: u64) -> Duration {
+    /// The length of the visible part, divided by `parts`.
+    pub(super) fn span_fraction(&self, parts: u64) -> Duration {
         Duration::from_micros(self.span().as_micros() / parts)
     }
 
@@ -133,34 +133,35 @@ impl State {
     }
 
     /// The layout for a world.
-    pub(crate) fn sheet(&self, world: &World) -> Sheet {
+    pub(crate) fn layout(&self, world: &World) -> Layout {
         let (width, height) = self.size;
-        Sheet { width, height, span: self.span(), servers: world.hosts().len() }
+        Layout { width, height, span: self.span(), servers: world.hosts().len() }
     }
 
     /// Scrolls so that the cursor is visible. During playback the cursor stays in place and everything else
     /// moves.
-    fn keep_in_sight(&mut self, now: Time) {
-        if now < self.from + self.part(20) {
-            self.from = now - self.part(2);
-        } else if self.until() - self.part(4) < now {
-            self.from = now + self.part(4) - self.span();
+    fn scroll_into_view(&mut self, now: Time) {
+        if now < self.from + self.span_fraction(20) {
+            self.from = now - self.span_fraction(2);
+        } else if self.until() - self.span_fraction(4) < now {
+            self.from = now + self.span_fraction(4) - self.span();
         }
     }
 
     /// Zooms in with -1, and out with 1. The cursor keeps its position, or else the middle.
     pub(super) fn zoom(&mut self, by: isize, player: &Player) {
         let now = player.world().now();
-        let fix = if self.from <= now && now <= self.until() { now } else { self.from + self.part(2) };
-        let (before, ahead) = (self.span().as_micros(), fix.since(self.from).as_micros());
+        let anchor =
+            if self.from <= now && now <= self.until() { now } else { self.from + self.span_fraction(2) };
+        let (before, ahead) = (self.span().as_micros(), anchor.since(self.from).as_micros());
         self.zoom = self.zoom.saturating_add_signed(by).min(SPANS_MS.len() - 1);
-        self.from = fix - Duration::from_micros(ahead * self.span().as_micros() / before);
+        self.from = anchor - Duration::from_micros(ahead * self.span().as_micros() / before);
     }
 }
 
 /// The layout, in pixels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Sheet {
+pub(crate) struct Layout {
     /// The width of the visible part.
     pub width: u32,
     height: u32,
@@ -168,11 +169,11 @@ pub(crate) struct Sheet {
     servers: usize,
 }
 
-impl Sheet {
+impl Layout {
     /// The height of the axis.
     pub(crate) const TOP: f64 = 34.0;
-    const NARROWEST: f64 = 24.0;
-    const BROADEST: f64 = 46.0;
+    const MIN_PITCH: f64 = 24.0;
+    const MAX_PITCH: f64 = 46.0;
 
     /// The number of lanes: one for each server, and one for the clients.
     pub(crate) fn lanes(self) -> usize {
@@ -181,23 +182,23 @@ impl Sheet {
 
     /// The distance between two lanes.
     pub(crate) fn pitch(self) -> f64 {
-        let all = f64::from(self.height) - Sheet::TOP;
-        (all / self.lanes() as f64).clamp(Sheet::NARROWEST, Sheet::BROADEST)
+        let all = f64::from(self.height) - Layout::TOP;
+        (all / self.lanes() as f64).clamp(Layout::MIN_PITCH, Layout::MAX_PITCH)
     }
 
-    /// The smallest possible height.
-    pub(crate) fn lowest(self) -> f64 {
-        Sheet::TOP + self.lanes() as f64 * Sheet::NARROWEST
+    /// The minimum height.
+    pub(crate) fn min_height(self) -> f64 {
+        Layout::TOP + self.lanes() as f64 * Layout::MIN_PITCH
     }
 
     /// The height with all lanes.
     pub(crate) fn height(self) -> f64 {
-        Sheet::TOP + self.lanes() as f64 * self.pitch()
+        Layout::TOP + self.lanes() as f64 * self.pitch()
     }
 
     /// The middle of a lane.
     pub(crate) fn y(self, lane: usize) -> f64 {
-        Sheet::TOP + (lane as f64 + 0.5) * self.pitch()
+        Layout::TOP + (lane as f64 + 0.5) * self.pitch()
     }
 
     /// The lane of a server or client.
@@ -248,11 +249,11 @@ impl Sheet {
 
 impl State {
     /// Explains the message at a position, or goes to the time there.
-    pub(super) fn press(&self, spot: Pixel, player: &mut Player, screen: &mut Screen) {
-        let time = self.sheet(player.world()).time(self.from, spot.x.into());
-        match self.message_at(spot, player) {
+    pub(super) fn press(&self, pixel: Pixel, player: &mut Player, screen: &mut Screen) {
+        let time = self.layout(player.world()).time(self.from, pixel.x.into());
+        match self.message_at(pixel, player) {
             None => player.drag_to(time.min(player.run.end().at)),
-            id => self.tell(id, player, screen),
+            id => self.explain(id, player, screen),
         }
     }
 
@@ -276,7 +277,7 @@ impl State {
         self.diagram().into_iter().flat_map(SpaceTime::messages).filter(|message| self.shows(message))
     }
 
-    /// Those between two times.
+    /// The messages with a visible arrow between two times.
     pub(super) fn messages_between(&self, from: Time, until: Time) -> impl Iterator<Item = &Passage> {
         let begun = self.messages().filter(move |message| message.sent <= until);
         begun.filter(move |message| message.end.is_none_or(|end| from <= end.moment.at))
@@ -288,22 +289,22 @@ impl State {
     }
 
     /// The message with the arrow closest to a position, if one is close enough.
-    pub(super) fn message_at(&self, spot: Pixel, player: &Player) -> Option<MessageId> {
+    pub(super) fn message_at(&self, pixel: Pixel, player: &Player) -> Option<MessageId> {
         let diagram = self.diagram()?;
-        let (sheet, from) = (self.sheet(player.world()), self.from);
-        let at = Vector { x: spot.x.into(), y: spot.y.into() };
-        let [first, last] = [-NEAR, NEAR].map(|near| sheet.time(from, at.x + near));
-        let far = |message: &Passage| {
-            let [start, end] = sheet.arrow(message, from, diagram);
+        let (layout, from) = (self.layout(player.world()), self.from);
+        let at = Vector { x: pixel.x.into(), y: pixel.y.into() };
+        let [first, last] = [-HIT_DISTANCE, HIT_DISTANCE].map(|near| layout.time(from, at.x + near));
+        let distance = |message: &Passage| {
+            let [start, end] = layout.arrow(message, from, diagram);
             at.distance_to_line(start, end)
         };
-        let all = self.messages_between(first, last).map(|message| (far(message), message.id));
+        let all = self.messages_between(first, last).map(|message| (distance(message), message.id));
         let nearest = all.min_by(|one, other| one.0.total_cmp(&other.0));
-        nearest.filter(|(far, _)| *far <= NEAR).map(|(_, id)| id)
+        nearest.filter(|(distance, _)| *distance <= HIT_DISTANCE).map(|(_, id)| id)
     }
 
     /// Selects a message in flight. For any other message, goes to its end and explains it.
-    pub(super) fn tell(&self, id: Option<MessageId>, player: &mut Player, screen: &mut Screen) {
+    pub(super) fn explain(&self, id: Option<MessageId>, player: &mut Player, screen: &mut Screen) {
         match self.message(id) {
             Some(&Passage { id, .. }) if player.world().flight(id).is_some() => {
                 screen.then(look::Command::SelectMessage(id));
@@ -329,8 +330,8 @@ impl State {
         let Some(here) = self.message(self.pointed) else {
             return self.next_sent(down);
         };
-        let sheet = self.sheet(player.world());
-        let (own, lane) = (sheet.lane(here.from), |message: &Passage| sheet.lane(message.from));
+        let layout = self.layout(player.world());
+        let (own, lane) = (layout.lane(here.from), |message: &Passage| layout.lane(message.from));
         let apart = |message: &Passage| message.sent.as_micros().abs_diff(here.sent.as_micros());
         let is_further = |other: &&Passage| if down { own < lane(other) } else { lane(other) < own };
         let near = self.messages().filter(is_further).filter(|other| apart(other) <= self.span().as_micros());
@@ -344,7 +345,7 @@ impl State {
         };
         self.pointed = Some(id);
         if sent < self.from || self.until() < sent {
-            self.pan_to(sent - self.part(3), player);
+            self.pan_to(sent - self.span_fraction(3), player);
         }
     }
 }
@@ -377,7 +378,7 @@ mod tests {
         page
     }
 
-    fn known(page: &mut Page) {
+    fn wait_for_events(page: &mut Page) {
         while page.state::<State>().is_busy() {
             update(page, Command::Time(time::Command::Pass(0)));
         }
@@ -419,14 +420,14 @@ mod tests {
     #[test]
     fn live_and_replayed_events_are_the_same_and_a_closed_panel_costs_nothing() {
         let mut page = page();
-        known(&mut page);
+        wait_for_events(&mut page);
         let diagram = page.state::<State>().diagram().expect("it is open");
         let listened: Vec<Passage> = diagram.messages().cloned().collect();
         assert!(20 < listened.len(), "{}", listened.len());
         update(&mut page, Command::Look(look::Command::Open(Tab::Why)));
         assert!(page.state::<State>().diagram().is_none() && !page.state::<State>().is_busy());
         update(&mut page, Command::Look(look::Command::Open(Tab::SpaceTime)));
-        known(&mut page);
+        wait_for_events(&mut page);
         let replayed: Vec<Passage> =
             page.state::<State>().diagram().expect("it is open").messages().cloned().collect();
         assert_eq!(replayed, listened);
@@ -436,16 +437,16 @@ mod tests {
     fn clicking_an_arrow_explains_it_or_selects_the_message_in_flight() {
         let mut page = page();
         look(&mut page, space_time::Command::Measure(600, 240));
-        known(&mut page);
-        let (sheet, from) = (page.state::<State>().sheet(page.world()), page.state::<State>().from);
+        wait_for_events(&mut page);
+        let (layout, from) = (page.state::<State>().layout(page.world()), page.state::<State>().from);
         let diagram = page.state::<State>().diagram().expect("it is open");
         let seen = diagram.messages().rfind(|message| message.end.is_some() && from <= message.sent);
         let arrived = seen.expect("a heartbeat comes every 50 ms").clone();
-        let [a, b] = sheet.arrow(&arrived, from, diagram);
-        let spot = Pixel { x: ((a.x + b.x) / 2.0) as i32, y: ((a.y + b.y) / 2.0) as i32 };
-        look(&mut page, space_time::Command::Hover(Some(spot)));
+        let [a, b] = layout.arrow(&arrived, from, diagram);
+        let pixel = Pixel { x: ((a.x + b.x) / 2.0) as i32, y: ((a.y + b.y) / 2.0) as i32 };
+        look(&mut page, space_time::Command::Hover(Some(pixel)));
         let pointed = page.state::<State>().pointed.expect("an arrow is there");
-        look(&mut page, space_time::Command::Press(spot));
+        look(&mut page, space_time::Command::Press(pixel));
         let end = page
             .state::<space_time::State>()
             .diagram()
@@ -457,32 +458,32 @@ mod tests {
         update(&mut page, Command::Time(time::Command::PreviousEvent));
         assert!(page.world().flight(pointed).is_some());
         page.state_mut::<State>().pointed = Some(pointed);
-        look(&mut page, space_time::Command::Tell);
+        look(&mut page, space_time::Command::Explain);
         assert_eq!(page.selection, Some(Selected::Message(pointed)));
     }
 
     #[test]
     fn the_arrow_keys_select_messages_in_the_order_of_sending() {
         let mut page = page();
-        known(&mut page);
+        wait_for_events(&mut page);
         let mut seen: Vec<MessageId> = Vec::new();
         for _ in 0..8 {
-            look(&mut page, space_time::Command::Walk(false));
+            look(&mut page, space_time::Command::SelectNext(false));
             seen.extend(page.state::<State>().pointed);
-            known(&mut page);
+            wait_for_events(&mut page);
         }
         assert!(seen.len() == 8 && seen.is_sorted_by(|one, next| next < one), "{seen:?}");
-        look(&mut page, space_time::Command::Walk(true));
+        look(&mut page, space_time::Command::SelectNext(true));
         assert_eq!(page.state::<State>().pointed, Some(seen[6]));
         look(&mut page, space_time::Command::Heartbeats);
         page.state_mut::<State>().pointed = None;
-        look(&mut page, space_time::Command::Walk(false));
+        look(&mut page, space_time::Command::SelectNext(false));
         let diagram = page.state::<State>().diagram().expect("it is open");
         assert!(
             page.state::<space_time::State>()
                 .pointed
                 .and_then(|id| diagram.message(id))
-                .is_none_or(|told| !told.is_routine)
+                .is_none_or(|message| !message.is_routine)
         );
     }
 }

@@ -4,19 +4,19 @@ use experiment::{Passage, SpaceTime, SpaceTimeMark, SpaceTimeMarkKind, Stretch, 
 use sim::{LossCause, Status, sorted_places};
 
 use super::State;
-use super::state::Sheet;
+use super::state::Layout;
 use crate::features::prelude::*;
 
-/// The most lines in the description.
+/// The maximum number of lines in the description.
 const MAX_LINES: usize = 60;
 
 /// The message under the pointer.
 pub(super) fn pointed(cx: &FeatureContext<State>) -> String {
-    cx.state.message(cx.state.pointed).map_or_else(String::new, tell)
+    cx.state.message(cx.state.pointed).map_or_else(String::new, describe_message)
 }
 
 /// What the diagram leaves out, given the number of messages and of arrows, and the distance between these in pixels.
-pub(super) fn note(diagram: &SpaceTime, sheet: Sheet, [all, drawn]: [usize; 2], gap: f64) -> String {
+pub(super) fn note(diagram: &SpaceTime, layout: Layout, [all, drawn]: [usize; 2], gap: f64) -> String {
     if diagram.is_full() {
         let end = text::seconds(diagram.until().at);
         return format!("Too many events for one picture, so it ends at {end} s. Zoom in to see more.");
@@ -26,7 +26,7 @@ pub(super) fn note(diagram: &SpaceTime, sheet: Sheet, [all, drawn]: [usize; 2], 
     }
     let all = text::count(all as u64, "message", "messages");
     let drawn = text::count(drawn as u64, "arrow", "arrows");
-    let gap = text::millis(sheet.time(Time::ZERO, gap).since(Time::ZERO));
+    let gap = text::millis(layout.time(Time::ZERO, gap).since(Time::ZERO));
     format!("{all} shown as {drawn}. Similar messages within {gap} share an arrow.")
 }
 
@@ -40,32 +40,32 @@ pub(super) fn list(cx: &FeatureContext<State>) -> Vec<String> {
     let is_in = |at: Time| from <= at && at <= until;
     let marks = diagram.marks().filter(|mark| is_in(mark.moment.at));
     let stops = stops(diagram).filter(|(at, _)| is_in(*at));
-    let lines = marks.map(|mark| (mark.moment.at, mark_told(mark))).chain(stops);
+    let lines = marks.map(|mark| (mark.moment.at, describe_mark(mark))).chain(stops);
     let mut lines: Vec<(Time, String)> = lines.take(MAX_LINES).collect();
-    let tells = |message: &&Passage| {
+    let is_notable = |message: &&Passage| {
         is_in(message.sent) && !message.is_routine
             || message.end.is_some_and(|end| end.lost.is_some() && is_in(end.moment.at))
     };
-    let mut messages = diagram.messages().filter(tells);
+    let mut messages = diagram.messages().filter(is_notable);
     let free = MAX_LINES - lines.len();
-    lines.extend(messages.by_ref().take(free).map(|message| (message.sent, tell(message))));
+    lines.extend(messages.by_ref().take(free).map(|message| (message.sent, describe_message(message))));
     let left = messages.count();
     let order = sorted_places(lines.iter().map(|(at, _)| at.as_micros()));
     let now = cx.player.world().now();
-    let line = |place: usize| {
-        let (at, words) = &lines[place];
+    let line = |index: usize| {
+        let (at, words) = &lines[index];
         let ahead = if now < *at { ", after the cursor" } else { "" };
         format!("{} s: {words}{ahead}", text::seconds(*at))
     };
-    let mut told: Vec<String> = order.map(line).collect();
+    let mut descriptions: Vec<String> = order.map(line).collect();
     if left != 0 {
-        told.push(format!("and {}", text::count(left as u64, "more message", "more messages")));
+        descriptions.push(format!("and {}", text::count(left as u64, "more message", "more messages")));
     }
-    if told.is_empty() {
+    if descriptions.is_empty() {
         let [from, until] = [from, until].map(text::seconds);
-        told.push(format!("There are only heartbeats from {from} s to {until} s."));
+        descriptions.push(format!("There are only heartbeats from {from} s to {until} s."));
     }
-    told
+    descriptions
 }
 
 /// When servers stopped and started.
@@ -89,7 +89,7 @@ pub(super) fn change(before: &Stretch, after: &Stretch) -> Option<(&'static str,
     }
 }
 
-fn mark_told(mark: &SpaceTimeMark) -> String {
+fn describe_mark(mark: &SpaceTimeMark) -> String {
     match &mark.kind {
         SpaceTimeMarkKind::Election(server, term) => format!("{server} starts an election in term {term}"),
         SpaceTimeMarkKind::Leads(server, term) => format!("{server} becomes the leader in term {term}"),
@@ -101,7 +101,7 @@ fn mark_told(mark: &SpaceTimeMark) -> String {
 }
 
 /// A message in words: *S3 → S2: 1 entry, term 3; it arrives at 12.412 s*.
-fn tell(message: &Passage) -> String {
+fn describe_message(message: &Passage) -> String {
     let (from, to) = (text::endpoint(message.from), text::endpoint(message.to));
     let what = what(message);
     let term =

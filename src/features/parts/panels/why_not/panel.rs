@@ -3,7 +3,7 @@
 use scenario::{Question, Sentence};
 
 use super::State;
-use super::question::{alike, question, subject, subjects};
+use super::question::{question, questions_about_same_subject, subject, subjects};
 use crate::features::prelude::*;
 use crate::features::shared::draw::menu;
 use crate::features::why_not;
@@ -14,15 +14,16 @@ fn answer(cx: &FeatureContext<State>) -> Vec<Sentence> {
     scenario::why_not_after(cx.player.world(), cx.player.run.judges(), question(cx.player))
 }
 
-/// The panel.
+/// The *Why not?* panel.
 pub(super) fn why_not(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use why_not::Command::{Ask, AskOfChoice};
     let (question, is_asked) = (question(cx.player), cx.player.asked.is_some());
     let subjects = subjects(cx.player.world());
     let chosen = subjects.iter().copied().find(|known| subject(*known) == subject(question));
     let who = subjects.into_iter().map(|known| (text::endpoint(subject(known)), Ask(known).into()));
-    let what =
-        alike(cx.player.world(), question).into_iter().map(|known| (predicate(known), Ask(known).into()));
+    let what = questions_about_same_subject(cx.player.world(), question)
+        .into_iter()
+        .map(|known| (predicate(known), Ask(known).into()));
     html! {
         <div role="group" class="why-not" aria-label={question.to_string()}>
             <div class="heading filters">

@@ -29,8 +29,8 @@ pub(crate) fn subjects(world: &World) -> Vec<Question> {
 }
 
 /// All questions about the same server or client, including this one.
-pub(crate) fn alike(world: &World, question: Question) -> Vec<Question> {
-    /// The most entries to choose from.
+pub(crate) fn questions_about_same_subject(world: &World, question: Question) -> Vec<Question> {
+    /// The maximum number of entries to choose from.
     const MAX_ENTRIES: u64 = 4;
     let Endpoint::Server(server) = subject(question) else {
         return vec![question];
@@ -126,9 +126,9 @@ mod tests {
         assert_eq!(subjects[3], Question::Answers(World::VISITOR));
         let [leads, stands, commits] =
             [Question::Leads(leader), Question::Stands(leader), Question::Commits(leader, LogIndex(1))];
-        assert_eq!(alike(page.world(), leads), [leads, stands, commits]);
-        assert_eq!(alike(page.world(), subjects[3]), [subjects[3]]);
+        assert_eq!(questions_about_same_subject(page.world(), leads), [leads, stands, commits]);
+        assert_eq!(questions_about_same_subject(page.world(), subjects[3]), [subjects[3]]);
         let far = Question::Commits(leader, LogIndex(9));
-        assert!(alike(page.world(), far).contains(&far));
+        assert!(questions_about_same_subject(page.world(), far).contains(&far));
     }
 }

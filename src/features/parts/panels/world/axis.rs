@@ -31,12 +31,12 @@ pub(super) fn timing(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
 
 /// The command of a handle when it is released.
 fn set(timing: Timing, handle: Handle) -> Command {
-    let (dial, value) = match handle {
+    let (setting, value) = match handle {
         Handle::BroadcastMin | Handle::BroadcastMax => (WorldSetting::Latency(Ways::All), timing.latency),
         Handle::Heartbeat => (WorldSetting::Of(HeartbeatInterval), Value::one(timing.heartbeat)),
         Handle::TimeoutMin | Handle::TimeoutMax => (WorldSetting::Of(ElectionTimeout), timing.timeout),
     };
-    Command::World(world::Command::Set(dial, Some(value)))
+    Command::World(world::Command::Set(setting, Some(value)))
 }
 
 #[derive(PartialEq, Properties)]
@@ -46,9 +46,9 @@ struct AxisProps {
     on: Callback<Dragged>,
 }
 
-/// From one millisecond to a hundred seconds.
-const FROM: u64 = 1_000;
-const TO: u64 = 100_000_000;
+/// The start of the axis, which runs from one millisecond to a hundred seconds.
+const MIN_US: u64 = 1_000;
+const MAX_US: u64 = 100_000_000;
 const DECADES: u32 = 5;
 /// The positions of the rows for broadcast, heartbeat and timeout, and the height of their bands.
 const ROWS: [u32; 3] = [46, 88, 130];
@@ -61,13 +61,13 @@ fn Axis(AxisProps { timing, on }: &AxisProps) -> Html {
     let draft = use_state_eq(|| None::<Dragged>);
     let node = use_node_ref();
     let shown = draft.map_or(*timing, |(handle, to)| timing.moved(handle, to));
-    let handle = |about| draw_handle(about, shown, &draft, &node, on);
-    let ([class, sign], word, why) = said(shown.verdict());
+    let handle = |spec| draw_handle(spec, shown, &draft, &node, on);
+    let ([class, symbol], word, why) = describe_verdict(shown.verdict());
     html! {
         <>
             <div class="heading">
                 <h3>{ "Timing" }</h3>
-                <b class={classes!("pill", class)} data-timing={class}>{ sign }{ " " }{ word }</b>
+                <b class={classes!("pill", class)} data-timing={class}>{ symbol }{ " " }{ word }</b>
                 <small>{ "§5.6: broadcast ≪ election timeout ≪ time between crashes" }</small>
             </div>
             <div class="axis">
@@ -88,8 +88,8 @@ fn Axis(AxisProps { timing, on }: &AxisProps) -> Html {
     }
 }
 
-/// The verdict of §5.6: its class and sign, its name, and the reason.
-const fn said(verdict: TimingVerdict) -> ([&'static str; 2], &'static str, &'static str) {
+/// The verdict of §5.6: its class and symbol, its name, and the reason.
+const fn describe_verdict(verdict: TimingVerdict) -> ([&'static str; 2], &'static str, &'static str) {
     let (steady, tight, broken) = (["steady", "✓"], ["tight", "!"], ["cannot-hold", "✕"]);
     match verdict {
         TimingVerdict::Steady => (
@@ -140,9 +140,9 @@ fn scale() -> Html {
 
 /// The ratio between timeout and broadcast.
 fn gap(timing: Timing) -> Html {
-    let (from, to) = (place(timing.broadcast().max), place(timing.timeout.min));
+    let (from, to) = (position(timing.broadcast().max), position(timing.timeout.min));
     let (left, right) = (from.min(to), from.max(to));
-    let times = match timing.tenfold() {
+    let times = match timing.ratio_in_tenths() {
         tenths if tenths < 100 => format!("{}.{} ×", tenths / 10, tenths % 10),
         tenths => format!("{} ×", tenths / 10),
     };
@@ -160,7 +160,7 @@ fn gap(timing: Timing) -> Html {
 }
 
 fn band(row: usize, name: &str, length: Value) -> Html {
-    let (from, to) = (place(length.min), place(length.max));
+    let (from, to) = (position(length.min), position(length.max));
     let y = ROWS[row];
     // There is no room beside the band on a phone, so the label is above it, on the side with more space.
     let (x, class) = if from < 50.0 { (from, "start") } else { (to, "end") };
@@ -177,14 +177,20 @@ type Dragged = (Handle, u64);
 type DragState = UseStateHandle<Option<Dragged>>;
 
 /// A listener that reads or changes the draft.
-fn listen<E>(draft: &DragState, hear: impl Fn(E, &DragState) + 'static) -> Callback<E> {
+fn listen<E>(draft: &DragState, handler: impl Fn(E, &DragState) + 'static) -> Callback<E> {
     let draft = draft.clone();
-    Callback::from(move |event| hear(event, &draft))
+    Callback::from(move |event| handler(event, &draft))
 }
 
-fn draw_handle(about: Grip, shown: Timing, draft: &DragState, svg: &NodeRef, on: &Callback<Dragged>) -> Html {
-    let (handle, id, name, row, [grip, hit]) = about;
-    let (at, svg, on) = (shown.place(handle), svg.clone(), on.clone());
+fn draw_handle(
+    spec: HandleSpec,
+    shown: Timing,
+    draft: &DragState,
+    svg: &NodeRef,
+    on: &Callback<Dragged>,
+) -> Html {
+    let (handle, id, name, row, [grip, hit]) = spec;
+    let (at, svg, on) = (shown.value_of(handle), svg.clone(), on.clone());
     let onpointerdown = listen(draft, move |event: PointerEvent, draft| {
         if event.button() == 0 {
             // If this fails, the drag ends at the edge of the handle.
@@ -211,19 +217,19 @@ fn draw_handle(about: Grip, shown: Timing, draft: &DragState, svg: &NodeRef, on:
             draft.set(Some((handle, to)));
         }
     });
-    let let_go = listen(draft, move |(), draft| {
+    let release = listen(draft, move |(), draft| {
         if let Some(dragged) = **draft {
             draft.set(None);
             on.emit(dragged);
         }
     });
-    let onpointerup = let_go.reform(|_: PointerEvent| ());
-    let onkeyup = let_go.reform(|_: KeyboardEvent| ());
-    let onfocusout = let_go.reform(|_: FocusEvent| ());
+    let onpointerup = release.reform(|_: PointerEvent| ());
+    let onkeyup = release.reform(|_: KeyboardEvent| ());
+    let onfocusout = release.reform(|_: FocusEvent| ());
     html! {
-        <svg class="handle" x={percent(place(at))} y={(ROWS[row] + BAND / 2).to_string()} overflow="visible">
-            <g role="slider" tabindex="0" data-handle={id} aria-label={name} aria-valuemin={millis(FROM)}
-                aria-valuemax={millis(TO)} aria-valuenow={millis(at.clamp(FROM, TO))} aria-valuetext={told(handle, shown)}
+        <svg class="handle" x={percent(position(at))} y={(ROWS[row] + BAND / 2).to_string()} overflow="visible">
+            <g role="slider" tabindex="0" data-handle={id} aria-label={name} aria-valuemin={millis(MIN_US)}
+                aria-valuemax={millis(MAX_US)} aria-valuenow={millis(at.clamp(MIN_US, MAX_US))} aria-valuetext={value_text(handle, shown)}
                 {onpointerdown} {onpointermove} {onpointerup} {onpointercancel} {onkeydown} {onkeyup} {onfocusout}>
                 <title>{ name }</title>
                 <rect class="grip" x={grip} y="-12" width="9" height="24" rx="3.5" />
@@ -239,11 +245,11 @@ const BEFORE: [&str; 2] = ["-9", "-30"];
 const CENTERED: [&str; 2] = ["-4.5", "-15"];
 const AFTER: [&str; 2] = ["0", "0"];
 
-/// A handle with its id, its name, its row, and its place beside the value.
-type Grip = (Handle, &'static str, &'static str, usize, [&'static str; 2]);
+/// A handle with its id, its name, its row, and its offsets from the value.
+type HandleSpec = (Handle, &'static str, &'static str, usize, [&'static str; 2]);
 
-/// All of them, from left to right.
-pub(super) const HANDLES: [Grip; 5] = [
+/// All handles, from left to right.
+pub(super) const HANDLES: [HandleSpec; 5] = [
     (Handle::BroadcastMin, "broadcast-min", "Fastest broadcast", 0, BEFORE),
     (Handle::BroadcastMax, "broadcast-max", "Slowest broadcast", 0, AFTER),
     (Handle::Heartbeat, "heartbeat", "Heartbeat", 1, CENTERED),
@@ -252,7 +258,7 @@ pub(super) const HANDLES: [Grip; 5] = [
 ];
 
 /// The value of a handle and its effect, for screen readers.
-fn told(handle: Handle, timing: Timing) -> String {
+fn value_text(handle: Handle, timing: Timing) -> String {
     let length = |micros| write(SettingUnit::Span, Value::one(micros));
     let parts = |travels, writes| format!(": {} each way and {} to write", length(travels), length(writes));
     let made_of = match handle {
@@ -260,17 +266,17 @@ fn told(handle: Handle, timing: Timing) -> String {
         Handle::BroadcastMax => parts(timing.latency.max, timing.disk.max),
         _ => String::new(),
     };
-    let (_, verdict, _) = said(timing.verdict());
-    format!("{}{made_of}; {verdict}", length(timing.place(handle)))
+    let (_, verdict, _) = describe_verdict(timing.verdict());
+    format!("{}{made_of}; {verdict}", length(timing.value_of(handle)))
 }
 
 /// The value that a key moves a handle to: the next round number, or five further.
 fn moved(key: &str, at: u64) -> Option<u64> {
-    let stops = decades(FROM, TO);
+    let stops = decades(MIN_US, MAX_US);
     let below = stops.partition_point(|stop| *stop < at);
     let above = stops.partition_point(|stop| *stop <= at);
     let last = stops.len() - 1;
-    let place = match key {
+    let index = match key {
         "ArrowRight" | "ArrowUp" => above,
         "ArrowLeft" | "ArrowDown" => below.saturating_sub(1),
         "PageUp" => above + 4,
@@ -279,25 +285,25 @@ fn moved(key: &str, at: u64) -> Option<u64> {
         "End" => last,
         _ => return None,
     };
-    Some(stops[place.min(last)])
+    Some(stops[index.min(last)])
 }
 
 /// The round number closest to the pointer.
 fn pointed_at(node: &NodeRef, x: i32) -> Option<u64> {
     let axis = node.cast::<Element>()?.get_bounding_client_rect();
     let at = 100.0 * (f64::from(x) - axis.left()) / axis.width().max(1.0);
-    let far = |stop: &u64| (place(*stop) - at).abs();
-    decades(FROM, TO).into_iter().min_by(|one, other| far(one).total_cmp(&far(other)))
+    let distance = |stop: &u64| (position(*stop) - at).abs();
+    decades(MIN_US, MAX_US).into_iter().min_by(|one, other| distance(one).total_cmp(&distance(other)))
 }
 
 /// The position of a duration on the axis, in percent.
-fn place(micros: u64) -> f64 {
-    let decades = (micros.clamp(FROM, TO) as f64 / FROM as f64).log10();
+fn position(micros: u64) -> f64 {
+    let decades = (micros.clamp(MIN_US, MAX_US) as f64 / MIN_US as f64).log10();
     100.0 * decades / f64::from(DECADES)
 }
 
-fn percent(place: f64) -> String {
-    format!("{}%", thousandths(place))
+fn percent(position: f64) -> String {
+    format!("{}%", thousandths(position))
 }
 
 fn millis(micros: u64) -> String {
@@ -310,7 +316,7 @@ mod tests {
 
     #[test]
     fn the_axis_extends_from_a_millisecond_to_a_hundred_seconds() {
-        let at = |millis: u64| thousandths(place(1_000 * millis));
+        let at = |millis: u64| thousandths(position(1_000 * millis));
         assert_eq!(
             [0, 1, 10, 100, 1_000, 100_000, 3_600_000].map(at),
             ["0.000", "0.000", "20.000", "40.000", "60.000", "100.000", "100.000"]

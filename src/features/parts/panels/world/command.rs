@@ -74,15 +74,15 @@ const PRESETS: &[(Preset, Control)] = &[
 ];
 
 /// The default interval between automatic requests.
-const USUAL_LOAD: Duration = Duration::from_millis(250);
+const DEFAULT_LOAD: Duration = Duration::from_millis(250);
 
 impl Command {
-    /// What it does to the world, if that is a single action.
-    fn deed(&self, state: &State) -> Option<Action> {
+    /// The command's action on the world, if it is a single one.
+    fn action(&self, state: &State) -> Option<Action> {
         match *self {
             Command::Cut => Some(Action::Links(state.ways.links(), LinkAction::Cut)),
             Command::Heal => Some(Action::Links(state.ways.links(), LinkAction::Heal)),
-            Command::LoadOn => Some(Action::Set(Setting::LoadInterval(Some(USUAL_LOAD)))),
+            Command::LoadOn => Some(Action::Set(Setting::LoadInterval(Some(DEFAULT_LOAD)))),
             Command::LoadOff => Some(Action::Set(Setting::LoadInterval(None))),
             Command::Switch(setting) => Some(Action::Set(setting)),
             _ => None,
@@ -98,12 +98,13 @@ impl CommandHandler<State> for Command {
         }
         if *self == Command::LikeEtcd {
             return Availability::disabled_if(
-                unlike_etcd(cx.player.world()).is_empty(),
+                changes_to_match_etcd(cx.player.world()).is_empty(),
                 "The cluster is like etcd already",
             );
         }
         // Applying a preset twice is harmless.
-        self.deed(cx.state).map_or(Availability::Enabled, |deed| Availability::of(cx.player.check(Ok(deed))))
+        self.action(cx.state)
+            .map_or(Availability::Enabled, |action| Availability::of(cx.player.check(Ok(action))))
     }
 
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
@@ -113,17 +114,17 @@ impl CommandHandler<State> for Command {
 
     fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
-            Command::Apply(preset) => player.do_all(preset.deeds(player.world())),
+            Command::Apply(preset) => player.do_all(preset.actions(player.world())),
             Command::ChooseLinks(ways) => state.ways = ways,
             Command::StartWith(setting) => start_with(setting, player),
             Command::Complete => player.do_all(missing_options(player).collect()),
-            Command::LikeEtcd => player.do_all(unlike_etcd(player.world())),
-            Command::Set(dial, value) => state.typed.release(dial, value, player),
-            Command::Enter(dial) => state.typed.enter(dial, player),
-            Command::Type(dial, text) => state.typed.type_in(dial, text, player),
+            Command::LikeEtcd => player.do_all(changes_to_match_etcd(player.world())),
+            Command::Set(setting, value) => state.typed.release(setting, value, player),
+            Command::Enter(setting) => state.typed.enter(setting, player),
+            Command::Type(setting, text) => state.typed.type_in(setting, text, player),
             Command::Forget => state.typed = Typed::default(),
             Command::ChooseDisk(whose) => state.disk = whose,
-            command => command.deed(state).into_iter().for_each(|deed| player.act(deed)),
+            command => command.action(state).into_iter().for_each(|action| player.act(action)),
         }
     }
 }
@@ -149,7 +150,7 @@ fn missing_options(player: &Player) -> impl Iterator<Item = Action> {
 }
 
 /// The changes to a world that make it like etcd, in an order in which each is valid. Sessions can't change any more.
-fn unlike_etcd(world: &World) -> Vec<Action> {
+fn changes_to_match_etcd(world: &World) -> Vec<Action> {
     let mut etcd = world.setup().clone();
     etcd.make_like_etcd();
     etcd.config.sessions = world.setup().config.sessions;
@@ -159,9 +160,9 @@ fn unlike_etcd(world: &World) -> Vec<Action> {
         next.set(setting);
         next.validate().is_ok()
     };
-    while let Some(place) = missing.iter().position(|setting| is_valid(&now, *setting)) {
-        now.set(missing[place]);
-        actions.push(Action::Set(missing.remove(place)));
+    while let Some(index) = missing.iter().position(|setting| is_valid(&now, *setting)) {
+        now.set(missing[index]);
+        actions.push(Action::Set(missing.remove(index)));
     }
     actions
 }

@@ -46,7 +46,7 @@ const GROUPS: [(&str, &[Flaw]); 5] = [
     ("Snapshots", &[Flaw::SnapshotGoesBack, Flaw::SnapshotForgetsSessions]),
 ];
 
-/// The section.
+/// The Flaws section.
 pub(super) fn flaws(cx: &ViewContext, on: &Callback<Command>) -> Html {
     // Either all of them are locked or none.
     if cx.is_locked(evidence::Command::Switch(Flaw::VoteTwice, true)) {
@@ -88,7 +88,7 @@ fn row(cx: &ViewContext, flaw: Flaw, on: &Callback<Command>) -> Html {
     html! { <li data-flaw={flaw.name()}>{ switch(control, is_on, refusal, words, on) }</li> }
 }
 
-/// The option that it needs to have an effect.
+/// The option that a flaw needs to have an effect.
 fn needs(flaw: Flaw) -> SettingKind {
     match flaw {
         Flaw::NoLeaderStickiness => SettingKind::LeaderStickiness,

@@ -20,7 +20,7 @@ const MORE: [(SettingKind, [&str; 3]); 6] = [
     (MaxInFlight, ["max-in-flight", "messages in flight", "AppendEntries to one follower, at most"]),
 ];
 
-/// The sections.
+/// The sections for disks, clocks and automatic requests.
 pub(super) fn machines(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let servers = all_of(cx.player.world());
     let whose = cx.state.disk.filter(|server| servers.contains(*server));

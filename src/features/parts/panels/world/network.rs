@@ -20,23 +20,24 @@ fn cell(player: &Player, from: ServerId, to: ServerId) -> (String, String, &'sta
     let percent = |rate: Permille| format!("{}%", (rate.get() + 5) / 10);
     let slow = link.latency.filter(|latency| *latency != usual);
     // The most important fault comes first, and a plus stands for the others.
-    let signs = [
+    let symbols = [
         (link.loss != Permille::ZERO).then(|| percent(link.loss)),
         slow.map(|latency| latency.max.as_millis().to_string()),
         (link.duplication != Permille::ZERO).then(|| "2×".to_owned()),
         (link.reordering != Permille::ZERO).then(|| "⇄".to_owned()),
     ];
-    let mut signs = signs.into_iter().flatten();
-    let (sign, told, class) = match (link.cut, signs.next()) {
+    let mut symbols = symbols.into_iter().flatten();
+    let (symbol, description, class) = match (link.cut, symbols.next()) {
         (true, _) => ("✕".to_owned(), "cut", "cut"),
-        (false, Some(first)) => (first + if signs.next().is_some() { "+" } else { "" }, "", "faulty"),
+        (false, Some(first)) => (first + if symbols.next().is_some() { "+" } else { "" }, "", "faulty"),
         (false, None) => ("·".to_owned(), "default", ""),
     };
-    let told = [told, &faults].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ");
-    (sign, format!("{from} to {to}: {told}"), class)
+    let description =
+        [description, &faults].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ");
+    (symbol, format!("{from} to {to}: {description}"), class)
 }
 
-/// The section.
+/// The Network section.
 pub(super) fn network(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let ways = cx.state.ways;
     let of = ways.name();
@@ -90,24 +91,24 @@ fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     };
     // Tab goes to one of the cells, and the arrow keys move between them.
     let tab_stop = if chosen == Ways::All { Ways::To(ServerId::new(1)) } else { chosen };
-    let button = |ways: Ways, label: String, class: Classes, sign: String| {
+    let button = |ways: Ways, label: String, class: Classes, symbol: String| {
         let pressed = chosen == ways;
         let next = if pressed { Ways::All } else { ways };
         let control = Command::World(world::Command::ChooseLinks(next));
-        let (row, column) = place(ways);
+        let (row, column) = cell_position(ways);
         html! {
             <button type="button" {class} data-control={control.id()} data-cell={format!("{row}-{column}")}
                 aria-pressed={pressed.to_string()} aria-label={label.clone()} title={label}
-                tabindex={if ways == tab_stop { "0" } else { "-1" }} onclick={click(control, on)}>{ sign }</button>
+                tabindex={if ways == tab_stop { "0" } else { "-1" }} onclick={click(control, on)}>{ symbol }</button>
         }
     };
     let name = |ways: Ways, server: ServerId| {
         button(ways, text::capital(&format!("all {}", ways.name())), classes!("name"), server.to_string())
     };
     let link = |from: ServerId, to: ServerId| {
-        let (sign, told, class) = cell(cx.player, from, to);
-        let is_meant = chosen != Ways::All && chosen.has(from, to);
-        button(Ways::One(from, to), told, classes!(class, is_meant.then_some("meant")), sign)
+        let (symbol, description, class) = cell(cx.player, from, to);
+        let is_chosen = chosen != Ways::All && chosen.has(from, to);
+        button(Ways::One(from, to), description, classes!(class, is_chosen.then_some("meant")), symbol)
     };
     html! {
         <table class="ways" aria-label="Faults of the links between servers" {onkeydown}>
@@ -138,7 +139,7 @@ fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 }
 
 /// The position of a choice in the table. The names are in row or column 0.
-fn place(ways: Ways) -> (usize, usize) {
+fn cell_position(ways: Ways) -> (usize, usize) {
     let number = |server: ServerId| usize::from(server.number());
     match ways {
         Ways::All => (0, 0),
@@ -153,13 +154,13 @@ fn next_cell(event: &KeyboardEvent, count: usize) -> Option<HtmlElement> {
     let cell: Element = event.target_dyn_into()?;
     let known = cell.get_attribute("data-cell")?;
     let (row, column) = known.split_once('-')?;
-    let (row, column) = neighbour(&event.key(), (row.parse().ok()?, column.parse().ok()?), count)?;
+    let (row, column) = neighbor(&event.key(), (row.parse().ok()?, column.parse().ok()?), count)?;
     find(&cell.closest("table").ok()??, &format!("[data-cell='{row}-{column}']"))
 }
 
 /// The next position in the direction of a key. The corner and the diagonal are empty.
-fn neighbour(key: &str, place: (usize, usize), count: usize) -> Option<(usize, usize)> {
-    let (mut row, mut column) = place;
+fn neighbor(key: &str, position: (usize, usize), count: usize) -> Option<(usize, usize)> {
+    let (mut row, mut column) = position;
     loop {
         match key {
             "ArrowRight" => column += 1,
@@ -188,7 +189,7 @@ mod tests {
 
     #[test]
     fn the_arrow_keys_move_through_the_table_and_skip_empty_cells() {
-        let check = |key, from, to| assert_eq!(neighbour(key, from, 3), to, "{key} from {from:?}");
+        let check = |key, from, to| assert_eq!(neighbor(key, from, 3), to, "{key} from {from:?}");
         check("ArrowRight", (1, 0), Some((1, 2)));
         check("ArrowDown", (0, 1), Some((2, 1)));
         check("ArrowLeft", (1, 2), Some((1, 0)));
@@ -203,14 +204,14 @@ mod tests {
     #[test]
     fn a_cell_shows_the_most_important_fault_and_describes_all() {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
-        let set = |page: &mut Page, dial: fn(Ways) -> WorldSetting, text: &str| {
-            let dial = dial(Ways::One(S1, S3));
-            for action in [world::Command::Type(dial, text.to_owned()), world::Command::Enter(dial)] {
+        let set = |page: &mut Page, setting: fn(Ways) -> WorldSetting, text: &str| {
+            let setting = setting(Ways::One(S1, S3));
+            for action in [world::Command::Type(setting, text.to_owned()), world::Command::Enter(setting)] {
                 page.update(action, &mut Vec::new());
             }
         };
-        let check = |page: &Page, sign: &str, told: &str, class| {
-            assert_eq!(cell(page, S1, S3), (sign.to_owned(), format!("S1 to S3: {told}"), class));
+        let check = |page: &Page, symbol: &str, description: &str, class| {
+            assert_eq!(cell(page, S1, S3), (symbol.to_owned(), format!("S1 to S3: {description}"), class));
         };
         check(&page, "·", "default", "");
         set(&mut page, WorldSetting::Latency, "30–40 ms");

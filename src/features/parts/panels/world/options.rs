@@ -23,7 +23,7 @@ const OPTIONS: [SettingKind; 12] = [
     InOrder,
 ];
 
-/// The section.
+/// The section with Raft's options.
 pub(super) fn options(cx: &ViewContext, on: &Callback<Command>) -> Html {
     // Either all of them are locked or none.
     let are_locked = cx.is_locked(world::Command::Switch(Setting::NoOp(true)));

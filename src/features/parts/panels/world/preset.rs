@@ -7,7 +7,7 @@ use crate::features::prelude::*;
 use crate::features::shared::dial::{WorldSetting, latency};
 use crate::features::world;
 
-/// A preset.
+/// A preset for the faults of messages, disks and clocks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Preset {
     /// Nothing fails.
@@ -16,25 +16,25 @@ pub enum Preset {
     Jittery,
     /// Messages are lost or duplicated.
     Lossy,
-    /// All of this, and clocks run at different speeds.
+    /// Messages and disks have all kinds of faults, and clocks run at different speeds.
     Chaos,
 }
 
 /// The clock rates of a preset, from S1 on.
-const TRUE: [u16; 9] = [1_000; 9];
+const EXACT: [u16; 9] = [1_000; 9];
 const UNEVEN: [u16; 9] = [1_000, 1_050, 950, 1_020, 980, 1_040, 960, 1_010, 990];
 
 impl Preset {
-    /// All of them, from the mildest to the worst.
+    /// All presets, from the mildest to the worst.
     pub const ALL: [Preset; 4] = [Preset::Calm, Preset::Jittery, Preset::Lossy, Preset::Chaos];
 
     /// The actions that apply the preset; none if it is already active.
-    pub fn deeds(self, world: &World) -> Vec<Action> {
+    pub fn actions(self, world: &World) -> Vec<Action> {
         let (usual, usual_disk) = (world.setup().latency, world.setup().disk_latency);
         let (latency, disk, [loss, duplication, reordering], clocks) = match self {
-            Preset::Calm => (usual, usual_disk, [0, 0, 0], TRUE),
-            Preset::Jittery => (Span::millis(2, 45), Span::millis(1, 12), [0, 0, 100], TRUE),
-            Preset::Lossy => (usual, usual_disk, [200, 50, 0], TRUE),
+            Preset::Calm => (usual, usual_disk, [0, 0, 0], EXACT),
+            Preset::Jittery => (Span::millis(2, 45), Span::millis(1, 12), [0, 0, 100], EXACT),
+            Preset::Lossy => (usual, usual_disk, [200, 50, 0], EXACT),
             Preset::Chaos => (Span::millis(2, 60), Span::millis(1, 20), [150, 100, 200], UNEVEN),
         };
         let rate = |permille| Permille::new(permille).unwrap_or(Permille::ZERO);
@@ -45,25 +45,25 @@ impl Preset {
             LinkAction::SetReordering(rate(reordering)),
         ];
         let clock = |server: ServerId| {
-            let place = usize::from(server.number() - 1) % clocks.len();
-            ServerAction::SetClock(ClockRate::new(clocks[place]).unwrap_or(ClockRate::TRUE))
+            let index = usize::from(server.number() - 1) % clocks.len();
+            ServerAction::SetClock(ClockRate::new(clocks[index]).unwrap_or(ClockRate::TRUE))
         };
         let of_server = |server| {
             [ServerAction::SetDiskLatency(disk), clock(server)].map(|action| Action::Server(server, action))
         };
         let links = links.map(|action| Action::Links(Links::ALL, action)).into_iter();
         let servers = all_of(world).iter().flat_map(of_server);
-        links.chain(servers).filter(|action| !is_so(world, action)).collect()
+        links.chain(servers).filter(|action| !changes_nothing(world, action)).collect()
     }
 
     /// The active preset, if any.
     pub fn of(world: &World) -> Option<Preset> {
-        Preset::ALL.into_iter().find(|preset| preset.deeds(world).is_empty())
+        Preset::ALL.into_iter().find(|preset| preset.actions(world).is_empty())
     }
 }
 
 /// Whether an action would change nothing. Values that were never set count as defaults.
-fn is_so(world: &World, action: &Action) -> bool {
+fn changes_nothing(world: &World, action: &Action) -> bool {
     match action {
         Action::Links(links, LinkAction::SetLatency(span)) => {
             links.iter().all(|(from, to)| latency(world.link(from, to), world) == *span)

@@ -10,41 +10,41 @@ use crate::ui::{self, InputView, Slider, SliderInput};
 /// links*.
 pub(super) fn slider(
     cx: &FeatureContext<State>,
-    dial: WorldSetting,
-    words: [&str; 3],
+    setting: WorldSetting,
+    labels: [&str; 3],
     on: &Callback<Command>,
 ) -> Html {
-    let reading = dial.read(cx.player.world());
-    let tell = Callback::from(move |place| dial.write(dial.at_stop(place, reading)));
+    let reading = setting.read(cx.player.world());
+    let tell = Callback::from(move |index| setting.write(setting.at_stop(index, reading)));
     html! {
-        <Slider key={words[0]} entry={entry(cx, dial, words)} at={dial.stop(reading)}
-            last={dial.stops().len() - 1} {tell} on={dialed(dial, reading, on)} />
+        <Slider key={labels[0]} entry={entry(cx, setting, labels)} at={setting.stop(reading)}
+            last={setting.stops().len() - 1} {tell} on={on_input(setting, reading, on)} />
     }
 }
 
-/// Only an input.
+/// An input for a setting, without a slider.
 pub(super) fn field(
     cx: &FeatureContext<State>,
-    dial: WorldSetting,
-    words: [&str; 3],
+    setting: WorldSetting,
+    labels: [&str; 3],
     on: &Callback<Command>,
 ) -> Html {
-    ui::entry(&entry(cx, dial, words), &dialed(dial, dial.read(cx.player.world()), on))
+    ui::entry(&entry(cx, setting, labels), &on_input(setting, setting.read(cx.player.world()), on))
 }
 
-fn entry(cx: &FeatureContext<State>, dial: WorldSetting, [id, name, of]: [&str; 3]) -> InputView {
-    let varies = if dial.read(cx.player.world()).differs { " · varies" } else { "" };
+fn entry(cx: &FeatureContext<State>, setting: WorldSetting, [id, name, of]: [&str; 3]) -> InputView {
+    let varies = if setting.read(cx.player.world()).differs { " · varies" } else { "" };
     let name = format!("{name}{varies}");
     let label = if of.is_empty() { name.clone() } else { format!("{name}, {of}") };
-    let error = cx.state.typed.wrong(dial).map(str::to_owned);
-    InputView { id: id.to_owned(), name, label, text: cx.state.typed.value_of(dial, cx.player), error }
+    let error = cx.state.typed.wrong(setting).map(str::to_owned);
+    InputView { id: id.to_owned(), name, label, text: cx.state.typed.value_of(setting, cx.player), error }
 }
 
-fn dialed(dial: WorldSetting, reading: SettingValue, on: &Callback<Command>) -> Callback<SliderInput> {
-    on.reform(move |dialed| match dialed {
-        SliderInput::Stop(place) => world::Command::Set(dial, dial.at_stop(place, reading)).into(),
-        SliderInput::Typed(text) => world::Command::Type(dial, text).into(),
-        SliderInput::Entered => world::Command::Enter(dial).into(),
+fn on_input(setting: WorldSetting, reading: SettingValue, on: &Callback<Command>) -> Callback<SliderInput> {
+    on.reform(move |input| match input {
+        SliderInput::Stop(index) => world::Command::Set(setting, setting.at_stop(index, reading)).into(),
+        SliderInput::Typed(text) => world::Command::Type(setting, text).into(),
+        SliderInput::Entered => world::Command::Enter(setting).into(),
         SliderInput::Forgotten => world::Command::Forget.into(),
     })
 }

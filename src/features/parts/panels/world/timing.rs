@@ -65,7 +65,7 @@ pub(crate) enum Handle {
 impl Timing {
     /// The timing of a world. Where servers differ, it spans those of the fastest majority.
     pub(crate) fn of(world: &World) -> Timing {
-        let read = |dial: WorldSetting| dial.read(world).value.unwrap_or_default();
+        let read = |setting: WorldSetting| setting.read(world).value.unwrap_or_default();
         let rates = || world.hosts().iter().map(|host| host.clock_rate().get());
         let voters = membership(world).voters;
         let fastest = voters
@@ -127,12 +127,12 @@ impl Timing {
     }
 
     /// The shortest election timeout divided by the slowest broadcast, in tenths.
-    pub(crate) fn tenfold(self) -> u64 {
+    pub(crate) fn ratio_in_tenths(self) -> u64 {
         10 * by_clock(self.timeout.min, self.clocks.0) / self.broadcast().max.max(1)
     }
 
-    /// The position of a handle.
-    pub(crate) fn place(self, handle: Handle) -> u64 {
+    /// The value of a handle, in microseconds.
+    pub(crate) fn value_of(self, handle: Handle) -> u64 {
         match handle {
             Handle::BroadcastMin => self.broadcast().min,
             Handle::BroadcastMax => self.broadcast().max,

@@ -17,7 +17,7 @@ commands! {
         /// Copy the code to the clipboard.
         Copy(Form) => FORMS;
         /// Change the settings.
-        Wish(Box<EmbedSettings>);
+        SetSettings(Box<EmbedSettings>);
         /// The link to the starting moment is ready.
         Packed(String) = IDLE;
     }
@@ -59,7 +59,7 @@ impl CommandHandler<State> for Command {
                 let code = state.snippet(screen).map(|snippet| snippet.write(form));
                 screen.effects.extend(code.map(SideEffect::Copy));
             }
-            Command::Wish(settings) => {
+            Command::SetSettings(settings) => {
                 if std::mem::replace(&mut state.settings, *settings).start != state.settings.start {
                     state.find_start(player, screen);
                 }

@@ -17,13 +17,13 @@ use crate::ui::{style, typed_in};
 
 /// The dialog, while it is open.
 pub(crate) fn embed(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    if cx.state.found.is_none() {
+    if cx.state.start_search.is_none() {
         return Html::default();
     }
     // The browser closes the dialog on Escape, so the model is told.
     let onclose = on.reform(|_: Event| embed::Command::Close.into());
     let (settings, snippet) = (&cx.state.settings, cx.state.snippet(cx.screen));
-    let told = cx.screen.told_in_dialog(cx.player).map(|notice| notice.text.clone());
+    let notice = cx.screen.told_in_dialog(cx.player).map(|notice| notice.text.clone());
     html! {
         <dialog class="share embed" aria-labelledby="embed-title" {onclose}>
             <div class="card-top">
@@ -43,12 +43,12 @@ pub(crate) fn embed(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
                         <h3>{ "Copy into your page" }</h3>
                         { only_here("These snippets work", &cx.screen.address) }
                         for form in Form::ALL {
-                            { copied(snippet, form, &cx.view, on) }
+                            { snippet_with_button(snippet, form, &cx.view, on) }
                         }
                     }
                 </div>
             </div>
-            <p class="told" role="status">{ told }</p>
+            <p class="told" role="status">{ notice }</p>
         </dialog>
     }
 }
@@ -109,7 +109,7 @@ fn panels(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
             { choose("embed-panels", "Panels", presets, settings, on) }
             <div class="checks">
                 for name in PANELS {
-                    { check(name, words(name), settings.panels.contains(&name),
+                    { check(name, label_text(name), settings.panels.contains(&name),
                         changed(settings, on, move |settings, is_on| settings.show(name, is_on))) }
                 }
             </div>
@@ -118,16 +118,16 @@ fn panels(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
 }
 
 fn locks(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
-    let lock = |name: &'static str, words: String| {
+    let lock = |name: &'static str, label_text: String| {
         let lock = changed(settings, on, move |settings, is_on| settings.lock(name, is_on));
-        check(name, words, settings.locked.contains(&name), lock)
+        check(name, label_text, settings.locked.contains(&name), lock)
     };
     html! {
         <fieldset>
             <legend>{ "Locked controls" }</legend>
             <div class="checks">
                 for (group, _) in groups() {
-                    { lock(group, words(group)) }
+                    { lock(group, label_text(group)) }
                 }
             </div>
             <details>
@@ -135,7 +135,7 @@ fn locks(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
                 <div>
                     for (group, controls) in groups() {
                         if !settings.locked.contains(&group) {
-                            <h3>{ words(group) }</h3>
+                            <h3>{ label_text(group) }</h3>
                             <div class="checks">
                                 // A control with the name of its group cannot be locked on its own.
                                 for control in controls.into_iter().filter(|control| control.id != group) {
@@ -160,7 +160,7 @@ fn changed<T: 'static>(
     on.reform(move |value| {
         let mut settings = settings.clone();
         change(&mut settings, value);
-        wished(settings)
+        set_settings(settings)
     })
 }
 
@@ -172,16 +172,16 @@ fn choose(
     settings: &EmbedSettings,
     on: &Callback<Command>,
 ) -> Html {
-    let items = items.into_iter().map(|(name, settings)| (name.into(), wished(settings)));
-    menu(id, label, items.collect(), wished(settings.clone()), on)
+    let items = items.into_iter().map(|(name, settings)| (name.into(), set_settings(settings)));
+    menu(id, label, items.collect(), set_settings(settings.clone()), on)
 }
 
-fn wished(settings: EmbedSettings) -> Command {
-    embed::Command::Wish(Box::new(settings)).into()
+fn set_settings(settings: EmbedSettings) -> Command {
+    embed::Command::SetSettings(Box::new(settings)).into()
 }
 
 /// The label of a panel or a group of controls: *why-not* becomes *Why not*.
-fn words(name: &str) -> String {
+fn label_text(name: &str) -> String {
     match name {
         "look" => "View".to_owned(),
         "promises" => "Guarantees".to_owned(),
@@ -191,13 +191,13 @@ fn words(name: &str) -> String {
     }
 }
 
-fn check(id: &'static str, words: String, is_on: bool, on: Callback<bool>) -> Html {
+fn check(id: &'static str, label_text: String, is_on: bool, on: Callback<bool>) -> Html {
     let onchange = on.reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().checked());
-    html! { <label class="check"><input type="checkbox" data-check={id} checked={is_on} {onchange} />{ words }</label> }
+    html! { <label class="check"><input type="checkbox" data-check={id} checked={is_on} {onchange} />{ label_text }</label> }
 }
 
-fn typed(id: &'static str, words: &'static str, value: &str, on: Callback<String>) -> Html {
-    html! { <label>{ words }<Typed {id} value={value.to_owned()} {on} /></label> }
+fn typed(id: &'static str, label_text: &'static str, value: &str, on: Callback<String>) -> Html {
+    html! { <label>{ label_text }<Typed {id} value={value.to_owned()} {on} /></label> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -230,7 +230,7 @@ fn preview(snippet: &Snippet) -> Html {
     for (name, value) in snippet.attributes() {
         element.add_attribute(name, value.to_owned());
     }
-    if let Reproduction::Text { text, .. } = &snippet.way {
+    if let Reproduction::Text { text, .. } = &snippet.reproduction {
         element.add_child(html! { <script type="text/raft">{ text }</script> });
     }
     // Keys pressed in the preview belong to the preview.
@@ -243,7 +243,7 @@ fn preview(snippet: &Snippet) -> Html {
 }
 
 /// A snippet, with a button that copies it.
-fn copied(snippet: &Snippet, form: Form, cx: &ViewContext, on: &Callback<Command>) -> Html {
+fn snippet_with_button(snippet: &Snippet, form: Form, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let control = embed::Command::Copy(form);
     let (name, help) = match form {
         Form::Tag => ("Tag", "for pages that allow scripts. Text on the page can control the playground"),

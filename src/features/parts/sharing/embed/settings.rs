@@ -42,10 +42,10 @@ pub enum StartChoice {
 /// The names of all panels.
 pub const PANELS: [&str; Panels::ALL.len()] = {
     let mut names = [""; Panels::ALL.len()];
-    let mut place = 0;
-    while place < names.len() {
-        names[place] = Panels::ALL[place].0;
-        place += 1;
+    let mut index = 0;
+    while index < names.len() {
+        names[index] = Panels::ALL[index].0;
+        index += 1;
     }
     names
 };
@@ -107,8 +107,8 @@ impl EmbedSettings {
         self.locked.extend(is_locked.then_some(name));
     }
 
-    /// The settings, except the starting moment.
-    pub(crate) fn settings(&self, tab: Tab) -> Vec<AttributeValue> {
+    /// The attributes for these settings, except the starting moment.
+    pub(crate) fn attributes(&self, tab: Tab) -> Vec<AttributeValue> {
         let panels = if self.panels.len() == PANELS.len() {
             (tab != Tab::default()).then(|| format!("all {}", tab.name()))
         } else if self.panels.is_empty() {
@@ -134,7 +134,7 @@ impl EmbedSettings {
 fn pixels(what: &str, typed: &str, range: std::ops::RangeInclusive<u16>) -> Result<u16, String> {
     let pixels = typed.trim().parse().ok().filter(|pixels| range.contains(pixels));
     pixels.ok_or_else(|| {
-        let (least, most) = (range.start(), range.end());
-        format!("The {what} must be a whole number of pixels from {least} to {most}")
+        let (min, max) = (range.start(), range.end());
+        format!("The {what} must be a whole number of pixels from {min} to {max}")
     })
 }

@@ -12,7 +12,7 @@ pub struct Snippet {
     /// The settings that apply however it reaches its moment: names from the table, and values.
     pub settings: Vec<AttributeValue>,
     /// How it reaches its moment.
-    pub way: Reproduction,
+    pub reproduction: Reproduction,
     /// Its size.
     pub size: Size,
 }
@@ -61,7 +61,7 @@ pub enum Form {
 }
 
 impl Form {
-    /// All of them, the most useful first.
+    /// All formats, the most useful first.
     pub const ALL: [Form; 4] = [Form::Tag, Form::Frame, Form::Link, Form::Markdown];
 }
 
@@ -82,7 +82,7 @@ impl Snippet {
     }
 
     fn all_settings(&self, has_text: bool) -> impl Iterator<Item = (&'static str, &str)> {
-        let (more, link): (&[AttributeValue], Option<&String>) = match &self.way {
+        let (more, link): (&[AttributeValue], Option<&String>) = match &self.reproduction {
             Reproduction::Settings(settings) => (settings, None),
             Reproduction::Text { settings, .. } if has_text => (settings, None),
             Reproduction::Link(link) | Reproduction::Text { link, .. } => (&[], Some(link)),
@@ -100,21 +100,21 @@ impl Snippet {
 
     fn tag(&self) -> String {
         let folder = self.page.rsplit_once('/').map_or("", |(folder, _)| folder);
-        let script = html(&format!("{folder}/raft-playground.js"));
+        let script = escape_html(&format!("{folder}/raft-playground.js"));
         let mut tag = format!("<script type=\"module\" src=\"{script}\"></script>\n<raft-playground");
         for (name, value) in self.attributes() {
             // In HTML, true needs no value.
             if value.is_empty() {
                 tag.extend([" ", name]);
             } else {
-                tag.extend([" ", name, "=\"", &html(value), "\""]);
+                tag.extend([" ", name, "=\"", &escape_html(value), "\""]);
             }
         }
         tag.extend([" style=\"", &self.style(), "\">\n"]);
-        if let Reproduction::Text { text, .. } = &self.way {
+        if let Reproduction::Text { text, .. } = &self.reproduction {
             tag.extend(["<script type=\"text/raft\">\n", text.trim_end(), "\n</script>\n"]);
         }
-        let (address, title) = (html(&self.address()), html(&self.title));
+        let (address, title) = (escape_html(&self.address()), escape_html(&self.title));
         tag.extend(["<a href=\"", &address, "\">", &title, "</a>\n</raft-playground>\n"]);
         tag
     }
@@ -122,7 +122,7 @@ impl Snippet {
     fn frame(&self) -> String {
         let Size { width, height } = self.size;
         let width = width.map_or_else(|| "100%".to_owned(), |width| width.to_string());
-        let (address, title) = (html(&self.address()), html(&self.title));
+        let (address, title) = (escape_html(&self.address()), escape_html(&self.title));
         format!(
             "<iframe src=\"{address}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" \
              style=\"border:0;max-width:100%\" loading=\"lazy\" allow=\"clipboard-write; fullscreen\"></iframe>\n"
@@ -132,7 +132,7 @@ impl Snippet {
     fn markdown(&self) -> String {
         // Brackets would end the address too early.
         let address = self.address().replace('(', "%28").replace(')', "%29");
-        format!("[{}]({address})\n", markdown(&self.title))
+        format!("[{}]({address})\n", escape_markdown(&self.title))
     }
 
     fn address(&self) -> String {
@@ -147,15 +147,16 @@ pub fn fits(text: &str) -> bool {
 }
 
 /// Escapes a text for HTML, between tags or in an attribute.
-fn html(text: &str) -> String {
-    let signs = [('&', "&amp;"), ('"', "&quot;"), ('<', "&lt;"), ('>', "&gt;")];
-    signs.iter().fold(text.to_owned(), |text, (sign, code)| text.replace(*sign, code))
+fn escape_html(text: &str) -> String {
+    let entities = [('&', "&amp;"), ('"', "&quot;"), ('<', "&lt;"), ('>', "&gt;")];
+    entities.iter().fold(text.to_owned(), |text, (character, code)| text.replace(*character, code))
 }
 
 /// Escapes a text for Markdown, within a line.
-fn markdown(text: &str) -> String {
-    let is_plain = |letter: char| !letter.is_ascii_punctuation() || ".,:;'\"-/?".contains(letter);
-    let escaped = |letter| if is_plain(letter) { letter.to_string() } else { format!("\\{letter}") };
+fn escape_markdown(text: &str) -> String {
+    let is_plain = |character: char| !character.is_ascii_punctuation() || ".,:;'\"-/?".contains(character);
+    let escaped =
+        |character| if is_plain(character) { character.to_string() } else { format!("\\{character}") };
     text.chars().map(escaped).collect()
 }
 

@@ -1,4 +1,4 @@
-//! The state of the Embed dialog.
+//! Finds the starting moment of an embedded playground, and the shortest way to reproduce it.
 
 use experiment::Session;
 use lessons::Lesson;
@@ -11,22 +11,22 @@ use super::{State, snippet};
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
 
-/// What is known about the starting moment.
-pub(super) enum Finding {
-    /// A second player is on its way there.
-    Underway(Box<Player>, Reproduction),
-    /// It has arrived, and its link is being made.
+/// The progress of the search for the starting moment.
+pub(super) enum StartSearch {
+    /// A second player is seeking the moment.
+    Seeking(Box<Player>, Reproduction),
+    /// The moment is found, and its link is being made.
     Packing(StartingMoment),
-    /// Everything is known.
-    There(StartingMoment),
+    /// The moment is found, and its link is ready if it needs one.
+    Found(StartingMoment),
     /// There is no such moment, for this reason.
-    Nowhere(String),
+    Failed(String),
 }
 
 /// A starting moment.
 #[derive(Clone)]
 pub(super) struct StartingMoment {
-    way: Reproduction,
+    reproduction: Reproduction,
     pin: String,
     title: String,
 }
@@ -34,127 +34,130 @@ pub(super) struct StartingMoment {
 /// Web servers refuse longer addresses, and some programs cut them.
 pub(crate) const MAX_URL_LENGTH: usize = 7_500;
 
-/// The way by a link, which is made later.
+/// A reproduction by a link, whose fragment is filled in later.
 const BY_LINK: Reproduction = Reproduction::Link(String::new());
 
 impl State {
-    /// Looks for the starting moment that the visitor wishes.
+    /// Looks for the starting moment that the visitor has chosen.
     pub(super) fn find_start(&mut self, player: &Player, screen: &mut Screen) {
-        self.found = Some(match &self.settings.start {
-            StartChoice::Here => spot_here(player, screen),
-            StartChoice::Beginning => set_out_for_start(Place::Start, None, player, screen),
+        self.start_search = Some(match &self.settings.start {
+            StartChoice::Here => start_here(player, screen),
+            StartChoice::Beginning => seek_start(Place::Start, None, player, screen),
             StartChoice::At(text) => match Place::parse(text) {
-                Ok(place) => set_out_for_start(place, Some(text.trim()), player, screen),
-                Err(why) => Finding::Nowhere(why),
+                Ok(place) => seek_start(place, Some(text.trim()), player, screen),
+                Err(why) => StartSearch::Failed(why),
             },
         });
     }
 
     /// Why there is no code, if so.
     pub(super) fn embed_error(&self) -> Option<String> {
-        match self.found.as_ref()? {
-            Finding::Nowhere(why) => Some(why.clone()),
-            Finding::Underway(..) | Finding::Packing(..) | Finding::There(_) => self.settings.size().err(),
+        match self.start_search.as_ref()? {
+            StartSearch::Failed(why) => Some(why.clone()),
+            StartSearch::Seeking(..) | StartSearch::Packing(..) | StartSearch::Found(_) => {
+                self.settings.size().err()
+            }
         }
     }
 
     /// The code; `None` until everything is known.
     pub(super) fn snippet(&self, screen: &Screen) -> Option<Snippet> {
-        let Finding::There(StartingMoment { way, pin, title }) = self.found.as_ref()? else {
+        let StartSearch::Found(StartingMoment { reproduction, pin, title }) = self.start_search.as_ref()?
+        else {
             return None;
         };
         // The embedded playground has nothing to compare at first.
         let tab = Some(screen.tab).filter(|tab| *tab != Tab::Compare).unwrap_or_default();
-        let mut settings = self.settings.settings(tab);
+        let mut settings = self.settings.attributes(tab);
         settings.push(("pin", pin.clone()));
         Some(Snippet {
             page: screen.address.clone(),
             title: title.clone(),
             settings,
-            way: way.clone(),
+            reproduction: reproduction.clone(),
             size: self.settings.size().ok()?,
         })
     }
 
     /// Continues the second player for one frame.
-    pub(super) fn go_on_to_start(&mut self, screen: &mut Screen) {
-        let Some(Finding::Underway(second, way)) = &mut self.found else { return };
-        second.frame(0, &mut |_| {});
-        second.settle();
-        if !second.is_under_way() && !second.is_opening() {
-            self.found = Some(match second.notices.list().first() {
-                Some(wrong) => Finding::Nowhere(wrong.text.clone()),
-                None => spot(way.clone(), second, screen),
+    pub(super) fn continue_seeking(&mut self, screen: &mut Screen) {
+        let Some(StartSearch::Seeking(probe, reproduction)) = &mut self.start_search else { return };
+        probe.frame(0, &mut |_| {});
+        probe.settle();
+        if !probe.is_under_way() && !probe.is_opening() {
+            self.start_search = Some(match probe.notices.list().first() {
+                Some(wrong) => StartSearch::Failed(wrong.text.clone()),
+                None => describe_start(reproduction.clone(), probe, screen),
             });
         }
     }
 
-    /// The link is ready.
+    /// Stores the finished link in the starting moment.
     pub(super) fn take_link(&mut self, address: &str) {
-        let Some(Finding::Packing(spot)) = &mut self.found else { return };
+        let Some(StartSearch::Packing(start)) = &mut self.start_search else { return };
         if let (Reproduction::Link(link) | Reproduction::Text { link, .. }, Some((_, fragment))) =
-            (&mut spot.way, address.split_once('#'))
+            (&mut start.reproduction, address.split_once('#'))
         {
             fragment.clone_into(link);
         }
-        self.found = Some(Finding::There(spot.clone()));
+        self.start_search = Some(StartSearch::Found(start.clone()));
     }
 }
 
-fn spot_here(player: &Player, screen: &mut Screen) -> Finding {
+fn start_here(player: &Player, screen: &mut Screen) -> StartSearch {
     let now = player.world().now();
-    let way = if !player.has_past() {
-        way_of(player)
+    let reproduction = if !player.has_past() {
+        reproduction_of(player)
     } else if player.run.next_at().is_none_or(|next| now < next) {
         let at = Statement::At { time: now, event: None }.to_string();
-        starting_at(way_of(player), Some(at.trim_start_matches("at").trim()))
+        starting_at(reproduction_of(player), Some(at.trim_start_matches("at").trim()))
     } else {
         // A time means the moment after all events at that time.
         BY_LINK
     };
-    spot(way, player, screen)
+    describe_start(reproduction, player, screen)
 }
 
 /// Starts a second player, as the embedded one will start, and sends it to the chosen place.
-fn set_out_for_start(place: Place, words: Option<&str>, player: &Player, screen: &Screen) -> Finding {
-    let way = way_of(player);
-    let mut options = match &way {
-        Reproduction::Settings(settings) => read(settings),
+fn seek_start(place: Place, words: Option<&str>, player: &Player, screen: &Screen) -> StartSearch {
+    let reproduction = reproduction_of(player);
+    let mut options = match &reproduction {
+        Reproduction::Settings(settings) => parse_settings(settings),
         Reproduction::Text { text, .. } => Options { text: Some(text.clone()), ..Options::default() },
         Reproduction::Link(link) => Options { link: Some(link.clone()), ..Options::default() },
     };
     (options.start, options.autoplay) = (Some(place), Some(false));
-    let (mut second, _) = options.player(player.seed(), Vec::new());
-    if let Reproduction::Link(_) = way {
+    let (mut probe, _) = options.player(player.seed(), Vec::new());
+    if let Reproduction::Link(_) = reproduction {
         match screen.session(player).and_then(|session| Session::parse(&session)) {
-            Ok(session) => second.open_session(SessionSource::Reload, session),
-            Err(why) => return Finding::Nowhere(why.to_string()),
+            Ok(session) => probe.open_session(SessionSource::Reload, session),
+            Err(why) => return StartSearch::Failed(why.to_string()),
         }
     }
-    Finding::Underway(Box::new(second), starting_at(way, words))
+    StartSearch::Seeking(Box::new(probe), starting_at(reproduction, words))
 }
 
 /// The current moment, with the way to reach it. Asks for a link, if one is needed.
-fn spot(way: Reproduction, player: &Player, screen: &mut Screen) -> Finding {
+fn describe_start(reproduction: Reproduction, player: &Player, screen: &mut Screen) -> StartSearch {
     let servers = text::count(player.world().hosts().len() as u64, "server", "servers");
     let mut title = player.scenario_title().map_or(format!("Raft cluster with {servers}"), str::to_owned);
     if player.has_past() {
         title += &format!(", at {} s", text::seconds(player.world().now()));
     }
-    let spot = StartingMoment { pin: Pin::of(player.world()).to_string(), way, title };
+    let start = StartingMoment { pin: Pin::of(player.world()).to_string(), reproduction, title };
     // The settings of the embedded playground decide its panel and its speed.
-    match (&spot.way, screen.session_with(Vec::new(), player)) {
-        (Reproduction::Settings(_), _) => Finding::There(spot),
+    match (&start.reproduction, screen.session_with(Vec::new(), player)) {
+        (Reproduction::Settings(_), _) => StartSearch::Found(start),
         (_, Ok(session)) => {
             screen.effects.push(SideEffect::Pack(session));
-            Finding::Packing(spot)
+            StartSearch::Packing(start)
         }
-        (_, Err(error)) => Finding::Nowhere(error.to_string()),
+        (_, Err(error)) => StartSearch::Failed(error.to_string()),
     }
 }
 
 /// The shortest way to reproduce this run.
-fn way_of(player: &Player) -> Reproduction {
+fn reproduction_of(player: &Player) -> Reproduction {
     let [branch] = player.run.history().branches() else { return BY_LINK };
     if branch.actions().iter().any(|timed| !timed.was_wanted) {
         return BY_LINK;
@@ -163,7 +166,7 @@ fn way_of(player: &Player) -> Reproduction {
         options.player(player.seed(), Vec::new()).0.run.scenario() == player.run.scenario()
     };
     let settings = settings_of(player);
-    if is_same(&read(&settings)) {
+    if is_same(&parse_settings(&settings)) {
         return Reproduction::Settings(settings);
     }
     match player.reading.own_text().filter(|text| snippet::fits(text)) {
@@ -188,16 +191,16 @@ fn settings_of(player: &Player) -> Vec<AttributeValue> {
     [("scenario", name.to_owned())].into_iter().chain((!has_own_seed).then_some(seed)).collect()
 }
 
-/// The same way with a starting moment, if there is one. A link includes its own.
-fn starting_at(mut way: Reproduction, moment: Option<&str>) -> Reproduction {
-    if let Reproduction::Settings(settings) | Reproduction::Text { settings, .. } = &mut way {
+/// Adds a starting moment to a reproduction, if there is one. A link includes its own.
+fn starting_at(mut reproduction: Reproduction, moment: Option<&str>) -> Reproduction {
+    if let Reproduction::Settings(settings) | Reproduction::Text { settings, .. } = &mut reproduction {
         settings.extend(moment.map(|moment| ("start", moment.to_owned())));
     }
-    way
+    reproduction
 }
 
 /// Parses settings as the page does.
-fn read(settings: &[AttributeValue]) -> Options {
+fn parse_settings(settings: &[AttributeValue]) -> Options {
     Options::parse(&snippet::query(settings.iter().map(|(name, value)| (*name, &**value)))).0
 }
 

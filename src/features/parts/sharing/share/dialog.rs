@@ -19,7 +19,7 @@ pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
     let Some(session) = &cx.state.session else { return Html::default() };
     // The browser closes the dialog on Escape, so the model is told.
     let onclose = on.reform(|_: Event| Close.into());
-    let told = cx.screen.told_in_dialog(cx.player).map(|notice| notice.text.clone());
+    let notice = cx.screen.told_in_dialog(cx.player).map(|notice| notice.text.clone());
     let oninput = on.reform(|event: InputEvent| share::Command::Note(typed_in(event)).into());
     let is_useless = |link: &String| MAX_LINK_LENGTH < link.len() || link.starts_with('#');
     let has_no_link =
@@ -44,7 +44,7 @@ pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
                     <p>{ "Save a picture of the cluster, or embed this moment in your own page." }</p>
                 </div>
             </details>
-            <p class="told" role="status">{ told }</p>
+            <p class="told" role="status">{ notice }</p>
         </dialog>
     }
 }
@@ -66,14 +66,15 @@ fn link(session: &Result<String, SessionError>, link: &str) -> Html {
         return html! { <p class="error" role="alert">{ problem }</p> };
     }
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
-    let told = (!link.is_empty()).then(|| format!("{length}. The link opens this moment with its history."));
+    let summary =
+        (!link.is_empty()).then(|| format!("{length}. The link opens this moment with its history."));
     html! {
         <>
             <label>
                 <span>{ "Link" }</span>
                 <input readonly=true autofocus=true value={link.to_owned()} onfocus={select} />
             </label>
-            <p role="status">{ told }</p>
+            <p role="status">{ summary }</p>
             { only_here("This link works", link) }
         </>
     }

@@ -22,7 +22,7 @@ fn write(page: &mut Page, line: &str) {
 }
 
 /// Types a line and runs it to its end.
-fn say(page: &mut Page, line: &str) -> StatementResult {
+fn run_line(page: &mut Page, line: &str) -> StatementResult {
     write(page, line);
     update(page, console::Command::CloseWords);
     update(page, console::Command::Enter);
@@ -40,15 +40,15 @@ fn say(page: &mut Page, line: &str) -> StatementResult {
 
 #[track_caller]
 fn done(page: &mut Page, line: &str) -> String {
-    match say(page, line) {
-        StatementResult::Done(said) => said.join("\n"),
+    match run_line(page, line) {
+        StatementResult::Done(lines) => lines.join("\n"),
         outcome => panic!("{line}: {outcome:?}"),
     }
 }
 
 #[track_caller]
 fn refused(page: &mut Page, line: &str) -> String {
-    match say(page, line) {
+    match run_line(page, line) {
         StatementResult::Refused(why) => why,
         outcome => panic!("{line}: {outcome:?}"),
     }
@@ -96,16 +96,18 @@ fn scenario_only_statements_are_explained() {
 #[test]
 fn an_error_is_marked_and_the_line_can_be_corrected() {
     let mut page = page();
-    let StatementResult::Wrong(from, to, why) = say(&mut page, "crahs S1") else { panic!("it is wrong") };
+    let StatementResult::Wrong(from, to, why) = run_line(&mut page, "crahs S1") else {
+        panic!("it is wrong")
+    };
     assert_eq!((from, to), (0, 5));
     assert!(why.contains("did you mean “crash”?"), "{why}");
     assert_eq!(page.state::<console::State>().line.text(), "crahs S1");
-    let StatementResult::Wrong(from, to, why) = say(&mut page, "request sét x") else {
+    let StatementResult::Wrong(from, to, why) = run_line(&mut page, "request sét x") else {
         panic!("it is wrong")
     };
     assert_eq!(&"request sét x"[from..to], "sét");
     assert!(why.contains("set, add, cas, get"), "{why}");
-    let StatementResult::Wrong(from, to, _) = say(&mut page, "crash") else { panic!("it is wrong") };
+    let StatementResult::Wrong(from, to, _) = run_line(&mut page, "crash") else { panic!("it is wrong") };
     assert_eq!((from, to), (5, 5), "at the end of the line");
     assert_eq!(page.world().events(), 0);
 }
@@ -219,7 +221,7 @@ fn recorded_actions_give_the_same_result_in_the_terminal() {
         "intercept drop from S1",
         "until all term 2 within 3s",
     ] {
-        say(&mut page, line);
+        run_line(&mut page, line);
     }
     page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     let text = page.what_i_did().expect("nothing is forgotten");
@@ -230,7 +232,7 @@ fn recorded_actions_give_the_same_result_in_the_terminal() {
 }
 
 /// Random lines of keywords and other text.
-fn odd_line() -> impl Strategy<Value = String> {
+fn random_line() -> impl Strategy<Value = String> {
     let known = prop::sample::select(vec![
         "crash",
         "S1",
@@ -285,7 +287,7 @@ fn odd_line() -> impl Strategy<Value = String> {
     ]);
     let word = prop_oneof![8 => known.prop_map(str::to_owned), 1 => "\\PC{0,6}", 1 => Just("<img src=x onerror=alert(1)>".to_owned())];
     let words = prop::collection::vec(word, 0..7).prop_map(|words| words.join(" "));
-    let sound = prop::sample::select(vec![
+    let valid = prop::sample::select(vec![
         "crash S1",
         "restart all",
         "elect S2 with S3",
@@ -308,7 +310,7 @@ fn odd_line() -> impl Strategy<Value = String> {
         "never S1 leads",
         "duplicate all S1->S2",
     ]);
-    prop_oneof![sound.prop_map(str::to_owned), words]
+    prop_oneof![valid.prop_map(str::to_owned), words]
 }
 
 #[test]
@@ -317,8 +319,8 @@ fn a_thousand_random_lines_all_get_an_answer() {
     let mut page = page();
     let mut seen = [0; 3];
     for number in 0..1_000_usize {
-        let line = odd_line().new_tree(&mut runner).expect("there is always one").current();
-        let told = page.state::<console::State>().line.answered;
+        let line = random_line().new_tree(&mut runner).expect("there is always one").current();
+        let answered_before = page.state::<console::State>().line.answered;
         for cursor in [line.len() / 2, line.len() + 1] {
             update(&mut page, console::Command::Type(line.clone(), cursor));
             update(&mut page, console::Command::Down);
@@ -335,11 +337,11 @@ fn a_thousand_random_lines_all_get_an_answer() {
         if line.trim().is_empty() {
             continue;
         }
-        assert_eq!(page.state::<console::State>().line.answered, told + 1, "{line}");
+        assert_eq!(page.state::<console::State>().line.answered, answered_before + 1, "{line}");
         match &page.state::<console::State>().line.answers().next_back().unwrap().outcome {
             StatementResult::UnderWay => panic!("{line}: nothing came of it"),
-            StatementResult::Done(said) => {
-                assert!(said.iter().all(|said| !said.is_empty()), "{line}");
+            StatementResult::Done(lines) => {
+                assert!(lines.iter().all(|lines| !lines.is_empty()), "{line}");
                 seen[0] += 1;
             }
             StatementResult::Refused(why) => {

@@ -3,14 +3,14 @@
 use super::*;
 
 impl Chart<'_> {
-    pub(crate) fn told(&self) -> Vec<String> {
+    pub(crate) fn lane_labels(&self) -> Vec<String> {
         let bar = |asked: &&Asked| {
-            let witness = self.witness(asked).map_or(String::new(), |(place, _)| format!("({place}) "));
+            let witness = self.witness(asked).map_or(String::new(), |(number, _)| format!("({number}) "));
             format!("{witness}{}", label(asked))
         };
         let lane = |(client, lane): &(ClientId, Vec<&Asked>)| {
             let bars: Vec<String> = lane.iter().map(bar).collect();
-            format!("{}: {}", short(*client), bars.join(", "))
+            format!("{}: {}", short_name(*client), bars.join(", "))
         };
         self.lanes.iter().map(lane).collect()
     }

@@ -1,5 +1,5 @@
 use experiment::Landmark;
-use sim::{Action as Deed, ServerAction};
+use sim::{Action, ServerAction};
 
 use super::*;
 use crate::features::shared::options::Options;
@@ -39,40 +39,40 @@ fn go(page: &mut Page, action: impl Into<crate::features::Command>) {
 const STALE: &str = include_str!("../../../../../../scenarios/read-stale.raft");
 
 /// What is said about the answers, without buttons.
-fn told(page: &Page) -> Vec<String> {
+fn verdict_texts(page: &Page) -> Vec<String> {
     texts(verdict::verdict(&page.view_context().for_feature(), &Callback::noop()))
 }
 
 /// The bars of each lane. Contradicting operations start with their number.
 fn bars(page: &Page) -> Vec<String> {
-    chart::view(&page.view_context().for_feature()).told()
+    chart::view(&page.view_context().for_feature()).lane_labels()
 }
 
 #[test]
 fn contradicting_operations_are_explained_and_marked() {
     let mut page = broken(STALE);
-    let said = told(&page);
+    let verdict = verdict_texts(&page);
     for expected in [
         "Client 3 read x = 1, but asked only after client 2 had set x to 2, and no operation since then could have made it 1",
         "Client 2 set x to 2 and learned that it was 1 before.",
         "Client 3 read x = 1.",
     ] {
-        assert!(said.iter().any(|text| text.starts_with(expected)), "{expected}: {said:?}");
+        assert!(verdict.iter().any(|text| text.starts_with(expected)), "{expected}: {verdict:?}");
     }
-    assert!(said[0].starts_with("Not linearizable, "), "{said:?}");
+    assert!(verdict[0].starts_with("Not linearizable, "), "{verdict:?}");
     assert_eq!(bars(&page), ["C1: x←1", "C2: (1) x←2", "C3: (2) x=1"]);
     let violation = page.run.moment();
 
     // At the earlier moment of an operation, the contradiction is still shown.
     let found = page.state::<clients::State>().contradictions(&page)[0].clone();
     let first = found.operations[0].moment();
-    go_on(&mut page, clients::Command::Follow(found.clone(), first));
+    go(&mut page, clients::Command::Follow(found.clone(), first));
     assert_eq!((page.run.moment(), page.run.judges().violations().len()), (first, 0));
-    let said = told(&page);
-    assert_eq!(said[0], "Linearizable so far: 2 operations on 1 key.");
-    assert!(said[1].starts_with("Not linearizable later, "), "{said:?}");
+    let verdict = verdict_texts(&page);
+    assert_eq!(verdict[0], "Linearizable so far: 2 operations on 1 key.");
+    assert!(verdict[1].starts_with("Not linearizable later, "), "{verdict:?}");
     assert_eq!(bars(&page), ["C1: x←1", "C2: (1) x←2"]);
-    go_on(&mut page, clients::Command::Follow(found, violation));
+    go(&mut page, clients::Command::Follow(found, violation));
     assert_eq!(page.run.moment(), violation);
     assert_eq!(page.state::<clients::State>().contradictions(&page).len(), 1, "it is told once");
 
@@ -80,27 +80,20 @@ fn contradicting_operations_are_explained_and_marked() {
     go(&mut page, time::Command::GoTo(first));
     assert_eq!(page.state::<clients::State>().contradictions(&page).len(), 1);
     let branch = page.run.branch().id();
-    page.act(Deed::Server(ServerId::new(1), ServerAction::Crash));
+    page.act(Action::Server(ServerId::new(1), ServerAction::Crash));
     assert_eq!(page.state::<clients::State>().contradictions(&page).len(), 0);
     update(&mut page, Command::Branches(branches::Command::GoTo(branch, None)));
     assert_eq!(page.state::<clients::State>().contradictions(&page).len(), 1);
-}
-
-fn go_on(page: &mut Page, action: impl Into<crate::features::Command>) {
-    update(page, action);
-    while page.is_under_way() {
-        update(page, Command::Time(time::Command::Pass(16_667)));
-    }
 }
 
 #[test]
 fn a_command_that_took_effect_twice_is_reported() {
     let mut page = broken(include_str!("../../../../../../scenarios/client-retry-flaw.raft"));
     go(&mut page, time::Command::To(time::Step::Next(Landmark::Violation)));
-    let said = told(&page);
-    assert!(said[1].ends_with("no operation could have made it 1 by then."), "{said:?}");
+    let verdict = verdict_texts(&page);
+    assert!(verdict[1].ends_with("no operation could have made it 1 by then."), "{verdict:?}");
     let twice = "Client 1 added 1 to x and learned that this made it 2. It took effect 2 times.";
-    assert!(said.iter().any(|text| text == twice), "{said:?}");
+    assert!(verdict.iter().any(|text| text == twice), "{verdict:?}");
     assert_eq!(bars(&page), ["C1: (1) x+1=2"]);
 }
 
@@ -108,7 +101,7 @@ fn a_command_that_took_effect_twice_is_reported() {
 fn keys_that_are_no_longer_checked_have_a_reason() {
     let page = broken_or_end(include_str!("../../../../../../scenarios/client-retry.raft"));
     let why = "x is no longer checked: a command was sent twice without a session and may take effect twice, which Raft does not prevent (§8).";
-    assert_eq!(told(&page), ["Client answers are no longer checked.", why]);
+    assert_eq!(verdict_texts(&page), ["Client answers are no longer checked.", why]);
 }
 
 fn broken_or_end(text: &str) -> Page {
@@ -131,7 +124,7 @@ fn each_client_shows_its_request_its_server_and_its_queue() {
         page.world().clients().is_empty()
             && page.state::<clients::State>().shown_operations(&page).is_empty()
     );
-    assert_eq!(told(&page), ["No client has sent a request yet."]);
+    assert_eq!(verdict_texts(&page), ["No client has sent a request yet."]);
     update(&mut page, Command::Clients(clients::Command::As(ClientId(9))));
     update(&mut page, Command::Clients(clients::Command::Via(Some(ServerId::new(1)))));
     for _ in 0..3 {

@@ -13,18 +13,18 @@ fn at_start(servers: u8) -> Page {
 fn shown(page: &Page) -> Vec<(u8, String, String)> {
     let cx = page.view_context().for_feature();
     let servers = page.world().hosts().iter().map(Host::id).chain(newcomers(&cx));
-    let told = |server: ServerId| {
+    let describe = |server: ServerId| {
         let texts = texts(member(&page.view_context().for_feature(), server, &Callback::noop()));
         let after = |name: &str| texts.iter().position(|text| text == name).expect("its name") + 1;
-        let place = after(&server.to_string());
-        let uses = texts[place + 1].clone();
+        let index = after(&server.to_string());
+        let uses = texts[index + 1].clone();
         (
             server.number(),
-            texts[place].clone(),
+            texts[index].clone(),
             if uses.contains("onfiguration") || uses.starts_with("uses") { uses } else { String::new() },
         )
     };
-    servers.map(told).collect()
+    servers.map(describe).collect()
 }
 
 #[test]

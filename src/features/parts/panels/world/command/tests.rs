@@ -12,19 +12,19 @@ fn act(page: &mut Page, action: world::Command) {
     page.update(action, &mut Vec::new());
 }
 
-fn enter(page: &mut Page, dial: WorldSetting, text: &str) {
-    act(page, world::Command::Type(dial, text.to_owned()));
-    act(page, world::Command::Enter(dial));
+fn enter(page: &mut Page, setting: WorldSetting, text: &str) {
+    act(page, world::Command::Type(setting, text.to_owned()));
+    act(page, world::Command::Enter(setting));
 }
 
 /// The displayed value of a setting.
-fn shown(page: &Page, dial: WorldSetting) -> String {
-    let SettingValue { value, differs } = dial.read(page.world());
-    let text = dial.write(value);
+fn shown(page: &Page, setting: WorldSetting) -> String {
+    let SettingValue { value, differs } = setting.read(page.world());
+    let text = setting.write(value);
     if differs { format!("{text}, differs") } else { text }
 }
 
-fn every_dial() -> [WorldSetting; 14] {
+fn every_setting() -> [WorldSetting; 14] {
     [
         WorldSetting::Latency(Ways::All),
         WorldSetting::Loss(Ways::From(S1)),
@@ -45,7 +45,7 @@ fn every_dial() -> [WorldSetting; 14] {
 
 #[test]
 fn a_typed_value_is_set_and_undone_as_one_action() {
-    for (dial, before, typed, after) in [
+    for (setting, before, typed, after) in [
         (WorldSetting::Latency(Ways::All), "10–20 ms", "3..6", "3–6 ms"),
         (WorldSetting::Loss(Ways::From(S1)), "0 %", "12.5", "12.5 %"),
         (WorldSetting::Duplication(Ways::To(S3)), "0 %", "5 %", "5 %"),
@@ -64,23 +64,23 @@ fn a_typed_value_is_set_and_undone_as_one_action() {
     ] {
         let mut page = page("seed=1");
         let events = page.world().events();
-        assert_eq!(shown(&page, dial), before, "{dial:?}");
-        enter(&mut page, dial, typed);
+        assert_eq!(shown(&page, setting), before, "{setting:?}");
+        enter(&mut page, setting, typed);
         assert_eq!(
-            (shown(&page, dial).as_str(), page.state::<world::State>().typed.wrong(dial)),
+            (shown(&page, setting).as_str(), page.state::<world::State>().typed.wrong(setting)),
             (after, None),
-            "{dial:?}"
+            "{setting:?}"
         );
-        assert_eq!(page.state::<world::State>().typed.typed(dial), None);
+        assert_eq!(page.state::<world::State>().typed.typed(setting), None);
         page.update(Command::Time(time::Command::Undo), &mut Vec::new());
-        assert_eq!((shown(&page, dial).as_str(), page.world().events()), (before, events), "{dial:?}");
-        assert!(!page.can_undo(), "{dial:?} is one deed");
+        assert_eq!((shown(&page, setting).as_str(), page.world().events()), (before, events), "{setting:?}");
+        assert!(!page.can_undo(), "{setting:?} is one deed");
     }
 }
 
 #[test]
 fn an_invalid_value_is_reported_in_place_and_changes_nothing() {
-    for (dial, typed, says) in [
+    for (setting, typed, expected) in [
         (WorldSetting::Loss(Ways::All), "101", "“101” is not valid: enter a percentage"),
         (WorldSetting::Loss(Ways::All), "1–5 %", "“1–5 %” is not valid"),
         (WorldSetting::Loss(Ways::All), "off", "“off” is not valid"),
@@ -117,16 +117,23 @@ fn an_invalid_value_is_reported_in_place_and_changes_nothing() {
         (WorldSetting::Of(SettingKind::MaxBatch), "never", "“never” is not valid"),
     ] {
         let mut page = page("seed=1");
-        let (before, events) = (shown(&page, dial), page.world().events());
-        enter(&mut page, dial, typed);
-        let wrong = page.state::<world::State>().typed.wrong(dial).expect("it is refused").to_owned();
-        assert!(wrong.contains(says), "{dial:?} {typed:?}: {wrong}");
-        assert_eq!(page.state::<world::State>().typed.typed(dial), Some(typed), "it stays, to be corrected");
-        assert_eq!((shown(&page, dial), page.world().events()), (before, events));
+        let (before, events) = (shown(&page, setting), page.world().events());
+        enter(&mut page, setting, typed);
+        let wrong = page.state::<world::State>().typed.wrong(setting).expect("it is refused").to_owned();
+        assert!(wrong.contains(expected), "{setting:?} {typed:?}: {wrong}");
+        assert_eq!(
+            page.state::<world::State>().typed.typed(setting),
+            Some(typed),
+            "it stays, to be corrected"
+        );
+        assert_eq!((shown(&page, setting), page.world().events()), (before, events));
         assert!(page.notices.list().is_empty() && !page.can_undo());
         act(&mut page, world::Command::Forget);
         assert_eq!(
-            (page.state::<world::State>().typed.wrong(dial), page.state::<world::State>().typed.typed(dial)),
+            (
+                page.state::<world::State>().typed.wrong(setting),
+                page.state::<world::State>().typed.typed(setting)
+            ),
             (None, None)
         );
     }
@@ -151,32 +158,32 @@ fn an_error_stays_until_the_value_is_corrected() {
 
 #[test]
 fn the_same_value_again_is_not_an_action() {
-    for dial in every_dial() {
+    for setting in every_setting() {
         let mut page = page("seed=1");
         let events = page.world().events();
-        let text = shown(&page, dial);
-        enter(&mut page, dial, &text);
+        let text = shown(&page, setting);
+        enter(&mut page, setting, &text);
         assert_eq!(
-            (page.world().events(), page.state::<world::State>().typed.wrong(dial)),
+            (page.world().events(), page.state::<world::State>().typed.wrong(setting)),
             (events, None),
-            "{dial:?}"
+            "{setting:?}"
         );
     }
 }
 
 #[test]
 fn every_stop_of_every_slider_is_set_or_rejected_with_a_reason() {
-    for dial in every_dial() {
-        let stops = dial.stops();
-        assert!(10 < stops.len() && stops.len() < 130, "{dial:?}: {}", stops.len());
-        for place in 0..stops.len() {
+    for setting in every_setting() {
+        let stops = setting.stops();
+        assert!(10 < stops.len() && stops.len() < 130, "{setting:?}: {}", stops.len());
+        for index in 0..stops.len() {
             let mut page = page("seed=1");
-            let value = dial.at_stop(place, dial.read(page.world()));
-            act(&mut page, world::Command::Set(dial, value));
-            let reading = dial.read(page.world());
-            match page.state::<world::State>().typed.wrong(dial) {
-                None => assert_eq!((reading.value, dial.stop(reading)), (value, place), "{dial:?}"),
-                Some(why) => assert!(why.contains("heartbeat interval"), "{dial:?} {value:?}: {why}"),
+            let value = setting.at_stop(index, setting.read(page.world()));
+            act(&mut page, world::Command::Set(setting, value));
+            let reading = setting.read(page.world());
+            match page.state::<world::State>().typed.wrong(setting) {
+                None => assert_eq!((reading.value, setting.stop(reading)), (value, index), "{setting:?}"),
+                Some(why) => assert!(why.contains("heartbeat interval"), "{setting:?} {value:?}: {why}"),
             }
         }
     }
@@ -184,11 +191,11 @@ fn every_stop_of_every_slider_is_set_or_rejected_with_a_reason() {
 
 #[test]
 fn a_slider_keeps_the_proportions_of_a_range() {
-    let dial = WorldSetting::Latency(Ways::All);
+    let setting = WorldSetting::Latency(Ways::All);
     let at = |text: &str, max| {
-        let value = dial.parse(text).expect("it is one");
-        let place = dial.stops().iter().position(|stop| *stop == Some(max)).expect("there is such a stop");
-        dial.write(dial.at_stop(place, SettingValue { value, differs: false }))
+        let value = setting.parse(text).expect("it is one");
+        let index = setting.stops().iter().position(|stop| *stop == Some(max)).expect("there is such a stop");
+        setting.write(setting.at_stop(index, SettingValue { value, differs: false }))
     };
     assert_eq!(at("10–20 ms", 40_000), "20–40 ms");
     assert_eq!(at("3–9 ms", 10_000), "3.3–10 ms");
@@ -238,7 +245,7 @@ fn automatic_requests_can_be_started_and_stopped() {
 fn a_preset_is_one_action_and_calm_resets_everything() {
     for preset in [Preset::Jittery, Preset::Lossy, Preset::Chaos] {
         let mut page = page("seed=1&servers=9");
-        let before: Vec<String> = every_dial().iter().map(|dial| shown(&page, *dial)).collect();
+        let before: Vec<String> = every_setting().iter().map(|setting| shown(&page, *setting)).collect();
         assert_eq!(Preset::of(page.world()), Some(Preset::Calm), "at the beginning");
         act(&mut page, world::Command::Apply(preset));
         assert_eq!(Preset::of(page.world()), Some(preset));
@@ -247,7 +254,7 @@ fn a_preset_is_one_action_and_calm_resets_everything() {
         assert_eq!(page.world().events(), events, "it is so already");
         act(&mut page, world::Command::Apply(Preset::Calm));
         assert_eq!(Preset::of(page.world()), Some(Preset::Calm));
-        let after: Vec<String> = every_dial().iter().map(|dial| shown(&page, *dial)).collect();
+        let after: Vec<String> = every_setting().iter().map(|setting| shown(&page, *setting)).collect();
         assert_eq!(after, before);
         for expected in [preset, Preset::Calm] {
             page.update(Command::Time(time::Command::Undo), &mut Vec::new());
@@ -290,10 +297,10 @@ fn a_preset_in_the_past_creates_a_branch() {
 fn raft_survives_every_preset() {
     for preset in Preset::ALL {
         for (seed, servers) in (1..5).zip([3, 5, 5, 9]) {
-            let setup = Setup { seed, servers, load_interval: Some(USUAL_LOAD), ..Setup::default() };
+            let setup = Setup { seed, servers, load_interval: Some(DEFAULT_LOAD), ..Setup::default() };
             let mut experiment = Experiment::bare(setup).expect("it can work");
-            for deed in preset.deeds(experiment.world()) {
-                experiment.act(deed).expect("it makes sense");
+            for action in preset.actions(experiment.world()) {
+                experiment.act(action).expect("it makes sense");
             }
             let run = |experiment: &mut Experiment, seconds: u64| {
                 assert!(experiment.run_until(Time::from_micros(seconds * 1_000_000), u64::MAX));

@@ -24,7 +24,7 @@ const USUAL: Timing = Timing {
 fn ten_times_the_slowest_broadcast_is_steady_and_less_is_tight() {
     let check = |max, expected| {
         let timing = Timing { latency: ms(3, max), ..USUAL };
-        assert_eq!((timing.verdict(), timing.tenfold()), expected, "{max} ms each way");
+        assert_eq!((timing.verdict(), timing.ratio_in_tenths()), expected, "{max} ms each way");
     };
     check(6, (TimingVerdict::Steady, 100));
     check(7, (TimingVerdict::Tight, 88));
@@ -114,7 +114,7 @@ fn a_handle_pushes_the_other_end_along() {
     assert_eq!(moved(Handle::BroadcastMin, 21).latency, ms(10, 10));
     assert_eq!(moved(Handle::BroadcastMin, 0).latency, ms(0, 6));
     for (handle, ..) in HANDLES {
-        assert_eq!(USUAL.moved(handle, 99_000).place(handle), 99_000, "{handle:?}");
+        assert_eq!(USUAL.moved(handle, 99_000).value_of(handle), 99_000, "{handle:?}");
     }
 }
 

@@ -3,23 +3,23 @@ use proptest::prelude::*;
 use super::*;
 use crate::features::shared::options::Options;
 
-fn snippet(way: Reproduction) -> Snippet {
+fn snippet(reproduction: Reproduction) -> Snippet {
     Snippet {
         page: "https://raft.example/play/".to_owned(),
         title: "A \"first\" [election] <of> S1 & S2, at 2.4 s".to_owned(),
         settings: vec![("panels", "why transport".to_owned()), ("autoplay", String::new())],
-        way,
+        reproduction,
         size: Size { width: Some(640), height: 420 },
     }
 }
 
 #[test]
 fn each_format_looks_like_handwritten_code() {
-    let way = Reproduction::Settings(vec![
+    let reproduction = Reproduction::Settings(vec![
         ("scenario", "election-first".to_owned()),
         ("start", "line 12".to_owned()),
     ]);
-    let snippet = snippet(way);
+    let snippet = snippet(reproduction);
     let check = |form, expected: &str| assert_eq!(snippet.write(form), expected);
     let query = "scenario=election-first&start=line+12&panels=why+transport&autoplay";
     let escaped = query.replace('&', "&amp;");
@@ -53,9 +53,9 @@ fn each_format_looks_like_handwritten_code() {
 #[test]
 fn a_text_is_part_of_the_tag_and_other_formats_use_a_link() {
     let text = "title Mine\nsay \"a < b\"\n".to_owned();
-    let way =
+    let reproduction =
         Reproduction::Text { text, settings: vec![("start", "1s".to_owned())], link: "r1z.AAAA".to_owned() };
-    let snippet = snippet(way);
+    let snippet = snippet(reproduction);
     let tag = snippet.write(Form::Tag);
     assert!(tag.contains("<script type=\"text/raft\">\ntitle Mine\nsay \"a < b\"\n</script>\n"), "{tag}");
     assert!(tag.contains("<raft-playground start=\"1s\" panels="), "{tag}");
@@ -162,7 +162,7 @@ proptest! {
         width in prop::option::of(1_u16..),
     ) {
         let link = link.map(|digits| ("link", format!("r1z.{digits}")));
-        let way = match link.clone() {
+        let reproduction = match link.clone() {
             Some((_, link)) => Reproduction::Link(link),
             None => Reproduction::Settings(more.clone()),
         };
@@ -171,7 +171,7 @@ proptest! {
         let (expected, notices) = Options::parse(&query(all));
         prop_assert_eq!(notices, [""; 0]);
         let title = title.replace(char::is_control, " ");
-        let snippet = Snippet { page, title, settings, way, size: Size { width, height: 300 } };
+        let snippet = Snippet { page, title, settings, reproduction, size: Size { width, height: 300 } };
         for form in Form::ALL {
             let text = snippet.write(form);
             let (options, notices) = Options::parse(&read_again(form, &text));

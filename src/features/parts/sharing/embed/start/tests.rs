@@ -12,10 +12,10 @@ fn embed(page: &mut Page, action: impl Into<crate::features::Command>) -> Vec<Si
     update(page, action)
 }
 
-fn settings(page: &mut Page, change: impl Fn(&mut EmbedSettings)) -> Vec<SideEffect> {
+fn change_settings(page: &mut Page, change: impl Fn(&mut EmbedSettings)) -> Vec<SideEffect> {
     let mut settings = page.state::<embed::State>().settings.clone();
     change(&mut settings);
-    embed(page, embed::Command::Wish(Box::new(settings)))
+    embed(page, embed::Command::SetSettings(Box::new(settings)))
 }
 
 fn step(page: &mut Page, events: usize) {
@@ -60,7 +60,7 @@ fn opened(snippet: &Snippet) -> u64 {
     let (mut options, notices) = Options::parse(&snippet::query(settings));
     assert_eq!(notices, [""; 0]);
     options.autoplay = Some(false);
-    if let Reproduction::Text { text, .. } = &snippet.way {
+    if let Reproduction::Text { text, .. } = &snippet.reproduction {
         options.text = Some(text.clone());
     }
     let mut page = Page::new(&options, options.seed.unwrap_or(99), Vec::new());
@@ -110,7 +110,7 @@ fn manual_actions_are_embedded_as_a_link() {
     assert_eq!(page.state::<embed::State>().snippet(&page.screen), None, "the link is still being made");
     assert_eq!(Ok(pack(&mut page, &out)), page.screen.session_with(Vec::new(), &page));
     let snippet = page.state::<embed::State>().snippet(&page.screen).expect("now it is there");
-    assert_eq!(snippet.way, Reproduction::Link("r1z.AAAA".to_owned()));
+    assert_eq!(snippet.reproduction, Reproduction::Link("r1z.AAAA".to_owned()));
     assert!(names(&snippet).contains(&"pin"));
 }
 
@@ -124,7 +124,7 @@ fn a_scenario_text_is_part_of_the_tag_unless_it_would_end_it() {
         let out = embed(&mut page, embed::Command::Open);
         pack(&mut page, &out);
         let snippet = page.state::<embed::State>().snippet(&page.screen).expect("all is known");
-        assert_eq!(matches!(snippet.way, Reproduction::Text { .. }), fits, "{say}");
+        assert_eq!(matches!(snippet.reproduction, Reproduction::Text { .. }), fits, "{say}");
         if fits {
             assert_eq!(opened(&snippet), page.world().digest());
         }
@@ -140,7 +140,7 @@ fn a_moment_without_an_exact_time_is_embedded_as_a_link() {
     let out = embed(&mut page, embed::Command::Open);
     pack(&mut page, &out);
     assert!(matches!(
-        page.state::<embed::State>().snippet(&page.screen).expect("all is known").way,
+        page.state::<embed::State>().snippet(&page.screen).expect("all is known").reproduction,
         Reproduction::Link(_)
     ));
 }
@@ -154,7 +154,7 @@ fn it_can_start_at_the_beginning_at_a_time_or_at_a_line() {
     for start in
         [StartChoice::Beginning, StartChoice::At("1.5s".to_owned()), StartChoice::At("line 6".to_owned())]
     {
-        settings(&mut page, |settings| settings.start = start.clone());
+        change_settings(&mut page, |settings| settings.start = start.clone());
         arrive(&mut page);
         let snippet = page.state::<embed::State>().snippet(&page.screen).expect("it is there");
         let words = match &start {
@@ -176,7 +176,7 @@ fn a_run_with_manual_actions_can_start_at_other_moments() {
     step(&mut page, 60);
     let here = page.session();
     embed(&mut page, embed::Command::Open);
-    settings(&mut page, |settings| settings.start = StartChoice::Beginning);
+    change_settings(&mut page, |settings| settings.start = StartChoice::Beginning);
     let out = arrive(&mut page);
     let session = pack(&mut page, &out);
     assert!(session.contains("event 0\n") && session.contains("crash"), "{session}");
@@ -188,13 +188,13 @@ fn an_invalid_start_or_size_is_reported_and_nothing_can_be_copied() {
     let mut page = page("scenario=election-first");
     embed(&mut page, embed::Command::Open);
     let mut check = |change: &dyn Fn(&mut EmbedSettings), expected: &str| {
-        settings(&mut page, change);
+        change_settings(&mut page, change);
         arrive(&mut page);
         let error = page.state::<embed::State>().embed_error().expect(expected);
         assert!(error.contains(expected), "{error}");
         assert_eq!(page.state::<embed::State>().snippet(&page.screen), None);
         assert_eq!(embed(&mut page, embed::Command::Copy(Form::Tag)), []);
-        settings(&mut page, |settings| *settings = EmbedSettings::default());
+        change_settings(&mut page, |settings| *settings = EmbedSettings::default());
     };
     check(
         &|settings| settings.start = StartChoice::At("yesterday".to_owned()),
@@ -237,7 +237,7 @@ fn the_chosen_settings_are_used() {
         own.map(|(name, value)| format!("{name}={value}")).collect()
     };
     assert_eq!(set(&page), ["autoplay=false", "speed=1/50"]);
-    settings(&mut page, |settings| {
+    change_settings(&mut page, |settings| {
         (settings.autoplay, settings.theme, settings.panels) =
             (true, Theme::Dark, vec!["caption", "why", "transport"]);
         for (name, is_locked) in [("crash", true), ("share", true), ("crash", false)] {
@@ -248,12 +248,14 @@ fn the_chosen_settings_are_used() {
         set(&page),
         ["panels=why caption transport", "controls=-share", "autoplay=", "speed=1/50", "theme=dark"]
     );
-    settings(&mut page, |settings| settings.panels = Vec::new());
+    change_settings(&mut page, |settings| settings.panels = Vec::new());
     assert_eq!(set(&page)[0], "panels=none");
-    settings(&mut page, |settings| ["tape", "why"].into_iter().for_each(|name| settings.show(name, true)));
+    change_settings(&mut page, |settings| {
+        ["tape", "why"].into_iter().for_each(|name| settings.show(name, true))
+    });
     assert_eq!(set(&page)[0], "panels=why tape");
     page.screen.tab = Tab::SpaceTime;
-    settings(&mut page, |settings| settings.panels = PANELS.into());
+    change_settings(&mut page, |settings| settings.panels = PANELS.into());
     assert_eq!(set(&page)[0], "panels=all space-time");
 }
 
@@ -275,5 +277,7 @@ fn it_replaces_the_dialog_that_it_was_opened_from() {
     let mut page = page("seed=7");
     update(&mut page, Command::Share(share::Command::Open));
     embed(&mut page, embed::Command::Open);
-    assert!(page.state::<share::State>().session.is_none() && page.state::<embed::State>().found.is_some());
+    assert!(
+        page.state::<share::State>().session.is_none() && page.state::<embed::State>().start_search.is_some()
+    );
 }
