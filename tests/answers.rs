@@ -20,8 +20,8 @@ fn answers(text: &str) -> Vec<Option<QuizAnswer>> {
 }
 
 /// The text with another line before the first line that begins like this.
-fn with_before(text: &str, place: &str, line: &str) -> String {
-    text.replacen(&format!("\n{place}"), &format!("\n{line}\n{place}"), 1)
+fn with_before(text: &str, prefix: &str, line: &str) -> String {
+    text.replacen(&format!("\n{prefix}"), &format!("\n{line}\n{prefix}"), 1)
 }
 
 #[test]
@@ -32,8 +32,8 @@ fn no_answer_depends_on_an_option_that_the_lesson_does_not_set() {
         let usual = answers(text);
         for option in LEFT_OPEN.iter().filter(|option| !text.contains(&format!("option {option} "))) {
             // From the beginning, and from the first question on.
-            for place in ["start", "ask "] {
-                let others = answers(&with_before(text, place, &format!("option {option} on")));
+            for prefix in ["start", "ask "] {
+                let others = answers(&with_before(text, prefix, &format!("option {option} on")));
                 let differs =
                     usual.iter().zip(&others).any(|(usual, other)| other.is_some() && usual != other);
                 if differs {

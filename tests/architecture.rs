@@ -32,9 +32,9 @@ fn words(file: &str) -> String {
     let code = file.split("\nmod tests {").next().unwrap_or_default();
     let lines = code.lines().filter(|line| !line.trim_start().starts_with("//"));
     let outside_texts = lines.flat_map(|line| line.split('"').step_by(2).chain([" "]));
-    let spaced = outside_texts.flat_map(str::chars).map(|sign| match sign {
-        letter if letter.is_alphanumeric() || letter == '_' => letter.to_string(),
-        sign => format!(" {sign} "),
+    let spaced = outside_texts.flat_map(str::chars).map(|character| match character {
+        character if character.is_alphanumeric() || character == '_' => character.to_string(),
+        character => format!(" {character} "),
     });
     spaced.collect::<String>().split_whitespace().map(|word| format!("{word} ")).collect()
 }
@@ -136,8 +136,8 @@ fn homes(player: &BTreeMap<String, String>) -> BTreeMap<String, &str> {
 fn blocks(code: &str) -> impl Iterator<Item = &str> {
     code.split("impl Player {").skip(1).map(|rest| {
         let mut depth = 1;
-        let is_end = |sign| {
-            depth += i32::from(sign == '{') - i32::from(sign == '}');
+        let is_end = |character| {
+            depth += i32::from(character == '{') - i32::from(character == '}');
             depth == 0
         };
         rest.split(is_end).next().unwrap_or_default()

@@ -8,11 +8,11 @@ use swarm::{Hunt, Plan, TrialOutcome};
 
 /// The complete observable state at a moment: the moment, the world and the watchers.
 #[derive(PartialEq, Debug)]
-struct Sight(Moment, u64, String);
+struct Observation(Moment, u64, String);
 
-fn sight(experiment: &Experiment) -> Sight {
+fn observe(experiment: &Experiment) -> Observation {
     let watchers = format!("{:?}", experiment.history().observer());
-    Sight(experiment.moment(), experiment.world().digest(), watchers)
+    Observation(experiment.moment(), experiment.world().digest(), watchers)
 }
 
 /// A scenario repeats a swarm trial, while the cursor goes back and forth.
@@ -20,17 +20,17 @@ fn check(outcome: &TrialOutcome, what: &str) {
     let scenario = scenario_of(&outcome.setup, &outcome.exact(), (outcome.events, outcome.end));
     let mut experiment = Experiment::new(scenario).expect("a valid scenario");
     let mut dice = Dice::new(outcome.digest);
-    let mut sights = vec![sight(&experiment)];
+    let mut sights = vec![observe(&experiment)];
     while !experiment.director().has_ended() {
         experiment.step();
         if dice.below(1 + outcome.events / 12) == 0 {
-            sights.push(sight(&experiment));
+            sights.push(observe(&experiment));
             // Go back, return to the end, and continue as if nothing had happened.
             let then = &sights[dice.below(sights.len() as u64) as usize];
             experiment.seek(then.0);
-            assert_eq!(sight(&experiment), *then, "{what}");
+            assert_eq!(observe(&experiment), *then, "{what}");
             experiment.go(Destination::End).expect("there is an end");
-            assert_eq!(Some(&sight(&experiment)), sights.last(), "{what}");
+            assert_eq!(Some(&observe(&experiment)), sights.last(), "{what}");
         }
     }
     assert_eq!(experiment.director().failure(), None, "{what}");
@@ -44,7 +44,7 @@ fn check(outcome: &TrialOutcome, what: &str) {
     );
     for then in sights.iter().rev() {
         experiment.seek(then.0);
-        assert_eq!(sight(&experiment), *then, "{what}");
+        assert_eq!(observe(&experiment), *then, "{what}");
     }
     for landmark in Landmark::ALL {
         experiment.seek(Moment { events: outcome.events / 2, at: Time::ZERO });

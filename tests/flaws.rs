@@ -73,8 +73,8 @@ fn every_flaw_has_a_test() {
 #[test]
 fn a_forgotten_vote_elects_two_leaders_in_a_term() {
     check(Flaw::VoteTwice, Config::default(), Harm::TwoLeaders, |net| {
-        net.part(&[S1, S2, S3]).elect(S1);
-        net.crash(S3).restart(S3).heal().part(&[S3, S4, S5]);
+        net.partition(&[S1, S2, S3]).elect(S1);
+        net.crash(S3).restart(S3).heal().partition(&[S3, S4, S5]);
         net.campaign(S5).deliver_all();
     });
 }
@@ -83,8 +83,8 @@ fn a_forgotten_vote_elects_two_leaders_in_a_term() {
 #[test]
 fn a_forgotten_term_elects_two_leaders_in_a_term() {
     check(Flaw::ForgetTerm, Config::default(), Harm::TwoLeaders, |net| {
-        net.part(&[S1, S2, S3]).elect(S1);
-        net.crash(S3).restart(S3).heal().part(&[S3, S4, S5]);
+        net.partition(&[S1, S2, S3]).elect(S1);
+        net.crash(S3).restart(S3).heal().partition(&[S3, S4, S5]);
         net.campaign(S5).deliver_all();
     });
 }
@@ -93,7 +93,7 @@ fn a_forgotten_term_elects_two_leaders_in_a_term() {
 #[test]
 fn a_vote_cleared_by_a_heartbeat_elects_two_leaders_in_a_term() {
     check(Flaw::ClearVoteOnHeartbeat, Config::default(), Harm::TwoLeaders, |net| {
-        net.part(&[S1, S2, S3]).elect(S1).heal().part(&[S3, S4, S5]);
+        net.partition(&[S1, S2, S3]).elect(S1).heal().partition(&[S3, S4, S5]);
         net.campaign(S5).deliver_all();
     });
 }
@@ -124,7 +124,7 @@ fn comparing_logs_only_by_length_elects_a_leader_without_committed_entries() {
 fn committing_entries_of_old_terms_by_counting_copies_loses_them() {
     check(Flaw::CommitOldTerm, Config::default(), Harm::CommittedEntryLost, |net| {
         net.elect(S1).drop_all().propose(S1, 2).time_out(S1).converse(S1, S2).drop_all().crash(S1);
-        net.part(&[S3, S4, S5]).elect(S5).isolate(S5).propose(S5, 3).crash(S5).restart(S5);
+        net.partition(&[S3, S4, S5]).elect(S5).isolate(S5).propose(S5, 3).crash(S5).restart(S5);
         net.restart(S1).heal().isolate(S5).campaign(S1).deliver_all();
         net.campaign(S1).deliver_all().time_out(S1).deliver_all();
         net.heal().isolate(S1).campaign(S5).deliver_all().campaign(S5).deliver_all();
@@ -162,7 +162,7 @@ fn a_new_leader_that_drops_uncommitted_entries_deletes_from_its_own_log() {
 #[test]
 fn truncating_the_log_at_every_append_loses_acknowledged_entries() {
     check(Flaw::TruncateOnStaleAppend, Config::default(), Harm::CommittedEntryLost, |net| {
-        net.isolate(S4).elect(S1).part(&[S4, S5]).propose(S1, 1);
+        net.isolate(S4).elect(S1).partition(&[S4, S5]).propose(S1, 1);
         let late = net.hold(S1, S2);
         net.receive(&late).deliver_all().commit(S1, 2);
         net.receive(&late).crash(S1).crash(S3).heal();
@@ -188,7 +188,7 @@ fn trusting_stale_acknowledgements_commits_without_a_majority() {
         net.elect(S1).propose(S1, 1).propose(S1, 2).deliver(S1, S2).deliver(S2, S1).deliver(S1, S2);
         let late = net.hold(S2, S1);
         // In term 2, an entry of S5 overwrites both.
-        net.drop_all().part(&[S3, S4, S5]).elect(S5).commit(S5, 3).heal().time_out(S5).deliver_all();
+        net.drop_all().partition(&[S3, S4, S5]).elect(S5).commit(S5, 3).heal().time_out(S5).deliver_all();
         // In term 3 only S1 and S3 hold the second entry.
         net.elect(S1).propose(S1, 4).deliver(S1, S3).deliver(S3, S1).drop_all();
         net.receive(&late);
@@ -200,7 +200,7 @@ fn trusting_stale_acknowledgements_commits_without_a_majority() {
 #[test]
 fn acknowledging_before_the_disk_write_loses_committed_entries() {
     check(Flaw::AcknowledgeBeforeDurable, Config::default(), Harm::CommittedEntryLost, |net| {
-        net.part(&[S1, S2, S3]).elect(S1).stall_disk(S2).stall_disk(S3).commit(S1, 7);
+        net.partition(&[S1, S2, S3]).elect(S1).stall_disk(S2).stall_disk(S3).commit(S1, 7);
         net.crash(S2).restart(S2).crash(S3).restart(S3).crash(S1);
         net.heal().campaign(S5).deliver_all().campaign(S5).deliver_all();
     });
@@ -211,7 +211,7 @@ fn acknowledging_before_the_disk_write_loses_committed_entries() {
 #[test]
 fn a_leader_that_counts_its_unsynced_entries_loses_committed_entries() {
     check(Flaw::LeaderCountsUnsyncedSelf, Config::default(), Harm::CommittedEntryLost, |net| {
-        net.elect(S1).part(&[S1, S2, S3]).stall_disk(S1).commit(S1, 7);
+        net.elect(S1).partition(&[S1, S2, S3]).stall_disk(S1).commit(S1, 7);
         net.crash(S1).restart(S1).crash(S2).heal();
         net.isolate(S3).campaign(S5).deliver_all();
     });
@@ -223,7 +223,7 @@ fn changing_the_membership_before_a_commit_in_the_term_loses_committed_entries()
     let flaw = Flaw::ChangeMembershipBeforeOwnCommit;
     check_of(4, flaw, Config::default(), Harm::CommittedEntryLost, |net| {
         // S1 adds S5, and no other server learns of it.
-        net.elect(S1).commit(S1, 7).join(S5).part(&[S1, S5]);
+        net.elect(S1).commit(S1, 7).join(S5).partition(&[S1, S5]);
         net.change(S1, Change::AddVoter(S5)).time_out(S1).deliver_all();
         // S2 removes S1 at once, and has a majority for that with S3.
         net.elect(S2).change(S2, Change::Remove(S1)).drop(S2, S4).deliver_all();
@@ -239,7 +239,7 @@ fn replacing_many_servers_at_once_elects_two_leaders_in_a_term() {
     check(Flaw::ChangeTwoServersAtOnce, Config::default(), Harm::TwoLeaders, |net| {
         net.elect(S1).commit(S1, 7);
         let new = set(&[S1, S2, ServerId::new(6)]);
-        net.part(&[S1, S2]).change(S1, Change::Replace(new)).deliver_all();
+        net.partition(&[S1, S2]).change(S1, Change::Replace(new)).deliver_all();
         net.campaign(S3).deliver_all();
         net.crash(S1).restart(S1).campaign(S1).deliver_all();
     });

@@ -9,15 +9,15 @@ use sim::{
 
 /// The complete observable state at a moment of a branch.
 #[derive(PartialEq, Debug)]
-struct Sight {
+struct Observation {
     branch: BranchId,
     moment: Moment,
     digest: u64,
     judges: String,
 }
 
-fn sight(history: &History<Judges>) -> Sight {
-    Sight {
+fn observe(history: &History<Judges>) -> Observation {
+    Observation {
         branch: history.branch().id(),
         moment: history.moment(),
         digest: history.world().digest(),
@@ -72,7 +72,7 @@ fn some_action(world: &World, dice: &mut Dice) -> Action {
 }
 
 /// Continues with random actions, and records the observable state now and then.
-fn wander(history: &mut History<Judges>, dice: &mut Dice, steps: u32, sights: &mut Vec<Sight>) {
+fn wander(history: &mut History<Judges>, dice: &mut Dice, steps: u32, sights: &mut Vec<Observation>) {
     let mut record = Vec::new();
     for _ in 0..steps {
         record.clear();
@@ -87,14 +87,14 @@ fn wander(history: &mut History<Judges>, dice: &mut Dice, steps: u32, sights: &m
             history.step(&mut record);
         }
         if dice.below(10) == 0 {
-            sights.push(sight(history));
+            sights.push(observe(history));
         }
     }
-    sights.push(sight(history));
+    sights.push(observe(history));
 }
 
 /// The final state of a new world and new judges that replay a branch without a history.
-fn straight_run(history: &History<Judges>, branch: BranchId) -> Sight {
+fn straight_run(history: &History<Judges>, branch: BranchId) -> Observation {
     let mut world = World::new(history.setup().clone()).expect("a valid setup");
     let mut judges = Judges::new(&world);
     let mut record = Vec::new();
@@ -112,7 +112,7 @@ fn straight_run(history: &History<Judges>, branch: BranchId) -> Sight {
         judges.observe(&world, &record);
     }
     world.rest_until(end.at);
-    Sight { branch, moment: Moment::of(&world), digest: world.digest(), judges: format!("{judges:?}") }
+    Observation { branch, moment: Moment::of(&world), digest: world.digest(), judges: format!("{judges:?}") }
 }
 
 #[test]
@@ -132,11 +132,11 @@ fn seeking_restores_the_world_and_its_judges_on_every_branch() {
             let then = &sights[dice.below(sights.len() as u64) as usize];
             history.switch_begin(then.branch, Target::Moment(then.moment)).expect("it is there");
             while !history.seek_on(500) {}
-            assert_eq!(sight(&history), *then, "seed {seed}");
+            assert_eq!(observe(&history), *then, "seed {seed}");
         }
         for branch in history.branches().to_vec() {
             history.switch_to(branch.id()).expect("it is there");
-            assert_eq!(sight(&history), straight_run(&history, branch.id()), "seed {seed}");
+            assert_eq!(observe(&history), straight_run(&history, branch.id()), "seed {seed}");
         }
     }
 }

@@ -203,10 +203,10 @@ proptest! {
                     let expired = expired.then(|| ClientId(naive.remove(0).1));
                     prop_assert_eq!(sessions.open(SessionId(at), ClientId(client), at, limit), expired);
                 }
-                Use::Command(place, serial) => {
-                    let session = opened.get(place).copied();
+                Use::Command(position, serial) => {
+                    let session = opened.get(position).copied();
                     let known = naive.iter().position(|(open, ..)| Some(*open) == session);
-                    let expected = match known.map(|place| naive.remove(place)) {
+                    let expected = match known.map(|position| naive.remove(position)) {
                         None => Admission::NoSession,
                         Some((session, client, mut done)) => {
                             let late = done.iter().any(|before| serial <= *before);

@@ -46,19 +46,19 @@ impl Walk {
 
     fn step(&mut self) {
         let (anyone, leader) = (self.anyone(), self.leader());
-        let in_hand = self.net.in_hand().len() as u64;
+        let in_flight = self.net.in_flight().len() as u64;
         match self.dice.below(1000) {
-            0..720 if 0 < in_hand => {
+            0..720 if 0 < in_flight => {
                 // Usually the oldest message, now and then any other.
-                let place = if self.dice.below(8) == 0 { self.dice.below(in_hand) } else { 0 };
-                self.net.deliver_one(place as usize);
+                let position = if self.dice.below(8) == 0 { self.dice.below(in_flight) } else { 0 };
+                self.net.deliver_one(position as usize);
             }
-            720..740 if 0 < in_hand => {
-                let again = self.net.in_hand()[self.dice.below(in_hand) as usize].clone();
+            720..740 if 0 < in_flight => {
+                let again = self.net.in_flight()[self.dice.below(in_flight) as usize].clone();
                 self.net.receive(&[again]);
             }
-            740..750 if 0 < in_hand => {
-                let lost = self.net.in_hand()[self.dice.below(in_hand) as usize].clone();
+            740..750 if 0 < in_flight => {
+                let lost = self.net.in_flight()[self.dice.below(in_flight) as usize].clone();
                 self.net.drop(lost.from, lost.to);
             }
             750..760 if self.wild_clocks => drop(self.net.time_out(anyone)),

@@ -90,7 +90,7 @@ const SECTIONS: [&str; 23] = [
 
 // ── Stories: what real servers do, and the reasons they give ──
 
-type Told = Vec<(ServerId, Reason)>;
+type Reasons = Vec<(ServerId, Reason)>;
 
 fn paper() -> Config {
     Config::default()
@@ -105,7 +105,7 @@ fn message(from: ServerId, to: ServerId, term: u64, body: Body) -> Input {
 }
 
 /// S1 is elected, replicates a request and commits it. Then another server with a longer log is elected.
-fn elections_and_replication() -> Told {
+fn elections_and_replication() -> Reasons {
     let mut lab = Lab::new(3, 3, paper());
     lab.wait(S2).propose(S2, 1).propose(S2, 2).propose(S1, 3);
     // S2 has an entry that no other server gets, and S1 becomes the leader in the meantime.
@@ -119,7 +119,7 @@ fn elections_and_replication() -> Told {
 }
 
 /// Votes are refused for every cause, and elections end without a winner.
-fn votes() -> Told {
+fn votes() -> Reasons {
     let mut lab = Lab::new(3, 3, paper());
     lab.silence(&[S2, S3]).wait(S1).wait(S1).silence(&[]);
     let request = RequestVote {
@@ -140,7 +140,7 @@ fn votes() -> Told {
 }
 
 /// With Pre-Vote, stickiness and check-quorum.
-fn elections_in_production() -> Told {
+fn elections_in_production() -> Reasons {
     let mut lab = Lab::new(3, 3, Config::complete());
     lab.wait(S1).wait(S1);
     // S3 is impatient while the others hear from S1.
@@ -163,11 +163,11 @@ fn elections_in_production() -> Told {
 }
 
 /// S1 restarts, and S5 is not in the cluster.
-fn coming_and_going() -> Told {
+fn coming_and_going() -> Reasons {
     let mut cluster = Cluster::of_five(1);
     cluster.elect(S1).request("set x 1").until("all have it", |c| c.all_applied(1));
     cluster.crash(S1).restart(S1);
-    let mut told: Told = cluster.reasons(S1).map(|reason| (S1, reason)).collect();
+    let mut told: Reasons = cluster.reasons(S1).map(|reason| (S1, reason)).collect();
     let mut lab = Lab::led(paper());
     lab.campaign(S5).input(S2, Input::TimeOut);
     told.extend(&lab.reasons);
@@ -175,14 +175,14 @@ fn coming_and_going() -> Told {
 }
 
 /// S2 restarts without an entry that it acknowledged.
-fn lost_disks() -> Told {
+fn lost_disks() -> Reasons {
     let mut net = Net::of(3, paper());
     net.elect(S1).commit(S1, 1).wipe(S2).time_out(S1).deliver_all();
     net.reasons
 }
 
 /// S3 lags behind and gets a snapshot in parts. S2 gets one that it partly has.
-fn snapshots() -> Told {
+fn snapshots() -> Reasons {
     let mut lab = Lab::led(Config { snapshot_chunk: 10, ..paper() });
     lab.propose(S1, 1).silence(&[S3]).propose(S1, 2).propose(S1, 3).snapshot(S1).snapshot(S1);
     lab.silence(&[]).wait(S1).wait(S1);
@@ -207,14 +207,14 @@ fn snapshots() -> Told {
 }
 
 /// Two clients and one session.
-fn sessions() -> Told {
+fn sessions() -> Reasons {
     let mut lab = Lab::led(Config { sessions: true, max_sessions: 1, no_op: true, ..paper() });
     lab.propose(S1, 1).open_session(S1, 1).propose(S1, 1).propose(S1, 1).open_session(S1, 2);
     lab.reasons.clone()
 }
 
 /// Reads that wait, and reads confirmed by a majority, by a lease, or not at all.
-fn reads() -> Told {
+fn reads() -> Reasons {
     let mut lab = Lab::led(paper());
     lab.read(S1, 1).propose(S1, 2).read(S1, 3);
     let mut told = lab.reasons.clone();
@@ -229,7 +229,7 @@ fn reads() -> Told {
 
 /// A server joins as a learner and becomes a voter, and another one leaves. Changes are refused for every
 /// cause, one is rolled back, and S1 removes itself.
-fn membership() -> Told {
+fn membership() -> Reasons {
     let mut lab = Lab::led(paper());
     lab.change(S1, Change::AddLearner(S4)).propose(S1, 1).change(S1, Change::Remove(S5));
     lab.silence(&[S4]).change(S1, Change::AddLearner(S4)).propose(S1, 2).change(S1, Change::AddVoter(S4));
@@ -244,7 +244,7 @@ fn membership() -> Told {
 }
 
 /// S1 transfers leadership to S2. The transfer back fails because of the network.
-fn transfers() -> Told {
+fn transfers() -> Reasons {
     let mut lab = Lab::led(paper());
     lab.propose(S1, 1).transfer(S1, S1).transfer(S1, S5).transfer(S2, S3).transfer(S1, S2);
     lab.silence(&[S1]).propose(S2, 2).transfer(S2, S1).transfer(S2, S3).change(S2, Change::Remove(S1));
@@ -256,14 +256,14 @@ fn transfers() -> Told {
 }
 
 /// S3 is a witness. S1 hands over to S2, which is preferred, and S2 resigns.
-fn operators() -> Told {
+fn operators() -> Reasons {
     let [preferred, witnesses] = [S2, S3].map(|server| [server].into_iter().collect());
     let mut lab = Lab::led(Config { preferred, witnesses, ..paper() });
     lab.input(S1, Input::TransferLeadership(S3)).pause(1_000).propose(S1, 1).input(S2, Input::Resign);
     lab.reasons.clone()
 }
 
-fn told() -> Told {
+fn all_reasons() -> Reasons {
     let stories = [
         elections_and_replication,
         votes,
@@ -289,12 +289,12 @@ fn check_all<'a>(all: &[&'static str], told: impl Iterator<Item = &'a str>) {
 
 #[test]
 fn every_reason_is_given_by_a_real_server() {
-    check_all(REASONS, told().iter().map(|(_, reason)| reason_name(reason)));
+    check_all(REASONS, all_reasons().iter().map(|(_, reason)| reason_name(reason)));
 }
 
 #[test]
 fn every_detail_of_a_reason_is_given_by_a_real_server() {
-    let told: Vec<Reason> = told().into_iter().map(|(_, reason)| reason).collect();
+    let told: Vec<Reason> = all_reasons().into_iter().map(|(_, reason)| reason).collect();
     check_all(
         CAUSES,
         told.iter().filter_map(|reason| match reason {
@@ -338,7 +338,7 @@ fn every_detail_of_a_reason_is_given_by_a_real_server() {
 #[test]
 fn every_reason_has_a_sentence_a_rule_and_a_section() {
     let mut rules = BTreeMap::new();
-    for (server, reason) in told() {
+    for (server, reason) in all_reasons() {
         let kind = EventKind::Explained { server, reason };
         let sentence = scenario::narrate(&Event { at: Time::ZERO, step: 1, kind }).expect("a sentence");
         let (headline, detail) = (sentence.headline.as_str(), sentence.detail.as_str());
@@ -385,7 +385,7 @@ fn a_reason_is_small() {
 #[allow(clippy::print_stdout, reason = "printing is its purpose")]
 fn print_all_sentences() {
     let mut seen = BTreeSet::new();
-    for (server, reason) in told() {
+    for (server, reason) in all_reasons() {
         let kind = EventKind::Explained { server, reason };
         let sentence = scenario::narrate(&Event { at: Time::ZERO, step: 1, kind }).expect("a sentence");
         let shape = |text: &str| text.chars().filter(|c| !c.is_ascii_digit()).collect::<String>();

@@ -39,14 +39,14 @@ fn differences(then: &Value, now: &Value) -> Vec<String> {
     let broken: Value =
         now["violations"].as_array().into_iter().flatten().map(|v| v["property"].clone()).collect();
     compare("violations".to_owned(), &then["violations"], &broken);
-    for place in 0..then["servers"].as_array().map_or(0, Vec::len) {
-        let (then, mut now) = (&then["servers"][place], now["servers"][place].clone());
+    for position in 0..then["servers"].as_array().map_or(0, Vec::len) {
+        let (then, mut now) = (&then["servers"][position], now["servers"][position].clone());
         if let Some(log) = now["log"].as_array_mut() {
             log.iter_mut()
                 .for_each(|entry| *entry = json!([entry["index"], entry["term"], entry["command"]]));
         }
         for fact in OBSERVED {
-            compare(format!("S{} {fact}", place + 1), &then[fact], &now[fact]);
+            compare(format!("S{} {fact}", position + 1), &then[fact], &now[fact]);
         }
     }
     told

@@ -35,7 +35,7 @@ fn listen(TrialOutcome { setup, deeds, end, .. }: &TrialOutcome, flaws: Flaws, t
     let wipes = setup.seed % 5 == 0;
     let mut watch = Watch::new(World::new(setup).expect("a plan's setup is valid"));
     for deed in deeds {
-        watch.go_on(deed.at, tally);
+        watch.advance(deed.at, tally);
         if let Action::Server(server, ServerAction::Restart) = deed.action
             && wipes
         {
@@ -44,7 +44,7 @@ fn listen(TrialOutcome { setup, deeds, end, .. }: &TrialOutcome, flaws: Flaws, t
         // An action on a message may be impossible if a flaw has changed the run before it.
         watch.act(deed.action.clone(), tally);
     }
-    watch.go_on(*end, tally);
+    watch.advance(*end, tally);
 }
 
 /// A summary of the false sentences, by kind, with examples.
@@ -89,8 +89,8 @@ fn every_sentence_is_true_of_the_world() {
 #[allow(clippy::print_stdout, reason = "the number of sentences is worth knowing")]
 fn every_sentence_of_a_flawed_server_is_true() {
     let mut tally = Tally::default();
-    for (place, flaw) in (0..).zip(Flaw::ALL) {
-        for seed in 1_000 + 8 * place..1_008 + 8 * place {
+    for (position, flaw) in (0..).zip(Flaw::ALL) {
+        for seed in 1_000 + 8 * position..1_008 + 8 * position {
             listen(&plan(seed).run(), Flaws::only(flaw), &mut tally);
         }
     }

@@ -8,7 +8,7 @@ use scenario::{Instruction, Scenario, Statement};
 use sim::{Action, Branch, BranchId, ClusterAction, Moment, ServerAction, Setup};
 
 /// The manual actions from which the tests choose at random.
-const DEEDS: &str = "\
+const ACTIONS: &str = "\
 crash S1
 crash leader
 restart S1
@@ -42,8 +42,8 @@ disk S1 2ms..9ms
 compact leader
 ";
 
-fn deeds() -> Vec<Instruction> {
-    let scenario = Scenario::parse(&format!("start\n{DEEDS}")).expect("valid statements");
+fn sample_actions() -> Vec<Instruction> {
+    let scenario = Scenario::parse(&format!("start\n{ACTIONS}")).expect("valid statements");
     let deed = |statement| match statement {
         Statement::Do(instruction) => instruction,
         other => panic!("{other} does nothing"),
@@ -53,7 +53,7 @@ fn deeds() -> Vec<Instruction> {
 
 /// Plays at random: runs, acts, goes back, and acts again.
 fn play(experiment: &mut Experiment, dice: &mut Dice, turns: u64) {
-    let deeds = deeds();
+    let deeds = sample_actions();
     for _ in 0..turns {
         match dice.below(8) {
             0 => {
@@ -85,17 +85,17 @@ fn play(experiment: &mut Experiment, dice: &mut Dice, turns: u64) {
 /// scenario.
 fn sight(experiment: &Experiment) -> Vec<String> {
     let all = experiment.history().branches();
-    let place = |id: BranchId| all.iter().position(|branch| branch.id() == id);
+    let index_of = |id: BranchId| all.iter().position(|branch| branch.id() == id);
     let branch = |branch: &Branch| {
         let own = experiment
             .timeline_of(branch.id())
             .map(|timeline| timeline.marks().filter(|mark| matches!(mark.kind, MarkKind::Action)).count());
-        let (name, parent, end) = (branch.name(), branch.parent().and_then(place), branch.end());
+        let (name, parent, end) = (branch.name(), branch.parent().and_then(index_of), branch.end());
         format!("{name}: of {parent:?}, {:?} to {end:?}, {own:?}: {:?}", branch.fork(), branch.actions())
     };
     let here = format!(
         "{:?} {:?} {:016x} {:?}",
-        place(experiment.branch().id()),
+        index_of(experiment.branch().id()),
         experiment.moment(),
         experiment.world().digest(),
         experiment.judges().violations(),
@@ -224,16 +224,16 @@ fn a_session_opens_after_an_editor_has_changed_the_ends_of_its_lines() {
     }
 }
 
-/// Damages a text: changes, adds or removes a letter, or removes, doubles or moves a part.
+/// Damages a text: changes, adds or removes a byte, or removes, doubles or moves a part.
 fn damage(text: &str, dice: &mut Dice) -> String {
     let mut bytes = text.as_bytes().to_vec();
-    let mut place = || dice.below(bytes.len() as u64) as usize;
-    let (one, other) = (place(), place());
+    let mut random_index = || dice.below(bytes.len() as u64) as usize;
+    let (one, other) = (random_index(), random_index());
     let (from, to) = (one.min(other), one.max(other));
-    let letter = b' ' + dice.below(95) as u8;
+    let byte = b' ' + dice.below(95) as u8;
     match dice.below(7) {
-        0 => bytes[one] = letter,
-        1 => bytes.insert(one, letter),
+        0 => bytes[one] = byte,
+        1 => bytes.insert(one, byte),
         2 => _ = bytes.remove(one),
         3 => bytes.truncate(one),
         4 => _ = bytes.drain(from..to),
@@ -254,11 +254,11 @@ fn signed(text: &str) -> String {
     format!("raft-session 1\nsum {sum:08x}\n{body}")
 }
 
-/// The same session from a Raft with different behaviour: with a different seed, all messages and timers
+/// A session as if from a Raft with different behavior: with a different seed, all messages and timers
 /// come at different times.
 fn of_another_raft(text: &str) -> String {
-    let place = text.find("\nseed ").map_or(text.find("[scenario]\n").expect("a scenario") + 10, |seed| seed);
-    let (before, after) = text.split_at(place + 1);
+    let index = text.find("\nseed ").map_or(text.find("[scenario]\n").expect("a scenario") + 10, |seed| seed);
+    let (before, after) = text.split_at(index + 1);
     let rest = if after.starts_with("seed ") { after.split_once('\n').expect("a line").1 } else { after };
     signed(&format!("{before}seed 987654\n{rest}"))
 }
@@ -371,16 +371,16 @@ fn any_session_opens_or_gives_an_error() {
 /// Changes a digit, or removes or doubles a line.
 fn edit(text: &str, dice: &mut Dice) -> String {
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
-    let place = 2 + dice.below(lines.len() as u64 - 2) as usize;
+    let index = 2 + dice.below(lines.len() as u64 - 2) as usize;
     match dice.below(4) {
-        0 => _ = lines.remove(place),
-        1 => lines.insert(place, lines[place].clone()),
+        0 => _ = lines.remove(index),
+        1 => lines.insert(index, lines[index].clone()),
         _ => {
             let digits: Vec<usize> =
-                lines[place].match_indices(|c: char| c.is_ascii_digit()).map(|(i, _)| i).collect();
+                lines[index].match_indices(|c: char| c.is_ascii_digit()).map(|(i, _)| i).collect();
             if let Some(&at) = digits.get(dice.below(1 + digits.len() as u64) as usize) {
                 let digits = ["0", "1", "7", "9999999999"][dice.below(4) as usize];
-                lines[place].replace_range(at..=at, digits);
+                lines[index].replace_range(at..=at, digits);
             }
         }
     }

@@ -248,8 +248,8 @@ impl Page {
 /// Defines the element as `www/raft-playground.js` does, but with the program that is already running.
 async fn define_once() {
     let program = Object::new();
-    let mount = Closure::<dyn Fn(Element, String) -> JsValue>::new(|place, query| {
-        raft_playground::mount(place, query, None, String::new(), false, false, 0, Function::new_no_args(""))
+    let mount = Closure::<dyn Fn(Element, String) -> JsValue>::new(|host, query| {
+        raft_playground::mount(host, query, None, String::new(), false, false, 0, Function::new_no_args(""))
             .into()
     });
     let nothing = Closure::<dyn Fn(JsValue)>::new(|_| {});

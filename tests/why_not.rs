@@ -33,17 +33,17 @@ fn every_why_not_answer_is_true() {
         let mut world = World::new(setup).expect("a plan's setup is valid");
         let (mut dice, mut out) = (Dice::new(seed), Vec::new());
         for deed in &trial.deeds {
-            go_on(&mut world, deed.at, &mut dice, &mut tally);
+            advance(&mut world, deed.at, &mut dice, &mut tally);
             let _ = world.act(deed.action.clone(), &mut out);
             ask(&world, &mut dice, &mut tally);
         }
     }
     let Tally { leads, stands, committed, behind, commits, elected } = tally;
-    let least = [leads, stands, committed, behind, commits, elected].into_iter().min();
-    assert!(Some(10) < least, "too few answers for a meaningful test: {tally:?}");
+    let min = [leads, stands, committed, behind, commits, elected].into_iter().min();
+    assert!(Some(10) < min, "too few answers for a meaningful test: {tally:?}");
 }
 
-fn go_on(world: &mut World, until: Time, dice: &mut Dice, tally: &mut Tally) {
+fn advance(world: &mut World, until: Time, dice: &mut Dice, tally: &mut Tally) {
     let mut out = Vec::new();
     while world.next_event_at().is_some_and(|at| at <= until) {
         out.clear();

@@ -143,7 +143,7 @@ impl Net {
         };
         server.step(host.now, input, &mut effects);
         for effect in effects {
-            self.carry_out(id, effect);
+            self.execute(id, effect);
         }
         self.judge(id);
         if !self.hosts[&id].stalled {
@@ -327,17 +327,17 @@ impl Net {
     }
 
     /// Delivers the message in flight at this position.
-    pub fn deliver_one(&mut self, place: usize) -> &mut Net {
-        let message = self.wire.remove(place);
+    pub fn deliver_one(&mut self, position: usize) -> &mut Net {
+        let message = self.wire.remove(position);
         self.step(message.to, Input::Receive(message))
     }
 
-    pub fn in_hand(&self) -> &[Message] {
+    pub fn in_flight(&self) -> &[Message] {
         &self.wire
     }
 
     /// Cuts the links between these servers and all others, and drops the messages on them.
-    pub fn part(&mut self, side: &[ServerId]) -> &mut Net {
+    pub fn partition(&mut self, side: &[ServerId]) -> &mut Net {
         for one in self.hosts.keys() {
             for other in self.hosts.keys() {
                 if side.contains(one) != side.contains(other) {
@@ -350,7 +350,7 @@ impl Net {
     }
 
     pub fn isolate(&mut self, id: ServerId) -> &mut Net {
-        self.part(&[id])
+        self.partition(&[id])
     }
 
     pub fn heal(&mut self) -> &mut Net {
@@ -395,7 +395,7 @@ impl Net {
 
     // ── Effects of a step ──
 
-    fn carry_out(&mut self, id: ServerId, effect: Effect) {
+    fn execute(&mut self, id: ServerId, effect: Effect) {
         let host = self.hosts.get_mut(&id).expect("there is such a server");
         match effect {
             Effect::Write { mark, write } => {

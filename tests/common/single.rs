@@ -26,7 +26,7 @@ impl Single {
         Single::configured(Config::default(), term, voted_for, log)
     }
 
-    /// The same with other settings.
+    /// A follower with this config, and this term, vote and log on its disk.
     pub fn configured(config: Config, term: u64, voted_for: Option<ServerId>, log: &[u64]) -> Single {
         let membership = Membership::of(ServerSet::first(5));
         let (current_term, entries) = (Term(term), entries(1, log).into());
@@ -54,7 +54,7 @@ impl Single {
         Single::leader_with(Config::default(), term, log)
     }
 
-    /// The same with other settings.
+    /// The leader of `term` with this config, elected by S2 and S3.
     pub fn leader_with(config: Config, term: u64, log: &[u64]) -> Single {
         let mut single = Single::configured(config, term - 1, None, log).stands_for_election();
         for voter in [S2, S3] {
@@ -233,7 +233,7 @@ pub fn append(prev: (u64, u64), terms: &[u64], leader_commit: u64) -> Body {
     })
 }
 
-/// The same message without its round, which most tests do not care about.
+/// A message without its round, which most tests do not care about.
 pub fn without_round(body: &Body) -> Body {
     let mut body = body.clone();
     match &mut body {

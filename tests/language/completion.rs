@@ -44,11 +44,12 @@ fn words(line: &str) -> Vec<(usize, usize)> {
         if rest.is_empty() || is_comment {
             return words;
         }
-        let signs = ["<->", "->", "<=", ">=", "<", ">", "=", "|", ":"];
-        let sign = |rest: &str| signs.iter().find(|sign| rest.starts_with(**sign)).map(|sign| sign.len());
-        let ends = |(at, c): &(usize, char)| c.is_whitespace() || sign(&rest[*at..]).is_some();
+        let symbols = ["<->", "->", "<=", ">=", "<", ">", "=", "|", ":"];
+        let symbol =
+            |rest: &str| symbols.iter().find(|symbol| rest.starts_with(**symbol)).map(|symbol| symbol.len());
+        let ends = |(at, c): &(usize, char)| c.is_whitespace() || symbol(&rest[*at..]).is_some();
         let length =
-            sign(rest).or_else(|| rest.char_indices().find(ends).map(|(at, _)| at)).unwrap_or(rest.len());
+            symbol(rest).or_else(|| rest.char_indices().find(ends).map(|(at, _)| at)).unwrap_or(rest.len());
         words.push((at, at + length));
         if matches!(&rest[..length], "say" | "hint" | "title" | "ask" | "trace" | ":") {
             return words;
@@ -113,8 +114,8 @@ fn check(line: &str, cursor: usize) {
 
 #[test]
 fn every_completion_is_accepted_by_the_parser() {
-    let places = |line: &'static String| words(line).into_iter().map(|(from, _)| &line[..from]);
-    let beginnings: BTreeSet<&str> = lines().iter().flat_map(places).collect();
+    let prefixes = |line: &'static String| words(line).into_iter().map(|(from, _)| &line[..from]);
+    let beginnings: BTreeSet<&str> = lines().iter().flat_map(prefixes).collect();
     for beginning in beginnings {
         check(beginning, beginning.len());
     }

@@ -11,14 +11,14 @@ use sim::{
 use swarm::kind_of;
 
 /// Does random actions in a world, and records those that succeed.
-struct Hand {
+struct RandomActor {
     dice: Dice,
     world: World,
     actions: Vec<(u64, Time, Action)>,
 }
 
-impl Hand {
-    fn new(seed: u64) -> Hand {
+impl RandomActor {
+    fn new(seed: u64) -> RandomActor {
         let mut dice = Dice::new(seed);
         let mut setup = Setup { servers: 1 + dice.below(7) as u8, seed: dice.roll(), ..Setup::default() };
         if dice.below(2) == 0 {
@@ -27,7 +27,7 @@ impl Hand {
         }
         setup.load_interval = Some(Duration::from_micros(30_001));
         let world = World::new(setup).expect("it can work");
-        Hand { dice, world, actions: Vec::new() }
+        RandomActor { dice, world, actions: Vec::new() }
     }
 
     fn act(&mut self) {
@@ -38,7 +38,7 @@ impl Hand {
         }
     }
 
-    fn go_on(&mut self) {
+    fn advance(&mut self) {
         for _ in 0..self.dice.below(30) {
             self.world.step(&mut Vec::new());
         }
@@ -70,8 +70,8 @@ impl Hand {
 
     fn message(&mut self) -> MessageId {
         let flying: Vec<MessageId> = self.world.flights().map(|(id, _)| id).collect();
-        let place = self.below(flying.len().max(1) as u64) as usize;
-        flying.get(place).copied().unwrap_or(MessageId(1))
+        let position = self.below(flying.len().max(1) as u64) as usize;
+        flying.get(position).copied().unwrap_or(MessageId(1))
     }
 
     fn permille(&mut self) -> Permille {
@@ -233,23 +233,23 @@ fn replay(scenario: Scenario) -> World {
 fn recorded_actions_print_as_a_scenario_that_repeats_them() {
     let mut done: Vec<String> = Vec::new();
     for seed in 0..150 {
-        let mut hand = Hand::new(seed);
-        let setup = hand.world.setup().clone();
+        let mut actor = RandomActor::new(seed);
+        let setup = actor.world.setup().clone();
         for _ in 0..60 {
-            hand.act();
-            hand.go_on();
+            actor.act();
+            actor.advance();
         }
-        let end = (hand.world.events(), hand.world.now());
-        let scenario = scenario_of(&setup, &hand.actions, end);
+        let end = (actor.world.events(), actor.world.now());
+        let scenario = scenario_of(&setup, &actor.actions, end);
         let text = scenario.to_string();
         assert_eq!(Scenario::parse(&text).as_ref(), Ok(&scenario), "{text}");
         let again = replay(scenario);
         assert_eq!(
             (again.digest(), again.events(), again.now()),
-            (hand.world.digest(), end.0, end.1),
+            (actor.world.digest(), end.0, end.1),
             "{text}"
         );
-        for (_, _, action) in &hand.actions {
+        for (_, _, action) in &actor.actions {
             let kind = kind_of(action);
             if !done.contains(&kind) {
                 done.push(kind);
@@ -274,14 +274,14 @@ fn the_first_action_needs_no_at_line() {
 fn the_weight_of_a_sentence_is_known_without_building_it() {
     let mut told = [0, 0, 0];
     for seed in 0..20 {
-        let mut hand = Hand::new(seed);
+        let mut actor = RandomActor::new(seed);
         let mut record = Vec::new();
         for _ in 0..60 {
-            let action = hand.action();
+            let action = actor.action();
             // Impossible actions are not recorded.
-            let _ = hand.world.act(action, &mut record);
+            let _ = actor.world.act(action, &mut record);
             for _ in 0..20 {
-                hand.world.step(&mut record);
+                actor.world.step(&mut record);
             }
         }
         for event in &record {

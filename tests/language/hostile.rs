@@ -61,15 +61,15 @@ proptest! {
         edits in prop::collection::vec((any::<prop::sample::Index>(), any::<char>(), 0..3), 1..6),
     ) {
         let mut text: Vec<char> = scenario.to_string().chars().collect();
-        for (place, letter, kind) in edits {
+        for (position, character, kind) in edits {
             if text.is_empty() {
                 break;
             }
-            let place = place.index(text.len());
+            let position = position.index(text.len());
             match kind {
-                0 => text[place] = letter,
-                1 => text.insert(place, letter),
-                _ => drop(text.remove(place)),
+                0 => text[position] = character,
+                1 => text.insert(position, character),
+                _ => drop(text.remove(position)),
             }
         }
         let text: String = text.into_iter().collect();

@@ -29,9 +29,9 @@ fn append_noop(leader: &Single) -> Body {
     Body::AppendEntries(request)
 }
 
-fn told(leader: &Single) -> Vec<ServerId> {
-    let told = |(to, body): (ServerId, Body)| (body == Body::TimeoutNow).then_some(to);
-    leader.sent().into_iter().filter_map(told).collect()
+fn timeout_now_recipients(leader: &Single) -> Vec<ServerId> {
+    let timeout_now_recipients = |(to, body): (ServerId, Body)| (body == Body::TimeoutNow).then_some(to);
+    leader.sent().into_iter().filter_map(timeout_now_recipients).collect()
 }
 
 /// Thesis 3.10: "The prior leader fully updates the target server's log to match its own", then
@@ -42,14 +42,14 @@ fn it_sends_timeout_now_once_the_target_has_the_whole_log() {
     leader.receive(S2, 3, matches(1));
     leader.step(Input::Propose(command(1)));
     leader.step(Input::TransferLeadership(S2));
-    assert_eq!(told(&leader), []);
+    assert_eq!(timeout_now_recipients(&leader), []);
     leader.receive(S2, 3, matches(2));
-    assert_eq!(told(&leader), [S2]);
+    assert_eq!(timeout_now_recipients(&leader), [S2]);
     leader.receive(S3, 3, matches(2));
-    assert_eq!(told(&leader), []);
+    assert_eq!(timeout_now_recipients(&leader), []);
     // If the TimeoutNow was lost, the next reply to a heartbeat triggers another one.
     leader.receive(S2, 3, matches(2));
-    assert_eq!(told(&leader), [S2]);
+    assert_eq!(timeout_now_recipients(&leader), [S2]);
     leader.receive(S2, 4, ask((2, 3), VotePurpose::Transfer));
     assert_eq!((leader.role(), leader.term(), leader.reply()), ("follower", 4, vote_reply(true)));
 }
@@ -85,7 +85,7 @@ fn it_accepts_commands_again_if_the_target_does_not_take_over_in_time() {
     leader.step(Input::Propose(command(5)));
     assert_eq!(leader.log(), [3]);
     leader.receive(S2, 3, matches(0));
-    assert_eq!(told(&leader), []);
+    assert_eq!(timeout_now_recipients(&leader), []);
 }
 
 #[test]

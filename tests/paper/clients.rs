@@ -188,9 +188,9 @@ fn a_read_is_served_with_the_next_heartbeats_if_the_first_are_lost() {
 #[test]
 fn with_a_lease_reads_need_no_message() {
     let mut net = leased(5);
-    assert!(net.in_hand().is_empty());
+    assert!(net.in_flight().is_empty());
     net.read(S1, 100).assert_safe();
-    assert_eq!((net.answer(100), net.in_hand().len()), (Some(ClientReply::Readable), 0));
+    assert_eq!((net.answer(100), net.in_flight().len()), (Some(ClientReply::Readable), 0));
 }
 
 /// Thesis 6.4.1: the lease ends before another server can be elected: until then, a leader that is cut off
@@ -199,7 +199,7 @@ fn with_a_lease_reads_need_no_message() {
 fn a_lease_ends_before_another_leader_is_elected() {
     for step in 1..=12 {
         let mut net = leased(5);
-        net.run(60).part(&[S1, S2]);
+        net.run(60).partition(&[S1, S2]);
         for serial in 0..600 / (step * 3) {
             net.run(step * 3).read(S1, 100 + serial);
             for id in [S3, S4, S5] {

@@ -83,8 +83,8 @@ fn two_candidates_in_a_term_are_never_both_elected() {
     for order in 0..32_u32 {
         let mut net = Net::of(5, Config::default());
         net.campaign(S1).campaign(S2);
-        for (place, voter) in [S3, S4, S5].into_iter().enumerate() {
-            let first = if order >> place & 1 == 0 { (S1, S2) } else { (S2, S1) };
+        for (position, voter) in [S3, S4, S5].into_iter().enumerate() {
+            let first = if order >> position & 1 == 0 { (S1, S2) } else { (S2, S1) };
             net.deliver(first.0, voter).deliver(first.1, voter);
         }
         net.deliver_all().assert_safe();

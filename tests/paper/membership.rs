@@ -192,7 +192,7 @@ fn commands_are_committed_during_joint_consensus() {
 fn neither_configuration_decides_alone() {
     for alone in [&[S1, S2, S3][..], &[S1, S4, S5, S6]] {
         let mut net = started(3, sticky());
-        net.join(S4).join(S5).join(S6).part(alone);
+        net.join(S4).join(S5).join(S6).partition(alone);
         net.change(S1, Change::Replace(set(&[S4, S5, S6]))).propose(S1, 9).run(1_000).assert_safe();
         assert_eq!((net.commit_index(S1), net.membership(S1).is_joint(), net.leads(S1)), (2, true, true));
     }
@@ -252,7 +252,7 @@ fn a_joint_configuration_survives_a_restart() {
 /// server in common.
 fn two_leaders_each_change_the_membership(flaws: Flaws) -> Net {
     let mut net = Net::of(4, Config { flaws, ..Config::default() });
-    net.elect(S1).commit(S1, 1).join(S5).part(&[S1, S5]);
+    net.elect(S1).commit(S1, 1).join(S5).partition(&[S1, S5]);
     net.change(S1, Change::AddVoter(S5)).time_out(S1).deliver_all();
     assert_eq!([S1, S5].map(|id| net.membership(id).voters), [set(&[S1, S2, S3, S4, S5]); 2]);
     net.elect(S2).change(S2, Change::Remove(S1)).drop(S2, S4).deliver_all();

@@ -10,7 +10,7 @@ use raft::{ClientReply, Config, Reason};
 fn a_command_goes_to_all_servers_at_once() {
     let mut net = Net::of(5, Config::default());
     net.elect(S1).propose(S1, 7);
-    let mut to: Vec<_> = net.in_hand().iter().map(|message| message.to).collect();
+    let mut to: Vec<_> = net.in_flight().iter().map(|message| message.to).collect();
     to.sort();
     assert_eq!(to, [S2, S3, S4, S5]);
 }
@@ -137,7 +137,7 @@ fn a_leader_only_appends_to_its_log() {
     net.campaign(S1);
     let mut before = net.log(S1);
     for _ in 0..200 {
-        if net.in_hand().is_empty() {
+        if net.in_flight().is_empty() {
             net.propose(S1, 9).time_out(S1);
         }
         net.deliver_one(0);
@@ -169,8 +169,8 @@ fn repeated_messages_in_any_order_change_nothing() {
         let mut all = Vec::new();
         for value in 1..=5 {
             net.propose(S1, value);
-            while !net.in_hand().is_empty() {
-                all.push(net.in_hand()[0].clone());
+            while !net.in_flight().is_empty() {
+                all.push(net.in_flight()[0].clone());
                 net.deliver_one(0);
             }
         }

@@ -9,7 +9,7 @@ use raft::{Config, Flaw, Flaws, Reason};
 #[test]
 fn only_a_server_with_all_committed_entries_is_elected() {
     let mut net = Net::of(5, Config::default());
-    net.part(&[S1, S2, S3]).elect(S1).commit(S1, 7).crash(S1).heal();
+    net.partition(&[S1, S2, S3]).elect(S1).commit(S1, 7).crash(S1).heal();
     for _ in 0..3 {
         for id in [S4, S5] {
             net.campaign(id).deliver_all();
@@ -116,7 +116,7 @@ fn figure_8_without_the_rule_a_committed_entry_is_lost() {
 fn every_later_leader_holds_what_was_committed() {
     for (one, other) in [(S2, S3), (S2, S4), (S3, S5), (S4, S5)] {
         let mut net = Net::of(5, Config::default());
-        net.elect(S1).part(&[S1, one, other]).commit(S1, 7).heal().crash(S1);
+        net.elect(S1).partition(&[S1, one, other]).commit(S1, 7).heal().crash(S1);
         for id in [S2, S3, S4, S5, S2, S3, S4, S5] {
             net.campaign(id).deliver_all();
             assert!(!net.leads(id) || net.log(id) == [1], "{id}");

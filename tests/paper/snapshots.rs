@@ -64,10 +64,10 @@ fn repeated_or_late_pieces_of_a_snapshot_do_no_harm() {
     net.time_out(S1).drop(S1, S2);
     let mut seen = Vec::new();
     for _ in 0..200 {
-        if net.in_hand().is_empty() {
+        if net.in_flight().is_empty() {
             break;
         }
-        seen.push(net.in_hand()[0].clone());
+        seen.push(net.in_flight()[0].clone());
         net.deliver_one(0);
         let again = seen[seen.len() / 2].clone();
         net.receive(&[again]);

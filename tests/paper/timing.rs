@@ -49,7 +49,7 @@ fn after_a_crash_of_the_leader_the_cluster_is_back_within_two_election_timeouts(
 fn a_leader_that_is_cut_off_steps_down() {
     for check_quorum in [false, true] {
         let mut net = Net::of(5, Config { check_quorum, ..Config::default() });
-        net.elect(S1).part(&[S1, S2]).run(500).assert_safe();
+        net.elect(S1).partition(&[S1, S2]).run(500).assert_safe();
         let lost = net.explained(S1, |reason| matches!(reason, Reason::LostQuorum { .. }));
         assert_eq!((lost, net.leads(S1)), (check_quorum, !check_quorum));
         assert!(net.leader().is_some(), "the others have a leader");

@@ -15,7 +15,7 @@ use sim::{Event, EventKind};
 use super::sections;
 use super::watch::Watch;
 
-/// For each phrase with a claim, by its place in this source: whether a sentence contained it.
+/// For each phrase with a claim, by its location in this source: whether a sentence contained it.
 pub(crate) type Phrases = BTreeMap<(&'static str, u32), (String, bool)>;
 
 /// The mistakes in a sentence, one text for each kind.
@@ -53,8 +53,8 @@ impl Claims<'_> {
     /// A claim that must hold if the sentence contains these words.
     #[track_caller]
     fn says(&mut self, words: &str, so: bool) {
-        let (place, is_said) = (Location::caller(), self.text.contains(words));
-        let phrase = self.phrases.entry((place.file(), place.line()));
+        let (location, is_said) = (Location::caller(), self.text.contains(words));
+        let phrase = self.phrases.entry((location.file(), location.line()));
         phrase.or_insert_with(|| (words.to_owned(), false)).1 |= is_said;
         if !so && is_said {
             self.wrong.push(format!("“{}”", words.trim()));

@@ -62,7 +62,7 @@ impl Watch {
         Watch { world, before, arrived: None, early: BTreeMap::new(), past, record: Vec::new() }
     }
 
-    pub(crate) fn go_on(&mut self, until: Time, tally: &mut Tally) {
+    pub(crate) fn advance(&mut self, until: Time, tally: &mut Tally) {
         while self.world.next_event_at().is_some_and(|at| at <= until) {
             self.record.clear();
             self.world.step(&mut self.record);
