@@ -11,7 +11,7 @@ pub enum SideEffect {
     /// Move the focus after the next rendering.
     Focus(Focus),
     /// Choose a random seed and start with it.
-    RollSeed,
+    RandomSeed,
     /// Copy a text to the clipboard and report the result.
     Copy(String),
     /// Save a file.
@@ -25,22 +25,22 @@ pub enum SideEffect {
     /// Let the visitor choose a file, and read it.
     PickFile,
     /// Remember the visitor's preferences for all playgrounds on this site.
-    Remember(String),
+    SavePreferences(String),
     /// Fill the screen, or stop doing so.
     FullScreen(bool),
     /// Remember what the visitor has learned.
-    RememberProgress(String),
+    SaveProgress(String),
     /// Let the background worker do a piece of work ([`job`](crate::features::experiments::job)), and pass on its answer
     /// with this number.
     Request(u64, String),
     /// Stop the background worker.
-    DismissHelper,
+    StopWorker,
     /// Reload the host page, and continue the run there.
     Reload,
     /// Replace the address in the address bar.
-    PutAddress(String),
+    ReplaceAddress(String),
     /// Let these statements happen to a learner's servers, now.
-    AskOfGuests(Vec<String>),
+    ActOnGuests(Vec<String>),
     /// Reply to the host request with this number, with its results or an error.
     Answer(u64, Result<Vec<String>, String>),
 }
@@ -104,15 +104,15 @@ pub struct Picture {
     /// Its file name without the extension: *raft-stage*.
     pub name: String,
     /// Its format.
-    pub form: PictureForm,
+    pub form: PictureFormat,
 }
 
 impl Picture {
     /// Its file name.
     pub fn file_name(&self) -> String {
         let ending = match self.form {
-            PictureForm::Svg => ".svg",
-            PictureForm::Png => ".png",
+            PictureFormat::Svg => ".svg",
+            PictureFormat::Png => ".png",
         };
         format!("{}{ending}", self.name)
     }
@@ -120,7 +120,7 @@ impl Picture {
 
 /// The format of a picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum PictureForm {
+pub enum PictureFormat {
     /// A vector image.
     Svg,
     /// A bitmap with two pixels for each of the page.

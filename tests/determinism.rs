@@ -1,4 +1,4 @@
-//! The same seed and the same actions give the same history, natively and in wasm.
+//! Determinism: equal seeds and actions give the same history, natively and in wasm.
 
 use raft::{Duration, ServerId};
 use sim::{Action, ClusterAction, MessageAction, Operation, ServerAction, Setup, World};

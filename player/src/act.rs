@@ -11,7 +11,7 @@ use crate::caption::describe_last_step;
 use crate::changed::Changed;
 use crate::event::{Dropped, PlayerEvent};
 use crate::refusal::Unavailable;
-use crate::servers::{all_of, decides, membership, sides};
+use crate::servers::{all_servers, has_quorum, membership, sides};
 
 impl Player {
     /// Whether an action on the world is possible at the moment.
@@ -79,7 +79,7 @@ impl Player {
     }
 
     /// Carries out several actions as one, or reports why that is not possible.
-    pub fn do_all(&mut self, actions: Vec<sim::Action>) {
+    pub fn act_all_or_report(&mut self, actions: Vec<sim::Action>) {
         if let Err(refused) = self.act_all(actions) {
             self.refuse(Unavailable::World(refused));
         }
@@ -89,7 +89,7 @@ impl Player {
     pub fn act_all(&mut self, actions: impl IntoIterator<Item = sim::Action>) -> Result<(), sim::Refused> {
         if self.has_guests() {
             let statements = actions.into_iter().map(|action| Instruction::from(&action).to_string());
-            self.events.push(PlayerEvent::AskedOfGuests(statements.collect()));
+            self.events.push(PlayerEvent::GuestActionsRequested(statements.collect()));
             return Ok(());
         }
         self.stop();
@@ -119,9 +119,9 @@ impl Player {
 /// Returns `refusal`, or another one if its advice can't be followed: without a majority, no leader can be elected, and
 /// nothing is committed.
 fn with_feasible_advice(refusal: Unavailable, action: &sim::Action, world: &World) -> Unavailable {
-    let (sides, is_split) = (sides(world), decides(world, all_of(world)));
-    let decides =
-        if sides.is_empty() { is_split } else { sides.into_iter().any(|side| decides(world, side)) };
+    let (sides, is_split) = (sides(world), has_quorum(world, all_servers(world)));
+    let has_quorum =
+        if sides.is_empty() { is_split } else { sides.into_iter().any(|side| has_quorum(world, side)) };
     let has_timers = world.check(&sim::Action::Cluster(ClusterAction::SpreadTimers)).is_ok();
     let is_alone = membership(world).voters.len() < 2;
     let needs_entry = |because| {
@@ -131,13 +131,13 @@ fn with_feasible_advice(refusal: Unavailable, action: &sim::Action, world: &Worl
         )
     };
     match refusal {
-        Unavailable::World(Refused::NoLeader) if !decides && is_split => {
+        Unavailable::World(Refused::NoLeader) if !has_quorum && is_split => {
             "There is no leader, and no majority of the voters can reach each other. Heal the links first".into()
         }
-        Unavailable::World(Refused::NoLeader) if !decides => {
+        Unavailable::World(Refused::NoLeader) if !has_quorum => {
             "There is no leader, and too few voters run to elect one. Restart or resume a server first".into()
         }
-        Unavailable::World(Refused::ClientIsBusy(_)) if !decides => {
+        Unavailable::World(Refused::ClientIsBusy(_)) if !has_quorum => {
             "This client has too many waiting requests, and without a majority, none is answered. Choose another client"
                 .into()
         }
@@ -147,10 +147,10 @@ fn with_feasible_advice(refusal: Unavailable, action: &sim::Action, world: &Worl
         Unavailable::Transfer { because: TransferRefusal::LeadsAlready, .. } if is_alone => {
             "It is the only voter, so no other server can lead".into()
         }
-        Unavailable::Change { because, .. } if needs_entry(because) && !decides && is_split => {
+        Unavailable::Change { because, .. } if needs_entry(because) && !has_quorum && is_split => {
             "The leader can't commit anything, because it can't reach a majority. Heal the links first".into()
         }
-        Unavailable::Change { because, .. } if needs_entry(because) && !decides => {
+        Unavailable::Change { because, .. } if needs_entry(because) && !has_quorum => {
             "The leader can't commit anything, because too few voters run. Restart or resume a server first".into()
         }
         Unavailable::Change { because: ChangeRefusal::NotCaughtUp, .. } => match new_voter(action, world) {

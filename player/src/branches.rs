@@ -11,7 +11,7 @@ use crate::Player;
 use crate::run::BranchMoment;
 use crate::undo::Undo;
 
-pub use compare::SideBySide;
+pub use compare::BranchComparison;
 pub use without::NO_FLAW;
 
 impl Player {

@@ -14,7 +14,7 @@ pub(crate) use events::{arrived, describe_last_step, headline_at, sentence_at};
 #[derive(Default)]
 pub struct Caption {
     /// How much a screen reader announces.
-    pub say: Verbosity,
+    pub verbosity: Verbosity,
     shown: Option<Sentence>,
     /// The latest event, if the caption is still about a more important one.
     waiting: Option<Sentence>,
@@ -22,7 +22,7 @@ pub struct Caption {
     shown_us: u64,
     spoken: String,
     /// The number of announcements. The same words can be announced twice.
-    times_spoken: u64,
+    announcement_count: u64,
     /// The most important pending announcement, with its weight.
     pending: Option<(Weight, String)>,
     /// The wall-clock time since the last announcement.
@@ -80,12 +80,12 @@ const MIN_ROUTINE_GAP_US: u64 = 12_000_000;
 impl Caption {
     /// An empty caption with the same verbosity.
     pub(crate) fn for_next_run(&self) -> Caption {
-        Caption { say: self.say, ..Caption::default() }
+        Caption { verbosity: self.verbosity, ..Caption::default() }
     }
 
     /// Chooses how much a screen reader announces.
-    pub fn choose(&mut self, say: Verbosity) {
-        (self.say, self.pending) = (say, None);
+    pub fn choose(&mut self, verbosity: Verbosity) {
+        (self.verbosity, self.pending) = (verbosity, None);
     }
 
     /// The current caption.
@@ -99,8 +99,8 @@ impl Caption {
     }
 
     /// The number of announcements.
-    pub fn times_spoken(&self) -> u64 {
-        self.times_spoken
+    pub fn announcement_count(&self) -> u64 {
+        self.announcement_count
     }
 
     /// Processes new feed items; after going back, shows the latest one at that time.
@@ -135,7 +135,7 @@ impl Caption {
         self.shown_us += elapsed_us;
         self.silent_us += elapsed_us;
         let is_due = |(weight, _): &(Weight, String)| {
-            let is_urgent = Weight::Turn <= *weight || self.say == Verbosity::Everything;
+            let is_urgent = Weight::Turn <= *weight || self.verbosity == Verbosity::Everything;
             (if is_urgent { MIN_ANNOUNCEMENT_GAP_US } else { MIN_ROUTINE_GAP_US }) <= self.silent_us
         };
         if self.pending.as_ref().is_some_and(is_due) {
@@ -162,21 +162,21 @@ impl Caption {
     /// Announces the result of a visitor's action, however unimportant.
     pub(crate) fn announce_result(&mut self, words: String) {
         self.pending = None;
-        if self.say != Verbosity::Nothing {
+        if self.verbosity != Verbosity::Nothing {
             self.announce_now(words);
         }
     }
 
     fn announce_now(&mut self, words: String) {
         self.spoken = words;
-        self.times_spoken += 1;
+        self.announcement_count += 1;
         self.silent_us = 0;
     }
 
     /// Keeps the most important pending announcement, and the latest of equals.
     fn queue_announcement(&mut self, weight: Weight, sentence: &Sentence) {
         let is_less = |(kept, _): &(Weight, String)| weight < *kept;
-        if self.say.admits(weight) && !self.pending.as_ref().is_some_and(is_less) {
+        if self.verbosity.admits(weight) && !self.pending.as_ref().is_some_and(is_less) {
             self.pending = Some((weight, sentence.headline.clone()));
         }
     }
@@ -252,15 +252,15 @@ mod tests {
 
     #[test]
     fn actions_of_the_visitor_are_always_announced_unless_speech_is_off() {
-        for say in Verbosity::ALL {
+        for verbosity in Verbosity::ALL {
             let mut player = Player::new(Setup::default());
-            player.caption.choose(say);
+            player.caption.choose(verbosity);
             player.send(None);
             player.act(on_s1(ServerAction::Crash));
             assert_eq!(
-                player.caption.times_spoken(),
-                if say == Verbosity::Nothing { 0 } else { 2 },
-                "{say:?}"
+                player.caption.announcement_count(),
+                if verbosity == Verbosity::Nothing { 0 } else { 2 },
+                "{verbosity:?}"
             );
         }
     }

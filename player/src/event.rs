@@ -13,7 +13,7 @@ pub enum PlayerEvent {
     /// A scenario was opened. Before, the open one had this text.
     Opened(Option<Rc<str>>),
     /// The visitor has chosen a lesson or a question.
-    Chose,
+    LessonChosen,
     /// A session is open. These are the lines of its view.
     Reopened(SessionSource, Vec<String>),
     /// The cursor has arrived at another moment, without playing there.
@@ -25,14 +25,14 @@ pub enum PlayerEvent {
     /// The visitor has dropped a message.
     Dropped(Dropped),
     /// A typed statement has ended.
-    Concluded(StatementResult),
+    StatementFinished(StatementResult),
     /// The host request with this number has ended, with its results or an error.
     Answered(u64, Result<Vec<String>, String>),
     /// The visitor wants these statements to happen to a learner's servers; see
     /// [`Player::show_guests`](crate::Player::show_guests).
-    AskedOfGuests(Vec<String>),
+    GuestActionsRequested(Vec<String>),
     /// The visitor has finished a lesson.
-    Learned,
+    LessonFinished,
 }
 
 /// A message that the visitor has dropped. The record does not say how far it had travelled.
@@ -88,7 +88,7 @@ pub enum SessionSource {
 
 impl SessionSource {
     /// Whether this restores the visitor's own session.
-    pub fn is_again(self) -> bool {
+    pub fn is_restore(self) -> bool {
         matches!(self, SessionSource::Reload | SessionSource::Return)
     }
 }

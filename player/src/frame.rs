@@ -81,7 +81,7 @@ impl Player {
     /// Whether it plays so slowly that single messages are visible.
     pub fn is_steady(&self) -> bool {
         let plays = matches!(self.playback.motion, Motion::Playing) && self.is_moving() && !self.is_opening();
-        plays && self.speed().is_readable() && !self.is_hurrying()
+        plays && self.speed().is_readable() && !self.is_fast_forwarding()
     }
 
     /// Brings everything up to date that depends on the run, and continues the host requests. Call it after each change.

@@ -17,7 +17,7 @@ use lessons::Practice;
 use crate::Player;
 use crate::progress::ReviewItem;
 
-pub use open::lesson_given;
+pub use open::parse_lesson_or_text;
 pub use scenes::ClickAction;
 
 /// The reader's state that outlives a lesson.

@@ -72,19 +72,19 @@ mod undo;
 use experiment::Experiment;
 use sim::{Moment, Setup};
 
-pub use branches::{NO_FLAW, SideBySide};
+pub use branches::{BranchComparison, NO_FLAW};
 pub use caption::{Caption, Verbosity};
 pub use changed::Changed;
 pub use commits::Commits;
 pub use coursework::link_homework;
 pub use event::{Dropped, PlayerEvent, SessionSource, StatementResult};
 pub use host_requests::{HostRequest, StatementError, read_statement};
-pub use lesson::{ClickAction, lesson_given};
+pub use lesson::{ClickAction, parse_lesson_or_text};
 pub use notices::{Notice, Notices};
-pub use opening::{FilePart, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
+pub use opening::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
-pub use reading::{ANSWER_FIRST, BETWEEN_ANSWERS, Prompt, Quiz, QuizStage, Reading};
+pub use reading::{ANSWER_FIRST, ANSWER_SEPARATOR, Prompt, Quiz, QuizStage, Reading};
 pub use refusal::{LOCKED, Unavailable};
 pub use request::NextRequest;
 pub use run::fresh;
@@ -107,7 +107,7 @@ pub struct Player {
     /// How much the visitor sees.
     pub scene: Scene,
     /// Whether a class watches.
-    pub presents: bool,
+    pub is_presenting: bool,
     /// Whether the steps of a lesson are visible. Otherwise it asks no questions.
     pub shows_steps: bool,
     /// The server or message that the visitor looks at.
@@ -129,7 +129,7 @@ pub struct Player {
     /// What the visitor has learned.
     pub progress: LearningProgress,
     begin: begin::SavedFreePlay,
-    branches: Option<Box<SideBySide>>,
+    branches: Option<Box<BranchComparison>>,
     lesson: lesson::Learner,
     opening: opening::LoadState,
     host_requests: host_requests::HostRequests,
@@ -148,7 +148,7 @@ impl Player {
             run,
             runs: 0,
             shows_steps: true,
-            presents: false,
+            is_presenting: false,
             selection: None,
             cell: None,
             asked: None,

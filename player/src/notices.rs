@@ -46,7 +46,7 @@ impl Notices {
     }
 
     /// The number of notices so far.
-    pub fn told(&self) -> u64 {
+    pub fn count(&self) -> u64 {
         self.count
     }
 

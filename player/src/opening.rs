@@ -19,7 +19,7 @@ use crate::run::MAX_EVENTS_PER_LOADING_FRAME;
 use crate::seek::StartPosition;
 use crate::text::seconds;
 
-pub use log::{FilePart, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
+pub use log::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 
 /// What is being opened, and the log that is open.
 #[derive(Default)]
@@ -41,7 +41,7 @@ trait InProgress {
     fn percent(&self) -> u64;
 
     /// Reads the next part of a file. Parts of another file are ignored.
-    fn read_on(&mut self, _: &FilePart) {}
+    fn read_chunk(&mut self, _: &FileChunk) {}
 
     /// Continues for a frame. The current run stays visible until it succeeds.
     fn advance(self: Box<Self>, player: &mut Player);
@@ -130,13 +130,13 @@ impl Player {
         let host_requests = std::mem::take(&mut self.host_requests);
         self.reopen(opening.finish());
         self.host_requests = host_requests;
-        let notices = self.notices.told();
-        self.view_as(view, source);
+        let notices = self.notices.count();
+        self.restore_view(view, source);
         self.arrive(None);
         match warning {
             Some(warning) => self.inform(&warning),
             // The sender's note says more.
-            None if source.is_again() || notices < self.notices.told() => {}
+            None if source.is_restore() || notices < self.notices.count() => {}
             None if self.is_simple() => self.inform("You opened a shared moment"),
             None => self.inform(OPENED),
         }

@@ -70,7 +70,7 @@ impl LearningProgress {
     }
 
     /// Whether a file contains progress.
-    pub fn is_meant(text: &str) -> bool {
+    pub fn is_progress_file(text: &str) -> bool {
         text.lines().next().is_some_and(|line| line.trim() == FIRST_LINE)
     }
 
@@ -134,7 +134,10 @@ mod tests {
         let rest: String = lessons::basics().map(|lesson| format!("done {}\n", lesson.name)).collect();
         first.add(&rest);
         assert_eq!(name(first.next()), Some("election-first"), "after the first topic comes the next one");
-        assert!(LearningProgress::is_meant(&first.text()) && !LearningProgress::is_meant("servers 3"));
+        assert!(
+            LearningProgress::is_progress_file(&first.text())
+                && !LearningProgress::is_progress_file("servers 3")
+        );
     }
 
     #[test]

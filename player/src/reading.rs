@@ -14,12 +14,12 @@ use raft::ServerSet;
 use scenario::{QuizAnswer, QuizQuestion, Scenario, Sentence};
 use sim::{BranchId, Moment};
 
-use crate::branches::SideBySide;
+use crate::branches::BranchComparison;
 use crate::caption::Caption;
 use crate::progress::ReviewItem;
 use crate::undo::Undo;
 
-pub use completion::BETWEEN_ANSWERS;
+pub use completion::ANSWER_SEPARATOR;
 pub(crate) use completion::SHOWN;
 pub use position::Prompt;
 pub use questions::ANSWER_FIRST;
@@ -100,7 +100,7 @@ impl Reading {
     }
 
     /// Whether auto-play is on.
-    pub fn is_on_its_own(&self) -> bool {
+    pub fn is_auto_playing(&self) -> bool {
         matches!(self.phase, Phase::AutoPlay)
     }
 
@@ -195,7 +195,7 @@ pub(crate) struct SuspendedLesson {
     pub(crate) start: Moment,
     pub(crate) reading: Reading,
     pub(crate) undo: Undo,
-    pub(crate) compare: Option<Box<SideBySide>>,
+    pub(crate) compare: Option<Box<BranchComparison>>,
     pub(crate) caption: Caption,
     pub(crate) quiz: Quiz,
 }

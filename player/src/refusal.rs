@@ -13,7 +13,7 @@ pub const LOCKED: &str = "This page does not allow that";
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unavailable {
     /// A reason of the page itself, with its message.
-    Said(&'static str),
+    Message(&'static str),
     /// The request is invalid.
     Request,
     /// The host page has locked it, so it has no button.
@@ -42,10 +42,10 @@ impl Unavailable {
     /// What is wrong, and what to do.
     pub fn sentence(self) -> String {
         match self {
-            Unavailable::Said(why) => why.to_owned(),
+            Unavailable::Message(why) => why.to_owned(),
             Unavailable::Request => "Fix the request first. Write set x 1, add x 5 or get x".to_owned(),
             Unavailable::Locked => LOCKED.to_owned(),
-            Unavailable::World(refused) => text::capital(&narrate_refusal(refused)),
+            Unavailable::World(refused) => text::capitalize(&narrate_refusal(refused)),
             Unavailable::Change { leader, because } => {
                 format!("{leader} would reject this. {}", narrate_change_refusal(because))
             }
@@ -58,7 +58,7 @@ impl Unavailable {
 
 impl From<&'static str> for Unavailable {
     fn from(why: &'static str) -> Unavailable {
-        Unavailable::Said(why)
+        Unavailable::Message(why)
     }
 }
 

@@ -116,7 +116,7 @@ impl Player {
     }
 
     /// Everything that was done up to now, as a scenario that replays it.
-    pub fn what_i_did(&self) -> Option<String> {
+    pub fn actions_as_scenario(&self) -> Option<String> {
         self.run.scenario_here().ok().map(|scenario| scenario.to_string())
     }
 }

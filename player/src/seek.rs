@@ -73,13 +73,13 @@ impl Seek {
 
 impl Player {
     /// The progress of the jump to a named place in percent; `None` if there is no such jump.
-    pub fn percent_sought(&self) -> Option<u64> {
+    pub fn seek_percent(&self) -> Option<u64> {
         let seek = self.seek.as_ref().filter(|_| matches!(self.playback.motion, Motion::Seeking))?;
         Some(seek.percent(&self.run))
     }
 
     /// Why the open scenario has no such place, if so.
-    pub fn lacks(&self, place: Place) -> Option<String> {
+    pub fn seek_error(&self, place: Place) -> Option<String> {
         self.find(place).err()
     }
 
@@ -151,7 +151,7 @@ impl Player {
                     None => self.finish_seek(&seek.start),
                 }
             }
-            Err(_) if seek.discards_changes && self.is_off_course() => {
+            Err(_) if seek.discards_changes && self.has_diverged() => {
                 self.begin_without_changes();
                 self.start_seek(seek.start, true);
             }

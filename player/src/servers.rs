@@ -4,13 +4,13 @@ use raft::{Membership, ServerId, ServerSet};
 use sim::{Host, Links, World};
 
 /// All servers, including crashed ones.
-pub fn all_of(world: &World) -> ServerSet {
+pub fn all_servers(world: &World) -> ServerSet {
     world.hosts().iter().map(Host::id).collect()
 }
 
 /// The links that are cut: from one server to another.
 pub fn cut(world: &World) -> impl Iterator<Item = (ServerId, ServerId)> {
-    let all = all_of(world);
+    let all = all_servers(world);
     let links = Links { from: all, to: all, both_ways: false };
     links.iter().filter(|(from, to)| world.link(*from, *to).cut)
 }
@@ -34,7 +34,7 @@ pub fn membership_for(host: &Host, world: &World) -> Membership {
 
 /// The sets of servers that can reach each other; none if all can.
 pub fn sides(world: &World) -> Vec<ServerSet> {
-    let (mut rest, mut sides) = (all_of(world), Vec::new());
+    let (mut rest, mut sides) = (all_servers(world), Vec::new());
     while let Some(first) = rest.iter().next() {
         let side = reached_from(world, first);
         sides.push(side);
@@ -52,7 +52,7 @@ fn reached_from(world: &World, first: ServerId) -> ServerSet {
                 other == *server || !world.link(other, *server).cut || !world.link(*server, other).cut
             })
         };
-        let more: ServerSet = all_of(world).iter().filter(linked).collect();
+        let more: ServerSet = all_servers(world).iter().filter(linked).collect();
         if more == reached {
             return reached;
         }
@@ -61,15 +61,15 @@ fn reached_from(world: &World, first: ServerId) -> ServerSet {
 }
 
 /// Those of the servers that run and aren't paused.
-pub fn able(world: &World, servers: ServerSet) -> ServerSet {
+pub fn available(world: &World, servers: ServerSet) -> ServerSet {
     let is_able = |host: &&Host| servers.contains(host.id()) && host.server().is_some() && !host.is_paused();
     world.hosts().iter().filter(is_able).map(Host::id).collect()
 }
 
 /// Whether these servers can elect a leader and commit entries.
-pub fn decides(world: &World, servers: ServerSet) -> bool {
-    let able = able(world, servers);
-    world.hosts().iter().any(|host| able.contains(host.id()) && host.membership().is_quorum(able))
+pub fn has_quorum(world: &World, servers: ServerSet) -> bool {
+    let available = available(world, servers);
+    world.hosts().iter().any(|host| available.contains(host.id()) && host.membership().is_quorum(available))
 }
 
 /// Whether all links between a server and the others are cut.

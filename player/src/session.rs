@@ -11,7 +11,7 @@ use crate::event::{PlayerEvent, SessionSource};
 use crate::playback::{Motion, Speed};
 use crate::scene::Scene;
 use crate::selection::{LogCell, Selected};
-use crate::servers::all_of;
+use crate::servers::all_servers;
 
 /// The maximum number of characters in the sender's note.
 pub const MAX_NOTE_LENGTH: usize = 200;
@@ -38,35 +38,35 @@ impl Player {
         view.extend(self.is_playing().then(|| "plays".to_owned()));
         view.extend(self.lesson().map(|name| format!("lesson {name}")));
         view.extend(self.current_stop().map(|step| format!("step {step}")));
-        view.extend(self.presents.then(|| "presents".to_owned()));
+        view.extend(self.is_presenting.then(|| "presents".to_owned()));
         view.extend((self.scene != Scene::Full).then(|| format!("scene {}", self.scene.name())));
         let text = Session::of(self.lesson_run(), view)?.to_string();
         if text.len() <= Session::MAX_BYTES { Ok(text) } else { Err(SessionError::TooLong) }
     }
 
     /// The additional lines of a link: the sender's note, and whether the sender had no tools.
-    pub fn lines_for_reader(&self, note: &str) -> Vec<String> {
+    pub fn link_view_lines(&self, note: &str) -> Vec<String> {
         let note = Some(note.trim()).filter(|note| !note.is_empty()).map(|note| format!("note {note}"));
         note.into_iter().chain((self.scene == Scene::Simple).then(|| SIMPLE.to_owned())).collect()
     }
 
-    /// The lesson that the text of a session names. [`Player::view_as`] compares the run with that lesson's text.
+    /// The lesson that the text of a session names. [`Player::restore_view`] compares the run with that lesson's text.
     pub fn lesson_in_session(text: &str) -> Option<&'static Lesson> {
         text.lines().find_map(|line| Lesson::named(line.strip_prefix("lesson ")?.trim_end()))
     }
 
     /// The server with this number in a line of the view, if there is one.
     fn server_numbered(&self, number: &str) -> Option<ServerId> {
-        all_of(self.world()).iter().find(|server| server.number().to_string() == number)
+        all_servers(self.world()).iter().find(|server| server.number().to_string() == number)
     }
 
     /// Restores the view from the lines of a session. Unknown lines are ignored, because the view does not change the run.
-    pub fn view_as(&mut self, lines: Vec<String>, source: SessionSource) {
+    pub fn restore_view(&mut self, lines: Vec<String>, source: SessionSource) {
         // A shared moment opens paused, so that the reader can see it. A host page names its panels itself.
         let is_simple = source != SessionSource::Page && lines.iter().any(|line| line == SIMPLE);
         (self.selection, self.playback.motion) = (None, Motion::Paused);
         self.scene = Scene::Full;
-        self.presents &= !source.is_again();
+        self.is_presenting &= !source.is_restore();
         for line in &lines {
             match line.split_once(' ').unwrap_or((line, "")) {
                 ("speed", speed) => self.set_speed(Speed::parse(speed).unwrap_or(self.speed())),
@@ -84,16 +84,16 @@ impl Player {
                     self.cell = self.server_numbered(number).map(|server| LogCell { server, index });
                 }
                 ("why-not", words) => self.asked = question_in(words, self),
-                ("note", note) if !source.is_again() => {
+                ("note", note) if !source.is_restore() => {
                     let note: String = note.chars().take(MAX_NOTE_LENGTH).collect();
                     self.show_sender_note(format!("The sender writes: “{note}”"));
                 }
-                _ if !source.is_again() && !is_simple => {}
+                _ if !source.is_restore() && !is_simple => {}
                 ("lesson", name) => self.recognize_lesson(name),
                 ("step", step) => self.select_stop(step.parse().unwrap_or_default()),
                 ("scene", name) => self.scene = Scene::named(name).unwrap_or_default(),
-                _ if !source.is_again() => {}
-                ("presents", _) => self.presents = true,
+                _ if !source.is_restore() => {}
+                ("presents", _) => self.is_presenting = true,
                 ("plays", _) => self.playback.motion = Motion::Playing,
                 _ => {}
             }

@@ -81,7 +81,7 @@ impl Player {
     }
 
     /// Goes to an event, and shows its causes and effects.
-    pub fn tell(&mut self, moment: Moment, number: Option<u64>) {
+    pub fn go_and_explain(&mut self, moment: Moment, number: Option<u64>) {
         self.explain(moment, number);
         self.go_to_moment(moment);
     }
@@ -90,6 +90,6 @@ impl Player {
     /// happened at the same moment.
     pub fn headline(&self) -> Option<&Sentence> {
         let chosen = self.spotlight.story().filter(|story| story.moment == self.run.moment());
-        chosen.and_then(|story| story.told.as_ref()).or_else(|| self.caption.shown())
+        chosen.and_then(|story| story.sentence.as_ref()).or_else(|| self.caption.shown())
     }
 }

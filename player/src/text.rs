@@ -40,7 +40,7 @@ pub fn sentence(item: &Item) -> Option<Sentence> {
 }
 
 /// The text with a capital first letter.
-pub fn capital(text: &str) -> String {
+pub fn capitalize(text: &str) -> String {
     let mut chars = text.chars();
     // Without `to_uppercase`, which would add tables for all scripts to the download.
     chars

@@ -225,7 +225,7 @@ impl HostSnapshot {
         let new =
             page.notices.list().iter().filter(|notice| self.notice_count < notice.id && notice.is_error);
         events.extend(new.map(|notice| error(&notice.text)));
-        self.notice_count = page.notices.told();
+        self.notice_count = page.notices.count();
     }
 
     fn diff_shown(&mut self, page: &Page, events: &mut Vec<OutgoingEvent>) {

@@ -66,7 +66,7 @@ pub const WHOLE: &[Named<Page>] = &[
         page.scenario_title().unwrap_or(NONE).to_owned()
     }),
     named("line", "the line number of the current statement of the scenario, or `none`", |page| {
-        page.line_under_way().map_or(NONE.to_owned(), |line| line.to_string())
+        page.current_line_number().map_or(NONE.to_owned(), |line| line.to_string())
     }),
     named("goals", "the number of reached goals of the scenario: `1 of 2`", |page| {
         let goals = page.run.director().goals();

@@ -1,7 +1,7 @@
 //! Saving and opening files.
 
 use js_sys::{Array, Uint8Array};
-use player::{FilePart, IncomingLog};
+use player::{FileChunk, IncomingLog};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::JsFuture;
@@ -119,7 +119,7 @@ pub(crate) fn open_pasted(event: &Event, on: &Callback<Command>) {
         && !text.is_empty()
     {
         let (name, size, bytes) = ("pasted text".to_owned(), text.len() as u64, text.into_bytes());
-        on.emit(Command::Files(files::Command::OpenPart(FilePart { name, size, from: 0, bytes })));
+        on.emit(Command::Files(files::Command::OpenChunk(FileChunk { name, size, from: 0, bytes })));
     }
 }
 
@@ -133,15 +133,15 @@ fn open(file: &web_sys::File, on: &Callback<Command>) {
         let mut from = 0.0;
         let is_tar = |head: &[u8]| head.ends_with(b"ustar");
         if read(&file, 0.0, 262.0).await.is_some_and(|head| head.starts_with(&GZIP) || is_tar(&head)) {
-            let part = read_whole(&file).await.map(files::Command::OpenPart);
+            let part = read_whole(&file).await.map(files::Command::OpenChunk);
             return on.emit(part.map_or_else(unreadable, Command::from));
         }
         loop {
             let Some(bytes) = read(&file, from, PART_BYTES).await else {
                 return on.emit(unreadable());
             };
-            let part = FilePart { name: name.clone(), size: size as u64, from: from as u64, bytes };
-            on.emit(Command::Files(files::Command::OpenPart(part)));
+            let part = FileChunk { name: name.clone(), size: size as u64, from: from as u64, bytes };
+            on.emit(Command::Files(files::Command::OpenChunk(part)));
             from += PART_BYTES;
             if size <= from {
                 return;
@@ -154,12 +154,12 @@ fn open(file: &web_sys::File, on: &Callback<Command>) {
 const GZIP: [u8; 2] = [0x1f, 0x8b];
 
 /// A whole file, unpacked.
-async fn read_whole(file: &web_sys::File) -> Option<FilePart> {
+async fn read_whole(file: &web_sys::File) -> Option<FileChunk> {
     let mut bytes = read(file, 0.0, file.size()).await?;
     if bytes.starts_with(&GZIP) {
         bytes = pack::gunzip(&bytes, IncomingLog::MAX_BYTES as usize).await?;
     }
-    Some(FilePart { name: file.name(), size: bytes.len() as u64, from: 0, bytes })
+    Some(FileChunk { name: file.name(), size: bytes.len() as u64, from: 0, bytes })
 }
 
 fn unreadable() -> Command {

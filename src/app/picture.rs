@@ -11,7 +11,7 @@ use web_sys::{
 use yew::Callback;
 
 use crate::app::file;
-use crate::effect::{Download, Picture, PictureForm};
+use crate::effect::{Download, Picture, PictureFormat};
 use crate::features::{Command, notices};
 use crate::platform::{document, window};
 
@@ -25,8 +25,8 @@ pub(crate) fn save(root: &HtmlElement, picture: &Picture, on: &Callback<Command>
     };
     let file = Download { name: picture.file_name(), kind: "image/svg+xml", text };
     match picture.form {
-        PictureForm::Svg => file::save(&file),
-        PictureForm::Png => {
+        PictureFormat::Svg => file::save(&file),
+        PictureFormat::Png => {
             let on = on.clone();
             yew::platform::spawn_local(async move {
                 match png(&file, width, height).await {

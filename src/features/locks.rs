@@ -146,8 +146,8 @@ fn of_server(action: &ServerAction) -> Vec<&'static str> {
     match action {
         // An election timeout makes a server a candidate.
         ServerAction::Campaign => any![Do(ServerAction::TimeOut)],
-        ServerAction::SetDiskLatency(_) => any![Set(server::Own::Disk), any_setting()],
-        ServerAction::SetClock(_) => any![Set(server::Own::Clock), any_setting()],
+        ServerAction::SetDiskLatency(_) => any![Set(server::ServerSetting::Disk), any_setting()],
+        ServerAction::SetClock(_) => any![Set(server::ServerSetting::Clock), any_setting()],
         ServerAction::Set(setting) => of_setting(*setting),
         // What has no button, such as another state on its disk, is as drastic as the most drastic one.
         action => any![server::Command::like(action).unwrap_or(Do(ServerAction::WipeDisk))],

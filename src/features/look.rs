@@ -30,7 +30,7 @@ impl Feature for State {
     }
 
     fn preferences(&self, player: &Player, screen: &Screen, lines: &mut Vec<String>) {
-        let say = player.caption.say;
+        let say = player.caption.verbosity;
         lines.extend(self.last_scene.map(|scene| format!("{SCENE}{}", scene.name())));
         lines.extend(screen.preferences.ignores_characters.then(|| NO_SHORTCUTS.to_owned()));
         lines.extend((say != Verbosity::default()).then(|| format!("{SAY}{}", say.name())));

@@ -50,7 +50,7 @@ impl Page {
     /// visitor is told why.
     pub fn update(&mut self, command: impl Into<Command>, out: &mut Vec<SideEffect>) {
         let command = command.into();
-        let (notice_count, is_idle) = (self.notices.told(), is_idle(&command));
+        let (notice_count, is_idle) = (self.notices.count(), is_idle(&command));
         // Nothing is downloaded for a locked control.
         let is_locked = self.screen.allowed.missing(command.control()).is_some();
         let Some(command) =
@@ -62,7 +62,9 @@ impl Page {
             self.player.notify(why);
         } else if let Availability::Disabled(why) = command.availability(self) {
             self.player.refuse(why);
-            out.extend((why == Unavailable::Said(ANSWER_FIRST)).then_some(SideEffect::Focus(Focus::Answers)));
+            out.extend(
+                (why == Unavailable::Message(ANSWER_FIRST)).then_some(SideEffect::Focus(Focus::Answers)),
+            );
         } else {
             self.update_for_page(command, out);
         }
@@ -152,7 +154,7 @@ impl Page {
             let mut lines = Vec::new();
             features.each().for_each(|feature| feature.preferences(player, screen, &mut lines));
             lines.extend_from_slice(&screen.preferences.unclaimed);
-            screen.effects.push(SideEffect::Remember(lines.join("\n")));
+            screen.effects.push(SideEffect::SavePreferences(lines.join("\n")));
         }
         self.update_missing();
     }
@@ -238,7 +240,7 @@ impl Page {
 /// Whether a command is sent without an action of the visitor, so that notices stay.
 fn is_idle(command: &Command) -> bool {
     command.control().is_idle
-        || matches!(command, Command::Files(files::Command::OpenPart(part)) if 0 < part.from)
+        || matches!(command, Command::Files(files::Command::OpenChunk(part)) if 0 < part.from)
 }
 
 #[cfg(test)]

@@ -13,7 +13,7 @@
 //!
 //! The player and the crates keep tools out of the first file in two ways:
 //!
-//! - A value brings its own code, as `sim::Trace` and the player's `SideBySide` and `InProgress` do.
+//! - A value brings its own code, as `sim::Trace` and the player's `BranchComparison` and `InProgress` do.
 //! - A part links the code when it arrives: the log reader in `Scenario::parse`, the texts of all lessons, and homework.
 //!
 //! # Invariants

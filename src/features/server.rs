@@ -8,7 +8,7 @@ use crate::features::prelude::*;
 use crate::features::shared::typed::Typed;
 
 pub(crate) use card::server_card;
-pub use command::{Command, Own};
+pub use command::{Command, ServerSetting};
 
 /// Why a command is unavailable while no server is selected.
 pub const NO_SERVER: &str = "Select a server first. Click it or press its number";

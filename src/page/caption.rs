@@ -35,7 +35,7 @@ pub(crate) fn caption(cx: &ViewContext, on: &Callback<Command>) -> Html {
 pub(crate) fn spoken(player: &Player) -> Html {
     let caption = &player.caption;
     // A new element is announced even if the text is the same.
-    html! { <div class="unseen" aria-live="polite"><p key={caption.times_spoken()}>{ caption.spoken() }</p></div> }
+    html! { <div class="unseen" aria-live="polite"><p key={caption.announcement_count()}>{ caption.spoken() }</p></div> }
 }
 
 /// A summary for visitors who arrive without seeing the stage: *Five servers. S2 leads term 1. One entry is

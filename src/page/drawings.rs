@@ -102,7 +102,7 @@ impl Drawings {
 
     /// Whether a list was truncated, and is still to be completed.
     pub(crate) fn is_truncated(&self) -> bool {
-        self.extent == Extent::InSight
+        self.extent == Extent::Visible
     }
 
     /// Draws what may have changed. If that is everything, lists have this extent.

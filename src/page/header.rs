@@ -9,7 +9,7 @@ use scenario::{Sentence, narrate_mistake, narrate_verdict};
 
 use crate::control::icon;
 use crate::features::prelude::*;
-use crate::features::shared::draw::{icon, worded};
+use crate::features::shared::draw::{icon, labeled_button};
 use crate::features::{cluster, evidence, help, lesson, look, scenarios, share};
 use crate::ui::menu;
 
@@ -90,7 +90,7 @@ fn run(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { button(lesson::Command::Leave, None, on) }
             }
             if cx.screen.has_address {
-                { worded(look::Command::Show(Scene::Welcome), "Start page", on) }
+                { labeled_button(look::Command::Show(Scene::Welcome), "Start page", on) }
             }
             if !has_present(cx) {
                 { button(look::Command::Present, None, on) }

@@ -4,7 +4,7 @@
 mod state;
 
 use lessons::Lesson;
-use player::servers::{all_of, is_any_cut};
+use player::servers::{all_servers, is_any_cut};
 use player::{Audience, Prompt, Quiz, QuizStage};
 use sim::{Operation, Status};
 
@@ -12,7 +12,7 @@ use crate::features::lesson::review::due;
 use crate::features::lesson::step::{OFF_COURSE, StepText, flaws, live, said, sentence as step};
 use crate::features::lesson::{class, code, question, task};
 use crate::features::prelude::*;
-use crate::features::shared::draw::worded;
+use crate::features::shared::draw::labeled_button;
 use crate::features::stage::plain;
 use crate::features::{lesson, look, practice, server, stage, time};
 use crate::ui::{aloud, memo};
@@ -25,7 +25,7 @@ pub(super) fn sentence(cx: &ViewContext) -> Html {
     let text = words(cx.player);
     // At the end, the last sentence returns, which was read before.
     let is_new =
-        prompt(cx.player) == Prompt::Step && (cx.player.is_at_sentence() || cx.player.sentence().is_none());
+        prompt(cx.player) == Prompt::Step && (cx.player.is_at_step() || cx.player.sentence().is_none());
     let live = if is_new { live(cx.player) } else { "off" };
     html! {
         <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
@@ -33,7 +33,7 @@ pub(super) fn sentence(cx: &ViewContext) -> Html {
                 if cx.player.is_plain() {
                     <p class="sentence" data-sentence="" aria-atomic="true">{ text }</p>
                 } else {
-                    { memo(step, StepText { text, is_past: false, is_told: false }) }
+                    { memo(step, StepText { text, is_past: false, is_announced: false }) }
                 }
             </div>
             { flaws(cx) }
@@ -44,12 +44,12 @@ pub(super) fn sentence(cx: &ViewContext) -> Html {
 /// What happens, for screen readers. It changes faster than they read, so they only hear it when something is due.
 pub(super) fn spoken(player: &Player) -> Html {
     let words = match prompt(player) {
-        _ if player.is_readers_turn() && player.is_plain() => state::sentence(player.world()),
-        _ if player.is_readers_turn() => happened(player),
+        _ if player.is_hands_on_task() && player.is_plain() => state::sentence(player.world()),
+        _ if player.is_hands_on_task() => happened(player),
         Prompt::Event => words(player),
         Prompt::Step | Prompt::StepBefore => String::new(),
     };
-    let words = aloud(words, player.caption.times_spoken());
+    let words = aloud(words, player.caption.announcement_count());
     html! { <div class="unseen" aria-live={live(player)}>{ words }</div> }
 }
 
@@ -67,7 +67,7 @@ fn words(player: &Player) -> String {
         Prompt::Step => said(player, 0),
         // The question itself is below the cluster.
         Prompt::StepBefore => said(player, 1),
-        Prompt::Event if player.is_free() || player.is_readers_turn() && player.is_plain() => {
+        Prompt::Event if player.is_free() || player.is_hands_on_task() && player.is_plain() => {
             state::sentence(player.world())
         }
         Prompt::Event if player.is_plain() => state::event(player.world()),
@@ -114,7 +114,7 @@ fn feedback(cx: &ViewContext, on: &Callback<Command>) -> Html {
             if cx.player.scene == Scene::Welcome {
                 { due(cx.player, on) }
             }
-            if cx.player.is_off_course() {
+            if cx.player.has_diverged() {
                 <p class="known">{ if cx.player.is_at_task() { task::BROKE_RULE } else { OFF_COURSE } }</p>
             } else if !cx.player.is_free() && is_at_end(cx.player) {
                 { known(cx, on) }
@@ -127,7 +127,7 @@ fn feedback(cx: &ViewContext, on: &Callback<Command>) -> Html {
 
 /// Whether there is nothing left to do in a lesson.
 fn is_at_end(player: &Player) -> bool {
-    !player.has_next_sentence() && player.has_reached_goals()
+    !player.has_next_step() && player.has_reached_goals()
 }
 
 fn welcome(cx: &ViewContext, on: &Callback<Command>) -> Html {
@@ -145,7 +145,7 @@ fn welcome(cx: &ViewContext, on: &Callback<Command>) -> Html {
 }
 
 fn choice(control: impl Into<Command>, words: &'static str, about: &str, on: &Callback<Command>) -> Html {
-    html! { <div class="choice">{ worded(control, words, on) }<small>{ about }</small></div> }
+    html! { <div class="choice">{ labeled_button(control, words, on) }<small>{ about }</small></div> }
 }
 
 // ── Lessons ──
@@ -161,33 +161,33 @@ fn next(cx: &ViewContext, on: &Callback<Command>) -> Html {
         _ if is_at_end(cx.player) => Some(html! {
             <>
                 { code(cx, on) }
-                if !cx.player.presents {
+                if !cx.player.is_presenting {
                     <div class="onward">
                         { onward(cx, on) }
                         if !cx.is_locked(lesson::Command::Leave) {
-                            { worded(look::Command::Show(Scene::Simple), "Free play", on) }
+                            { labeled_button(look::Command::Show(Scene::Simple), "Free play", on) }
                         }
                     </div>
                 }
             </>
         }),
-        _ if cx.player.is_readers_turn() && cx.player.is_plain() => Some(html! {
+        _ if cx.player.is_hands_on_task() && cx.player.is_plain() => Some(html! {
             <>
                 <p class="state">{ state::sentence(cx.player.world()) }</p>
-                if !cx.player.presents {
+                if !cx.player.is_presenting {
                     <p class="hint">{ click_hint(cx.player) }</p>
                 }
             </>
         }),
-        _ if cx.player.is_readers_turn() => Some(tools_for_task(cx, on)),
+        _ if cx.player.is_hands_on_task() => Some(tools_for_task(cx, on)),
         _ => None,
     };
     // In front of a class, Next does what the remote does.
-    let has_next = replacement.is_none() || cx.player.presents;
+    let has_next = replacement.is_none() || cx.player.is_presenting;
     let other = match quiz {
-        _ if cx.player.presents => None,
-        _ if cx.player.is_readers_turn() && !is_at_end(cx.player) => {
-            Some(worded(lesson::Command::ShowMe, "Show me how", on))
+        _ if cx.player.is_presenting => None,
+        _ if cx.player.is_hands_on_task() && !is_at_end(cx.player) => {
+            Some(labeled_button(lesson::Command::ShowMe, "Show me how", on))
         }
         quiz => quiz.filter(|_| has_next).and_then(|quiz| question::try_it(cx, &quiz, on)),
     };
@@ -205,9 +205,9 @@ fn next(cx: &ViewContext, on: &Callback<Command>) -> Html {
 
 /// What the reader solves a task with. A phone has room for one line of words besides.
 fn tools_for_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let words = match cx.player.is_at_sentence() {
-        _ if cx.player.hint().is_some() || cx.player.is_off_course() => String::new(),
-        true if cx.player.presents => String::new(),
+    let words = match cx.player.is_at_step() {
+        _ if cx.player.hint().is_some() || cx.player.has_diverged() => String::new(),
+        true if cx.player.is_presenting => String::new(),
         true if has_long_timers(cx.player.world()) => "Click or tap a server for its actions. Some election timers are very long here, but Time out ends one.".to_owned(),
         true => format!("{} Then press Play.", click_hint(cx.player)),
         false => happened(cx.player),
@@ -215,7 +215,7 @@ fn tools_for_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <>
             <p class="state task-state">{ words }</p>
-            if !cx.player.presents {
+            if !cx.player.is_presenting {
                 { stage::task_tools(&cx.for_feature(), on) }
                 <div class="task">{ cx.button(play_or_pause(cx.player), on) }{ task::help(cx, on) }</div>
             }
@@ -238,7 +238,7 @@ fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
         <>
             if !known.is_empty() && cx.player.practice().is_none() {
                 <p class="known">
-                    <small>{ cx.player.is_readers_turn().then_some("✓ You did it. ") }{ "You now know" }</small>{ " " }{ known }
+                    <small>{ cx.player.is_hands_on_task().then_some("✓ You did it. ") }{ "You now know" }</small>{ " " }{ known }
                 </p>
             }
             if let Some((_, next)) = cx.player.current_lesson().and_then(|lesson| after(cx, lesson)) {
@@ -269,11 +269,13 @@ fn onward(cx: &ViewContext, on: &Callback<Command>) -> Html {
         return cx.button(practice::Command::Review, on);
     }
     if let Some(practice) = cx.player.practice() {
-        return worded(practice::Command::Practice(practice), "Next question", on);
+        return labeled_button(practice::Command::Practice(practice), "Next question", on);
     }
     match cx.player.current_lesson().and_then(|lesson| after(cx, lesson)) {
-        Some((words, next)) => worded(lesson::Command::Open(next.name), words, on),
-        None if cx.screen.has_address => worded(look::Command::Show(Scene::Lessons), "More lessons", on),
+        Some((words, next)) => labeled_button(lesson::Command::Open(next.name), words, on),
+        None if cx.screen.has_address => {
+            labeled_button(look::Command::Show(Scene::Lessons), "More lessons", on)
+        }
         None => Html::default(),
     }
 }
@@ -307,7 +309,7 @@ fn play(player: &Player, on: &Callback<Command>) -> Html {
             if player.is_trying() {
                 <div class="way">
                     <div />
-                    <div class="forward">{ worded(lesson::Command::Next, "Back to the lesson", on) }</div>
+                    <div class="forward">{ labeled_button(lesson::Command::Next, "Back to the lesson", on) }</div>
                 </div>
             }
         </>
@@ -326,7 +328,7 @@ fn network(world: &World, on: &Callback<Command>) -> Html {
         return act("Reconnect".to_owned(), stage::Command::HealAll, on);
     }
     let smaller = world.hosts().len().saturating_sub(1) / 2;
-    let others = all_of(world).iter().filter(|server| Some(*server) != world.leader());
+    let others = all_servers(world).iter().filter(|server| Some(*server) != world.leader());
     let group: ServerSet = world.leader().into_iter().chain(others).take(smaller).collect();
     act("Split the network".to_owned(), stage::Command::Split(group), on)
 }
@@ -353,11 +355,11 @@ mod tests {
                 read.push(words);
             }
         };
-        while page.has_next_sentence() {
+        while page.has_next_step() {
             let next = page.next_without_answer();
             page.update(next, &mut Vec::new());
             note(&page);
-            while page.is_moving() && !page.is_readers_turn() {
+            while page.is_moving() && !page.is_hands_on_task() {
                 page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
                 note(&page);
             }

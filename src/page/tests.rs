@@ -1,7 +1,7 @@
 //! Whatever has happened, no two sentences on the page contradict each other.
 
 use lessons::LESSONS;
-use player::{FilePart, LogCell};
+use player::{FileChunk, LogCell};
 use raft::{Flaw, ServerId, ServerSet};
 use sim::{ClusterAction, LinkAction, Links, ServerAction, Setting};
 
@@ -192,7 +192,7 @@ fn any(dice: &mut Dice, page: &Page) -> Deed {
         }
         16 => Deed::World(sim::Action::Set(Setting::Flaw(Flaw::ALL[dice.roll(Flaw::ALL.len())], true))),
         17 => look::Command::Show([Scene::Simple, Scene::Full][dice.roll(2)]).into(),
-        18 => evidence::Command::LookInto.into(),
+        18 => evidence::Command::ExplainLatest.into(),
         _ => {
             let index = Some(raft::LogIndex(1 + dice.roll(3) as u64));
             logs::Command::Choose(LogCell { server, index }).into()
@@ -251,7 +251,7 @@ fn look_into(found: &mut Found) {
     while !page.is_over() {
         page.update_for_page(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
-    act(&mut page, Command::Evidence(evidence::Command::LookInto));
+    act(&mut page, Command::Evidence(evidence::Command::ExplainLatest));
     found.look(&page, "in the evidence");
     act(&mut page, Command::Time(time::Command::Beginning));
     found.look(&page, "before the evidence");
@@ -260,7 +260,7 @@ fn look_into(found: &mut Found) {
 fn opened(log: &str) -> Page {
     let mut page = cluster(5);
     let (name, size, bytes) = ("test.log".to_owned(), log.len() as u64, log.as_bytes().to_vec());
-    act(&mut page, Command::Files(files::Command::OpenPart(FilePart { name, size, from: 0, bytes })));
+    act(&mut page, Command::Files(files::Command::OpenChunk(FileChunk { name, size, from: 0, bytes })));
     page
 }
 
@@ -352,7 +352,7 @@ fn no_step_of_a_lesson_is_on_the_page_before_the_reader_comes_to_it() {
                 let shown = later.iter().find(|later| all.contains(*later));
                 assert_eq!(shown, None, "{name}, step {read}, {tab:?}");
             }
-            if !page.has_next_sentence() {
+            if !page.has_next_step() {
                 break;
             }
             let next = page.next_without_answer();

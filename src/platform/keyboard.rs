@@ -70,7 +70,7 @@ pub(crate) fn leaves_text(event: &KeyboardEvent) -> bool {
 
 /// Whether a key activates the element that it was pressed on. As on a button, Enter and Space do. If the
 /// element is selected already, they keep their usual meaning.
-pub(crate) fn chooses(event: &KeyboardEvent, is_chosen: bool) -> bool {
+pub(crate) fn activates(event: &KeyboardEvent, is_chosen: bool) -> bool {
     let key = chord(event);
     !is_taken(event) && !is_chosen && (key == "Enter" || key == " ")
 }

@@ -4,7 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The text of the input that an event comes from.
-pub(crate) fn typed_in(event: InputEvent) -> String {
+pub(crate) fn input_value(event: InputEvent) -> String {
     let field: HtmlInputElement = event.target_unchecked_into();
     field.value()
 }

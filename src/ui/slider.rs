@@ -4,7 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::platform::keyboard;
-use crate::ui::{typed_in, use_stored};
+use crate::ui::{input_value, use_stored};
 
 /// What the visitor did.
 #[derive(Clone, PartialEq, Debug)]
@@ -16,7 +16,7 @@ pub(crate) enum SliderInput {
     /// Confirmed the typed value.
     Entered,
     /// Discarded the typed value.
-    Forgotten,
+    Discarded,
 }
 
 /// A value that can be typed.
@@ -41,14 +41,14 @@ pub(crate) struct SliderProps {
     pub(crate) at: usize,
     pub(crate) last: usize,
     /// The value at a stop, in words.
-    pub(crate) tell: Callback<usize, String>,
+    pub(crate) format: Callback<usize, String>,
     pub(crate) on: Callback<SliderInput>,
 }
 
 /// A slider with an input for the exact value. It only reports a value when the pointer or the key is
 /// released.
 #[component]
-pub(crate) fn Slider(SliderProps { entry, at, last, tell, on }: &SliderProps) -> Html {
+pub(crate) fn Slider(SliderProps { entry, at, last, format, on }: &SliderProps) -> Html {
     let draft = use_state_eq(|| None::<usize>);
     let key_is_down = use_stored(|| false);
     let at = *at;
@@ -78,7 +78,7 @@ pub(crate) fn Slider(SliderProps { entry, at, last, tell, on }: &SliderProps) ->
     let released = release.clone();
     let onkeyup = move |event: KeyboardEvent| released(&event);
     let onfocusout = move |event: FocusEvent| release(&event);
-    let value_text = draft.map_or_else(|| entry.text.clone(), |draft| tell.emit(draft));
+    let value_text = draft.map_or_else(|| entry.text.clone(), |draft| format.emit(draft));
     let InputView { id, name, label, .. } = entry;
     html! {
         <div class="dial" data-dial={id.clone()}>
@@ -103,13 +103,13 @@ pub(crate) fn entry(entry: &InputView, on: &Callback<SliderInput>) -> Html {
 
 fn exact(InputView { id, label, error, .. }: &InputView, text: &str, on: &Callback<SliderInput>) -> Html {
     let error_id = format!("{id}-error");
-    let oninput = on.reform(|event: InputEvent| SliderInput::Typed(typed_in(event)));
+    let oninput = on.reform(|event: InputEvent| SliderInput::Typed(input_value(event)));
     let onchange = on.reform(|_: Event| SliderInput::Entered);
     let forget = on.clone();
     // The value takes effect when the focus leaves the input, which it does on Escape, too.
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
-            forget.emit(SliderInput::Forgotten);
+            forget.emit(SliderInput::Discarded);
         }
     };
     html! {

@@ -7,7 +7,7 @@ use crate::Player;
 use crate::run::MAX_EVENTS_PER_FRAME;
 
 /// Another branch at the same time as the current one.
-pub struct SideBySide {
+pub struct BranchComparison {
     /// The current branch and the other one.
     pub branches: [BranchId; 2],
     /// What has happened since the two branches split, on the current one and on the other one.
@@ -21,11 +21,11 @@ pub struct SideBySide {
 /// The most events to replay when looking for the first difference.
 const MAX_EVENTS: u64 = 20_000;
 
-impl SideBySide {
-    fn new(run: &Experiment, other: BranchId) -> Result<SideBySide, BranchError> {
+impl BranchComparison {
+    fn new(run: &Experiment, other: BranchId) -> Result<BranchComparison, BranchError> {
         let shown = run.branch().id();
         let found = run.compare(shown, other, MAX_EVENTS)?;
-        let mut compare = SideBySide {
+        let mut compare = BranchComparison {
             branches: [shown, other],
             found,
             second: run.beside(other)?,
@@ -38,13 +38,13 @@ impl SideBySide {
 
 impl Player {
     /// The comparison with another branch, if there is one.
-    pub fn comparison(&self) -> Option<&SideBySide> {
+    pub fn comparison(&self) -> Option<&BranchComparison> {
         self.branches.as_deref()
     }
 
     /// Compares a branch with the current one, or stops comparing.
     pub fn compare_with(&mut self, other: Option<BranchId>) {
-        match other.map(|other| SideBySide::new(&self.run, other)).transpose() {
+        match other.map(|other| BranchComparison::new(&self.run, other)).transpose() {
             Ok(compare) => self.branches = compare.map(Box::new),
             Err(error) => self.notify(error.to_string()),
         }

@@ -30,7 +30,7 @@ impl Player {
             WithoutError::NothingSince => {
                 "Nothing has happened since the flaw was switched on. Press play first".to_owned()
             }
-            WithoutError::Branch(error) => text::capital(&error.to_string()),
+            WithoutError::Branch(error) => text::capitalize(&error.to_string()),
             WithoutError::Refused(refused) => Unavailable::World(refused).sentence(),
         });
     }
@@ -52,7 +52,8 @@ impl Player {
     /// The result: *Without vote-twice, no guarantee is broken. 2 of 14 actions were skipped.*
     fn replay_summary(&self, redo: &Redo) -> String {
         let name = redo.name();
-        let mut summary = if redo.flaws().is_empty() { format!("On {name}") } else { text::capital(&name) };
+        let mut summary =
+            if redo.flaws().is_empty() { format!("On {name}") } else { text::capitalize(&name) };
         let breaks = |mark: &TimelineMark| matches!(mark.kind, MarkKind::Violation(_));
         summary.push_str(match self.run.timeline().marks().any(breaks) {
             true => ", a guarantee is still broken.",

@@ -13,7 +13,7 @@ const FAST_FORWARD_FACTOR: u64 = 10;
 
 impl Player {
     /// Whether a quiet stretch passes quickly.
-    pub fn is_hurrying(&self) -> bool {
+    pub fn is_fast_forwarding(&self) -> bool {
         FAST_FORWARD_DELAY_US < self.playback.quiet_us
     }
 
@@ -23,7 +23,7 @@ impl Player {
         let is_led = self.has_scenario() && !self.is_over() || waits();
         self.playback.quiet_us =
             if is_led && is_quiet(self.world()) { self.playback.quiet_us + elapsed_us } else { 0 };
-        if self.is_hurrying() { elapsed_us * FAST_FORWARD_FACTOR } else { elapsed_us }
+        if self.is_fast_forwarding() { elapsed_us * FAST_FORWARD_FACTOR } else { elapsed_us }
     }
 }
 

@@ -39,8 +39,8 @@ impl Player {
         let answers = &mut self.reading.answers;
         answers.given.push((question.line, answer));
         (answers.chosen, answers.typed) = (ServerSet::EMPTY, String::new());
-        self.next_sentence();
-        if self.reading.is_on_its_own() {
+        self.next_step();
+        if self.reading.is_auto_playing() {
             if !self.is_playing() {
                 self.set_playing(true);
             }
@@ -89,7 +89,7 @@ impl Player {
         let waits = |id: &ClientId| {
             self.world().clients().iter().any(|client| client.id() == *id && client.call().is_some())
         };
-        if self.is_readers_turn()
+        if self.is_hands_on_task()
             && let Some(idle) = (1..=World::MAX_CLIENTS).map(ClientId).find(|id| !waits(id))
         {
             self.request.client = idle;
@@ -98,12 +98,12 @@ impl Player {
 
     /// Remembers a lesson and its first answers once its last step is visible.
     pub(crate) fn sync_progress(&mut self) {
-        if self.reading.is_finished || !self.is_over() || self.has_next_sentence() {
+        if self.reading.is_finished || !self.is_over() || self.has_next_step() {
             return;
         }
         self.reading.is_finished = true;
         if self.record_answers() {
-            self.events.push(PlayerEvent::Learned);
+            self.events.push(PlayerEvent::LessonFinished);
         }
     }
 }

@@ -7,7 +7,7 @@ use sim::Setup;
 
 use crate::coursework::coursework;
 use crate::event::PlayerEvent;
-use crate::reading::{BETWEEN_ANSWERS, OpenScenario, SHOWN};
+use crate::reading::{ANSWER_SEPARATOR, OpenScenario, SHOWN};
 use crate::run::fresh;
 use crate::scene::Scene;
 use crate::seek::Place;
@@ -18,7 +18,7 @@ use crate::{Player, text};
 /// # Errors
 ///
 /// If there is no lesson of that name, with the closest name; or if the text has errors, with the first one.
-pub fn lesson_given(given: &str) -> Result<Option<&'static Lesson>, String> {
+pub fn parse_lesson_or_text(given: &str) -> Result<Option<&'static Lesson>, String> {
     let name = given.trim();
     if !name.is_empty() && !name.contains(char::is_whitespace) {
         return Lesson::named(name).map(Some).ok_or_else(|| lessons::no_such(&text::short(name)));
@@ -39,18 +39,18 @@ impl Player {
     }
 
     /// Opens what a host page gives: the name of a lesson, or a text. False if there is something wrong with it.
-    pub fn open_given(&mut self, given: &str) -> bool {
-        let lesson = lesson_given(given);
+    pub fn open_name_or_text(&mut self, given: &str) -> bool {
+        let lesson = parse_lesson_or_text(given);
         match &lesson {
             Ok(Some(lesson)) => self.open_named(lesson.name),
-            Ok(None) => self.open_text_of_page(given),
+            Ok(None) => self.open_host_text(given),
             Err(why) => self.report_invalid_scenario(why),
         }
         lesson.is_ok()
     }
 
     /// Opens a scenario from the host page.
-    pub fn open_text_of_page(&mut self, text: &str) {
+    pub fn open_host_text(&mut self, text: &str) {
         let student = self.lesson.student.clone();
         if let Some(lesson) = Lesson::with_text(text).filter(|_| student.is_some()) {
             self.open_lesson_text(lesson, text);
@@ -79,7 +79,7 @@ impl Player {
     /// Restores the first answers from before an interruption.
     fn restore_answers(&mut self, questions: &[QuizQuestion]) {
         let earlier = self.lesson.earlier.take().unwrap_or_default();
-        let given = questions.iter().zip(earlier.split(BETWEEN_ANSWERS));
+        let given = questions.iter().zip(earlier.split(ANSWER_SEPARATOR));
         let given = given.filter_map(|(question, text)| match text {
             "" => None,
             SHOWN => Some((question.line, None)),
@@ -93,10 +93,10 @@ impl Player {
         if self.scene != Scene::Full {
             self.scene = Scene::Simple;
             self.skip_description();
-        } else if self.presents {
+        } else if self.is_presenting {
             self.skip_description();
         } else {
-            self.events.push(PlayerEvent::Chose);
+            self.events.push(PlayerEvent::LessonChosen);
         }
     }
 
@@ -177,7 +177,7 @@ impl Player {
     }
 
     /// Returns to the current step, in a run without the visitor's changes.
-    pub fn return_to_course(&mut self) {
+    pub fn return_to_lesson(&mut self) {
         let index = self.current_stop();
         let line = index.and_then(|index| self.stops().nth(index)).map(|line| self.line_in_text(line.number));
         self.begin_without_changes();

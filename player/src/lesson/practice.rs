@@ -11,7 +11,7 @@ use crate::scene::Scene;
 
 impl Player {
     /// Asks a new question.
-    pub fn practise(&mut self, practice: Practice) {
+    pub fn start_practice(&mut self, practice: Practice) {
         let level = self.lesson.levels[practice as usize];
         if self.practice() == Some(practice) && self.is_over() {
             self.lesson.levels[practice as usize] =

@@ -70,8 +70,8 @@ impl Player {
 
     /// Crashes or restarts a server that was clicked. At the end of a lesson there is no Play button, so time passes by
     /// itself.
-    pub fn touch(&mut self, server: ServerId) {
-        if let Some(ClickAction::Act(act)) = self.touch_on(server) {
+    pub fn click_server(&mut self, server: ServerId) {
+        if let Some(ClickAction::Act(act)) = self.click_action(server) {
             self.act(sim::Action::Server(server, act));
             if !self.is_free() {
                 self.set_playing(true);
@@ -80,7 +80,7 @@ impl Player {
     }
 
     /// What a click on a server does where no card opens.
-    pub fn touch_on(&self, server: ServerId) -> Option<ClickAction> {
+    pub fn click_action(&self, server: ServerId) -> Option<ClickAction> {
         if let Some(Quiz { question, stage: QuizStage::Open, .. }) = self.quiz() {
             return match question.kind {
                 AnswerKind::Server => {
@@ -90,7 +90,7 @@ impl Player {
                 _ => None,
             };
         }
-        let is_hands_on = !self.has_scenario() || !self.has_next_sentence() || self.is_trying();
+        let is_hands_on = !self.has_scenario() || !self.has_next_step() || self.is_trying();
         let is_running = self.world().server(server).is_some();
         let act = if is_running { ServerAction::Crash } else { ServerAction::Restart };
         (self.scene == Scene::Simple && is_hands_on).then_some(ClickAction::Act(act))

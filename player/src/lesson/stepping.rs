@@ -15,20 +15,20 @@ const MAX_STEP_US: u64 = 12_000_000;
 
 impl Player {
     /// Plays to the next step. If it is already playing, it skips there.
-    pub fn next_sentence(&mut self) {
+    pub fn next_step(&mut self) {
         if self.end_trial() {
             return;
         }
-        if self.is_off_course() {
-            return self.return_to_course();
+        if self.has_diverged() {
+            return self.return_to_lesson();
         }
         if self.has_more_to_read() {
             self.select_stop(self.current_stop().map_or(0, |index| index + 1));
             if self.withholds_answer() {
-                self.next_sentence();
+                self.next_step();
             }
         } else if self.is_moving() && !self.is_reading() {
-            self.jump_to_next_step(self.reading.is_on_its_own() && self.is_playing());
+            self.jump_to_next_step(self.reading.is_auto_playing() && self.is_playing());
         } else {
             self.reading.finished_at = Some(self.run.moment());
             self.set_playing(true);
@@ -36,12 +36,12 @@ impl Player {
     }
 
     /// Goes to the previous step, or back to the current one if anything has happened since.
-    pub fn previous_sentence(&mut self) {
+    pub fn previous_step(&mut self) {
         if self.end_trial() {
             return;
         }
         self.step_back();
-        if self.withholds_answer() && self.is_at_sentence() {
+        if self.withholds_answer() && self.is_at_step() {
             self.step_back();
         }
     }
@@ -65,11 +65,11 @@ impl Player {
     }
 
     /// Starts or stops auto-play.
-    pub fn play_on_its_own(&mut self, is_on: bool) {
+    pub fn set_auto_play(&mut self, is_on: bool) {
         self.end_trial();
         self.reading.phase = if is_on { Phase::AutoPlay } else { Phase::Manual };
         self.playback.reset_reading_time();
-        if is_on && !self.is_moving() && self.has_next_sentence() {
+        if is_on && !self.is_moving() && self.has_next_step() {
             self.set_playing(true);
         }
     }
@@ -80,7 +80,7 @@ impl Player {
         if let Phase::FreePlay = phase {
             *phase = Phase::Manual;
         }
-        if is_on && self.has_scenario() && !self.has_next_sentence() {
+        if is_on && self.has_scenario() && !self.has_next_step() {
             self.reading.phase = Phase::FreePlay;
         }
     }
@@ -89,7 +89,7 @@ impl Player {
     pub(crate) fn on_step_reached(&mut self) {
         self.playback.reset_reading_time();
         self.playback.remainder = 0;
-        if !self.reading.is_on_its_own() || self.stops_here() == 0 {
+        if !self.reading.is_auto_playing() || self.stops_here() == 0 {
             self.stop_at_end_or_sentence();
         }
     }
@@ -98,7 +98,7 @@ impl Player {
     pub(crate) fn waits_for_reader(&mut self, elapsed_us: u64) -> bool {
         // After the visitor's changes, what the next step waits for may never come.
         let may_never_come = self.can_undo() && !self.is_over();
-        let is_driven = self.reading.is_on_its_own() || self.playback.plays_to_answer || may_never_come;
+        let is_driven = self.reading.is_auto_playing() || self.playback.plays_to_answer || may_never_come;
         self.playback.waited_us += elapsed_us;
         if !is_driven || !self.has_scenario() {
             return false;
@@ -110,7 +110,7 @@ impl Player {
             }
             let is_long = MAX_STEP_US <= self.playback.waited_us;
             if is_long {
-                self.jump_to_next_step(self.reading.is_on_its_own());
+                self.jump_to_next_step(self.reading.is_auto_playing());
             }
             return is_long;
         }
@@ -128,8 +128,8 @@ impl Player {
 
     /// Auto-play stops at the end, and the visitor can experiment with the cluster.
     fn stop_at_end_or_sentence(&mut self) {
-        self.set_playing(self.is_readers_turn());
-        if self.reading.is_on_its_own() {
+        self.set_playing(self.is_hands_on_task());
+        if self.reading.is_auto_playing() {
             self.reading.phase = Phase::Manual;
         }
     }

@@ -66,7 +66,7 @@ mod tests {
         player.act(Action::Server(server, ServerAction::Crash));
         assert!(player.world().is_replaying());
         assert!(
-            matches!(player.events.last(), Some(PlayerEvent::AskedOfGuests(asked)) if *asked == ["crash S1"])
+            matches!(player.events.last(), Some(PlayerEvent::GuestActionsRequested(asked)) if *asked == ["crash S1"])
         );
         assert!(player.show_guests("<img>", None, false).is_err());
     }

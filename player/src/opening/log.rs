@@ -16,7 +16,7 @@ use crate::scene::Scene;
 
 /// A chunk of a file. Sessions and scenarios come in one chunk.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct FilePart {
+pub struct FileChunk {
     /// The file's name.
     pub name: String,
     /// The size of the file.
@@ -77,7 +77,7 @@ impl IncomingLog {
     pub const MAX_BYTES: u64 = 500_000_000;
 
     /// Starts to read a file with its first chunk.
-    pub fn new(FilePart { name, size, bytes, .. }: &FilePart) -> IncomingLog {
+    pub fn new(FileChunk { name, size, bytes, .. }: &FileChunk) -> IncomingLog {
         let mut reader = Box::new(Reader::new());
         reader.push(bytes);
         let stage = LogStage::Reading { reader, read: bytes.len() as u64 };
@@ -115,7 +115,7 @@ impl InProgress for IncomingLog {
         }
     }
 
-    fn read_on(&mut self, part: &FilePart) {
+    fn read_chunk(&mut self, part: &FileChunk) {
         if let LogStage::Reading { reader, read } = &mut self.stage
             && (&self.name, self.size, *read) == (&part.name, part.size, part.from)
         {
@@ -249,8 +249,8 @@ impl Player {
     }
 
     /// Reads the next chunk of the log that is being opened.
-    pub fn read_on(&mut self, part: &FilePart) {
-        self.opening.incoming.iter_mut().for_each(|log| log.read_on(part));
+    pub fn read_chunk(&mut self, part: &FileChunk) {
+        self.opening.incoming.iter_mut().for_each(|log| log.read_chunk(part));
     }
 
     /// The log that is open, and which of its runs is shown.

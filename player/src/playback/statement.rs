@@ -14,7 +14,7 @@ use crate::{Player, text};
 const MAX_SENTENCES: usize = 4;
 
 impl Player {
-    /// Runs a statement that the visitor has typed. [`PlayerEvent::Concluded`] tells its result.
+    /// Runs a statement that the visitor has typed. [`PlayerEvent::StatementFinished`] tells its result.
     pub fn run_typed(&mut self, statement: Statement) {
         self.start_statement(statement, Recipient::Console);
     }
@@ -43,7 +43,7 @@ impl Player {
                 return;
             }
             Some(Ok(())) => StatementResult::Done(self.result_lines(&running)),
-            Some(Err(failure)) => StatementResult::Refused(text::capital(&failure.message)),
+            Some(Err(failure)) => StatementResult::Refused(text::capitalize(&failure.message)),
         };
         self.conclude(*running, outcome);
     }
@@ -59,7 +59,7 @@ impl Player {
         outcome: StatementResult,
     ) {
         match recipient {
-            Recipient::Console => self.events.push(PlayerEvent::Concluded(outcome)),
+            Recipient::Console => self.events.push(PlayerEvent::StatementFinished(outcome)),
             Recipient::HostRequest => self.host_requests.conclude(outcome),
         }
         if errand.has_acted() {
@@ -82,7 +82,7 @@ impl Player {
 
     /// The result of a statement.
     fn result_lines(&self, running: &Running) -> Vec<String> {
-        let refused = running.errand.refused().map(|refused| text::capital(&narrate_refusal(refused)));
+        let refused = running.errand.refused().map(|refused| text::capitalize(&narrate_refusal(refused)));
         let has_acted = running.errand.has_acted();
         match &running.statement {
             Statement::Say(prose) => vec![prose.as_str().to_owned()],

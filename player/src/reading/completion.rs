@@ -8,14 +8,14 @@ use crate::Player;
 use crate::coursework::coursework;
 
 /// Separates answers.
-pub const BETWEEN_ANSWERS: &str = ";";
+pub const ANSWER_SEPARATOR: &str = ";";
 /// Stands for *Show answer*.
 pub(crate) const SHOWN: &str = "shown";
 
 impl Player {
     /// The student's number and completion code, once the lesson is over.
     pub fn completion_code(&self) -> Option<(&Number, &str)> {
-        let (code, _) = self.reading.code.as_ref().filter(|_| !self.has_next_sentence())?;
+        let (code, _) = self.reading.code.as_ref().filter(|_| !self.has_next_step())?;
         Some((self.reading.opened.as_ref()?.student.as_ref()?, code))
     }
 
@@ -43,7 +43,7 @@ impl Player {
             Some(None) => SHOWN.to_owned(),
             Some(Some(answer)) => answer.to_string(),
         });
-        given.collect::<Vec<_>>().join(BETWEEN_ANSWERS)
+        given.collect::<Vec<_>>().join(ANSWER_SEPARATOR)
     }
 
     /// Makes the code as soon as the lesson is over. What the reader does afterwards doesn't belong to it.
@@ -54,7 +54,7 @@ impl Player {
             return;
         };
         if reading.code.is_none()
-            && !self.has_next_sentence()
+            && !self.has_next_step()
             && let Some(name) = name.or(custom_name.as_deref())
         {
             let answer = |line| reading.answers.to(line).flatten();

@@ -88,7 +88,7 @@ impl Player {
     }
 
     /// Whether nothing has happened since the current step.
-    pub fn is_at_sentence(&self) -> bool {
+    pub fn is_at_step(&self) -> bool {
         0 < self.stops_here()
     }
 
@@ -97,11 +97,11 @@ impl Player {
         let has_just_begun =
             self.is_playing() && self.playback.waited_us < MIN_VISIBLE_US && !self.is_at_decision();
         match self.asked_here() {
-            _ if self.is_readers_turn() && self.has_reached_goals() => Prompt::Event,
+            _ if self.is_hands_on_task() && self.has_reached_goals() => Prompt::Event,
             // The step has the rule that the reader has broken.
-            _ if self.is_readers_turn() && self.is_off_course() => Prompt::Step,
+            _ if self.is_hands_on_task() && self.has_diverged() => Prompt::Step,
             Some(asked) if asked == self.run.moment() || has_just_begun => Prompt::StepBefore,
-            None if self.is_at_sentence() || !self.has_next_sentence() || has_just_begun => Prompt::Step,
+            None if self.is_at_step() || !self.has_next_step() || has_just_begun => Prompt::Step,
             _ => Prompt::Event,
         }
     }
@@ -112,18 +112,18 @@ impl Player {
     }
 
     /// Whether *Next* has anywhere to go.
-    pub fn has_next_sentence(&self) -> bool {
-        self.has_more_to_read() || !self.is_over() || self.is_trying() || self.is_off_course()
+    pub fn has_next_step(&self) -> bool {
+        self.has_more_to_read() || !self.is_over() || self.is_trying() || self.has_diverged()
     }
 
     /// Whether there is a moment or a step before this one.
-    pub fn has_previous_sentence(&self) -> bool {
+    pub fn has_previous_step(&self) -> bool {
         self.has_past() || self.current_stop().is_some_and(|index| 0 < index)
     }
 
     /// Whether auto-play shows a step that has not been read yet.
     pub(crate) fn is_reading(&self) -> bool {
-        self.reading.is_on_its_own()
+        self.reading.is_auto_playing()
             && self.is_playing()
             && self.reading.finished_at != Some(self.run.moment())
             && 0 < self.stops_here()
@@ -149,12 +149,12 @@ impl Player {
 
     /// Whether there is only a sentence, the cluster, and what to do next. A class sees every lesson like this.
     pub fn is_simple(&self) -> bool {
-        self.scene != Scene::Full || self.presents && self.has_scenario()
+        self.scene != Scene::Full || self.is_presenting && self.has_scenario()
     }
 
     /// Whether the cluster and the logs have the room of all other panels.
     pub fn is_large(&self) -> bool {
-        self.scene != Scene::Full || self.presents || self.has_guests()
+        self.scene != Scene::Full || self.is_presenting || self.has_guests()
     }
 
     /// Whether the run is that of a learner's servers.
@@ -196,7 +196,7 @@ impl Player {
     }
 
     /// Whether a lesson has ended with a goal that the reader reaches by hand.
-    pub fn is_readers_turn(&self) -> bool {
+    pub fn is_hands_on_task(&self) -> bool {
         self.is_simple()
             && self.is_over()
             && !self.has_more_to_read()
@@ -235,7 +235,7 @@ impl Player {
     }
 
     /// Whether a line of the open scenario has failed after the visitor had changed the cluster.
-    pub fn is_off_course(&self) -> bool {
+    pub fn has_diverged(&self) -> bool {
         self.run.director().failure().is_some() && self.manual_actions().next().is_some()
     }
 

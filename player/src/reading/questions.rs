@@ -87,11 +87,11 @@ impl Player {
 
     /// Whether time waits for the answer to a question.
     pub fn waits_for_answer(&self) -> bool {
-        self.current_line().is_some_and(|line| self.is_asked(line)) && self.has_next_sentence()
+        self.current_line().is_some_and(|line| self.is_asked(line)) && self.has_next_step()
     }
 
     /// How many first answers were right, and how many questions the reader has left behind.
-    pub fn predicted(&self) -> (usize, usize) {
+    pub fn prediction_score(&self) -> (usize, usize) {
         let questions = self.run.director().questions();
         let given = questions.filter_map(|question| {
             let given = self.reading.answers.to(question.line)?;
@@ -106,19 +106,19 @@ impl Player {
     }
 
     /// Why the answer can't be entered yet, if so.
-    pub fn missing_in_answer(&self) -> Option<Unavailable> {
+    pub fn answer_error(&self) -> Option<Unavailable> {
         let Some(Quiz { question, .. }) = self.quiz() else {
-            return Some(Unavailable::Said("There is no question"));
+            return Some(Unavailable::Message("There is no question"));
         };
         let missing = match question.kind {
             AnswerKind::Number => "Enter a whole number",
             _ => "Choose at least one server, or None",
         };
-        self.entered(&question).is_none().then_some(Unavailable::Said(missing))
+        self.entered(&question).is_none().then_some(Unavailable::Message(missing))
     }
 
     /// The highest possible answer, if the question is about a number of servers.
-    pub fn most_servers(&self, question: &QuizQuestion) -> Option<i64> {
+    pub fn max_servers(&self, question: &QuizQuestion) -> Option<i64> {
         let Decision::Number(Quantity::HowMany(_) | Quantity::CouldCrash) = question.decision.1 else {
             return None;
         };

@@ -23,7 +23,7 @@ impl Player {
     }
 
     /// The line number of the current statement, or of the last one; `None` without a scenario.
-    pub fn line_under_way(&self) -> Option<u32> {
+    pub fn current_line_number(&self) -> Option<u32> {
         let line = self.run.director().line()?;
         Some(self.line_in_text(line.number))
     }

@@ -18,7 +18,7 @@ pub struct Story {
     /// Its number in the feed, if known.
     pub number: Option<u64>,
     /// Its text in the feed; `None` for technical events without one.
-    pub told: Option<Sentence>,
+    pub sentence: Option<Sentence>,
     /// Its causes, oldest first.
     pub causes: Vec<Cause>,
     /// Its effects up to when the visitor asked, oldest first.
@@ -48,7 +48,7 @@ impl Story {
 
     /// The causes and effects that are known at the current moment.
     pub(crate) fn new(run: &Experiment, moment: Moment, number: Option<u64>) -> Story {
-        let told = match number {
+        let sentence = match number {
             Some(number) => {
                 run.feed().latest(true).find(|item| item.number == number).and_then(text::sentence)
             }
@@ -58,7 +58,7 @@ impl Story {
             moment,
             branch: run.branch().id(),
             number,
-            told,
+            sentence,
             causes: causes_of(run, moment),
             consequences: effects_of(run, moment),
             visited: false,
@@ -73,7 +73,7 @@ impl Story {
         }
         self.visited = true;
         self.causes = causes_of(run, self.moment);
-        self.told = self.told.take().or_else(|| sentence_at(run.feed(), self.moment, None));
+        self.sentence = self.sentence.take().or_else(|| sentence_at(run.feed(), self.moment, None));
         self.highlight = self.on_stage(run);
     }
 

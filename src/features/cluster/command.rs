@@ -103,7 +103,7 @@ impl CommandHandler<State> for Command {
         }
         match self {
             Command::StartAgain => player.start(player.seed()),
-            Command::NewSeed => screen.effects.push(SideEffect::RollSeed),
+            Command::NewSeed => screen.effects.push(SideEffect::RandomSeed),
             Command::Start(seed) => player.start(seed),
             Command::Resize(servers) => player.begin_with_servers(servers),
             Command::CarryOut(mut request) => {

@@ -12,7 +12,7 @@ const NOTHING_BROKEN: &str = "No guarantee is broken on this branch";
 commands! {
     "promises", "Broken guarantees" {
         /// Show how the latest broken guarantee was broken.
-        LookInto = button("look-into", "Why?", "Explain the broken guarantee").keys(&["X"]);
+        ExplainLatest = button("look-into", "Why?", "Explain the broken guarantee").keys(&["X"]);
         /// Show the evidence of the violation at this index of the list.
         Broken(usize) = button("broken", "", "Show the evidence").help("Go to where it broke and show the evidence");
         /// Show the evidence of the violation at this later moment.
@@ -46,7 +46,7 @@ fn show_evidence(broken: Option<(Moment, Option<usize>)>, player: &mut Player, s
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::LookInto => {
+            Command::ExplainLatest => {
                 Availability::disabled_if(cx.player.broken_at(None).is_none(), NOTHING_BROKEN)
             }
             Command::Switch(flaw, is_on) => {
@@ -59,14 +59,16 @@ impl CommandHandler<State> for Command {
     fn needs(&self, cx: &FeatureContext<State>) -> Vec<Need> {
         match self {
             Command::ShowFlaw(_) => cx.screen.needs_for(Tab::World),
-            Command::LookInto | Command::Broken(_) | Command::BrokenLater(_) => vec![Need::Part(Part::Cards)],
+            Command::ExplainLatest | Command::Broken(_) | Command::BrokenLater(_) => {
+                vec![Need::Part(Part::Cards)]
+            }
             _ => Vec::new(),
         }
     }
 
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::LookInto => show_evidence(player.broken_at(None), player, screen),
+            Command::ExplainLatest => show_evidence(player.broken_at(None), player, screen),
             Command::Broken(index) => show_evidence(player.broken_at(Some(index)), player, screen),
             Command::BrokenLater(moment) => show_evidence(Some((moment, None)), player, screen),
             Command::Witness(moment) | Command::GoToBreak(moment) | Command::GoToVote(moment) => {

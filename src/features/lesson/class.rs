@@ -22,8 +22,8 @@ impl State {
         if waits_for_class(player) {
             self.is_asked = !self.is_asked;
             if self.is_asked { player.inform(ASK_CLASS) } else { screen.then(lesson::Command::ShowMe) }
-        } else if player.has_next_sentence() {
-            player.next_sentence();
+        } else if player.has_next_step() {
+            player.next_step();
         } else {
             self.presented += 1;
             let next = player.current_lesson().and_then(lessons::Lesson::next);
@@ -55,12 +55,12 @@ impl State {
 
 /// Whether there is a question or a task for the class.
 fn waits_for_class(player: &Player) -> bool {
-    player.waits_for_answer() || player.is_readers_turn() && !player.has_reached_goals()
+    player.waits_for_answer() || player.is_hands_on_task() && !player.has_reached_goals()
 }
 
 /// The answers to choose from, and the button that shows the right one; while presenting, with the votes of the class.
 pub(crate) fn answers(cx: &FeatureContext<State>, question: &QuizQuestion, on: &Callback<Command>) -> Html {
-    if !cx.player.presents {
+    if !cx.player.is_presenting {
         return question::answers(cx.player, question, &[], cx.view.button(lesson::Command::ShowMe, on), on);
     }
     let (typed, counted) =
@@ -159,9 +159,9 @@ mod tests {
         let mut page = open("scenario=basics-1-crash&present&speeed=1");
         assert_eq!(notices(&page).len(), 1);
         press(&mut page, "Escape");
-        assert_eq!((notices(&page).len(), page.presents), (0, true));
+        assert_eq!((notices(&page).len(), page.is_presenting), (0, true));
         press(&mut page, "Escape");
-        assert!(!page.presents);
+        assert!(!page.is_presenting);
     }
 
     #[test]
@@ -179,12 +179,12 @@ mod tests {
             Command::Sessions(sessions::Command::OpenText(SessionSource::Reload, Ok(session.clone()))),
         );
         let shown = |page: &Page| {
-            (page.presents, page.lesson(), page.is_plain(), page.sentence(), waits_for_class(page))
+            (page.is_presenting, page.lesson(), page.is_plain(), page.sentence(), waits_for_class(page))
         };
         assert_eq!(shown(&again), shown(&first));
         let mut other = open("");
         update(&mut other, Command::Sessions(sessions::Command::OpenText(SessionSource::Link, Ok(session))));
-        assert!(!other.presents, "a link is for readers");
+        assert!(!other.is_presenting, "a link is for readers");
     }
 
     #[test]

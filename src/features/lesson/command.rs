@@ -1,7 +1,7 @@
 //! Opening a lesson, its steps and its questions.
 
 use lessons::Lesson;
-use player::{ANSWER_FIRST, lesson_given};
+use player::{ANSWER_FIRST, parse_lesson_or_text};
 use scenario::QuizAnswer;
 
 use super::State;
@@ -59,7 +59,7 @@ impl Command {
     ///
     /// What is wrong with it.
     pub fn read(scenario: &str) -> Result<Command, String> {
-        let lesson = lesson_given(scenario)?;
+        let lesson = parse_lesson_or_text(scenario)?;
         Ok(lesson.map_or_else(|| Command::OpenText(scenario.to_owned()), |lesson| Command::Open(lesson.name)))
     }
 }
@@ -70,28 +70,26 @@ impl CommandHandler<State> for Command {
             Command::Leave => Availability::visible_if(cx.player.has_scenario()),
             Command::CopyCode => Availability::visible_if(cx.player.completion_code().is_some()),
             Command::Next | Command::Back if !cx.player.has_scenario() => Availability::Hidden,
-            Command::Next if cx.player.presents => Availability::Enabled,
-            Command::StartAutoPlay if !cx.player.has_scenario() || cx.player.reading.is_on_its_own() => {
+            Command::Next if cx.player.is_presenting => Availability::Enabled,
+            Command::StartAutoPlay if !cx.player.has_scenario() || cx.player.reading.is_auto_playing() => {
                 Availability::Hidden
             }
             Command::Next | Command::StartAutoPlay if cx.player.waits_for_answer() => {
                 Availability::Disabled(ANSWER_FIRST.into())
             }
-            Command::Next => {
-                Availability::disabled_if(!cx.player.has_next_sentence(), "This is the last step")
-            }
+            Command::Next => Availability::disabled_if(!cx.player.has_next_step(), "This is the last step"),
             Command::Back => {
-                Availability::disabled_if(!cx.player.has_previous_sentence(), "This is the beginning")
+                Availability::disabled_if(!cx.player.has_previous_step(), "This is the beginning")
             }
             Command::StopAutoPlay => {
-                Availability::visible_if(cx.player.has_scenario() && cx.player.reading.is_on_its_own())
+                Availability::visible_if(cx.player.has_scenario() && cx.player.reading.is_auto_playing())
             }
             Command::Hint if cx.player.hint().is_some() => {
                 Availability::disabled_if(!cx.player.has_hint_left(), "There are no more hints")
             }
             Command::Hint => Availability::visible_if(cx.player.has_hint_left()),
             Command::StartOver => Availability::visible_if(cx.player.is_at_task()),
-            Command::EnterAnswer => Availability::of(cx.player.missing_in_answer().map_or(Ok(()), Err)),
+            Command::EnterAnswer => Availability::of(cx.player.answer_error().map_or(Ok(()), Err)),
             _ => Availability::Enabled,
         }
     }
@@ -110,7 +108,7 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
-        let (answered, is_trial) = (player.predicted().1, self == Command::TryIt);
+        let (answered, is_trial) = (player.prediction_score().1, self == Command::TryIt);
         match self {
             Command::Leave => player.leave_scenario(),
             Command::CopyCode => {
@@ -118,31 +116,31 @@ impl CommandHandler<State> for Command {
                 screen.effects.extend(code.map(SideEffect::Copy));
             }
             Command::Open(name) => player.open_named(name),
-            Command::OpenText(text) => player.open_text_of_page(&text),
-            Command::Next if player.presents => state.next_for_class(player, screen),
-            Command::Next => player.next_sentence(),
-            Command::Back => player.previous_sentence(),
-            Command::StartAutoPlay => player.play_on_its_own(true),
-            Command::StopAutoPlay => player.play_on_its_own(false),
+            Command::OpenText(text) => player.open_host_text(&text),
+            Command::Next if player.is_presenting => state.next_for_class(player, screen),
+            Command::Next => player.next_step(),
+            Command::Back => player.previous_step(),
+            Command::StartAutoPlay => player.set_auto_play(true),
+            Command::StopAutoPlay => player.set_auto_play(false),
             Command::Answer(answer) => player.show_answer(Some(answer)),
             Command::ChooseAnswer(server) => player.choose_answer(server),
             Command::EnterAnswer => player.enter_answer(),
             Command::TypeAnswer(text) => player.type_answer(text),
             Command::Vote(votes) => state.take_votes(votes, player),
-            Command::ShowMe if player.is_readers_turn() || player.has_open_task() => player.solve(),
+            Command::ShowMe if player.is_hands_on_task() || player.has_open_task() => player.solve(),
             Command::ShowMe => player.show_answer(None),
             Command::TryIt => player.try_question(),
             Command::RemindMe(is_on) => {
                 player.progress.reviews.is_off = !is_on;
-                screen.remember_progress(player);
+                screen.save_progress(player);
                 if !is_on {
                     player.inform("Questions won't come back. You can turn them on again under Lessons");
                 }
             }
             Command::Hint => player.show_hint(),
-            Command::StartOver => player.return_to_course(),
+            Command::StartOver => player.return_to_lesson(),
         }
-        if is_trial || answered < player.predicted().1 {
+        if is_trial || answered < player.prediction_score().1 {
             screen.focus(Focus::Turn);
         }
     }

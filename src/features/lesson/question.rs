@@ -21,7 +21,7 @@ fn buttons(player: &Player, question: &QuizQuestion) -> Vec<QuizAnswer> {
             let servers = player.world().hosts().iter().map(Host::id);
             servers.map(|id| QuizAnswer::Servers([id].into_iter().collect())).collect()
         }
-        AnswerKind::Number => match player.most_servers(question) {
+        AnswerKind::Number => match player.max_servers(question) {
             Some(max) => (0..=max).map(QuizAnswer::Number).collect(),
             None => values(player, question).into_iter().map(QuizAnswer::Number).collect(),
         },
@@ -70,11 +70,11 @@ fn words(question: &QuizQuestion, answer: QuizAnswer) -> String {
     match answer {
         QuizAnswer::Choice(index) => {
             let choice = question.choices.get(usize::from(index));
-            choice.map_or_else(String::new, |(_, text)| text::capital(text.as_str()))
+            choice.map_or_else(String::new, |(_, text)| text::capitalize(text.as_str()))
         }
         QuizAnswer::Servers(servers) => text::servers(servers),
         QuizAnswer::None if question.kind == AnswerKind::Number => "No value".to_owned(),
-        answer => text::capital(&answer.to_string()),
+        answer => text::capitalize(&answer.to_string()),
     }
 }
 
@@ -169,7 +169,7 @@ pub(super) fn answers(
     on: &Callback<Command>,
 ) -> Html {
     use lesson::Command::{Answer, ChooseAnswer, EnterAnswer, TypeAnswer};
-    let (buttons, missing) = (buttons(player, question), player.missing_in_answer());
+    let (buttons, missing) = (buttons(player, question), player.answer_error());
     let (chosen, type_answer) = (player.reading.chosen_servers(), on.reform(|text| TypeAnswer(text).into()));
     let count = |(_, votes): &(String, u32)| html! { <>{ " " }<b class="count">{ votes }</b></> };
     html! {

@@ -1,7 +1,7 @@
 //! The offer to answer earlier questions again.
 
 use crate::features::prelude::*;
-use crate::features::shared::draw::worded;
+use crate::features::shared::draw::labeled_button;
 use crate::features::{lesson, practice};
 
 /// The questions that are due, if there are any. It never says how many more are waiting, or which ones were wrong.
@@ -13,7 +13,7 @@ pub(crate) fn due(player: &Player, on: &Callback<Command>) -> Html {
                 <button type="button" data-control={practice::Command::Review.control().id} onclick={click(practice::Command::Review, on)}>
                     { text::count(due, "question", "questions") }{ " from last time" }
                 </button>
-                { worded(lesson::Command::RemindMe(false), "Turn off", on) }
+                { labeled_button(lesson::Command::RemindMe(false), "Turn off", on) }
             </p>
         }
     }

@@ -6,7 +6,7 @@ use scenario::{Statement, flaw_does};
 
 use super::{State, class, code, question, task};
 use crate::features::prelude::*;
-use crate::features::shared::draw::{choice, worded};
+use crate::features::shared::draw::{choice, labeled_button};
 use crate::features::{lesson, practice, scenarios};
 use crate::ui::memo;
 use crate::words::{Explained, marked};
@@ -30,7 +30,7 @@ pub(crate) fn lesson(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
     let quiz = cx.player.quiz();
     let is_open = quiz.as_ref().is_some_and(|quiz| quiz.stage == QuizStage::Open);
     let is_over = cx.view.checked(lesson::Command::Next).1.is_some() && !is_open;
-    let is_last = !cx.player.has_next_sentence() || cx.player.is_off_course();
+    let is_last = !cx.player.has_next_step() || cx.player.has_diverged();
     let conclusions = if is_last { conclusions(cx.player) } else { Vec::new() };
     let here = cx.player.sentence().map_or(0, |index| index + 1);
     let practice = cx.player.practice().filter(|_| is_last && cx.player.is_over());
@@ -43,15 +43,15 @@ pub(crate) fn lesson(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
             <div class="said" aria-live={live(cx.player)}>
                 { memo(sentence, StepText {
                     text: said(cx.player, 0),
-                    is_past: cx.player.sentence().is_some() && !cx.player.is_at_sentence() && !cx.player.is_readers_turn(),
-                    is_told: is_told(cx.player),
+                    is_past: cx.player.sentence().is_some() && !cx.player.is_at_step() && !cx.player.is_hands_on_task(),
+                    is_announced: is_announced(cx.player),
                 }) }
                 { flaws(&cx.view) }
                 if let Some(quiz) = quiz.as_ref().filter(|_| !is_open) {
                     { question::answered(&cx.view, quiz, on) }
                     { class::votes(cx) }
                 }
-                if cx.player.is_off_course() {
+                if cx.player.has_diverged() {
                     <p>{ OFF_COURSE }</p>
                 }
                 for conclusion in &conclusions {
@@ -60,12 +60,12 @@ pub(crate) fn lesson(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
                 { task::hint(cx.player) }
                 if is_last && cx.player.has_open_task() {
                     { task::help(&cx.view, on) }
-                    { worded(lesson::Command::ShowMe, "Show me how", on) }
+                    { labeled_button(lesson::Command::ShowMe, "Show me how", on) }
                 }
                 if is_last && cx.player.is_over() && cx.player.reviews_left() != 0 {
                     { cx.view.button(practice::Command::Review, on) }
                 } else if let Some(practice) = practice {
-                    { worded(practice::Command::Practice(practice), "Next question", on) }
+                    { labeled_button(practice::Command::Practice(practice), "Next question", on) }
                 }
             </div>
             { code(&cx.view, on) }
@@ -81,7 +81,7 @@ pub(crate) fn lesson(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
 
 /// The value of `aria-live`: whether a screen reader announces changes.
 pub(crate) fn live(player: &Player) -> &'static str {
-    if player.caption.say == Verbosity::Nothing { "off" } else { "polite" }
+    if player.caption.verbosity == Verbosity::Nothing { "off" } else { "polite" }
 }
 
 /// What is wrong in a lesson that breaks Raft on purpose, so that nobody takes it for Raft.
@@ -95,7 +95,7 @@ pub(crate) fn flaws(cx: &ViewContext) -> Html {
 }
 
 /// Whether the sentence was already announced as the result of the visitor's step.
-fn is_told(player: &Player) -> bool {
+fn is_announced(player: &Player) -> bool {
     player.caption.spoken() == said(player, 0)
 }
 
@@ -133,11 +133,11 @@ fn conclusions(player: &Player) -> Vec<Conclusion> {
     let (experiment, line) = (&player.run, |line| player.line_in_text(line));
     let (director, violations) = (experiment.director(), experiment.judges().violations());
     let failures = experiment.failures().into_iter();
-    let failures = failures.map(|failure| ('✕', text::capital(&failure.message), line(failure.line)));
+    let failures = failures.map(|failure| ('✕', text::capitalize(&failure.message), line(failure.line)));
     let mut conclusions: Vec<Conclusion> = failures.collect();
     let is_missed = director.goals().iter().any(|goal| !goal.reached);
     if conclusions.is_empty() && !is_missed && (expects(experiment) || !violations.is_empty()) {
-        conclusions.push(match player.predicted() {
+        conclusions.push(match player.prediction_score() {
             (right, all) if right < all => ('·', format!("You predicted {right} of {all} answers."), 0),
             _ => ('✓', success(violations), 0),
         });
@@ -163,7 +163,7 @@ fn success(violations: &[Verdict]) -> String {
     let broken: Vec<&str> = broken(violations).into_iter().filter_map(name).collect();
     match &broken[..] {
         [] => "Everything went as predicted.".to_owned(),
-        broken => format!("As predicted, the run broke {}.", formats::list(&broken)),
+        broken => format!("As predicted, the run broke {}.", formats::list(broken)),
     }
 }
 
@@ -172,15 +172,15 @@ pub(crate) struct StepText {
     pub(crate) text: String,
     /// Whether the picture has moved on.
     pub(crate) is_past: bool,
-    pub(crate) is_told: bool,
+    pub(crate) is_announced: bool,
 }
 
 /// The sentence of the step. A screen reader reads all of it, even if a part has not changed.
-pub(crate) fn sentence(StepText { text, is_past, is_told }: &StepText) -> Html {
+pub(crate) fn sentence(StepText { text, is_past, is_announced }: &StepText) -> Html {
     html! {
         <Explained>
             <p class={classes!("sentence", is_past.then_some("past"))} data-sentence="" aria-atomic="true"
-                aria-live={is_told.then_some("off")}>{ marked(text) }</p>
+                aria-live={is_announced.then_some("off")}>{ marked(text) }</p>
         </Explained>
     }
 }
@@ -210,7 +210,7 @@ pub(crate) fn dots(here: usize, count: usize, is_past: impl Fn(usize) -> bool) -
 }
 
 fn steps(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let is_on = cx.player.reading.is_on_its_own();
+    let is_on = cx.player.reading.is_auto_playing();
     let auto_play = if is_on { lesson::Command::StopAutoPlay } else { lesson::Command::StartAutoPlay };
     html! {
         <div class="lesson-steps" role="group" aria-label="Steps">
@@ -255,7 +255,7 @@ mod tests {
         act(&mut page, scenarios::Command::Type(text.to_owned()));
         act(&mut page, scenarios::Command::Run);
         for _ in 0..1_000 {
-            if !page.has_next_sentence() {
+            if !page.has_next_step() {
                 break;
             }
             act(&mut page, lesson::Command::Next);
@@ -291,7 +291,7 @@ mod tests {
             act(&mut page, lesson::Command::OpenText(text.to_owned()));
             act(&mut page, lesson::Command::Next);
             act(&mut page, answer);
-            while page.has_next_sentence() || !page.is_over() {
+            while page.has_next_step() || !page.is_over() {
                 act(&mut page, lesson::Command::Next);
                 page.update(Command::Time(time::Command::Pass(100_000)), &mut Vec::new());
             }
@@ -306,7 +306,7 @@ mod tests {
             options.text = Some(text.to_owned());
             let mut page = Page::new(&options, 1, Vec::new());
             assert!(has_words(&page), "it is yet to come: {text}");
-            while page.has_next_sentence() {
+            while page.has_next_step() {
                 act(&mut page, lesson::Command::Next);
             }
             assert_eq!(has_words(&page), expected, "{text}");
@@ -331,12 +331,12 @@ mod tests {
         act(&mut page, lesson::Command::Open("log-replication"));
         let step = |page: &mut Page, action| page.update(action, &mut Vec::new());
         while page.sentence().is_none() {
-            assert!(!is_told(&page));
+            assert!(!is_announced(&page));
             step(&mut page, time::Command::NextEvent);
         }
         assert_eq!(page.caption.spoken(), said(&page, 0));
-        assert!(is_told(&page));
+        assert!(is_announced(&page));
         step(&mut page, time::Command::NextEvent);
-        assert!(!is_told(&page));
+        assert!(!is_announced(&page));
     }
 }

@@ -1,7 +1,7 @@
 //! What a reader gets for the task of a lesson, and the ways from a lesson to writing Raft and its tests.
 
 use crate::features::prelude::*;
-use crate::features::shared::draw::worded;
+use crate::features::shared::draw::labeled_button;
 use crate::features::{catch, lesson};
 
 /// The message for a reader who has done what a `never` line forbids.
@@ -26,10 +26,11 @@ pub(crate) fn related(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> 
     let lesson = cx
         .player
         .current_lesson()
-        .filter(|_| cx.screen.has_address && cx.player.student().is_none() && !cx.player.presents)?;
+        .filter(|_| cx.screen.has_address && cx.player.student().is_none() && !cx.player.is_presenting)?;
     if let Some(flaw) = lesson.flaw() {
         let catch = catch::Command::Open(flaw);
-        return (!cx.is_locked(catch.clone())).then(|| worded(catch, "Catch this bug with a test", on));
+        return (!cx.is_locked(catch.clone()))
+            .then(|| labeled_button(catch, "Catch this bug with a test", on));
     }
     let address = format!("{}?write={}", cx.screen.address, lesson.exercise()?);
     Some(html! { <a href={address}>{ "Write this rule yourself" }</a> })

@@ -2,7 +2,7 @@
 //! added.
 
 use experiment::News;
-use player::servers::all_of;
+use player::servers::all_servers;
 use raft::{LogIndex, Reason, Term};
 use scenario::Question;
 
@@ -59,7 +59,7 @@ fn content(host: &Host, index: LogIndex) -> String {
 /// The servers that have an entry, and those that don't.
 fn holders(world: &World, index: LogIndex, term: Term) -> Vec<CardFact> {
     let holders = scenario::holders(world, index, term);
-    let missing = all_of(world).difference(holders.on_disk).difference(holders.in_memory);
+    let missing = all_servers(world).difference(holders.on_disk).difference(holders.in_memory);
     let kinds = [("on disk", holders.on_disk), ("in memory only", holders.in_memory), ("missing", missing)];
     let some = kinds.into_iter().filter(|(_, servers)| !servers.is_empty());
     some.map(|(name, servers)| CardFact::new(name, text::servers(servers))).collect()
@@ -110,7 +110,7 @@ fn origin(
             _ => None,
         }
     })?;
-    let onclick = click(why::Command::Tell(item.moment(), Some(item.number)), on);
+    let onclick = click(why::Command::Explain(item.moment(), Some(item.number)), on);
     Some(html! {
         <p>{ format!("{how} the leader {leader} at {} s. ", text::seconds(item.moment().at)) }
             <button type="button" class="small" data-do="tell" {onclick}>{ "Go there" }</button>

@@ -240,7 +240,7 @@ mod tests {
         );
         let cells = |table: &Table| table.rows.iter().map(|row| row.cells.len()).max();
         assert_eq!(cells(&table), Some(8 + OVERSCAN as usize), "the end is followed");
-        let cut = Table::new(&page.view_context().for_feature(), Extent::InSight);
+        let cut = Table::new(&page.view_context().for_feature(), Extent::Visible);
         assert_eq!(
             (cut.columns.last, cut.columns.until - cut.columns.first),
             (table.columns.last, 7),

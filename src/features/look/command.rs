@@ -91,8 +91,8 @@ impl CommandHandler<State> for Command {
             Command::ChooseServer(server) => cx.player.world().host(*server).is_some(),
             Command::Close => has_something_to_close(&cx.view),
 
-            Command::Present => !cx.player.presents,
-            Command::EndPresenting => cx.player.presents,
+            Command::Present => !cx.player.is_presenting,
+            Command::EndPresenting => cx.player.is_presenting,
             // Enter separates the selected servers, even while a card is open.
             Command::EnterCard => {
                 cx.player.selection.is_some()
@@ -114,7 +114,7 @@ impl CommandHandler<State> for Command {
     fn redirect(&self, cx: &FeatureContext<State>) -> Option<crate::features::Command> {
         let on_stage = match *self {
             Command::Select(server) | Command::ChooseServer(server) if cx.player.is_plain() => {
-                return match cx.player.touch_on(server)? {
+                return match cx.player.click_action(server)? {
                     ClickAction::Answer(answer) => Some(lesson::Command::Answer(answer).into()),
                     ClickAction::Choose => Some(lesson::Command::ChooseAnswer(server).into()),
                     ClickAction::Act(_) => None,
@@ -134,7 +134,7 @@ impl CommandHandler<State> for Command {
         let has_card = screen.visible(player).shows(Panel::Card);
         match self {
             Command::Select(server) | Command::ChooseServer(server) if player.is_plain() => {
-                player.touch(server)
+                player.click_server(server)
             }
             Command::SelectMessage(_) if player.is_plain() => {}
             Command::Select(server) => player.select(Selected::Server(server), has_card),
@@ -165,8 +165,8 @@ impl CommandHandler<State> for Command {
                 screen.focus(Focus::Panel);
             }
             Command::Present | Command::EndPresenting => {
-                (player.presents, screen.has_tried_full_screen) = (self == Command::Present, true);
-                screen.effects.push(SideEffect::FullScreen(player.presents));
+                (player.is_presenting, screen.has_tried_full_screen) = (self == Command::Present, true);
+                screen.effects.push(SideEffect::FullScreen(player.is_presenting));
             }
             Command::Show(scene) => {
                 player.show_scene(scene);
@@ -218,7 +218,7 @@ fn adjacent_message(player: &Player, forward: bool) -> Option<MessageId> {
 fn is_covered(cx: &ViewContext) -> bool {
     let ViewContext { player, screen, .. } = cx;
     let is_loading = player.is_under_way() || player.is_opening() || screen.tools.percent_read.is_some();
-    screen.has_any_dialog() || player.presents || is_loading
+    screen.has_any_dialog() || player.is_presenting || is_loading
 }
 
 fn is_explaining(player: &Player) -> bool {
@@ -240,8 +240,8 @@ fn has_something_to_close(cx: &ViewContext) -> bool {
 fn close(player: &mut Player, screen: &mut Screen) {
     match () {
         () if screen.has_any_dialog() => screen.close_dialog(player),
-        () if player.presents && player.notices.list().is_empty() => screen.then(Command::EndPresenting),
-        () if player.presents => player.notices.clear(),
+        () if player.is_presenting && player.notices.list().is_empty() => screen.then(Command::EndPresenting),
+        () if player.is_presenting => player.notices.clear(),
         () if screen.tools.percent_read.is_some() => {
             player.cancel_all();
             screen.then(files::Command::StopReading);

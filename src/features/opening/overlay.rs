@@ -14,7 +14,7 @@ pub(crate) fn overlay(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     };
     html! {
         <>
-            if let Some(percent) = cx.player.percent_opened().or_else(|| cx.player.percent_sought()).or(cluster) {
+            if let Some(percent) = cx.player.percent_opened().or_else(|| cx.player.seek_percent()).or(cluster) {
                 <div class="opening" role="alert">
                     { what }
                     <progress max="100" value={percent.to_string()} aria-hidden="true" />

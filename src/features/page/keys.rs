@@ -13,8 +13,8 @@ impl Page {
         }
         let key = match key {
             // Some presentation remotes press these.
-            "ArrowRight" | "ArrowDown" if self.presents && self.has_scenario() => "PageDown",
-            "ArrowLeft" | "ArrowUp" if self.presents && self.has_scenario() => "PageUp",
+            "ArrowRight" | "ArrowDown" if self.is_presenting && self.has_scenario() => "PageDown",
+            "ArrowLeft" | "ArrowUp" if self.is_presenting && self.has_scenario() => "PageUp",
             key => key,
         };
         let commands = with_keys();

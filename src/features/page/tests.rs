@@ -4,7 +4,7 @@ use raft::{Duration, LogIndex, Time};
 use sim::{MessageAction, MessageId, ServerAction};
 
 use super::*;
-use crate::features::tests::{Deed, page, update};
+use crate::features::tests::{TestAction, page, update};
 use crate::features::{
     Command, branches, cluster, help, look, message, notices, scenarios, server, sessions, stage, time,
 };
@@ -467,7 +467,7 @@ fn an_action_in_the_past_creates_a_branch_and_undo_leaves_it() {
     let (end, first) = (here(&page), page.run.branch().id());
     scrub(&mut page, 1_000);
     let past = here(&page);
-    let crash = |server| Deed::World(sim::Action::Server(ServerId::new(server), ServerAction::Crash));
+    let crash = |server| TestAction::World(sim::Action::Server(ServerId::new(server), ServerAction::Crash));
     crash(1).carry_out(&mut page);
     assert_eq!(branch_names(&page), ["the first run", "crash S1 instead"]);
     press(&mut page, " ");

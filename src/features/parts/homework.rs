@@ -1,7 +1,7 @@
 //! What `homework.js`, `check.js` and *Write Raft* ask about completion codes.
 
 use homework::{Class, Code, Number, Past, Review};
-use player::BETWEEN_ANSWERS;
+use player::ANSWER_SEPARATOR;
 
 use crate::features::shared::part::entry;
 
@@ -35,7 +35,7 @@ fn review(text: &str) -> String {
 }
 
 fn unfinished_code(lesson: &str, number: &str, answers: &str) -> Option<String> {
-    Some(Code::of_unfinished(lesson, &Number::typed(number)?, answers.split(BETWEEN_ANSWERS)).to_string())
+    Some(Code::of_unfinished(lesson, &Number::typed(number)?, answers.split(ANSWER_SEPARATOR)).to_string())
 }
 
 fn written_code(task: &str, number: &str, text: &str) -> Option<String> {

@@ -24,13 +24,13 @@ commands! {
 
 impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
-        let answered = player.predicted().1;
+        let answered = player.prediction_score().1;
         match self {
             Command::AskAgain => player.ask_again(),
             Command::Review => player.review(),
-            Command::Practice(practice) => player.practise(practice),
+            Command::Practice(practice) => player.start_practice(practice),
         }
-        if answered < player.predicted().1 {
+        if answered < player.prediction_score().1 {
             screen.focus(Focus::Turn);
         }
     }

@@ -8,7 +8,7 @@ use sim::{ClockRate, ServerAction};
 use web_sys::Element;
 
 use super::command::SERVER_ACTIONS;
-use super::{Own, State, followers};
+use super::{ServerSetting, State, followers};
 use crate::control::icon;
 use crate::features::prelude::*;
 use crate::features::shared::card::{card, section};
@@ -119,7 +119,7 @@ fn more(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html
     let others = [Read, HandOver].into_iter().chain(rare);
     let mut all: Vec<Command> = first.into_iter().chain(others.map(Command::from)).collect();
     // A task has no panel for the members.
-    if cx.player.is_readers_turn() {
+    if cx.player.is_hands_on_task() {
         use cluster::Command::{AddLearner, AddVoter, Promote, Remove};
         let (id, members) = (host.id(), membership_for(host, cx.player.world()));
         let changes = match members.is_voter(id) {
@@ -129,7 +129,7 @@ fn more(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html
         };
         all.extend(changes.into_iter().map(Command::from));
     }
-    let values = [Own::Clock, Own::Disk];
+    let values = [ServerSetting::Clock, ServerSetting::Disk];
     let mut locked = all.iter().cloned().chain(values.map(|setting| Set(setting).into()));
     if locked.all(|command| cx.view.is_locked(command)) {
         return Html::default();
@@ -145,9 +145,14 @@ fn more(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html
 }
 
 /// A setting of this server, which *World* has for all of them.
-fn value(cx: &FeatureContext<State>, server: ServerId, setting: Own, on: &Callback<Command>) -> Html {
+fn value(
+    cx: &FeatureContext<State>,
+    server: ServerId,
+    setting: ServerSetting,
+    on: &Callback<Command>,
+) -> Html {
     let dial = setting.of(server);
-    let label = if setting == Own::Clock { "Clock speed" } else { "Disk latency" };
+    let label = if setting == ServerSetting::Clock { "Clock speed" } else { "Disk latency" };
     let (set, refusal) = cx.view.checked(server::Command::Set(setting));
     let typed = on.reform(move |text| server::Command::Type(setting, text).into());
     field(label, &cx.state.0.value_of(dial, cx.player), cx.state.0.wrong(dial), set, refusal, typed, on)

@@ -30,11 +30,11 @@ commands! {
         HandOver = button("hand-over", "Make leader", "Make it the leader")
             .help("Transfer leadership to it (thesis 3.10)").keys(&["h"]);
         /// Apply the value that was typed for a setting of the selected server.
-        Set(Own) => VALUES;
+        Set(ServerSetting) => VALUES;
         /// Restart this server.
         RestartOne(ServerId) = button("restart", "Restart", "Restart");
         /// Type a value.
-        Type(Own, String);
+        Type(ServerSetting, String);
         /// Edit the request.
         TypeRequest(String);
     }
@@ -95,30 +95,33 @@ pub(super) const SERVER_ACTIONS: &[(ServerAction, Control)] = &[
 
 /// A setting of a server itself, which *World* has for all of them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Own {
+pub enum ServerSetting {
     /// The speed of its clock.
     Clock,
     /// The latency of its disk.
     Disk,
 }
 
-impl Own {
+impl ServerSetting {
     /// The setting in *World*.
     pub(super) fn of(self, server: ServerId) -> WorldSetting {
         match self {
-            Own::Clock => WorldSetting::Clock(server),
-            Own::Disk => WorldSetting::Disk(Some(server)),
+            ServerSetting::Clock => WorldSetting::Clock(server),
+            ServerSetting::Disk => WorldSetting::Disk(Some(server)),
         }
     }
 }
 
-const VALUES: &[(Own, Control)] = &[
+const VALUES: &[(ServerSetting, Control)] = &[
     (
-        Own::Clock,
+        ServerSetting::Clock,
         button("set-clock", "Set", "Set the clock speed")
             .help("Set the speed of its clock, which drives its timers"),
     ),
-    (Own::Disk, button("set-disk", "Set", "Set the disk latency").help("Set how long a disk write takes")),
+    (
+        ServerSetting::Disk,
+        button("set-disk", "Set", "Set the disk latency").help("Set how long a disk write takes"),
+    ),
 ];
 
 impl Command {
@@ -131,7 +134,7 @@ impl Command {
 
     /// The action on the world, or why there is none.
     fn action(&self, player: &Player) -> Result<sim::Action, Unavailable> {
-        let server = || player.selected_server().ok_or(Unavailable::Said(NO_SERVER));
+        let server = || player.selected_server().ok_or(Unavailable::Message(NO_SERVER));
         let on_links = |action| {
             let from = ServerSet::from_iter([server()?]);
             Ok(sim::Action::Links(Links { from, to: Links::ALL.to, both_ways: true }, action))
@@ -159,8 +162,9 @@ impl Command {
 
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
-        let typed =
-            |setting: Own| cx.player.selected_server().and_then(|id| cx.state.0.typed(setting.of(id)));
+        let typed = |setting: ServerSetting| {
+            cx.player.selected_server().and_then(|id| cx.state.0.typed(setting.of(id)))
+        };
         match self {
             Command::Type(..) | Command::TypeRequest(_) => Availability::Enabled,
             Command::Set(setting) if typed(*setting).is_some() => Availability::Enabled,

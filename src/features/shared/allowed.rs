@@ -52,9 +52,12 @@ impl Allowed {
 
     /// The id that visitors would need for a control, if they may not use it.
     pub fn missing(&self, control: &Control) -> Option<&'static str> {
-        let alternatives =
-            if control.redirect.is_empty() { std::slice::from_ref(&control.id) } else { control.redirect };
-        let is_locked = !control.is_always && alternatives.iter().all(|id| !self.allows(id));
+        let alternatives = if control.allowed_by.is_empty() {
+            std::slice::from_ref(&control.id)
+        } else {
+            control.allowed_by
+        };
+        let is_locked = !control.is_never_locked && alternatives.iter().all(|id| !self.allows(id));
         alternatives.first().copied().filter(|_| is_locked)
     }
 

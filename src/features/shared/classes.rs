@@ -8,7 +8,7 @@ pub(crate) enum Extent {
     /// Everything.
     Whole,
     /// Only the visible part, because each frame shows another moment while the timeline is dragged.
-    InSight,
+    Visible,
 }
 
 /// The class for the colors of a term. The number is always shown, too.

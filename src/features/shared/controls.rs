@@ -32,7 +32,9 @@ impl Group {
 /// All controls that a host page can lock, in its groups. Each id appears once in a group.
 pub fn groups() -> Vec<(&'static str, Vec<&'static Control>)> {
     let mut groups: Vec<(_, Vec<&Control>)> = Vec::new();
-    for (name, control) in controls().filter(|(_, control)| !control.is_always && !control.id.is_empty()) {
+    for (name, control) in
+        controls().filter(|(_, control)| !control.is_never_locked && !control.id.is_empty())
+    {
         match groups.iter_mut().find(|(known, _)| *known == name) {
             Some((_, known)) if known.iter().any(|known| known.id == control.id) => {}
             Some((_, known)) => known.push(control),

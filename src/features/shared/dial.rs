@@ -1,6 +1,6 @@
 //! The settings of the World panel, each with its unit, its slider and its actions.
 
-use player::servers::all_of;
+use player::servers::all_servers;
 use raft::{ServerId, ServerSet};
 use sim::{
     Action, ClockRate, Host, Link, LinkAction, Links, Permille, ServerAction, SettingKind, SettingUnit, Span,
@@ -13,13 +13,13 @@ use super::quantity::{Value, read, write};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WorldSetting {
     /// The latency of messages.
-    Latency(Ways),
+    Latency(LinkSelection),
     /// The share of lost messages.
-    Loss(Ways),
+    Loss(LinkSelection),
     /// The share of duplicated messages.
-    Duplication(Ways),
+    Duplication(LinkSelection),
     /// The share of reordered messages.
-    Reordering(Ways),
+    Reordering(LinkSelection),
     /// The write latency of one disk, or of all disks.
     Disk(Option<ServerId>),
     /// The speed of a server's clock.
@@ -30,7 +30,7 @@ pub enum WorldSetting {
 
 /// The links that a setting applies to.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
-pub enum Ways {
+pub enum LinkSelection {
     /// All links.
     #[default]
     All,
@@ -116,21 +116,21 @@ impl WorldSetting {
     /// # Errors
     ///
     /// If the value is invalid.
-    pub fn deeds(self, value: Option<Value>, world: &World) -> Result<Vec<Action>, &'static str> {
+    pub fn actions(self, value: Option<Value>, world: &World) -> Result<Vec<Action>, &'static str> {
         let expected = self.expected();
         if !value.map_or(self.off().is_some(), |value| self.unit().allows(value)) {
             return Err(expected);
         }
         let (span, Value { max, .. }) = (value.unwrap_or_default().span(), value.unwrap_or_default());
         let rate = u16::try_from(max).ok().and_then(Permille::new).ok_or(expected);
-        let link = |ways: Ways, action| Ok(vec![Action::Links(ways.links(), action)]);
+        let link = |ways: LinkSelection, action| Ok(vec![Action::Links(ways.links(), action)]);
         match self {
             WorldSetting::Latency(ways) => link(ways, LinkAction::SetLatency(span)),
             WorldSetting::Loss(ways) => link(ways, LinkAction::SetLoss(rate?)),
             WorldSetting::Duplication(ways) => link(ways, LinkAction::SetDuplication(rate?)),
             WorldSetting::Reordering(ways) => link(ways, LinkAction::SetReordering(rate?)),
             WorldSetting::Disk(server) => {
-                let servers = server.map_or_else(|| all_of(world), only);
+                let servers = server.map_or_else(|| all_servers(world), only);
                 let set = |server| Action::Server(server, ServerAction::SetDiskLatency(span));
                 Ok(servers.iter().map(set).collect())
             }
@@ -227,14 +227,14 @@ impl SettingValue {
     }
 }
 
-impl Ways {
+impl LinkSelection {
     /// Converts the selection to the simulation's [`Links`].
     pub fn links(self) -> Links {
         let (from, to) = match self {
-            Ways::All => (Links::ALL.from, Links::ALL.to),
-            Ways::From(server) => (only(server), Links::ALL.to),
-            Ways::To(server) => (Links::ALL.from, only(server)),
-            Ways::One(from, to) => (only(from), only(to)),
+            LinkSelection::All => (Links::ALL.from, Links::ALL.to),
+            LinkSelection::From(server) => (only(server), Links::ALL.to),
+            LinkSelection::To(server) => (Links::ALL.from, only(server)),
+            LinkSelection::One(from, to) => (only(from), only(to)),
         };
         Links { from, to, both_ways: false }
     }
@@ -248,15 +248,15 @@ impl Ways {
     /// The name: *all links*, *S1 → S3*.
     pub fn name(self) -> String {
         match self {
-            Ways::All => "all links".to_owned(),
-            Ways::From(server) => format!("from {server}"),
-            Ways::To(server) => format!("to {server}"),
-            Ways::One(from, to) => format!("{from} → {to}"),
+            LinkSelection::All => "all links".to_owned(),
+            LinkSelection::From(server) => format!("from {server}"),
+            LinkSelection::To(server) => format!("to {server}"),
+            LinkSelection::One(from, to) => format!("{from} → {to}"),
         }
     }
 
     fn read(self, world: &World, read: impl Fn(&Link) -> Value) -> SettingValue {
-        let all = all_of(world);
+        let all = all_servers(world);
         let existing = Links { from: all, to: all, both_ways: false };
         let mut included = existing.iter().filter(|&(from, to)| self.has(from, to));
         // A single server has no links yet.

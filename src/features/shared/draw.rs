@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::features::Command;
 use crate::features::shared::context::ViewContext;
-use crate::ui::{Select, typed_in};
+use crate::ui::{Select, input_value};
 
 impl ViewContext<'_> {
     /// The button of a command, if it isn't locked.
@@ -77,7 +77,11 @@ pub(crate) fn icon(path: &'static str) -> Html {
 }
 
 /// A button for a command, with a label other than its control's.
-pub(crate) fn worded(command: impl Into<Command>, label: &'static str, on: &Callback<Command>) -> Html {
+pub(crate) fn labeled_button(
+    command: impl Into<Command>,
+    label: &'static str,
+    on: &Callback<Command>,
+) -> Html {
     let command = command.into();
     html! {
         <button type="button" data-control={command.id()} onclick={click(command, on)}>{ label }</button>
@@ -135,7 +139,7 @@ pub(crate) fn field(
     if refusal == Some(Unavailable::Locked) {
         return Html::default();
     }
-    let oninput = typed.reform(typed_in);
+    let oninput = typed.reform(input_value);
     let (submit, enter) = (on.clone(), command.clone());
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 /// A warning if the address only works on this computer; otherwise nothing.
-pub(crate) fn only_here(what_works: &str, address: &str) -> Html {
+pub(crate) fn local_only_warning(what_works: &str, address: &str) -> Html {
     if !is_local(address) {
         return html! {};
     }

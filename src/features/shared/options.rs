@@ -257,10 +257,10 @@ impl Options {
         });
         player.set_speed(self.speed);
         player.set_playing(self.autoplay.unwrap_or(true));
-        player.presents = self.present;
+        player.is_presenting = self.present;
         player.enroll(self.student.clone(), self.answers.clone());
         self.panels.fit(&mut player);
-        let is_open = self.text.as_ref().is_none_or(|text| player.open_given(text));
+        let is_open = self.text.as_ref().is_none_or(|text| player.open_name_or_text(text));
         if let (None, Some(lesson)) = (&self.text, self.scenario) {
             player.open_lesson(lesson);
         }

@@ -114,21 +114,21 @@ impl Screen {
     pub(in crate::features) fn on_event(&mut self, event: &PlayerEvent, player: &Player) {
         match event {
             PlayerEvent::RunBegan => (self.filter.rule, self.dialog, self.is_unpacking) = (None, None, false),
-            PlayerEvent::Chose if self.tab == Tab::Scenario => self.tab = self.panels.first_tab(),
-            PlayerEvent::Reopened(source, view) => self.restore_view(view, source.is_again()),
+            PlayerEvent::LessonChosen if self.tab == Tab::Scenario => self.tab = self.panels.first_tab(),
+            PlayerEvent::Reopened(source, view) => self.restore_view(view, source.is_restore()),
             PlayerEvent::Answered(request, answer) => {
                 self.effects.push(SideEffect::Answer(*request, answer.clone()))
             }
-            PlayerEvent::AskedOfGuests(statements) => {
-                self.effects.push(SideEffect::AskOfGuests(statements.clone()))
+            PlayerEvent::GuestActionsRequested(statements) => {
+                self.effects.push(SideEffect::ActOnGuests(statements.clone()))
             }
-            PlayerEvent::Learned => self.remember_progress(player),
+            PlayerEvent::LessonFinished => self.save_progress(player),
             _ => {}
         }
     }
 
-    pub(crate) fn remember_progress(&mut self, player: &Player) {
-        self.effects.push(SideEffect::RememberProgress(player.progress.text()));
+    pub(crate) fn save_progress(&mut self, player: &Player) {
+        self.effects.push(SideEffect::SaveProgress(player.progress.text()));
     }
 
     // ── Panels ──
@@ -137,7 +137,7 @@ impl Screen {
     pub fn visible(&self, player: &Player) -> Panels {
         let logs = Panel::Tab(Tab::Logs);
         match player.scene {
-            _ if player.presents && !player.is_plain() => self.panels.only(&[Panel::Caption, logs]),
+            _ if player.is_presenting && !player.is_plain() => self.panels.only(&[Panel::Caption, logs]),
             Scene::Full => self.panels,
             Scene::Simple if !player.is_plain() => self.panels.only(&[Panel::Caption, Panel::Card, logs]),
             _ => self.panels.only(&[Panel::Caption]),
@@ -199,7 +199,7 @@ impl Screen {
 
     /// Opens a dialog instead of any other.
     pub(crate) fn open_dialog(&mut self, name: &'static str, player: &Player) {
-        self.dialog = Some((name, player.notices.told()));
+        self.dialog = Some((name, player.notices.count()));
         self.focus(Focus::Dialog);
     }
 
@@ -212,7 +212,7 @@ impl Screen {
     }
 
     /// The latest notice since the dialog was opened.
-    pub(crate) fn told_in_dialog<'a>(&self, player: &'a Player) -> Option<&'a Notice> {
+    pub(crate) fn notice_in_dialog<'a>(&self, player: &'a Player) -> Option<&'a Notice> {
         player.notices.since(self.dialog?.1)
     }
 
@@ -242,11 +242,11 @@ impl Screen {
         player.session_with(view)
     }
 
-    fn restore_view(&mut self, view: &[String], is_again: bool) {
+    fn restore_view(&mut self, view: &[String], is_restore: bool) {
         self.filter.routine = view.iter().any(|line| line.split(' ').next() == Some("routine"));
         for name in view.iter().filter_map(|line| line.strip_prefix("tab ")) {
             // A shared moment opens with its explanation, not with the list of lessons.
-            let is_for_all = |tab: &Tab| *tab != Tab::Compare && (is_again || *tab != Tab::Scenario);
+            let is_for_all = |tab: &Tab| *tab != Tab::Compare && (is_restore || *tab != Tab::Scenario);
             let tab = Tab::ALL.iter().copied().find(|tab| tab.name() == name).filter(is_for_all);
             self.open_tab(tab.unwrap_or(self.panels.first_tab()));
         }

@@ -78,8 +78,8 @@ fn actions_for(
     text: &str,
     player: &Player,
 ) -> Result<Vec<Action>, String> {
-    value.and_then(|value| setting.deeds(value, player.world())).map_err(|expected| match text.trim() {
-        "" => text::capital(expected),
+    value.and_then(|value| setting.actions(value, player.world())).map_err(|expected| match text.trim() {
+        "" => text::capitalize(expected),
         text => format!("“{text}” is not valid: {expected}"),
     })
 }

@@ -31,7 +31,7 @@ pub(crate) fn bar(cx: &FeatureContext<State>) -> Bar {
         buttons: all.into_iter().filter_map(|command| cx.view.checked_if_visible(command)).collect(),
         hint: cx.state.tool.map(hint),
         waiting: client.map_or(0, sim::Client::waiting),
-        is_with_task: cx.player.is_readers_turn(),
+        is_with_task: cx.player.is_hands_on_task(),
         link: link.map(|(low, high)| {
             [(low, high), (high, low)].map(|(from, to)| (from, to, world.link(from, to).cut))
         }),

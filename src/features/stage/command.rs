@@ -1,6 +1,6 @@
 //! Partitions, links and requests in the picture of the cluster.
 
-use player::servers::{all_of, is_any_cut};
+use player::servers::{all_servers, is_any_cut};
 use sim::{LinkAction, Links};
 
 use super::tools::{around, change_links, cut_across, partition, toggle_between};
@@ -53,7 +53,7 @@ impl CommandHandler<State> for Command {
             }
             (Command::Choose | Command::Cut, _) => alone(),
             (Command::Part, Some(Tool::Part(chosen))) => {
-                let is_some = !chosen.is_empty() && chosen != all_of(cx.player.world());
+                let is_some = !chosen.is_empty() && chosen != all_servers(cx.player.world());
                 let how = "Select one or more servers, but not all. Click them or press their numbers";
                 Availability::disabled_if(!is_some, how)
             }

@@ -57,7 +57,7 @@ impl<'a> StageInputs<'a> {
     /// The player's world as the visitor sees it, with the tool and the highlights.
     pub(crate) fn of(cx: &FeatureContext<'a, State>) -> StageInputs<'a> {
         let (state, player, screen) = (cx.state, cx.player, cx.screen);
-        let is_fast = player.is_playing() && (!player.speed().is_readable() || player.is_hurrying());
+        let is_fast = player.is_playing() && (!player.speed().is_readable() || player.is_fast_forwarding());
         StageInputs {
             pace: screen.pace,
             reduced_motion: screen.reduced_motion,
@@ -106,7 +106,7 @@ pub(super) fn press_handlers(
 ) -> (Callback<MouseEvent>, Callback<KeyboardEvent>) {
     let (on_key, by_key) = (on.clone(), action.clone());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if keyboard::chooses(&event, is_chosen) {
+        if keyboard::activates(&event, is_chosen) {
             event.prevent_default();
             on_key.emit(by_key.clone());
         }

@@ -1,7 +1,7 @@
 //! Partitions: an island around each group of connected servers, labelled with what the group can do, and a
 //! gap between the groups.
 
-use player::servers::{able, decides, sides};
+use player::servers::{available, has_quorum, sides};
 use raft::Flaw;
 use sim::Status;
 
@@ -51,17 +51,17 @@ pub(crate) fn groups(world: &World) -> Vec<NetworkSide> {
 
 fn group(world: &World, servers: ServerSet) -> NetworkSide {
     let hosts = || world.hosts().iter().filter(move |host| servers.contains(host.id()));
-    let able = able(world, servers);
+    let available = available(world, servers);
     let leads = hosts().find(|host| host.status() == Status::Leader);
     let membership = hosts().max_by_key(|host| host.term()).map(Host::membership).unwrap_or_default();
     let voters = membership.voters.union(membership.outgoing);
     let quorum = match leads {
-        _ if decides(world, servers) => QuorumStatus::Majority,
+        _ if has_quorum(world, servers) => QuorumStatus::Majority,
         Some(_) if world.setup().flaws().has(Flaw::CommitWithoutQuorum) => QuorumStatus::Flawed,
         Some(leader) => QuorumStatus::LeaderWithoutMajority(leader.id()),
         None => QuorumStatus::NoLeader,
     };
-    NetworkSide { servers, votes: (able.intersection(voters).len(), voters.len()), quorum }
+    NetworkSide { servers, votes: (available.intersection(voters).len(), voters.len()), quorum }
 }
 
 impl NetworkSide {

@@ -1,7 +1,7 @@
 //! The symbols of the stage, for the help. The functions of the stage draw them from a short run of a real
 //! cluster, so they always look the same.
 
-use player::servers::all_of;
+use player::servers::all_servers;
 use raft::Role;
 use sim::{ServerAction, Setup, Status};
 
@@ -18,7 +18,7 @@ use crate::ui::point::{ORIGIN, px};
 type Symbol = (&'static str, fn(&Player) -> Option<Html>);
 
 const SYMBOLS: [Symbol; 8] = [
-    ("Leader. The number and the colour are its term.", |player| draw_host(player, Status::Leader)),
+    ("Leader. The number and the color are its term.", |player| draw_host(player, Status::Leader)),
     ("Follower. The arc shows how long it will still wait for a leader.", |player| {
         player.world().leader().and_then(|_| draw_host(player, Status::Follower))
     }),
@@ -88,7 +88,7 @@ fn draw_host(player: &Player, status: Status) -> Option<Html> {
 fn draw_flight(player: &Player, class: &str) -> Option<Html> {
     let world = player.world();
     let (id, flight) = world.flights().find(|(_, flight)| shape::of(&flight.packet).class == class)?;
-    let way = shape::way(&flight.packet, Ring::new(all_of(world)));
+    let way = shape::way(&flight.packet, Ring::new(all_servers(world)));
     let view = message::view(id, flight, way.heading, StageInputs::at(player));
     Some(drawing(30.0, draw_message(&(view, Callback::noop()))))
 }

@@ -1,6 +1,6 @@
 //! The stage: the servers in a ring, and the messages between them.
 
-use player::servers::all_of;
+use player::servers::all_servers;
 use sim::{Flight, MessageId};
 
 use super::arc::{Left, Remaining, arc, timeout};
@@ -59,7 +59,7 @@ pub(crate) struct PictureView {
 /// The layout for what else is on the page.
 fn ring(inputs: StageInputs<'_>) -> Ring {
     let world = inputs.run.world();
-    let ring = Ring::new(all_of(world));
+    let ring = Ring::new(all_servers(world));
     match inputs.player.is_large() {
         true if inputs.is_plain => ring.large(),
         true => ring.flat(),
@@ -278,8 +278,9 @@ impl Backdrop for StageBackdrop {
 
     fn show(&self, cx: &ViewContext, on: &Callback<Command>) -> Html {
         let cx = cx.for_feature();
-        let has_task = cx.player.is_readers_turn() && !cx.player.is_plain();
-        let bar = ((cx.player.scene == Scene::Full || has_task) && !cx.player.presents).then(|| bar(&cx));
+        let has_task = cx.player.is_hands_on_task() && !cx.player.is_plain();
+        let bar =
+            ((cx.player.scene == Scene::Full || has_task) && !cx.player.is_presenting).then(|| bar(&cx));
         memo(picture, (view(self.background.clone(), StageInputs::of(&cx)), bar, on.clone()))
     }
 }

@@ -107,7 +107,7 @@ pub(super) fn view(host: &Host, ring: Ring, inputs: StageInputs<'_>) -> ServerVi
             }
         </>
     };
-    let click_action = if inputs.is_plain { inputs.player.touch_on(id) } else { None };
+    let click_action = if inputs.is_plain { inputs.player.click_action(id) } else { None };
     let label = match values {
         Some(values) => plain::label(host, &values, click_action.as_ref()),
         None => label(world, host, inputs, what, notes),

@@ -1,6 +1,6 @@
 //! Tools for partitions and links: what the next clicks on the stage do.
 
-use player::servers::{all_of, is_any_cut};
+use player::servers::{all_servers, is_any_cut};
 use sim::{ClusterAction, LinkAction, Links};
 
 use super::{State, Tool};
@@ -30,7 +30,7 @@ impl State {
 
 /// The links between a group and the other servers.
 pub(super) fn around(group: ServerSet, world: &World) -> Links {
-    Links { from: group, to: all_of(world).difference(group), both_ways: true }
+    Links { from: group, to: all_servers(world).difference(group), both_ways: true }
 }
 
 /// Separates a group from all other servers. Links that are already cut stay cut.
@@ -45,7 +45,7 @@ pub(super) fn partition(group: ServerSet, player: &mut Player) {
 
 /// Cuts the links that a line has crossed. If that splits the servers in two, it is a partition.
 pub(super) fn cut_across(crossed: &[(ServerId, ServerId)], player: &mut Player) {
-    let all = all_of(player.world());
+    let all = all_servers(player.world());
     let is_crossed = |one, other| crossed.contains(&(one, other)) || crossed.contains(&(other, one));
     let beyond = |server| -> ServerSet { all.iter().filter(|other| is_crossed(server, *other)).collect() };
     let Some(&(first, _)) = crossed.first() else {

@@ -26,9 +26,9 @@ fn update(page: &mut Page, action: impl Into<Command>) -> Option<&str> {
 fn announcements(page: &mut Page, seconds: u64) -> Vec<String> {
     let mut heard = Vec::new();
     for _ in 0..seconds * 60 {
-        let before = page.caption.times_spoken();
+        let before = page.caption.announcement_count();
         page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
-        if before < page.caption.times_spoken() {
+        if before < page.caption.announcement_count() {
             heard.push(page.caption.spoken().to_owned());
         }
     }
@@ -51,7 +51,7 @@ fn in_figure_8_the_election_is_announced_and_not_the_dropped_messages() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     page.update(Command::Lesson(lesson::Command::Open("log-figure-8")), &mut Vec::new());
     let mut all = Vec::new();
-    while page.has_next_sentence() {
+    while page.has_next_step() {
         let next = page.next_without_answer();
         page.update(next, &mut Vec::new());
         all.extend(announcements(&mut page, 4));
@@ -66,9 +66,9 @@ fn every_single_step_is_announced() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     page.update(Command::Lesson(lesson::Command::Open("clock-slow-leader")), &mut Vec::new());
     for step in 0..50 {
-        let before = page.caption.times_spoken();
+        let before = page.caption.announcement_count();
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
-        assert_eq!(page.caption.times_spoken(), before + 1, "step {step}");
+        assert_eq!(page.caption.announcement_count(), before + 1, "step {step}");
         assert_ne!(page.caption.spoken(), "", "step {step}");
     }
 }

@@ -6,7 +6,7 @@ fn seconds(lesson: &'static str) -> Vec<u64> {
     let mut page = page("");
     update(&mut page, Command::Lesson(lesson::Command::Open(lesson)));
     let mut seconds = Vec::new();
-    while page.has_next_sentence() {
+    while page.has_next_step() {
         let next = page.next_without_answer();
         update(&mut page, next);
         let mut frames = 0;

@@ -1,12 +1,12 @@
 //! Locked controls cannot be used in any way.
 
-use player::{FilePart, HostRequest, LOCKED, SessionSource, Speed, StatementResult};
+use player::{FileChunk, HostRequest, LOCKED, SessionSource, Speed, StatementResult};
 use raft::{ClientId, Flaw, ServerId, Time};
 use sim::{BranchId, MessagePattern, Moment, Setting, SettingKind};
 
 use super::*;
 use crate::features::shared::controls::groups;
-use crate::features::shared::dial::{Ways, WorldSetting};
+use crate::features::shared::dial::{LinkSelection, WorldSetting};
 use crate::features::shared::keys::shortcuts;
 use crate::features::shared::options::Options;
 use crate::features::*;
@@ -271,7 +271,7 @@ fn one_of_each() -> Vec<(&'static str, Command)> {
         members::Command::ChooseVoter(s1).into(),
         cluster::Command::GiveUp(ClientId(0)).into(),
         cluster::Command::EndRule(any).into(),
-        world::Command::ChooseLinks(Ways::All).into(),
+        world::Command::ChooseLinks(LinkSelection::All).into(),
         world::Command::Switch(option).into(),
         world::Command::StartWith(option).into(),
         world::Command::Set(WorldSetting::Of(SettingKind::HeartbeatInterval), None).into(),
@@ -286,7 +286,7 @@ fn one_of_each() -> Vec<(&'static str, Command)> {
         catch::Command::KeepSecret(true).into(),
         scenarios::Command::ToError(0).into(),
         experiments::Command::OpenTrial(0, 0, 0).into(),
-        files::Command::OpenPart(FilePart { name, size: 10, from: 0, bytes }).into(),
+        files::Command::OpenChunk(FileChunk { name, size: 10, from: 0, bytes }).into(),
     ];
     let plain = all().into_iter().flat_map(|group| group.commands).filter_map(|(command, _)| command);
     let all: Vec<Command> = plain.chain(more).collect();

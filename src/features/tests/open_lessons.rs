@@ -4,7 +4,7 @@ use scenario::{QuizAnswer, Scenario};
 
 use super::*;
 use crate::features::shared::options::Options;
-use crate::features::tests::Deed;
+use crate::features::tests::TestAction;
 use crate::features::{cluster, lesson, look, scenarios, time};
 
 fn page(query: &str) -> Page {
@@ -77,15 +77,15 @@ fn sentence(page: &Page) -> &str {
 fn read_through(page: &mut Page) -> Vec<(usize, Moment)> {
     let mut read = Vec::new();
     read.extend(page.sentence().map(|index| (index, page.run.moment())));
-    while page.has_next_sentence() {
+    while page.has_next_step() {
         act(page, page.next_without_answer());
         for _ in 0..10_000 {
-            if !page.is_moving() || page.is_readers_turn() {
+            if !page.is_moving() || page.is_hands_on_task() {
                 break;
             }
             page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
         }
-        assert!(!page.is_moving() || page.is_readers_turn(), "{:?} stops by itself", page.lesson());
+        assert!(!page.is_moving() || page.is_hands_on_task(), "{:?} stops by itself", page.lesson());
         let here = (page.sentence().expect("something was said"), page.run.moment());
         if read.last().map(|(index, _)| *index) != Some(here.0) {
             read.push(here);
@@ -173,7 +173,7 @@ fn auto_play_shows_each_step_long_enough_to_read_it() {
     frames(&mut page, 120);
     assert!(page.is_over() && !page.is_playing(), "it stops at its end");
     assert_eq!(page.sentence(), Some(page.sentences().count() - 1));
-    assert!(!page.reading.is_on_its_own(), "the cluster is the visitor's");
+    assert!(!page.reading.is_auto_playing(), "the cluster is the visitor's");
 }
 
 #[test]
@@ -245,12 +245,12 @@ fn a_text_with_errors_is_not_run_and_not_lost() {
         panic!("one line is wrong: {:?}", page.state::<scenarios::State>().errors())
     };
     assert_eq!((error.line, error.column, error.nearest), (3, 1, Some("crash")));
-    assert_eq!(page.state::<scenarios::State>().told, "", "not at each key");
+    assert_eq!(page.state::<scenarios::State>().announcement, "", "not at each key");
     frames(&mut page, 2);
     assert!(
-        page.state::<scenarios::State>().told.starts_with("line 3, column 1: “crahs”"),
+        page.state::<scenarios::State>().announcement.starts_with("line 3, column 1: “crahs”"),
         "{}",
-        page.state::<scenarios::State>().told
+        page.state::<scenarios::State>().announcement
     );
     let mut out = Vec::new();
     page.update(Command::Scenarios(scenarios::Command::Run), &mut out);
@@ -440,7 +440,7 @@ fn a_question_can_be_decided_at_once() {
         (quiz.given, quiz.question.answer),
         (Some(QuizAnswer::Number(1)), Some(QuizAnswer::Number(1)))
     );
-    assert!(!page.has_next_sentence());
+    assert!(!page.has_next_step());
 }
 
 #[test]
@@ -488,7 +488,7 @@ fn answer_through(page: &mut Page, which: usize) {
                 question.answer.into_iter().chain(question.replies.iter().map(|reply| reply.1)).collect();
             let answer = offered.get(which % offered.len().max(1)).copied();
             act(page, answer.map_or(lesson::Command::ShowMe, lesson::Command::Answer));
-        } else if page.has_next_sentence() && !page.is_readers_turn() {
+        } else if page.has_next_step() && !page.is_hands_on_task() {
             act(page, lesson::Command::Next);
         } else {
             return;
@@ -549,7 +549,7 @@ fn a_students_first_answers_stay_when_the_lesson_starts_again() {
 #[test]
 fn a_lesson_that_is_set_as_a_file_ends_with_a_code() {
     let mut page = page("for=4711&speed=1");
-    page.change(|player| player.open_text_of_page(LESSONS[0].text()));
+    page.change(|player| player.open_host_text(LESSONS[0].text()));
     read_through(&mut page);
     check_accepted(&page, "as a file");
 }
@@ -566,11 +566,11 @@ fn a_code_has_the_first_answers_and_the_solution_of_the_reader() {
     // The lesson has changed an option by now.
     act(&mut page, cluster::Command::StartAgain);
     read_through(&mut page);
-    assert!(page.is_readers_turn() && page.completion_code().is_none(), "the goal isn't reached");
+    assert!(page.is_hands_on_task() && page.completion_code().is_none(), "the goal isn't reached");
     for server in 1..=4 {
         frames(&mut page, 1);
         let crash = sim::Action::Server(raft::ServerId::new(server), sim::ServerAction::Crash);
-        Deed::World(crash).carry_out(&mut page);
+        TestAction::World(crash).carry_out(&mut page);
     }
     let result = checked(&page);
     assert!(result.is_solved && result.replies[0].is_right());
@@ -614,7 +614,7 @@ fn beginners_read_no_answer_before_the_run_has_given_it() {
     for basic in lessons::basics() {
         let mut page = lesson(basic.name);
         let mut asked = None;
-        while page.has_next_sentence() {
+        while page.has_next_step() {
             if page.waits_for_answer() {
                 asked = Some(page.run.moment());
             }
@@ -623,7 +623,7 @@ fn beginners_read_no_answer_before_the_run_has_given_it() {
             for _ in 0..1_000 {
                 let is_shown = page.quiz().is_some_and(|quiz| quiz.question.answer.is_some());
                 assert!(!is_shown || asked < Some(page.run.moment()), "{}", basic.name);
-                if !page.is_moving() || page.is_readers_turn() {
+                if !page.is_moving() || page.is_hands_on_task() {
                     break;
                 }
                 page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
@@ -657,7 +657,7 @@ fn a_goal_answers_its_question() {
     come_to_question(&mut page);
     answer(&mut page, lesson::Command::Answer(QuizAnswer::Number(2)));
     frames(&mut page, 2);
-    assert!(page.is_readers_turn());
+    assert!(page.is_hands_on_task());
     assert_eq!(page.quiz().map(|quiz| quiz.question.answer), Some(None));
     crash(&mut page, 1);
     frames(&mut page, 2);
@@ -733,7 +733,7 @@ fn whatever_the_visitor_does_to_the_cluster_every_lesson_can_be_read_to_its_end(
         let steps = page.sentences().count();
         let mut has_changed = false;
         for _ in 0..10 * steps {
-            if !page.has_next_sentence() {
+            if !page.has_next_step() {
                 break;
             }
             assert!(!page.progress.has_done(lesson), "{}", lesson.name);
@@ -747,13 +747,13 @@ fn whatever_the_visitor_does_to_the_cluster_every_lesson_can_be_read_to_its_end(
             let next = page.next_without_answer();
             act(&mut page, next);
             for _ in 0..5_000 {
-                if !page.is_moving() || page.is_readers_turn() {
+                if !page.is_moving() || page.is_hands_on_task() {
                     break;
                 }
                 page.update(Command::Time(time::Command::Pass(16_667)), &mut Vec::new());
             }
         }
-        assert!(!page.has_next_sentence() && page.is_over(), "{}", lesson.name);
+        assert!(!page.has_next_step() && page.is_over(), "{}", lesson.name);
         assert_eq!(page.run.failures(), [], "{}", lesson.name);
     }
 }

@@ -1,4 +1,4 @@
-use player::{FilePart, LogCell, SessionSource};
+use player::{FileChunk, LogCell, SessionSource};
 use raft::LogIndex;
 use scenario::Question;
 use sim::ServerAction;
@@ -165,7 +165,7 @@ fn an_invalid_session_is_reported_and_changes_nothing() {
 
 fn open_file(page: &mut Page, name: &str, bytes: &[u8]) -> Vec<SideEffect> {
     let (name, size, bytes) = (name.to_owned(), bytes.len() as u64, bytes.to_vec());
-    update(page, Command::Files(files::Command::OpenPart(FilePart { name, size, from: 0, bytes })))
+    update(page, Command::Files(files::Command::OpenChunk(FileChunk { name, size, from: 0, bytes })))
 }
 
 #[test]
@@ -217,7 +217,7 @@ fn other_files_are_answered_with_what_can_be_opened() {
     let (name, size) = ("large.png".to_owned(), 20_000_000);
     update(
         &mut page,
-        Command::Files(files::Command::OpenPart(FilePart { name, size, from: 0, bytes: large })),
+        Command::Files(files::Command::OpenChunk(FileChunk { name, size, from: 0, bytes: large })),
     );
     assert!(page.percent_opened().is_none() && page.notices.list().last().unwrap().text.ends_with(OPENABLE));
     let folder = Err("this browser can't read it".to_owned());

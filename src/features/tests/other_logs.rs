@@ -1,4 +1,4 @@
-use player::{FilePart, mistakes};
+use player::{FileChunk, mistakes};
 
 use super::*;
 use crate::features::shared::options::Options;
@@ -16,8 +16,8 @@ fn open(text: &str, bytes: usize) -> Page {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     for (index, part) in text.as_bytes().chunks(bytes).enumerate() {
         let (name, size, from) = ("test.log".to_owned(), text.len() as u64, (index * bytes) as u64);
-        let part = FilePart { name, size, from, bytes: part.to_vec() };
-        update(&mut page, Command::Files(files::Command::OpenPart(part)));
+        let part = FileChunk { name, size, from, bytes: part.to_vec() };
+        update(&mut page, Command::Files(files::Command::OpenChunk(part)));
     }
     arrive(&mut page);
     page
@@ -77,7 +77,7 @@ fn opening_a_log_can_be_canceled() {
     let mut page = Page::new(&Options::default(), 1, Vec::new());
     let part = |from: usize| {
         let (name, size, bytes) = ("test.log".to_owned(), 10_000_000, WRONG.as_bytes().to_vec());
-        Command::Files(files::Command::OpenPart(FilePart { name, size, from: from as u64, bytes }))
+        Command::Files(files::Command::OpenChunk(FileChunk { name, size, from: from as u64, bytes }))
     };
     update(&mut page, part(0));
     assert_eq!(page.percent_opened(), Some(0));

@@ -19,7 +19,7 @@ fn advance(page: &mut Page) {
 }
 
 /// Answers a new question, and returns the number of servers in it.
-fn practise(page: &mut Page, answer: impl Fn(&Page) -> lesson::Command) -> u64 {
+fn start_practice(page: &mut Page, answer: impl Fn(&Page) -> lesson::Command) -> u64 {
     update(page, practice::Command::Practice(Practice::Win));
     advance(page);
     assert!(page.waits_for_answer());
@@ -40,12 +40,13 @@ fn questions_get_harder_after_right_answers_and_easier_without() {
         lesson::Command::Answer(outcome.questions[0].answer.expect("it is decided"))
     };
     let none = |_: &Page| lesson::Command::ShowMe;
-    let servers = [practise(&mut page, right), practise(&mut page, right), practise(&mut page, none)];
+    let servers =
+        [start_practice(&mut page, right), start_practice(&mut page, right), start_practice(&mut page, none)];
     assert_eq!(servers, [3, 5, 5]);
-    assert_eq!(practise(&mut page, none), 5);
-    assert_eq!(practise(&mut page, none), 3);
+    assert_eq!(start_practice(&mut page, none), 5);
+    assert_eq!(start_practice(&mut page, none), 3);
 
     let mut beginner = Page::new(&Options::default(), 1, Vec::new());
     beginner.welcome();
-    assert_eq!(practise(&mut beginner, right), 3);
+    assert_eq!(start_practice(&mut beginner, right), 3);
 }

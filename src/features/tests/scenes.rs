@@ -52,7 +52,7 @@ fn the_next_visit_begins_where_the_last_one_ended() {
     let mut first = first_visit();
     for (scene, moves) in [(Scene::Simple, true), (Scene::Lessons, false), (Scene::Full, true)] {
         let out = show(&mut first, scene);
-        let Some(SideEffect::Remember(preferences)) = out.first() else { panic!("{out:?}") };
+        let Some(SideEffect::SavePreferences(preferences)) = out.first() else { panic!("{out:?}") };
         let mut next = page("");
         next.restore_preferences(preferences);
         next.welcome();
@@ -126,7 +126,7 @@ fn the_solution_of_a_goal_is_played_only_if_the_reader_asks() {
     let mut page = first_visit();
     open(&mut page, "basics-8-your-turn");
     let show_me = Command::Lesson(lesson::Command::ShowMe);
-    while !page.is_readers_turn() {
+    while !page.is_hands_on_task() {
         let next = Command::from(page.next_without_answer());
         update(&mut page, next);
         update(&mut page, Command::Time(time::Command::Pass(100_000)));
@@ -141,7 +141,7 @@ fn the_solution_of_a_goal_is_played_only_if_the_reader_asks() {
     while page.is_moving() {
         update(&mut page, Command::Time(time::Command::Pass(100_000)));
     }
-    assert_eq!((crashed(&page), page.has_next_sentence()), (0, true), "as before the reader's turn");
+    assert_eq!((crashed(&page), page.has_next_step()), (0, true), "as before the reader's turn");
     update(&mut page, Command::Lesson(lesson::Command::Next));
     while page.is_moving() {
         update(&mut page, Command::Time(time::Command::Pass(100_000)));
@@ -153,7 +153,7 @@ fn the_solution_of_a_goal_is_played_only_if_the_reader_asks() {
 fn in_the_readers_turn_a_click_on_the_leader_lets_time_pass() {
     let mut page = first_visit();
     open(&mut page, "basics-8-your-turn");
-    while !page.is_readers_turn() {
+    while !page.is_hands_on_task() {
         let next = Command::from(page.next_without_answer());
         update(&mut page, next);
         update(&mut page, time::Command::Pass(100_000));

@@ -10,7 +10,7 @@ const S1: ServerId = ServerId::new(1);
 const TEXT: &str = "title Seven lines\nservers 3\n\nelect S1\nsay Here\ncrash S1\nwait 5s\n\nsay There\n";
 
 fn arrive(page: &mut Page) {
-    while page.percent_sought().is_some() {
+    while page.seek_percent().is_some() {
         assert!(page.is_moving(), "frames are asked for");
         update(page, FRAME);
     }
@@ -74,7 +74,7 @@ fn a_run_can_start_at_a_line_of_the_text() {
 fn a_scenario_starts_in_auto_play_only_on_request() {
     let check = |query, plays| {
         let page = open(query, Some(TEXT));
-        assert_eq!((page.is_playing(), page.reading.is_on_its_own()), (plays, plays), "{query}");
+        assert_eq!((page.is_playing(), page.reading.is_auto_playing()), (plays, plays), "{query}");
     };
     check("", false);
     check("autoplay=false", false);
@@ -125,11 +125,11 @@ fn a_missing_place_is_reported() {
 fn a_long_jump_takes_several_frames_and_can_be_canceled() {
     let (options, _) = Options::parse("load=100&start=100s");
     let mut page = Page::new(&options, 1, Vec::new());
-    assert!(page.percent_sought().is_some_and(|percent| 0 < percent && percent < 100));
+    assert!(page.seek_percent().is_some_and(|percent| 0 < percent && percent < 100));
     update(&mut page, FRAME);
     let before = page.world().now();
     update(&mut page, Command::Look(look::Command::Close));
-    assert!(page.percent_sought().is_none() && !page.is_moving());
+    assert!(page.seek_percent().is_none() && !page.is_moving());
     assert_eq!(page.world().now(), before);
 
     let mut page = Page::new(&options, 1, Vec::new());

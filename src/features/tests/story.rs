@@ -22,11 +22,11 @@ fn find(page: &Page, is_it: impl Fn(&Reason) -> bool) -> Item {
 fn a_sentence_leads_to_its_moment_with_causes_and_effects() {
     let mut page = page();
     let item = find(&page, |reason| matches!(reason, Reason::BecameLeader { .. }));
-    let tell = why::Command::Tell(item.moment(), Some(item.number));
+    let tell = why::Command::Explain(item.moment(), Some(item.number));
     page.update(tell, &mut Vec::new());
     assert_eq!((page.run.moment(), page.is_playing()), (item.moment(), false));
     let story = page.spotlight.story().cloned().unwrap();
-    assert_eq!(story.told, text::sentence(&item));
+    assert_eq!(story.sentence, text::sentence(&item));
     let causes: Vec<&str> = story.causes.iter().map(|step| &*step.words).collect();
     assert!(causes[0].contains("election"), "an election led to it: {causes:?}");
     let [.., vote, disk] = causes[..] else { panic!("{causes:?}") };
@@ -42,7 +42,7 @@ fn a_message_in_flight_is_shown_as_such_and_later_with_its_effect() {
     while page.world().leader().is_none() {
         page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
-    let tell = why::Command::Tell(page.run.moment(), None);
+    let tell = why::Command::Explain(page.run.moment(), None);
     page.update(tell, &mut Vec::new());
     let story = page.spotlight.story().cloned().unwrap();
     let steps = story.consequences(&page.run);

@@ -27,14 +27,14 @@ fn at_task() -> Page {
     let mut page = start_page(0, "");
     update(&mut page, lesson::Command::OpenText(TASK.to_owned()));
     read(&mut page, |_| None);
-    assert!(page.is_readers_turn() && page.is_at_task());
+    assert!(page.is_hands_on_task() && page.is_at_task());
     page
 }
 
 /// Reads the open lesson to its end. Returns how many questions it has waited for.
 fn read(page: &mut Page, answer: impl Fn(&Page) -> Option<QuizAnswer>) -> usize {
     let mut asked = 0;
-    while page.has_next_sentence() {
+    while page.has_next_step() {
         if page.waits_for_answer() {
             asked += 1;
             let command = answer(page).map_or(lesson::Command::ShowMe, lesson::Command::Answer);
@@ -69,7 +69,7 @@ fn the_turn_of_the_reader_begins_with_the_sentence_that_gives_the_task() {
     for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.text().contains("\ngoal ")) {
         let mut page = start_page(0, "");
         update(&mut page, lesson::Command::Open(lesson.name));
-        while !page.is_readers_turn() {
+        while !page.is_hands_on_task() {
             let next = page.next_without_answer();
             update(&mut page, next);
             play(&mut page);
@@ -97,14 +97,14 @@ fn a_goal_is_not_reached_by_breaking_a_rule_and_the_rule_ends_with_the_task() {
     let mut page = at_task();
     on(&mut page, 1, ServerAction::Crash);
     on(&mut page, 3, ServerAction::TimeOut);
-    assert!(page.is_off_course() && !page.has_reached_goals());
+    assert!(page.has_diverged() && !page.has_reached_goals());
     update(&mut page, lesson::Command::StartOver);
     play(&mut page);
-    assert!(!page.is_off_course() && page.is_at_task());
+    assert!(!page.has_diverged() && page.is_at_task());
     on(&mut page, 3, ServerAction::TimeOut);
     assert!(page.has_reached_goals());
     on(&mut page, 1, ServerAction::Crash);
-    assert!(!page.is_off_course());
+    assert!(!page.has_diverged());
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn a_wrong_answer_comes_back_the_next_day_with_other_servers_and_a_right_one_doe
     let mut page = start_page(100, "");
     update(&mut page, lesson::Command::Open("log-three-indexes"));
     let first = page.reading.text().cloned();
-    assert_eq!(read(&mut page, |page| right(page).filter(|_| page.predicted().1 == 0)), 2);
+    assert_eq!(read(&mut page, |page| right(page).filter(|_| page.prediction_score().1 == 0)), 2);
     assert_eq!(page.progress.reviews.due(), []);
 
     let mut page = start_page(101, &page.progress.text());

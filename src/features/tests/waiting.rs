@@ -156,7 +156,7 @@ fn the_preferences_of_a_part_survive_a_visit_without_it() {
     let remembered = |effects: Vec<SideEffect>| {
         effects
             .into_iter()
-            .find_map(|effect| if let SideEffect::Remember(text) = effect { Some(text) } else { None })
+            .find_map(|effect| if let SideEffect::SavePreferences(text) = effect { Some(text) } else { None })
     };
     let mut page = Page::new(&Options::parse("plan").0, 1, Vec::new());
     let change = plan::Command::Enter(planner::FormField::Product, "consul".to_owned());

@@ -6,16 +6,16 @@ use sim::{
     ServerAction,
 };
 
-use super::Deed;
+use super::TestAction;
 use crate::features::message::NO_MESSAGE;
 use crate::features::prelude::*;
-use crate::features::server::{NO_SERVER, Own};
+use crate::features::server::{NO_SERVER, ServerSetting};
 use crate::features::shared::options::Options;
 use crate::features::*;
 use crate::features::{clients, cluster, look, message, server, stage, time};
 
-fn cluster(action: ClusterAction) -> Deed {
-    Deed::World(sim::Action::Cluster(action))
+fn cluster(action: ClusterAction) -> TestAction {
+    TestAction::World(sim::Action::Cluster(action))
 }
 
 /// A playground in some situation.
@@ -39,7 +39,7 @@ impl Situation {
         at
     }
 
-    fn act(&mut self, action: impl Into<Deed>) {
+    fn act(&mut self, action: impl Into<TestAction>) {
         action.into().carry_out(&mut self.0);
     }
 
@@ -125,7 +125,7 @@ fn each_unavailable_control_gives_its_reason() {
             (HandOver, NO_SERVER),
             (server::Command::Do(ServerAction::Compact), NO_SERVER),
             (server::Command::Do(ServerAction::WipeDisk), NO_SERVER),
-            (Set(Own::Clock), NO_SERVER),
+            (Set(ServerSetting::Clock), NO_SERVER),
             (Request, ""),
         ],
     );
@@ -150,7 +150,7 @@ fn each_unavailable_control_gives_its_reason() {
             (server::Command::Do(ServerAction::CrashTorn), "is not writing"),
             (server::Command::Do(ServerAction::CrashLossy), ""),
             (server::Command::Do(ServerAction::WipeDisk), "is running"),
-            (Set(Own::Clock), "Type a value first"),
+            (Set(ServerSetting::Clock), "Type a value first"),
         ],
     );
     at.select(follower);
@@ -220,14 +220,14 @@ fn each_server_control_works() {
     at.press(Reconnect);
     assert!(!at.world().link(leader, follower).cut && !at.world().link(follower, leader).cut);
 
-    at.act(Command::Server(server::Command::Type(Own::Clock, "150".to_owned())));
-    at.press(Set(Own::Clock));
+    at.act(Command::Server(server::Command::Type(ServerSetting::Clock, "150".to_owned())));
+    at.press(Set(ServerSetting::Clock));
     assert_eq!(
-        (host(&at).clock_rate().get(), at.why_not(Set(Own::Clock)).as_deref()),
+        (host(&at).clock_rate().get(), at.why_not(Set(ServerSetting::Clock)).as_deref()),
         (1_500, Some("Type a value first"))
     );
-    at.act(Command::Server(server::Command::Type(Own::Disk, "40".to_owned())));
-    at.press(Set(Own::Disk));
+    at.act(Command::Server(server::Command::Type(ServerSetting::Disk, "40".to_owned())));
+    at.press(Set(ServerSetting::Disk));
     assert_eq!(host(&at).disk_latency(), Some(sim::Span::millis(40, 40)));
 
     at.press(server::Command::Do(ServerAction::TimeOut));
@@ -345,7 +345,7 @@ fn a_message_for_a_paused_server_cannot_be_delivered() {
     let mut at = Situation::with_leader(2);
     let follower = at.follower();
     at.choose_entries();
-    at.act(Deed::World(sim::Action::Server(follower, sim::ServerAction::Pause)));
+    at.act(TestAction::World(sim::Action::Server(follower, sim::ServerAction::Pause)));
     let why = format!("{follower} is paused: resume it first");
     assert_eq!(at.why_not(message::Command::Do(MessageAction::Deliver)), Some(why));
 }
@@ -459,7 +459,7 @@ fn only_links_of_the_selected_server_are_healed() {
         to: [third].into_iter().collect(),
         both_ways: true,
     };
-    at.act(Deed::World(sim::Action::Links(links, LinkAction::Cut)));
+    at.act(TestAction::World(sim::Action::Links(links, LinkAction::Cut)));
     at.select(follower);
     assert_eq!(at.why_not(server::Command::Reconnect).as_deref(), Some("Nothing would change"));
     at.select(third).press(server::Command::Reconnect);

@@ -50,7 +50,7 @@ commands! {
         /// Go to a place that the host page has named, and pause.
         Seek(Place) = one_of(&["scrub"]);
         /// Go to a moment in the past and pause.
-        GoTo(Moment) = GOING;
+        GoTo(Moment) = NAVIGATION;
         /// This much wall-clock time has passed since the last frame, in microseconds.
         Pass(u64) = IDLE;
     }
@@ -69,9 +69,9 @@ const STEPS: &[(Step, Control)] = {
         (to, button(id, "", name).icon(icon).keys(keys))
     }
     // Lessons have buttons of their own for that.
-    let next_sentence =
+    let next_step =
         button("to-next-sentence", "", "Go to the next step of the lesson").icon(icon::FORWARD).always();
-    let previous_sentence =
+    let previous_step =
         button("to-previous-sentence", "", "Go to the previous step of the lesson").icon(icon::BACK).always();
     &[
         step(Next(Change), "next-change", "Go to the next visible change", &["Shift+ArrowRight"]),
@@ -88,8 +88,8 @@ const STEPS: &[(Step, Control)] = {
         step(Previous(Violation), "previous-violation", "Go to the previous violation", &["V"]),
         step(Next(Line), "next-line", "Go to the next line of the scenario", &["l"]),
         step(Previous(Line), "previous-line", "Go to the previous line of the scenario", &["L"]),
-        (Next(Sentence), next_sentence),
-        (Previous(Sentence), previous_sentence),
+        (Next(Sentence), next_step),
+        (Previous(Sentence), previous_step),
     ]
 };
 

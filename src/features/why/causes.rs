@@ -30,7 +30,7 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
                 }
                 <li class="here" aria-current={(now == Some(here)).then_some("step")}>
                     <i>{ here }</i>
-                    <b>{ story.told.as_ref().map_or("technical event".to_owned(), |sentence| sentence.headline.clone()) }</b>
+                    <b>{ story.sentence.as_ref().map_or("technical event".to_owned(), |sentence| sentence.headline.clone()) }</b>
                 </li>
                 for (step, number) in effects.iter().zip(here + 1..) {
                     { line(step, number, now, follow(step, on)) }
@@ -45,7 +45,7 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
 
 /// Opens the causes and effects of an effect, or the card of a message in flight.
 fn follow(step: &Cause, on: &Callback<Command>) -> Option<Callback<MouseEvent>> {
-    let explain = step.moment.map(|moment| click(why::Command::Tell(moment, None), on));
+    let explain = step.moment.map(|moment| click(why::Command::Explain(moment, None), on));
     explain.or_else(|| Some(click(look::Command::SelectMessage(step.message?), on)))
 }
 

@@ -13,7 +13,7 @@ commands! {
         /// Filter the list.
         Filter(Filter);
         /// Go to the moment of an event, and show its causes and effects. The number is the one in the feed, if known.
-        Tell(Moment, Option<u64>) = GOING;
+        Explain(Moment, Option<u64>) = NAVIGATION;
         /// Close the causes and effects.
         CloseCauses = button("end-story", "", "Close the causes").icon(icon::CLOSE).always();
     }
@@ -24,7 +24,7 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Routine => screen.filter.routine = !screen.filter.routine,
             Command::Filter(filter) => screen.filter = filter,
-            Command::Tell(moment, number) => player.tell(moment, number),
+            Command::Explain(moment, number) => player.go_and_explain(moment, number),
             Command::CloseCauses => player.spotlight = Spotlight::Off,
         }
     }

@@ -4,7 +4,7 @@
 //! or until the visitor clicks on the timeline.
 
 use experiment::{Item, News};
-use player::servers::all_of;
+use player::servers::all_servers;
 use scenario::Topic;
 use sim::BranchId;
 use web_sys::{Element, HtmlElement};
@@ -118,7 +118,7 @@ fn filters(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let topics = [None].into_iter().chain(Topic::ALL.map(Some));
     let topics =
         topics.map(|topic| (topic.map_or("everything", Topic::name).to_owned(), about(topic).into()));
-    let servers = [None].into_iter().chain(all_of(cx.player.world()).iter().map(Some));
+    let servers = [None].into_iter().chain(all_servers(cx.player.world()).iter().map(Some));
     html! {
         <div class="heading filters" role="group" aria-label="Filters">
             { menu("topic", "Topic", topics.collect(), about(filter.topic), on) }
@@ -309,7 +309,7 @@ fn entry(EntryProps { row, is_later, is_explained, is_focused, is_headline, on }
     );
     let (moment, number) = (row.item.moment(), row.item.number);
     let is_read = *is_explained || *is_focused || *is_headline;
-    let onclick = click(why::Command::Tell(moment, Some(number)), on);
+    let onclick = click(why::Command::Explain(moment, Some(number)), on);
     html! {
         <li {class} aria-current={is("true", *is_explained)} {onclick}>
             <time>{ text::seconds(moment.at) }</time>
@@ -389,7 +389,7 @@ mod tests {
     fn a_short_list_has_the_newest_events() {
         let page = page(300);
         let (cut, whole) = (
-            view(&page.view_context().for_feature(), Extent::InSight),
+            view(&page.view_context().for_feature(), Extent::Visible),
             view(&page.view_context().for_feature(), Extent::Whole),
         );
         assert_eq!(cut.items.len(), MAX_VISIBLE);
@@ -475,7 +475,7 @@ mod tests {
         let items = view(&page.view_context().for_feature(), Extent::Whole).items.clone();
         let pair = items.windows(2).find(|pair| pair[0].item.moment() == pair[1].item.moment());
         for line in pair.expect("a vote and its term") {
-            let tell = why::Command::Tell(line.item.moment(), Some(line.item.number));
+            let tell = why::Command::Explain(line.item.moment(), Some(line.item.number));
             page.update(tell, &mut Vec::new());
             assert_eq!(page.headline(), text::sentence(&line.item).as_ref());
             assert_eq!(highlighted(&page).as_ref(), page.headline());

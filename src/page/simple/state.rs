@@ -1,6 +1,6 @@
 //! The state of the cluster in one sentence, without technical words.
 
-use player::servers::{all_of, decides, sides};
+use player::servers::{all_servers, has_quorum, sides};
 use raft::{Command, Entry, ServerSet};
 use sim::{Client, Host, Operation, Status, World};
 
@@ -14,7 +14,7 @@ pub(super) fn sentence(world: &World) -> String {
     let up: ServerSet = hosts().filter(|host| host.server().is_some()).map(Host::id).collect();
     let running = up.len() as usize;
     let asked = asked(world);
-    if !decides(world, all_of(world)) {
+    if !has_quorum(world, all_servers(world)) {
         let only = match running {
             _ if all / 2 < running => "Too few servers take part.".to_owned(),
             0 => "All servers have crashed.".to_owned(),
@@ -41,7 +41,7 @@ pub(super) fn sentence(world: &World) -> String {
         return without_leader(world, &groups, &problem);
     };
     let lead = if is_split { "The network is split. " } else { "" };
-    if groups.iter().any(|group| group.contains(leader.id()) && !decides(world, *group)) {
+    if groups.iter().any(|group| group.contains(leader.id()) && !has_quorum(world, *group)) {
         let so =
             asked.map_or("it can't store anything new".to_owned(), |(_, what)| format!("{what} has to wait"));
         return format!("{lead}{} leads only the smaller side, so {so}.", leader.id());
@@ -108,7 +108,7 @@ fn crashed_prefix(world: &World) -> String {
 fn without_leader(world: &World, groups: &[ServerSet], problem: &str) -> String {
     match with(world, Status::Candidate).iter().next() {
         Some(candidate) => format!("{problem} {candidate} asks the others to vote for it."),
-        None if groups.iter().any(|group| decides(world, *group)) => {
+        None if groups.iter().any(|group| has_quorum(world, *group)) => {
             format!("{problem} The network is split, and only the larger side can choose one.")
         }
         None if !groups.is_empty() => {
@@ -149,7 +149,7 @@ fn sends(leader: &Host, Latest { what, holders, .. }: &Latest, all: usize) -> St
 fn number(some: usize, all: usize) -> String {
     let some =
         if some == all { format!("All {}", word(all)) } else { format!("{} of {}", word(some), word(all)) };
-    text::capital(&format!("{some} servers"))
+    text::capitalize(&format!("{some} servers"))
 }
 
 /// The servers with this status.

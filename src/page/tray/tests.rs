@@ -97,8 +97,8 @@ fn a_card_shows_whether_its_server_is_paused_or_cut_off_and_its_clock() {
     for key in [&leader.to_string()[1..], "p", "x"] {
         press(&mut page, key);
     }
-    update(&mut page, server::Command::Type(server::Own::Clock, "50".to_owned()));
-    update(&mut page, server::Command::Set(server::Own::Clock));
+    update(&mut page, server::Command::Type(server::ServerSetting::Clock, "50".to_owned()));
+    update(&mut page, server::Command::Set(server::ServerSetting::Clock));
     assert_eq!(card(&page).0, format!("{leader}, leader · term 1 · paused · cut off"));
     assert_eq!(fact(&page, "timers", "clock").as_deref(), Some("50 %"));
     assert_eq!(fact(&page, "timers", "paused").as_deref(), Some("timers stopped"));

@@ -44,7 +44,7 @@ impl State {
 
     pub(super) fn show(&mut self, open: Open, player: &Player, screen: &mut Screen) {
         *self = State { open, is_secret: self.is_secret, ..Default::default() };
-        screen.remember_progress(player);
+        screen.save_progress(player);
         screen.focus(Focus::Panel);
     }
 
@@ -77,7 +77,7 @@ impl State {
         let Attempt { verdict, runs } = attempt(&level, &text);
         let stars = if let Verdict::Caught(Catch { stars, .. }) = &verdict { *stars } else { 0 };
         player.progress.tests.keep(level.flaw.name(), stars, &text);
-        screen.remember_progress(player);
+        screen.save_progress(player);
         let run = runs.and_then(|[_, broken]| show_both(broken, level, text, player)).map(|()| player.runs);
         self.last_attempt = Some(AttemptResult { verdict, run });
     }

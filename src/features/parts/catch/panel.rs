@@ -6,9 +6,9 @@ use super::suite::SuiteCheck;
 use super::{Command as CatchCommand, Open, State};
 use crate::features::branches;
 use crate::features::prelude::*;
-use crate::features::shared::draw::{switch, worded};
+use crate::features::shared::draw::{labeled_button, switch};
 use crate::features::shared::editor::{Editor, text_errors};
-use crate::ui::typed_in;
+use crate::ui::input_value;
 
 /// The *Catch the bug* panel.
 pub(crate) fn catch(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
@@ -82,7 +82,7 @@ fn level(cx: &FeatureContext<State>, level: Level, on: &Callback<Command>) -> Ht
             <p>
                 if cx.state.keeps_secret(cx.player) {
                     { "These servers have a bug. " }
-                    { worded(CatchCommand::KeepSecret(false), "What is it?", on) }
+                    { labeled_button(CatchCommand::KeepSecret(false), "What is it?", on) }
                 } else {
                     { "The bug: " }<b>{ level.task() }</b>
                 }
@@ -124,14 +124,14 @@ fn verdict(player: &Player, verdict: &Verdict, level: Level, on: &Callback<Comma
         },
         Verdict::FailsOnCorrect(failed) => html! {
             <>
-                <p class="missed"><b>{ "Your expectation is wrong. " }</b>{ with_code_spans(&text::capital(&failed.to_string())) }{ "." }</p>
+                <p class="missed"><b>{ "Your expectation is wrong. " }</b>{ with_code_spans(&text::capitalize(&failed.to_string())) }{ "." }</p>
                 for sentence in &failed.why {
                     <p>{ &sentence.headline }{ ". " }{ &sentence.detail }</p>
                 }
             </>
         },
         Verdict::Stopped(_) => {
-            html! { <p class="missed">{ with_code_spans(&text::capital(&verdict.to_string())) }{ "." }</p> }
+            html! { <p class="missed">{ with_code_spans(&text::capitalize(&verdict.to_string())) }{ "." }</p> }
         }
         Verdict::Unnoticed => html! {
             <p class="missed">
@@ -144,12 +144,12 @@ fn verdict(player: &Player, verdict: &Verdict, level: Level, on: &Callback<Comma
                 <p>{ format!("On the broken servers, {failure}.") }</p>
                 <p>
                     { format!("The two runs differ from {} s on. ", text::seconds(*parted)) }
-                    { worded(branches::Command::GoTo(player.run.branch().id(), Some(*parted)), "Go there", on) }
+                    { labeled_button(branches::Command::GoTo(player.run.branch().id(), Some(*parted)), "Go there", on) }
                 </p>
                 <p>{ format!("Your test has {} points, and the shortest known one has {}. Each step is one point, and each fault one more.",
                     effort.points(), level.shortest().points()) }</p>
                 if let Some(next) = level.next() {
-                    { worded(CatchCommand::Open(next.flaw), "Next bug", on) }
+                    { labeled_button(CatchCommand::Open(next.flaw), "Next bug", on) }
                 }
             </>
         },
@@ -183,7 +183,7 @@ fn suite_results(
     on: &Callback<Command>,
 ) -> Html {
     let caught = found.iter().filter(|(_, by)| by.is_some()).count();
-    let typed = on.reform(|event: InputEvent| Command::Catch(CatchCommand::TypeNumber(typed_in(event))));
+    let typed = on.reform(|event: InputEvent| Command::Catch(CatchCommand::TypeNumber(input_value(event))));
     html! {
         <>
             for test in &suite.tests {

@@ -264,7 +264,7 @@ fn draw(diagram: &Diagram, width: u64, chosen: &ChosenPoint, on: &Callback<Comma
                 <line class="grid" x1={LEFT.to_string()} x2={right.to_string()} y1={y(*at).to_string()} y2={y(*at).to_string()} />
                 <text class="up" x={(LEFT - 6).to_string()} y={(y(*at) + 4).to_string()}>{ name }</text>
             }
-            <text x="0" y="11">{ text::capital(&diagram.axis_labels[1]) }</text>
+            <text x="0" y="11">{ text::capitalize(&diagram.axis_labels[1]) }</text>
             <text class="up" x={right.to_string()} y={(bottom + 31).to_string()}>{ &diagram.axis_labels[0] }</text>
             for (number, line) in diagram.lines.iter().enumerate() {
                 <g class={format!("c{number}")}>

@@ -86,7 +86,7 @@ impl State {
 
 /// The scenario that repeats this run, or a notice if its beginning is no longer in memory.
 pub(super) fn run_up_to_here(player: &mut Player) -> Option<String> {
-    let scenario = player.what_i_did();
+    let scenario = player.actions_as_scenario();
     if scenario.is_none() {
         player.notify("The beginning of this run is no longer in memory. Start a new run".to_owned());
     }

@@ -101,7 +101,7 @@ fn exploration_summary(cx: &FeatureContext<State>) -> String {
         Some(ExploreEnd::Broken(law, story)) => {
             format!("{law} can be broken in {} steps. The shortest example:", story.len())
         }
-        Some(ExploreEnd::Impossible(why)) => format!("{}.", text::capital(why)),
+        Some(ExploreEnd::Impossible(why)) => format!("{}.", text::capitalize(why)),
     }
 }
 
@@ -243,7 +243,7 @@ fn search(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                 { cx.view.visible_buttons([Search, StopSearch, WatchFound, StartFaults, StopFaults], on) }
             </div>
             if let Some(flaw) = cx.state.flaw {
-                <p>{ text::capital(flaw_does(flaw)) }{ "." }</p>
+                <p>{ text::capitalize(flaw_does(flaw)) }{ "." }</p>
             }
             <p>{ search_summary(cx) }</p>
             if let Some(found) = &cx.state.search.found {

@@ -10,7 +10,7 @@ use trials::{Chance, Question, Survey, cluster_of};
 use super::decision::{PastChances, run_up_to_here};
 use super::job::{ExploreEnd, Explored};
 use super::{Job, State, job};
-use crate::effect::{Download, Picture, PictureForm};
+use crate::effect::{Download, Picture, PictureFormat};
 use crate::features::prelude::*;
 use crate::features::shared::screen::Redraw;
 
@@ -136,7 +136,7 @@ impl State {
 
     pub(super) fn stop_task(&mut self, screen: &mut Screen) {
         if self.task.take().is_some() {
-            screen.effects.push(SideEffect::DismissHelper);
+            screen.effects.push(SideEffect::StopWorker);
         }
     }
 
@@ -154,7 +154,7 @@ impl State {
     }
 
     pub(super) fn save_curves(&self, screen: &mut Screen) {
-        let picture = Picture { selector: ".curves svg", name: self.file_name(), form: PictureForm::Svg };
+        let picture = Picture { selector: ".curves svg", name: self.file_name(), form: PictureFormat::Svg };
         screen.effects.push(SideEffect::SavePicture(picture));
     }
 
@@ -205,7 +205,7 @@ impl State {
     /// Requests the next piece of work, or stops the worker.
     fn request(&mut self, screen: &mut Screen) {
         let Some(job) = self.job() else {
-            return screen.effects.push(SideEffect::DismissHelper);
+            return screen.effects.push(SideEffect::StopWorker);
         };
         self.requests += 1;
         screen.effects.push(SideEffect::Request(self.requests, job));

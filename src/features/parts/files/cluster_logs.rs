@@ -1,7 +1,7 @@
 //! Recognizes and reads the ordinary logs of a real cluster.
 
 use incident::ClusterLogs;
-use player::FilePart;
+use player::FileChunk;
 
 use super::State;
 use crate::features::incidents;
@@ -35,7 +35,7 @@ impl State {
     /// Opens whole files if they are the logs of a cluster, and returns whether they are.
     pub(super) fn open_cluster(
         &mut self,
-        files: &[FilePart],
+        files: &[FileChunk],
         name: &str,
         player: &mut Player,
         screen: &mut Screen,
@@ -66,7 +66,7 @@ impl State {
     }
 
     /// Reads the next part of the partly read log. Parts of another file are ignored.
-    pub(super) fn read_cluster(&mut self, part: &FilePart, player: &mut Player, screen: &mut Screen) {
+    pub(super) fn read_cluster(&mut self, part: &FileChunk, player: &mut Player, screen: &mut Screen) {
         let Some(mut file) = self
             .cluster
             .take_if(|file| (&file.name, file.size, file.read) == (&part.name, part.size, part.from))

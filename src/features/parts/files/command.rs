@@ -1,6 +1,6 @@
 //! Opening files.
 
-use player::FilePart;
+use player::FileChunk;
 
 use super::State;
 use super::kinds::{has_decisions, open_file, read_head};
@@ -9,11 +9,11 @@ use crate::features::prelude::*;
 commands! {
     "share", "Sharing" {
         /// Open the first part of a file, or continue with the next one.
-        OpenPart(FilePart) = button("drop-file", "", "Drop a file onto the page to open it").or(FILES);
+        OpenChunk(FileChunk) = button("drop-file", "", "Drop a file onto the page to open it").or(FILES);
         /// Open a file, or report why it could not be read.
         OpenFile(Result<String, String>) = one_of(FILES);
         /// Open files that were dropped together.
-        OpenFiles(Vec<FilePart>) = one_of(FILES);
+        OpenFiles(Vec<FileChunk>) = one_of(FILES);
         /// Stop reading the large log of a cluster.
         StopReading;
         /// Map the log's field at this index to a known name, or to none.
@@ -35,7 +35,7 @@ impl CommandHandler<State> for Command {
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
-            Command::OpenPart(part) => state.open_part(&part, player, screen),
+            Command::OpenChunk(part) => state.open_chunk(&part, player, screen),
             Command::OpenFile(text) => {
                 state.cluster = None;
                 open_file("this file", text, player, screen);

@@ -1,6 +1,6 @@
 //! Logs whose fields have other names, and several files of one run.
 
-use player::{FilePart, IncomingLog};
+use player::{FileChunk, IncomingLog};
 use trace::{FoundField, Names, Opened, Problem};
 
 use super::{DIALOG, State};
@@ -10,7 +10,7 @@ use crate::ui::Select;
 
 /// A log whose fields the visitor has yet to map to known names.
 pub(crate) struct UnmappedLog {
-    files: Vec<FilePart>,
+    files: Vec<FileChunk>,
     /// The fields, each with the known name that it maps to.
     fields: Vec<(FoundField, Option<&'static str>)>,
     /// Why it still can't be opened.
@@ -37,7 +37,7 @@ impl UnmappedLog {
 
 impl State {
     /// Opens files that were dropped together. Those that belong to one run become one.
-    pub(super) fn open_files(&mut self, files: Vec<FilePart>, player: &mut Player, screen: &mut Screen) {
+    pub(super) fn open_files(&mut self, files: Vec<FileChunk>, player: &mut Player, screen: &mut Screen) {
         if files.is_empty() {
             return;
         }
@@ -107,7 +107,7 @@ fn with_meanings(fields: Vec<FoundField>) -> Vec<(FoundField, Option<&'static st
 type Contents = (Vec<(String, trace::File)>, Vec<String>);
 
 /// Parses the files. Fails only if none of them can be read.
-fn read(files: &[FilePart], names: &Names) -> Result<Contents, Problem> {
+fn read(files: &[FileChunk], names: &Names) -> Result<Contents, Problem> {
     let parts: Vec<(&str, &[u8])> = files.iter().map(|file| (&*file.name, &*file.bytes)).collect();
     let (mut opened, mut problems) = (Vec::new(), Vec::new());
     for Opened { names, file } in trace::read_files(&parts, names) {
@@ -123,7 +123,7 @@ fn read(files: &[FilePart], names: &Names) -> Result<Contents, Problem> {
     Ok((opened, messages.collect()))
 }
 
-fn file_names(files: &[FilePart]) -> String {
+fn file_names(files: &[FileChunk]) -> String {
     files.iter().map(|file| &*file.name).collect::<Vec<_>>().join(", ")
 }
 
@@ -172,11 +172,11 @@ mod tests {
     use crate::features::tests::{page, update};
     use crate::features::{Page, time};
 
-    fn file(name: &str, text: &str) -> FilePart {
-        FilePart { name: name.to_owned(), size: text.len() as u64, from: 0, bytes: text.as_bytes().to_vec() }
+    fn file(name: &str, text: &str) -> FileChunk {
+        FileChunk { name: name.to_owned(), size: text.len() as u64, from: 0, bytes: text.as_bytes().to_vec() }
     }
 
-    fn open(page: &mut Page, files: Vec<FilePart>) {
+    fn open(page: &mut Page, files: Vec<FileChunk>) {
         update(page, files::Command::OpenFiles(files));
         finish_opening(page);
     }
@@ -233,7 +233,7 @@ mod tests {
         );
         let out = update(&mut page, files::Command::OpenWithNames);
         let preferences = out.iter().find_map(|effect| {
-            if let SideEffect::Remember(text) = effect { Some(text.clone()) } else { None }
+            if let SideEffect::SavePreferences(text) = effect { Some(text.clone()) } else { None }
         });
         finish_opening(&mut page);
         assert!(page.world().is_replaying() && !page.screen.has_any_dialog());

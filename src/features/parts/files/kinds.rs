@@ -1,7 +1,7 @@
 //! Detects the kind of a file, and opens it.
 
 use experiment::Session;
-use player::{FilePart, IncomingLog, LearningProgress, SessionSource};
+use player::{FileChunk, IncomingLog, LearningProgress, SessionSource};
 use scenario::Scenario;
 use trace::Problem;
 
@@ -13,9 +13,9 @@ use crate::features::shared::session::open_text;
 use crate::text::short;
 
 impl State {
-    pub(super) fn open_part(&mut self, part: &FilePart, player: &mut Player, screen: &mut Screen) {
+    pub(super) fn open_chunk(&mut self, part: &FileChunk, player: &mut Player, screen: &mut Screen) {
         if 0 < part.from {
-            player.read_on(part);
+            player.read_chunk(part);
             return self.read_cluster(part, player, screen);
         }
         self.cluster = None;
@@ -54,7 +54,7 @@ impl State {
 }
 
 /// Reads a file as a trace, to tell what it is: a short one completely, and of a long one only the beginning.
-pub(super) fn read_head(file: &FilePart) -> Result<trace::File, Problem> {
+pub(super) fn read_head(file: &FileChunk) -> Result<trace::File, Problem> {
     trace::read(&file.bytes[..file.bytes.len().min(2 * Session::MAX_BYTES)])
 }
 
@@ -68,9 +68,9 @@ pub(super) fn open_file(name: &str, text: Result<String, String>, player: &mut P
     screen.close_dialog(player);
     let readable = text.map_err(|why| format!("{why}. {OPENABLE}"));
     let opened = readable.and_then(|text| match &*text {
-        text if LearningProgress::is_meant(text) => {
+        text if LearningProgress::is_progress_file(text) => {
             player.progress.add(text);
-            screen.remember_progress(player);
+            screen.save_progress(player);
             player.inform("Your progress was added");
             Ok(())
         }

@@ -3,7 +3,7 @@
 use player::Audience;
 
 use crate::features::prelude::*;
-use crate::features::shared::draw::worded;
+use crate::features::shared::draw::labeled_button;
 use crate::features::{Command as AnyCommand, incidents, lesson, look, opening, scenarios};
 
 /// The pages for audiences. They have no state: the scene decides which one is shown.
@@ -127,7 +127,7 @@ fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html
 fn entry((name, about, target): AudienceEntry, address: &str, on: &Callback<AnyCommand>) -> Html {
     let folder = &address[..address.rfind('/').map_or(0, |last| last + 1)];
     let (name, more) = match target {
-        Runs(command) => (worded(command, name, on), None),
+        Runs(command) => (labeled_button(command, name, on), None),
         // The playground in a single file has no other pages.
         Link(_) if folder.starts_with("file:") => (
             html! { <b>{ name }</b> },

@@ -1,12 +1,12 @@
-use player::FilePart;
+use player::FileChunk;
 
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
 use crate::features::{Page, files, incidents, look};
 
-fn file(folder: &str, name: &str) -> FilePart {
+fn file(folder: &str, name: &str) -> FileChunk {
     let bytes = std::fs::read(format!("crates/incident/tests/logs/{folder}/{name}.log")).unwrap();
-    FilePart { name: format!("{name}.log"), size: bytes.len() as u64, from: 0, bytes }
+    FileChunk { name: format!("{name}.log"), size: bytes.len() as u64, from: 0, bytes }
 }
 
 fn page() -> Page {
@@ -25,7 +25,7 @@ fn headline(page: &Page) -> &str {
 #[test]
 fn logs_of_the_same_cluster_are_added_and_those_of_another_one_replace_them() {
     let mut page = page();
-    run(&mut page, files::Command::OpenPart(file("etcd-json-quorum-lost", "node-2")));
+    run(&mut page, files::Command::OpenChunk(file("etcd-json-quorum-lost", "node-2")));
     assert!(headline(&page).contains("reached no majority"));
     run(
         &mut page,
@@ -34,7 +34,7 @@ fn logs_of_the_same_cluster_are_added_and_those_of_another_one_replace_them() {
         ),
     );
     assert_eq!(headline(&page), "No leader for 13.6 s: node-1 and node-3 had stopped.");
-    run(&mut page, files::Command::OpenPart(file("etcd-text-slow-disk", "node-3")));
+    run(&mut page, files::Command::OpenChunk(file("etcd-text-slow-disk", "node-3")));
     assert!(headline(&page).starts_with("The disk of node-3"));
 }
 
@@ -47,7 +47,7 @@ fn no_recorded_file_is_taken_for_the_log_of_an_own_raft() {
         let bytes = std::fs::read(&path).unwrap();
         run(
             &mut page,
-            files::Command::OpenPart(FilePart {
+            files::Command::OpenChunk(FileChunk {
                 name: "a.log".to_owned(),
                 size: bytes.len() as u64,
                 from: 0,
@@ -65,9 +65,9 @@ fn a_large_log_is_recognized_although_its_first_part_has_no_line_of_raft() {
     let (from, size) = (noise.len() as u64, noise.len() as u64 + log.size);
     run(
         &mut page,
-        files::Command::OpenPart(FilePart { name: log.name.clone(), size, from: 0, bytes: noise }),
+        files::Command::OpenChunk(FileChunk { name: log.name.clone(), size, from: 0, bytes: noise }),
     );
-    run(&mut page, files::Command::OpenPart(FilePart { size, from, ..log }));
+    run(&mut page, files::Command::OpenChunk(FileChunk { size, from, ..log }));
     assert!(headline(&page).starts_with("No leader for 13.6 s") && !page.is_opening_log());
 }
 
@@ -76,7 +76,7 @@ fn the_progress_of_a_large_log_ends_when_it_is_canceled_or_a_later_part_is_unrea
     let failure = files::Command::OpenFile(Err("it is gone".to_owned()));
     for end in [Command::from(look::Command::Close), failure.into()] {
         let (mut page, log) = (page(), file("etcd-json-quorum-lost", "node-2"));
-        run(&mut page, files::Command::OpenPart(FilePart { size: 2 * log.size, ..log }));
+        run(&mut page, files::Command::OpenChunk(FileChunk { size: 2 * log.size, ..log }));
         assert_eq!(page.screen.tools.percent_read, Some(50));
         run(&mut page, end);
         assert_eq!(page.screen.tools.percent_read, None);
@@ -87,7 +87,7 @@ fn the_progress_of_a_large_log_ends_when_it_is_canceled_or_a_later_part_is_unrea
 fn the_log_of_an_own_raft_stays_one_although_it_has_lines_of_etcd() {
     let (mut page, mut log) = (page(), file("etcd-text-killed", "node-3"));
     log.bytes.extend(b"{\"server\":1,\"state\":\"candidate\",\"currentTerm\":1,\"votedFor\":1}\n");
-    run(&mut page, files::Command::OpenPart(FilePart { size: log.bytes.len() as u64, ..log }));
+    run(&mut page, files::Command::OpenChunk(FileChunk { size: log.bytes.len() as u64, ..log }));
     assert!(page.is_opening_log() && !page.screen.tools.has_incident);
 }
 

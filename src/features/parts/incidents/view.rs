@@ -1,14 +1,14 @@
 //! The headline, the pictures, and the lines that prove them.
 
 use incident::{Insight, RaftGroup, RemedyResult};
-use player::FilePart;
+use player::FileChunk;
 
 use super::picture::{Lanes, element};
 use super::{OpenIncident, State};
 use crate::features::prelude::*;
-use crate::features::shared::draw::{choice, menu, worded};
+use crate::features::shared::draw::{choice, labeled_button, menu};
 use crate::features::{files, incidents, lesson, opening};
-use crate::ui::typed_in;
+use crate::ui::input_value;
 
 const PRIVACY_NOTE: &str = "Nothing leaves this browser.";
 /// The list has the most serious insights, at most this many.
@@ -30,11 +30,11 @@ pub(crate) fn incident(cx: &FeatureContext<State>, on: &Callback<Command>) -> Ht
 fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let open = on.clone();
     let pasted = move |event: InputEvent| {
-        let bytes = typed_in(event).into_bytes();
+        let bytes = input_value(event).into_bytes();
         // A few characters were typed, not pasted.
         if 40 < bytes.len() {
             let (name, size) = ("pasted text".to_owned(), bytes.len() as u64);
-            open.emit(files::Command::OpenPart(FilePart { name, size, from: 0, bytes }).into());
+            open.emit(files::Command::OpenChunk(FileChunk { name, size, from: 0, bytes }).into());
         }
     };
     html! {
@@ -43,7 +43,7 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
             <p>{ "Drop the logs of all servers, or of one, as they are: etcd, k3s, Consul, Nomad, Vault, rqlite or TiKV. " }<b>{ PRIVACY_NOTE }</b></p>
             <div class="incident-acts">
                 if !cx.is_locked(opening::Command::PickFile) {
-                    <span class="first">{ worded(opening::Command::PickFile, "Open logs", on) }</span>
+                    <span class="first">{ labeled_button(opening::Command::PickFile, "Open logs", on) }</span>
                 }
                 { button(incidents::Command::Example, None, on) }
             </div>
@@ -79,7 +79,7 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
                         <span class="first">{ choice(incidents::Command::Prevent, !open.remedies.is_empty(), on) }</span>
                     }
                     if !cx.view.is_locked(opening::Command::PickFile) {
-                        { worded(opening::Command::PickFile, "Add logs", on) }
+                        { labeled_button(opening::Command::PickFile, "Add logs", on) }
                     }
                     { button(incidents::Command::Save, None, on) }
                     { choice(incidents::Command::InventNames, cx.state.invents_names, on) }
@@ -127,7 +127,7 @@ fn slider(open: &OpenIncident, on: &Callback<Command>) -> Html {
     let length = (window.to - window.from).max(1);
     let oninput = on.reform(move |event| {
         incidents::Command::ShowMoment(
-            window.from + length * typed_in(event).parse().unwrap_or(0) / SLIDER_STOPS,
+            window.from + length * input_value(event).parse().unwrap_or(0) / SLIDER_STOPS,
         )
         .into()
     });

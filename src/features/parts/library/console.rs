@@ -23,7 +23,7 @@ impl Feature for State {
     }
 
     fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
-        if let PlayerEvent::Concluded(outcome) = event {
+        if let PlayerEvent::StatementFinished(outcome) = event {
             self.line.complete_pending(outcome.clone());
         }
     }

@@ -26,7 +26,7 @@ pub struct State {
     /// The wall-clock time since the last edit; `None` once its errors were announced.
     typed_us: Option<u64>,
     /// The errors for screen readers.
-    pub(in crate::features) told: String,
+    pub(in crate::features) announcement: String,
 }
 
 impl Feature for State {

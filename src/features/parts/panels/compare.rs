@@ -4,7 +4,7 @@
 mod command;
 
 use experiment::{Comparison, Item, News};
-use player::SideBySide;
+use player::BranchComparison;
 
 use crate::features::prelude::*;
 
@@ -34,7 +34,7 @@ impl Feature for State {
 const MAX_LINES: usize = 24;
 
 /// The comparison, with the names of the current branch and the other one.
-fn comparison(player: &Player) -> Option<(&SideBySide, [String; 2])> {
+fn comparison(player: &Player) -> Option<(&BranchComparison, [String; 2])> {
     let compare = player.comparison()?;
     Some((compare, compare.branches.map(|branch| text::full_name(branch, player.branch_name(branch)))))
 }
@@ -154,21 +154,21 @@ mod tests {
 
     use super::*;
     use crate::features::shared::options::Options;
-    use crate::features::tests::{Deed, texts};
+    use crate::features::tests::{TestAction, texts};
     use crate::features::{Page, time};
 
     #[test]
     fn a_branch_that_ends_soon_after_the_split_is_reported_as_ended() {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
         let first = page.run.branch().id();
-        let mut act = |step: Deed| step.carry_out(&mut page);
+        let mut act = |step: TestAction| step.carry_out(&mut page);
         for _ in 0..400 {
             act(time::Command::NextEvent.into());
         }
         for _ in 0..300 {
             act(time::Command::PreviousEvent.into());
         }
-        act(Deed::World(sim::Action::Server(ServerId::new(1), ServerAction::Crash)));
+        act(TestAction::World(sim::Action::Server(ServerId::new(1), ServerAction::Crash)));
         act(crate::features::branches::Command::GoTo(first, None).into());
         act(time::Command::End.into());
         act(Command::CompareLast.into());
@@ -184,14 +184,14 @@ mod tests {
     #[test]
     fn an_action_that_nothing_follows_from_yet_is_named_as_the_difference() {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
-        let mut act = |step: Deed| step.carry_out(&mut page);
+        let mut act = |step: TestAction| step.carry_out(&mut page);
         for _ in 0..100 {
             act(time::Command::NextEvent.into());
         }
         for _ in 0..50 {
             act(time::Command::PreviousEvent.into());
         }
-        act(Deed::World(sim::Action::Server(ServerId::new(1), ServerAction::Crash)));
+        act(TestAction::World(sim::Action::Server(ServerId::new(1), ServerAction::Crash)));
         act(Command::CompareLast.into());
         let shown_texts = texts(compared(&page.view_context(), &Callback::noop()));
         assert!(shown_texts.iter().any(|text| text.contains("crashed")));

@@ -271,7 +271,7 @@ impl<'a> FigureView<'a> {
                         <span>{ words }</span>
                     }
                     for flaw in view.flaws.iter() {
-                        <p class="became">{ text::capital(scenario::flaw_does(*flaw)) }{ "." }</p>
+                        <p class="became">{ text::capitalize(scenario::flaw_does(*flaw)) }{ "." }</p>
                     }
                     if !view.numbers.is_empty() {
                         <p class="numbers">

@@ -11,7 +11,7 @@ mod slider;
 mod timing;
 
 use crate::features::prelude::*;
-use crate::features::shared::dial::Ways;
+use crate::features::shared::dial::LinkSelection;
 use crate::features::shared::typed::Typed;
 
 pub use command::Command;
@@ -20,7 +20,7 @@ pub use command::Command;
 #[derive(Default)]
 pub struct State {
     /// The links that the settings apply to.
-    ways: Ways,
+    ways: LinkSelection,
     /// The disk that the setting applies to; `None` for all disks.
     disk: Option<ServerId>,
     typed: Typed,

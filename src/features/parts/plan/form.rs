@@ -6,7 +6,7 @@ use super::State;
 use crate::features::plan;
 use crate::features::prelude::*;
 use crate::features::shared::draw::menu;
-use crate::ui::typed_in;
+use crate::ui::input_value;
 
 pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
     let form = &state.form;
@@ -97,7 +97,7 @@ fn field(
     example: &str,
     on: &Callback<Command>,
 ) -> Html {
-    let oninput = on.reform(move |event| plan::Command::Enter(field, typed_in(event)).into());
+    let oninput = on.reform(move |event| plan::Command::Enter(field, input_value(event)).into());
     let (value, placeholder) = (state.form.entered(field).to_owned(), example.to_owned());
     let is_wrong = state.error.as_ref().is_some_and(|(wrong, _)| *wrong == field).to_string();
     html! {

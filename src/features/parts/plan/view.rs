@@ -5,7 +5,7 @@ use planner::{Forecast, PlanReport, ReportSection, ReportTopic};
 use super::State;
 use super::form::form;
 use crate::features::prelude::*;
-use crate::features::shared::draw::worded;
+use crate::features::shared::draw::labeled_button;
 use crate::features::{lesson, plan};
 use crate::ui::drawn;
 
@@ -55,7 +55,7 @@ fn answer(cx: &FeatureContext<State>, report: &PlanReport, on: &Callback<Command
     let watch = watch.filter(|watch| !cx.view.is_locked(watch.clone()));
     let more = |topic| match topic {
         ReportTopic::Crashes => {
-            watch.clone().map(|watch| worded(watch, "Watch the crash", on)).unwrap_or_default()
+            watch.clone().map(|watch| labeled_button(watch, "Watch the crash", on)).unwrap_or_default()
         }
         ReportTopic::Settings => {
             html! { <ul class="flags">{ for report.named_settings().enumerate().map(copy) }</ul> }

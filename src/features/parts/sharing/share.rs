@@ -42,7 +42,7 @@ impl Feature for State {
 impl State {
     /// Takes the session with the note, and asks for its link.
     fn pack(&mut self, player: &Player, screen: &mut Screen) {
-        let view = [screen.view(player), player.lines_for_reader(&self.note)].concat();
+        let view = [screen.view(player), player.link_view_lines(&self.note)].concat();
         let session = screen.session_with(view, player);
         if self.packing.is_none() {
             self.packing = session.clone().ok();

@@ -5,7 +5,7 @@ use player::{OpenLog, WrongDecision};
 use scenario::{Sentence, narrate_mistake};
 
 use crate::features::prelude::*;
-use crate::features::shared::draw::{menu, worded};
+use crate::features::shared::draw::{labeled_button, menu};
 use crate::features::{cluster, evidence, evidence_card, lesson, traces};
 use crate::ui::memo;
 
@@ -24,7 +24,7 @@ pub(crate) fn trace(cx: &ViewContext, on: &Callback<Command>) -> Html {
             }
             { verdict.ok() }
             if cx.player.world().is_replaying() && cx.player.run.has_surroundings() {
-                { worded(evidence_card::Command::WithoutFlaws, "Try it on correct Raft", on) }
+                { labeled_button(evidence_card::Command::WithoutFlaws, "Try it on correct Raft", on) }
             }
             { cx.visible_buttons([cluster::Command::FollowRaft], on) }
         </section>
@@ -99,7 +99,7 @@ fn remarks(run: Option<&Run>, name_line: impl Fn(u32) -> String, until: Option<&
         <>
             { for run.iter().flat_map(|run| &run.remarks).map(line) }
             if let Some(until) = until {
-                <p class="follows">{ text::capital(&format!("{until}{verdict}.")) }</p>
+                <p class="follows">{ text::capitalize(&format!("{until}{verdict}.")) }</p>
             }
         </>
     }
@@ -143,7 +143,7 @@ fn first_mistake(player: &Player, on: &Callback<Command>) -> Option<Html> {
             <span><b>{ format!("{}: {headline}.", line_of(player, line)) }</b>{ more }</span>
             { go_there(player, moment, on) }
             if let Some(lesson) = lesson {
-                { worded(lesson::Command::Open(lesson.name), "Lesson", on) }
+                { labeled_button(lesson::Command::Open(lesson.name), "Lesson", on) }
             }
         </p>
     })
@@ -164,7 +164,7 @@ fn harmless(player: &Player) -> Option<Html> {
 fn go_there(player: &Player, moment: Moment, on: &Callback<Command>) -> Html {
     html! {
         if player.run.moment() != moment {
-            { worded(evidence::Command::GoToBreak(moment), "Go there", on) }
+            { labeled_button(evidence::Command::GoToBreak(moment), "Go there", on) }
         }
     }
 }

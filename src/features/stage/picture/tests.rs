@@ -191,7 +191,7 @@ fn servers_are_buttons_only_while_they_do_something() {
     let go_on = |page: &mut Page| {
         let next = page.next_without_answer();
         update(page, next.into());
-        while page.is_moving() && !page.is_readers_turn() {
+        while page.is_moving() && !page.is_hands_on_task() {
             update(page, Command::Time(time::Command::Pass(100_000)));
         }
     };
@@ -207,7 +207,7 @@ fn servers_are_buttons_only_while_they_do_something() {
     go_on(&mut lesson);
     assert_eq!(buttons(&lesson), 0);
     let mut goal = page("scenario=basics-8-your-turn");
-    while goal.has_next_sentence() {
+    while goal.has_next_step() {
         assert_eq!(buttons(&goal), 0);
         go_on(&mut goal);
     }

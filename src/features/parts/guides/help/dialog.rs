@@ -41,7 +41,7 @@ pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
             <h3>{ "Symbols" }</h3>
             <ul class="symbols">
                 { cx.slot(Slot::Symbols, on) }
-                <li><i class="swatch done" /><span>{ "Committed entry in a log. The colour is its term." }</span></li>
+                <li><i class="swatch done" /><span>{ "Committed entry in a log. The color is its term." }</span></li>
                 <li><i class="swatch open" /><span>{ "Entry that is not committed yet." }</span></li>
             </ul>
             <h3>{ "Words" }</h3>
@@ -64,7 +64,7 @@ pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { shortcut_groups(allowed) }
             </div>
             <label class="say">{ "Screen reader announces " }
-                { menu("say", "What a screen reader announces", levels.into(), help::Command::SetVerbosity(cx.player.caption.say), on) }
+                { menu("say", "What a screen reader announces", levels.into(), help::Command::SetVerbosity(cx.player.caption.verbosity), on) }
             </label>
         </dialog>
     }

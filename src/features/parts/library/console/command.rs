@@ -57,7 +57,7 @@ impl CommandHandler<State> for Command {
                 line.put_line_caret(screen);
             }
             Command::Enter => line.enter_line(player, screen),
-            Command::WhatIDid | Command::SaveWhatIDid => match player.what_i_did() {
+            Command::WhatIDid | Command::SaveWhatIDid => match player.actions_as_scenario() {
                 Some(text) if self == Command::WhatIDid => screen.then(scenarios::Command::Write(text)),
                 Some(text) => {
                     let name = "what-i-did.raft".to_owned();

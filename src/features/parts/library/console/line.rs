@@ -213,7 +213,7 @@ fn error_result(line: &str, error: &ScenarioError) -> StatementResult {
     let offset = |column: usize| line.char_indices().nth(column).map_or(line.len(), |(at, _)| at);
     let from = (error.column as usize).saturating_sub(1);
     let until = from + error.found.chars().count();
-    StatementResult::Wrong(offset(from), offset(until), text::capital(&error.message()))
+    StatementResult::Wrong(offset(from), offset(until), text::capitalize(&error.message()))
 }
 
 // The random numbers of proptest are not available in a browser.

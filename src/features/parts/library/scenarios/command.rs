@@ -86,7 +86,7 @@ impl CommandHandler<State> for Command {
             Command::Type(text) => state.type_text(text, player),
             Command::Write(text) => state.write(text, player, screen),
             Command::Correct(text) => {
-                (player.scene, player.presents) = (Scene::Full, false);
+                (player.scene, player.is_presenting) = (Scene::Full, false);
                 state.write(text, player, screen);
             }
             Command::SaveProgress => {
@@ -95,7 +95,7 @@ impl CommandHandler<State> for Command {
             }
             Command::ForgetProgress => {
                 player.progress = Default::default();
-                screen.effects.push(SideEffect::RememberProgress(String::new()));
+                screen.effects.push(SideEffect::SaveProgress(String::new()));
             }
         }
     }

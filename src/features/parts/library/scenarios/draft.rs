@@ -34,7 +34,7 @@ impl State {
     pub(super) fn announce_errors(&mut self, elapsed_us: u64) {
         self.typed_us = self.typed_us.map(|passed_us| passed_us + elapsed_us);
         if self.typed_us.take_if(|passed_us| ANNOUNCE_DELAY_US <= *passed_us).is_some() {
-            self.told = match &self.errors[..] {
+            self.announcement = match &self.errors[..] {
                 [] => String::new(),
                 [error] => error.to_string(),
                 [first, ..] => format!("{} errors, the first in {first}", self.errors.len()),
@@ -113,7 +113,7 @@ impl State {
             return player.notify(format!("Can't run this text: {}", locked_content(right)));
         }
         match player.begin_text(&text) {
-            Ok(()) if player.sentence().is_none() && player.has_next_sentence() => player.next_sentence(),
+            Ok(()) if player.sentence().is_none() && player.has_next_step() => player.next_step(),
             Ok(()) => {}
             Err(errors) => {
                 if let Some(first) = errors.0.first() {

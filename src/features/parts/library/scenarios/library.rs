@@ -5,13 +5,13 @@ use lessons::{ASKED, Lesson, Practice, study};
 use super::State;
 use crate::features::prelude::*;
 use crate::features::shared::context::Slot;
-use crate::features::shared::draw::worded;
+use crate::features::shared::draw::labeled_button;
 use crate::features::{lesson, opening, practice, scenarios};
-use crate::ui::typed_in;
+use crate::ui::input_value;
 
 /// The list of lessons.
 pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let oninput = on.reform(|event: InputEvent| scenarios::Command::Search(typed_in(event)).into());
+    let oninput = on.reform(|event: InputEvent| scenarios::Command::Search(input_value(event)).into());
     let (words, progress) = (&cx.state.search, &cx.player.progress);
     let found = lessons::search(words);
     let count = text::count(found.len() as u64, "scenario", "scenarios");
@@ -49,8 +49,8 @@ fn for_experts(address: &str, on: &Callback<Command>) -> Html {
     html! {
         <div class="also">
             <p>{ "Do you know Raft already?" }</p>
-            { worded(scenarios::Command::Show(ScenarioTab::Catch), "Catch the bug", on) }
-            { worded(opening::Command::PickFile, "Open logs", on) }
+            { labeled_button(scenarios::Command::Show(ScenarioTab::Catch), "Catch the bug", on) }
+            { labeled_button(opening::Command::PickFile, "Open logs", on) }
             if !address.is_empty() {
                 <a href={format!("{address}?write")}>{ "Write Raft" }</a>
             }
@@ -66,7 +66,7 @@ fn practice(on: &Callback<Command>) -> Html {
             <p>{ "Each question is about a new cluster, and they get harder." }</p>
             <ul>
                 for practice in Practice::ALL {
-                    <li>{ worded(practice::Command::Practice(practice), practice.title(), on) }</li>
+                    <li>{ labeled_button(practice::Command::Practice(practice), practice.title(), on) }</li>
                 }
             </ul>
         </section>
@@ -80,7 +80,7 @@ fn common_questions(on: &Callback<Command>) -> Html {
             <h3>{ "Questions that people ask" }</h3>
             <ul>
                 for asked in ASKED {
-                    <li>{ worded(lesson::Command::Open(asked.lesson), asked.text, on) }</li>
+                    <li>{ labeled_button(lesson::Command::Open(asked.lesson), asked.text, on) }</li>
                 }
             </ul>
         </section>
@@ -122,7 +122,7 @@ fn progress_controls(player: &Player, on: &Callback<Command>) -> Html {
     html! {
         <div class="progress">
             { button(practice::Command::AskAgain, None, on) }
-            { worded(lesson::Command::RemindMe(is_off), if is_off { "Turn on questions from last time" } else { "Turn off questions from last time" }, on) }
+            { labeled_button(lesson::Command::RemindMe(is_off), if is_off { "Turn on questions from last time" } else { "Turn off questions from last time" }, on) }
             <p>{ "Your progress stays in this browser." }</p>
             { button(scenarios::Command::SaveProgress, None, on) }
             { button(opening::Command::PickFile, None, on) }

@@ -19,7 +19,7 @@ fn errors(cx: &FeatureContext<State>) -> Vec<TextError> {
 pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use scenarios::Command::{Copy, Revert, Run, ToError, ToLine};
     let (is_edited, errors) = (cx.state.edited.is_some(), errors(cx));
-    let under_way = cx.player.line_under_way().filter(|_| !is_edited);
+    let under_way = cx.player.current_line_number().filter(|_| !is_edited);
     let status = match under_way {
         _ if is_edited && errors.is_empty() => "Changed. Run it to see the result",
         _ if is_edited => "Changed, with errors",
@@ -35,7 +35,7 @@ pub(super) fn text(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
             <Editor label="Scenario text" text={cx.state.text(cx.player)} {under_way} errors={errors.clone()}
                 on_input={on.reform(|text| super::Command::Type(text).into())} />
             // They are not updated with every key.
-            <p class="unseen" role="status">{ &cx.state.told }</p>
+            <p class="unseen" role="status">{ &cx.state.announcement }</p>
             if !errors.is_empty() {
                 // The text of the open scenario is valid, so an error there comes from running it.
                 <ul class="errors" id="text-errors" aria-label="Errors">

@@ -116,7 +116,7 @@ fn description(asked: &Asked, witness: Option<usize>) -> String {
         };
     }
     description.extend(witness.map(|number| format!(". Contradicting operation {number}")));
-    text::capital(&description)
+    text::capitalize(&description)
 }
 
 /// The chart.

@@ -21,7 +21,7 @@ commands! {
         /// Choose the client that sends requests.
         As(ClientId);
         /// Go to a moment of a contradiction.
-        Follow(Arc<Contradiction>, Moment) = GOING;
+        Follow(Arc<Contradiction>, Moment) = NAVIGATION;
     }
 }
 

@@ -10,7 +10,7 @@ use crate::features::shared::filter::Filter;
 commands! {
     "look", "View" {
         /// Go to the moment when a server last followed a rule, and list only such events.
-        ChooseRule(ServerId, Rule) = GOING;
+        ChooseRule(ServerId, Rule) = NAVIGATION;
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::State;
 use super::state::Pixel;
-use crate::effect::{Picture, PictureForm};
+use crate::effect::{Picture, PictureFormat};
 use crate::features::prelude::*;
 use crate::features::shared::screen::Redraw;
 
@@ -32,13 +32,13 @@ commands! {
         /// The pointer is here, in pixels, or has left.
         Hover(Option<Pixel>) = IDLE;
         /// The visitor clicked here: explain the message, or go to the time.
-        Press(Pixel) = GOING;
+        Press(Pixel) = NAVIGATION;
         /// Select the next message in the order of sending, or the previous one.
         SelectNext(bool);
         /// Select the message closest in time that was sent from the next lane, or from the previous one.
         SelectInNextLane(bool);
         /// Explain the selected message.
-        Explain = GOING;
+        Explain = NAVIGATION;
     }
 }
 
@@ -71,7 +71,7 @@ impl CommandHandler<State> for Command {
             Command::ToCursor => state.is_pinned = false,
             Command::Heartbeats => state.hides_routine = !state.hides_routine,
             Command::Save => {
-                let (selector, name, form) = (".drawing", "raft-space-time".to_owned(), PictureForm::Svg);
+                let (selector, name, form) = (".drawing", "raft-space-time".to_owned(), PictureFormat::Svg);
                 screen.effects.push(SideEffect::SavePicture(Picture { selector, name, form }));
             }
             Command::Measure(width, height) => state.size = (width.max(1), height),

@@ -309,7 +309,7 @@ impl State {
             Some(&Passage { id, .. }) if player.world().flight(id).is_some() => {
                 screen.then(look::Command::SelectMessage(id));
             }
-            Some(Passage { end: Some(end), .. }) => player.tell(end.moment, None),
+            Some(Passage { end: Some(end), .. }) => player.go_and_explain(end.moment, None),
             Some(message) => player.drag_to(message.sent),
             None => {}
         }

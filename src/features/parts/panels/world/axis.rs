@@ -8,7 +8,7 @@ use super::State;
 use super::slider::field;
 use super::timing::{Handle, Timing, TimingVerdict};
 use crate::features::prelude::*;
-use crate::features::shared::dial::{Ways, WorldSetting, decades};
+use crate::features::shared::dial::{LinkSelection, WorldSetting, decades};
 use crate::features::shared::quantity::{Value, write};
 use crate::features::world;
 use crate::text::thousandths;
@@ -21,7 +21,7 @@ pub(super) fn timing(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
         <section class="timing">
             <Axis {timing} on={moved} />
             <div class="exactly">
-                { field(cx, WorldSetting::Latency(Ways::All), ["each-way", "message latency", "all links"], on) }
+                { field(cx, WorldSetting::Latency(LinkSelection::All), ["each-way", "message latency", "all links"], on) }
                 { field(cx, WorldSetting::Of(HeartbeatInterval), ["heartbeat", "heartbeat", ""], on) }
                 { field(cx, WorldSetting::Of(ElectionTimeout), ["election-timeout", "election timeout", ""], on) }
             </div>
@@ -32,7 +32,9 @@ pub(super) fn timing(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html
 /// The command of a handle when it is released.
 fn set(timing: Timing, handle: Handle) -> Command {
     let (setting, value) = match handle {
-        Handle::BroadcastMin | Handle::BroadcastMax => (WorldSetting::Latency(Ways::All), timing.latency),
+        Handle::BroadcastMin | Handle::BroadcastMax => {
+            (WorldSetting::Latency(LinkSelection::All), timing.latency)
+        }
         Handle::Heartbeat => (WorldSetting::Of(HeartbeatInterval), Value::one(timing.heartbeat)),
         Handle::TimeoutMin | Handle::TimeoutMax => (WorldSetting::Of(ElectionTimeout), timing.timeout),
     };

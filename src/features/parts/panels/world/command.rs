@@ -9,7 +9,7 @@ use super::State;
 use super::preset::Preset;
 use crate::control::{Control, button};
 use crate::features::prelude::*;
-use crate::features::shared::dial::{Ways, WorldSetting};
+use crate::features::shared::dial::{LinkSelection, WorldSetting};
 use crate::features::shared::quantity::Value;
 use crate::features::shared::typed::Typed;
 
@@ -18,7 +18,7 @@ commands! {
         /// Apply a preset.
         Apply(Preset) => PRESETS;
         /// Choose the links that the settings apply to.
-        ChooseLinks(Ways) = button("choose-links", "all links", "Set all links");
+        ChooseLinks(LinkSelection) = button("choose-links", "all links", "Set all links");
         /// Cut the chosen links.
         Cut = button("cut-links", "Cut", "Cut these links").help("Drop every message on these links");
         /// Heal the chosen links.
@@ -114,11 +114,11 @@ impl CommandHandler<State> for Command {
 
     fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
-            Command::Apply(preset) => player.do_all(preset.actions(player.world())),
+            Command::Apply(preset) => player.act_all_or_report(preset.actions(player.world())),
             Command::ChooseLinks(ways) => state.ways = ways,
             Command::StartWith(setting) => start_with(setting, player),
-            Command::Complete => player.do_all(missing_options(player).collect()),
-            Command::LikeEtcd => player.do_all(changes_to_match_etcd(player.world())),
+            Command::Complete => player.act_all_or_report(missing_options(player).collect()),
+            Command::LikeEtcd => player.act_all_or_report(changes_to_match_etcd(player.world())),
             Command::Set(setting, value) => state.typed.release(setting, value, player),
             Command::Enter(setting) => state.typed.enter(setting, player),
             Command::Type(setting, text) => state.typed.type_in(setting, text, player),
@@ -139,7 +139,7 @@ fn start_with(setting: Setting, player: &mut Player) {
     });
     match run {
         Ok(run) => player.begin(run),
-        Err(error) => player.notify(text::capital(&error.to_string())),
+        Err(error) => player.notify(text::capitalize(&error.to_string())),
     }
 }
 

@@ -1,6 +1,6 @@
 //! Disks, clocks and automatic requests.
 
-use player::servers::all_of;
+use player::servers::all_servers;
 use sim::SettingKind::{self, *};
 
 use super::State;
@@ -22,7 +22,7 @@ const MORE: [(SettingKind, [&str; 3]); 6] = [
 
 /// The sections for disks, clocks and automatic requests.
 pub(super) fn machines(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let servers = all_of(cx.player.world());
+    let servers = all_servers(cx.player.world());
     let whose = cx.state.disk.filter(|server| servers.contains(*server));
     let of_disk = whose.map_or("all disks".to_owned(), |server| format!("disk of {server}"));
     let is_loaded = cx.player.world().setup().load_interval.is_some();

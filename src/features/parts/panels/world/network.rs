@@ -1,13 +1,13 @@
 //! The Network section: a table of links, and the settings of the chosen links.
 
-use player::servers::all_of;
+use player::servers::all_servers;
 use sim::Permille;
 use web_sys::{Element, HtmlElement};
 
 use super::State;
 use super::slider::slider;
 use crate::features::prelude::*;
-use crate::features::shared::dial::{Ways, WorldSetting, faults};
+use crate::features::shared::dial::{LinkSelection, WorldSetting, faults};
 use crate::features::shared::draw::menu;
 use crate::features::world;
 use crate::platform::find;
@@ -69,9 +69,9 @@ pub(super) fn network(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
 
 /// A menu of the links, as an alternative to the table.
 fn links(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let (servers, chosen) = (all_of(cx.player.world()), cx.state.ways);
-    let mut ways = vec![Ways::All];
-    ways.extend(servers.iter().map(Ways::From).chain(servers.iter().map(Ways::To)));
+    let (servers, chosen) = (all_servers(cx.player.world()), cx.state.ways);
+    let mut ways = vec![LinkSelection::All];
+    ways.extend(servers.iter().map(LinkSelection::From).chain(servers.iter().map(LinkSelection::To)));
     if !ways.contains(&chosen) {
         ways.push(chosen);
     }
@@ -81,7 +81,7 @@ fn links(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 
 /// The table of all links.
 fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let (servers, chosen) = (all_of(cx.player.world()), cx.state.ways);
+    let (servers, chosen) = (all_servers(cx.player.world()), cx.state.ways);
     let onkeydown = move |event: KeyboardEvent| {
         if let Some(cell) = next_cell(&event, servers.len() as usize) {
             event.prevent_default();
@@ -90,10 +90,10 @@ fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
         }
     };
     // Tab goes to one of the cells, and the arrow keys move between them.
-    let tab_stop = if chosen == Ways::All { Ways::To(ServerId::new(1)) } else { chosen };
-    let button = |ways: Ways, label: String, class: Classes, symbol: String| {
+    let tab_stop = if chosen == LinkSelection::All { LinkSelection::To(ServerId::new(1)) } else { chosen };
+    let button = |ways: LinkSelection, label: String, class: Classes, symbol: String| {
         let pressed = chosen == ways;
-        let next = if pressed { Ways::All } else { ways };
+        let next = if pressed { LinkSelection::All } else { ways };
         let control = Command::World(world::Command::ChooseLinks(next));
         let (row, column) = cell_position(ways);
         html! {
@@ -102,13 +102,18 @@ fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                 tabindex={if ways == tab_stop { "0" } else { "-1" }} onclick={click(control, on)}>{ symbol }</button>
         }
     };
-    let name = |ways: Ways, server: ServerId| {
-        button(ways, text::capital(&format!("all {}", ways.name())), classes!("name"), server.to_string())
+    let name = |ways: LinkSelection, server: ServerId| {
+        button(ways, text::capitalize(&format!("all {}", ways.name())), classes!("name"), server.to_string())
     };
     let link = |from: ServerId, to: ServerId| {
         let (symbol, description, class) = cell(cx.player, from, to);
-        let is_chosen = chosen != Ways::All && chosen.has(from, to);
-        button(Ways::One(from, to), description, classes!(class, is_chosen.then_some("meant")), symbol)
+        let is_chosen = chosen != LinkSelection::All && chosen.has(from, to);
+        button(
+            LinkSelection::One(from, to),
+            description,
+            classes!(class, is_chosen.then_some("meant")),
+            symbol,
+        )
     };
     html! {
         <table class="ways" aria-label="Faults of the links between servers" {onkeydown}>
@@ -116,14 +121,14 @@ fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
                 <tr>
                     <td>{ "from ↓ to →" }</td>
                     for to in servers.iter() {
-                        <th scope="col">{ name(Ways::To(to), to) }</th>
+                        <th scope="col">{ name(LinkSelection::To(to), to) }</th>
                     }
                 </tr>
             </thead>
             <tbody>
                 for from in servers.iter() {
                     <tr key={from.number()}>
-                        <th scope="row">{ name(Ways::From(from), from) }</th>
+                        <th scope="row">{ name(LinkSelection::From(from), from) }</th>
                         for to in servers.iter() {
                             if from == to {
                                 <td class="itself"></td>
@@ -139,13 +144,13 @@ fn table(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
 }
 
 /// The position of a choice in the table. The names are in row or column 0.
-fn cell_position(ways: Ways) -> (usize, usize) {
+fn cell_position(ways: LinkSelection) -> (usize, usize) {
     let number = |server: ServerId| usize::from(server.number());
     match ways {
-        Ways::All => (0, 0),
-        Ways::From(from) => (number(from), 0),
-        Ways::To(to) => (0, number(to)),
-        Ways::One(from, to) => (number(from), number(to)),
+        LinkSelection::All => (0, 0),
+        LinkSelection::From(from) => (number(from), 0),
+        LinkSelection::To(to) => (0, number(to)),
+        LinkSelection::One(from, to) => (number(from), number(to)),
     }
 }
 
@@ -204,8 +209,8 @@ mod tests {
     #[test]
     fn a_cell_shows_the_most_important_fault_and_describes_all() {
         let mut page = Page::new(&Options { servers: 3, ..Options::default() }, 1, Vec::new());
-        let set = |page: &mut Page, setting: fn(Ways) -> WorldSetting, text: &str| {
-            let setting = setting(Ways::One(S1, S3));
+        let set = |page: &mut Page, setting: fn(LinkSelection) -> WorldSetting, text: &str| {
+            let setting = setting(LinkSelection::One(S1, S3));
             for action in [world::Command::Type(setting, text.to_owned()), world::Command::Enter(setting)] {
                 page.update(action, &mut Vec::new());
             }
@@ -218,7 +223,7 @@ mod tests {
         check(&page, "40", "30–40 ms", "faulty");
         set(&mut page, WorldSetting::Loss, "20");
         check(&page, "20%+", "20 % lost, 30–40 ms", "faulty");
-        page.update(Command::World(world::Command::ChooseLinks(Ways::One(S1, S3))), &mut Vec::new());
+        page.update(Command::World(world::Command::ChooseLinks(LinkSelection::One(S1, S3))), &mut Vec::new());
         page.update(Command::World(world::Command::Cut), &mut Vec::new());
         check(&page, "✕", "cut, 20 % lost, 30–40 ms", "cut");
         assert_eq!(cell(&page, S3, S1).2, "", "one way, and no other");

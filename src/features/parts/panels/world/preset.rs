@@ -1,6 +1,6 @@
 //! Presets for messages, disks and clocks.
 
-use player::servers::all_of;
+use player::servers::all_servers;
 use sim::{Action, ClockRate, LinkAction, Links, Permille, Refused, ServerAction, Span};
 
 use crate::features::prelude::*;
@@ -52,7 +52,7 @@ impl Preset {
             [ServerAction::SetDiskLatency(disk), clock(server)].map(|action| Action::Server(server, action))
         };
         let links = links.map(|action| Action::Links(Links::ALL, action)).into_iter();
-        let servers = all_of(world).iter().flat_map(of_server);
+        let servers = all_servers(world).iter().flat_map(of_server);
         links.chain(servers).filter(|action| !changes_nothing(world, action)).collect()
     }
 

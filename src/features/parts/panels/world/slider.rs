@@ -15,10 +15,10 @@ pub(super) fn slider(
     on: &Callback<Command>,
 ) -> Html {
     let reading = setting.read(cx.player.world());
-    let tell = Callback::from(move |index| setting.write(setting.at_stop(index, reading)));
+    let format = Callback::from(move |index| setting.write(setting.at_stop(index, reading)));
     html! {
         <Slider key={labels[0]} entry={entry(cx, setting, labels)} at={setting.stop(reading)}
-            last={setting.stops().len() - 1} {tell} on={on_input(setting, reading, on)} />
+            last={setting.stops().len() - 1} {format} on={on_input(setting, reading, on)} />
     }
 }
 
@@ -45,6 +45,6 @@ fn on_input(setting: WorldSetting, reading: SettingValue, on: &Callback<Command>
         SliderInput::Stop(index) => world::Command::Set(setting, setting.at_stop(index, reading)).into(),
         SliderInput::Typed(text) => world::Command::Type(setting, text).into(),
         SliderInput::Entered => world::Command::Enter(setting).into(),
-        SliderInput::Forgotten => world::Command::Forget.into(),
+        SliderInput::Discarded => world::Command::Forget.into(),
     })
 }

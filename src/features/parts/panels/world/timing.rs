@@ -1,6 +1,6 @@
 //! The timing requirement of the paper (§5.6): *broadcastTime ≪ electionTimeout ≪ MTBF*.
 
-use player::servers::{able, membership};
+use player::servers::{available, membership};
 use raft::{ServerId, ServerSet};
 use sim::{Host, SettingKind, World};
 
@@ -160,15 +160,15 @@ impl Timing {
 
 /// The latencies of links and disks in the fastest majority around a leader. None if too few servers can follow it.
 fn majority_of(world: &World, voters: ServerSet, leader: ServerId) -> Option<(Value, Value)> {
-    let able = able(world, voters);
+    let available = available(world, voters);
     let disk = |id| WorldSetting::Disk(Some(id)).read(world).value.unwrap_or_default();
     let link = |id| SettingValue::of([latency(world, leader, id), latency(world, id, leader)]).value;
     let joined = |id: &ServerId| !world.link(leader, *id).cut && !world.link(*id, leader).cut;
-    let others = able.without(leader).iter().filter(joined);
+    let others = available.without(leader).iter().filter(joined);
     let mut others: Vec<(Value, Value)> = others.filter_map(|id| Some((link(id)?, disk(id)))).collect();
     others.sort_unstable_by_key(|(latency, disk)| 2 * latency.max + disk.max);
     // With the leader, more than half.
-    let needed = others.get(..voters.len() as usize / 2).filter(|_| able.contains(leader))?;
+    let needed = others.get(..voters.len() as usize / 2).filter(|_| available.contains(leader))?;
     let latency = SettingValue::of(needed.iter().map(|(latency, _)| *latency)).value;
     let disks = needed.iter().map(|(_, disk)| *disk).chain([disk(leader)]);
     Some((latency.unwrap_or(world.setup().latency.into()), SettingValue::of(disks).value?))

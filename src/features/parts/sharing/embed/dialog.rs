@@ -11,9 +11,9 @@ use crate::features::embed;
 use crate::features::prelude::*;
 use crate::features::shared::controls::groups;
 use crate::features::shared::draw::menu;
-use crate::features::shared::local::only_here;
+use crate::features::shared::local::local_only_warning;
 use crate::features::shared::options::Theme;
-use crate::ui::{style, typed_in};
+use crate::ui::{input_value, style};
 
 /// The dialog, while it is open.
 pub(crate) fn embed(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
@@ -23,7 +23,7 @@ pub(crate) fn embed(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
     // The browser closes the dialog on Escape, so the model is told.
     let onclose = on.reform(|_: Event| embed::Command::Close.into());
     let (settings, snippet) = (&cx.state.settings, cx.state.snippet(cx.screen));
-    let notice = cx.screen.told_in_dialog(cx.player).map(|notice| notice.text.clone());
+    let notice = cx.screen.notice_in_dialog(cx.player).map(|notice| notice.text.clone());
     html! {
         <dialog class="share embed" aria-labelledby="embed-title" {onclose}>
             <div class="card-top">
@@ -41,7 +41,7 @@ pub(crate) fn embed(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
                     if let Some(snippet) = &snippet {
                         { preview(snippet) }
                         <h3>{ "Copy into your page" }</h3>
-                        { only_here("These snippets work", &cx.screen.address) }
+                        { local_only_warning("These snippets work", &cx.screen.address) }
                         for form in Form::ALL {
                             { snippet_with_button(snippet, form, &cx.view, on) }
                         }
@@ -187,7 +187,7 @@ fn label_text(name: &str) -> String {
         "promises" => "Guarantees".to_owned(),
         "tape" => "Timeline".to_owned(),
         "transport" => "Playback".to_owned(),
-        name => text::capital(&name.replace('-', " ")),
+        name => text::capitalize(&name.replace('-', " ")),
     }
 }
 
@@ -213,7 +213,7 @@ struct TypedProps {
 fn Typed(TypedProps { id, value, on }: &TypedProps) -> Html {
     let draft = use_state_eq(|| None::<String>);
     let (drafted, ended, on) = (draft.setter(), draft.setter(), on.clone());
-    let oninput = move |event: InputEvent| drafted.set(Some(typed_in(event)));
+    let oninput = move |event: InputEvent| drafted.set(Some(input_value(event)));
     let onchange = move |event: Event| {
         on.emit(event.target_unchecked_into::<HtmlInputElement>().value());
         ended.set(None);
@@ -224,7 +224,7 @@ fn Typed(TypedProps { id, value, on }: &TypedProps) -> Html {
 
 // ── Result ──
 
-/// The same element that the tag creates.
+/// A preview: the element that the snippet creates.
 fn preview(snippet: &Snippet) -> Html {
     let mut element = yew::virtual_dom::VTag::new("raft-playground");
     for (name, value) in snippet.attributes() {

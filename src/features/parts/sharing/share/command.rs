@@ -1,7 +1,7 @@
 //! Sharing and saving the current moment.
 
 use super::{DIALOG, State};
-use crate::effect::{Download, Picture, PictureForm};
+use crate::effect::{Download, Picture, PictureFormat};
 use crate::features::embed;
 use crate::features::prelude::*;
 
@@ -18,7 +18,7 @@ commands! {
         /// Copy the link to the clipboard.
         CopyLink = button("copy-link", "Copy link", "Copy the link");
         /// Put the link into the address bar.
-        PutAddress = button("put-address", "Update address", "Update the address bar")
+        ReplaceAddress = button("put-address", "Update address", "Update the address bar")
             .help("Put the link into the address bar, so that you can bookmark this moment");
         /// Save the session as a file.
         SaveFile = button("save-session", "Save file", "Save this session as a file");
@@ -34,8 +34,8 @@ commands! {
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::PutAddress if !cx.screen.has_address => Availability::Hidden,
-            Command::CopyLink | Command::PutAddress => {
+            Command::ReplaceAddress if !cx.screen.has_address => Availability::Hidden,
+            Command::CopyLink | Command::ReplaceAddress => {
                 Availability::disabled_if(cx.state.short_link().is_none(), TOO_LONG)
             }
             Command::SaveFile => {
@@ -73,15 +73,15 @@ impl CommandHandler<State> for Command {
             }
             Command::Packed(link) => screen.then(embed::Command::Packed(link)),
             Command::CopyLink => screen.effects.extend(link.map(SideEffect::Copy)),
-            Command::PutAddress => screen.effects.extend(link.map(SideEffect::PutAddress)),
+            Command::ReplaceAddress => screen.effects.extend(link.map(SideEffect::ReplaceAddress)),
             Command::SaveFile => {
                 if let Some(Ok(text)) = state.session.clone() {
                     let name = "raft-playground.raft-session".to_owned();
                     screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
                 }
             }
-            Command::SaveSvg => screen.effects.push(SideEffect::SavePicture(stage(PictureForm::Svg))),
-            Command::SavePng => screen.effects.push(SideEffect::SavePicture(stage(PictureForm::Png))),
+            Command::SaveSvg => screen.effects.push(SideEffect::SavePicture(stage(PictureFormat::Svg))),
+            Command::SavePng => screen.effects.push(SideEffect::SavePicture(stage(PictureFormat::Png))),
         }
     }
 }

@@ -6,21 +6,21 @@ use web_sys::HtmlInputElement;
 
 use super::{MAX_LINK_LENGTH, State};
 use crate::features::prelude::*;
-use crate::features::shared::local::only_here;
+use crate::features::shared::local::local_only_warning;
 use crate::features::{embed, opening, share};
-use crate::ui::typed_in;
+use crate::ui::input_value;
 
 const NO_PAGE: &str = "This page has no link, because its author has not set page, the address of a playground. Save a file \
      instead.";
 
 /// The dialog, while it is open.
 pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    use share::Command::{Close, CopyLink, PutAddress, SaveFile, SavePng, SaveSvg};
+    use share::Command::{Close, CopyLink, ReplaceAddress, SaveFile, SavePng, SaveSvg};
     let Some(session) = &cx.state.session else { return Html::default() };
     // The browser closes the dialog on Escape, so the model is told.
     let onclose = on.reform(|_: Event| Close.into());
-    let notice = cx.screen.told_in_dialog(cx.player).map(|notice| notice.text.clone());
-    let oninput = on.reform(|event: InputEvent| share::Command::Note(typed_in(event)).into());
+    let notice = cx.screen.notice_in_dialog(cx.player).map(|notice| notice.text.clone());
+    let oninput = on.reform(|event: InputEvent| share::Command::Note(input_value(event)).into());
     let is_useless = |link: &String| MAX_LINK_LENGTH < link.len() || link.starts_with('#');
     let has_no_link =
         session.is_err() || cx.state.link.as_ref().is_some_and(is_useless) || cx.view.is_locked(CopyLink);
@@ -38,7 +38,7 @@ pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
             <details open={has_no_link}>
                 <summary>{ "Files, pictures and embedding" }</summary>
                 <div>
-                    <p class="row">{ cx.view.visible_buttons([Command::from(SaveFile), opening::Command::PickFile.into(), PutAddress.into()], on) }</p>
+                    <p class="row">{ cx.view.visible_buttons([Command::from(SaveFile), opening::Command::PickFile.into(), ReplaceAddress.into()], on) }</p>
                     <p>{ "A file has room for any session. You can also open the logs of a cluster or of your own Raft, which never leave this computer." }</p>
                     <p class="row">{ cx.view.visible_buttons([SaveSvg, SavePng], on) }{ cx.view.visible_buttons([embed::Command::Open], on) }</p>
                     <p>{ "Save a picture of the cluster, or embed this moment in your own page." }</p>
@@ -75,7 +75,7 @@ fn link(session: &Result<String, SessionError>, link: &str) -> Html {
                 <input readonly=true autofocus=true value={link.to_owned()} onfocus={select} />
             </label>
             <p role="status">{ summary }</p>
-            { only_here("This link works", link) }
+            { local_only_warning("This link works", link) }
         </>
     }
 }

@@ -224,7 +224,7 @@ fn recorded_actions_give_the_same_result_in_the_terminal() {
         run_line(&mut page, line);
     }
     page.update(Command::Time(time::Command::NextEvent), &mut Vec::new());
-    let text = page.what_i_did().expect("nothing is forgotten");
+    let text = page.actions_as_scenario().expect("nothing is forgotten");
     let outcome =
         experiment::run(&Scenario::parse(&text).expect("it reads"), &mut |_, _| {}).expect("it works");
     assert!(outcome.is_success(), "{:?}", outcome.failures);

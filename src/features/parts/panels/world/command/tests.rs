@@ -26,10 +26,10 @@ fn shown(page: &Page, setting: WorldSetting) -> String {
 
 fn every_setting() -> [WorldSetting; 14] {
     [
-        WorldSetting::Latency(Ways::All),
-        WorldSetting::Loss(Ways::From(S1)),
-        WorldSetting::Duplication(Ways::To(S3)),
-        WorldSetting::Reordering(Ways::One(S1, S3)),
+        WorldSetting::Latency(LinkSelection::All),
+        WorldSetting::Loss(LinkSelection::From(S1)),
+        WorldSetting::Duplication(LinkSelection::To(S3)),
+        WorldSetting::Reordering(LinkSelection::One(S1, S3)),
         WorldSetting::Disk(None),
         WorldSetting::Clock(S3),
         WorldSetting::Of(SettingKind::ElectionTimeout),
@@ -46,10 +46,10 @@ fn every_setting() -> [WorldSetting; 14] {
 #[test]
 fn a_typed_value_is_set_and_undone_as_one_action() {
     for (setting, before, typed, after) in [
-        (WorldSetting::Latency(Ways::All), "10–20 ms", "3..6", "3–6 ms"),
-        (WorldSetting::Loss(Ways::From(S1)), "0 %", "12.5", "12.5 %"),
-        (WorldSetting::Duplication(Ways::To(S3)), "0 %", "5 %", "5 %"),
-        (WorldSetting::Reordering(Ways::One(S1, S3)), "0 %", "100", "100 %"),
+        (WorldSetting::Latency(LinkSelection::All), "10–20 ms", "3..6", "3–6 ms"),
+        (WorldSetting::Loss(LinkSelection::From(S1)), "0 %", "12.5", "12.5 %"),
+        (WorldSetting::Duplication(LinkSelection::To(S3)), "0 %", "5 %", "5 %"),
+        (WorldSetting::Reordering(LinkSelection::One(S1, S3)), "0 %", "100", "100 %"),
         (WorldSetting::Disk(None), "1–3 ms", "0.5ms", "0.5 ms"),
         (WorldSetting::Disk(Some(S3)), "1–3 ms", "1 – 2 s", "1–2 s"),
         (WorldSetting::Clock(S3), "100 %", "95", "95 %"),
@@ -81,17 +81,21 @@ fn a_typed_value_is_set_and_undone_as_one_action() {
 #[test]
 fn an_invalid_value_is_reported_in_place_and_changes_nothing() {
     for (setting, typed, expected) in [
-        (WorldSetting::Loss(Ways::All), "101", "“101” is not valid: enter a percentage"),
-        (WorldSetting::Loss(Ways::All), "1–5 %", "“1–5 %” is not valid"),
-        (WorldSetting::Loss(Ways::All), "off", "“off” is not valid"),
+        (WorldSetting::Loss(LinkSelection::All), "101", "“101” is not valid: enter a percentage"),
+        (WorldSetting::Loss(LinkSelection::All), "1–5 %", "“1–5 %” is not valid"),
+        (WorldSetting::Loss(LinkSelection::All), "off", "“off” is not valid"),
         (
-            WorldSetting::Latency(Ways::All),
+            WorldSetting::Latency(LinkSelection::All),
             "soon",
             "“soon” is not valid: enter a duration or a range, such as 20 ms",
         ),
-        (WorldSetting::Latency(Ways::All), "  ", "Enter a duration"),
-        (WorldSetting::Latency(Ways::All), "20–10 ms", "the longest must not be shorter than the shortest"),
-        (WorldSetting::Latency(Ways::All), "2000000 s", "“2000000 s” is not valid"),
+        (WorldSetting::Latency(LinkSelection::All), "  ", "Enter a duration"),
+        (
+            WorldSetting::Latency(LinkSelection::All),
+            "20–10 ms",
+            "the longest must not be shorter than the shortest",
+        ),
+        (WorldSetting::Latency(LinkSelection::All), "2000000 s", "“2000000 s” is not valid"),
         (
             WorldSetting::Of(SettingKind::ElectionTimeout),
             "40–300",
@@ -191,7 +195,7 @@ fn every_stop_of_every_slider_is_set_or_rejected_with_a_reason() {
 
 #[test]
 fn a_slider_keeps_the_proportions_of_a_range() {
-    let setting = WorldSetting::Latency(Ways::All);
+    let setting = WorldSetting::Latency(LinkSelection::All);
     let at = |text: &str, max| {
         let value = setting.parse(text).expect("it is one");
         let index = setting.stops().iter().position(|stop| *stop == Some(max)).expect("there is such a stop");
@@ -206,14 +210,14 @@ fn a_slider_keeps_the_proportions_of_a_range() {
 #[test]
 fn links_are_set_one_by_one_or_for_a_whole_server() {
     let mut page = page("seed=1");
-    enter(&mut page, WorldSetting::Loss(Ways::One(S1, S3)), "30");
-    assert_eq!(shown(&page, WorldSetting::Loss(Ways::One(S1, S3))), "30 %");
-    assert_eq!(shown(&page, WorldSetting::Loss(Ways::One(S3, S1))), "0 %");
-    assert_eq!(shown(&page, WorldSetting::Loss(Ways::From(S1))), "0–30 %, differs");
-    assert_eq!(shown(&page, WorldSetting::Loss(Ways::All)), "0–30 %, differs");
-    enter(&mut page, WorldSetting::Loss(Ways::To(S3)), "5");
-    assert_eq!(shown(&page, WorldSetting::Loss(Ways::One(S1, S3))), "5 %");
-    act(&mut page, world::Command::ChooseLinks(Ways::From(S1)));
+    enter(&mut page, WorldSetting::Loss(LinkSelection::One(S1, S3)), "30");
+    assert_eq!(shown(&page, WorldSetting::Loss(LinkSelection::One(S1, S3))), "30 %");
+    assert_eq!(shown(&page, WorldSetting::Loss(LinkSelection::One(S3, S1))), "0 %");
+    assert_eq!(shown(&page, WorldSetting::Loss(LinkSelection::From(S1))), "0–30 %, differs");
+    assert_eq!(shown(&page, WorldSetting::Loss(LinkSelection::All)), "0–30 %, differs");
+    enter(&mut page, WorldSetting::Loss(LinkSelection::To(S3)), "5");
+    assert_eq!(shown(&page, WorldSetting::Loss(LinkSelection::One(S1, S3))), "5 %");
+    act(&mut page, world::Command::ChooseLinks(LinkSelection::From(S1)));
     act(&mut page, world::Command::Cut);
     let cut: Vec<_> = player::servers::cut(page.world()).collect();
     assert!(cut.len() == 4 && cut.iter().all(|(from, _)| *from == S1), "{cut:?}");
@@ -261,7 +265,7 @@ fn a_preset_is_one_action_and_calm_resets_everything() {
             assert_eq!(Preset::of(page.world()), Some(expected));
         }
         assert!(!page.can_undo());
-        enter(&mut page, WorldSetting::Loss(Ways::One(S1, S3)), "99");
+        enter(&mut page, WorldSetting::Loss(LinkSelection::One(S1, S3)), "99");
         assert_eq!(Preset::of(page.world()), None, "one link is otherwise");
     }
 }

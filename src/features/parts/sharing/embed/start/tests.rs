@@ -266,7 +266,7 @@ fn playback_pauses_for_the_dialog_and_its_notices_close_with_it() {
     embed(&mut page, embed::Command::Open);
     assert!(!page.is_moving());
     update(&mut page, Command::Notices(notices::Command::Notify("copied")));
-    assert_eq!(page.screen.told_in_dialog(&page).map(|notice| &*notice.text), Some("copied"));
+    assert_eq!(page.screen.notice_in_dialog(&page).map(|notice| &*notice.text), Some("copied"));
     let out = embed(&mut page, embed::Command::Close);
     assert_eq!(out, [SideEffect::Focus(Focus::Back)]);
     assert!(page.is_moving() && page.notices.list().is_empty());
