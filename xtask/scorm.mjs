@@ -21,14 +21,13 @@ export function files(dist, lessons = []) {
   };
 }
 
-/** The topics with the names of their lessons, from the list that the program uses, too. */
+/** The topics with the names of their lessons, from the table that tests/reference.rs generates and keeps up to date. */
 function topics() {
-  const list = readFileSync(join(repository, "crates/lessons/src/lib.rs"), "utf8");
-  const all = list.slice(list.indexOf("\nlessons! {"), list.indexOf("\n}\n", list.indexOf("\nlessons! {")));
-  return all.split(";").flatMap((topic) => {
-    const [title, ...lessons] = [...topic.matchAll(/"([^"]+)"/g)].map(([, text]) => text);
-    return title ? [{ title, lessons }] : [];
-  });
+  const docs = readFileSync(join(repository, "docs/embedding.md"), "utf8");
+  const table = docs.match(/<!-- scenarios:.*<!-- \/scenarios -->/s);
+  if (!table) throw new Error("docs/embedding.md has no table of scenarios, which xtask/scorm.mjs looks for.");
+  const rows = [...table[0].matchAll(/^\| (.+) \| `(.+)` \|$/gm)];
+  return rows.map(([, title, names]) => ({ title, lessons: names.split("`, `") }));
 }
 
 function titleOf(name) {

@@ -1,20 +1,22 @@
 //! The names of the lessons, for commands that take some of them.
 
+use std::fs;
+
 use crate::Result;
 use nearest::nearest;
 
 #[path = "../../crates/scenario/src/nearest.rs"]
 mod nearest;
 
-/// The source with the list of all lessons, because xtask has no dependencies.
-const SOURCE: &str = include_str!("../../crates/lessons/src/lib.rs");
+/// Each `.raft` file directly in this folder is a lesson. A test in `crates/lessons` checks that.
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenarios");
 
 /// Parses a list such as `election-first,log-replication`.
 pub fn parse(list: &str) -> Result<Vec<String>> {
+    let known = all()?;
     let mut chosen = Vec::new();
     for name in list.split(',').map(str::trim).filter(|name| !name.is_empty()) {
-        if !all().any(|known| known == name) {
-            let known: Vec<&str> = all().collect();
+        if !known.contains(&name) {
             return Err(match nearest(name, &known) {
                 Some(known) => format!("There is no lesson `{name}`. Did you mean `{known}`?"),
                 None => format!("There is no lesson `{name}`. docs/embedding.md lists all of them."),
@@ -33,11 +35,15 @@ pub fn parse(list: &str) -> Result<Vec<String>> {
     Ok(chosen)
 }
 
-/// All names. The titles of the topics are in the same list, but have spaces or capital letters.
-fn all() -> impl Iterator<Item = &'static str> {
-    let list = SOURCE.split_once("\nlessons! {").and_then(|(_, rest)| rest.split_once("\n}\n"));
-    let texts = list.map_or("", |(list, _)| list).split('"').skip(1).step_by(2);
-    texts.filter(|text| text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-')))
+/// The names of all lessons, sorted, so that a suggestion doesn't depend on the file system.
+fn all() -> Result<Vec<&'static str>> {
+    let entries = fs::read_dir(FOLDER).map_err(|error| format!("can't read {FOLDER}: {error}."))?;
+    let mut names: Vec<String> = entries
+        .filter_map(|entry| Some(entry.ok()?.file_name().to_str()?.strip_suffix(".raft")?.to_owned()))
+        .collect();
+    names.sort();
+    // `nearest` takes static names.
+    Ok(names.into_iter().map(|name| &*name.leak()).collect())
 }
 
 #[cfg(test)]
@@ -47,7 +53,7 @@ mod tests {
     #[test]
     fn lessons_keep_the_order_in_which_they_are_named() {
         assert_eq!(parse("log-replication, election-first").unwrap(), ["log-replication", "election-first"]);
-        assert!(80 < all().count());
+        assert!(80 < all().unwrap().len());
     }
 
     #[test]
