@@ -5,10 +5,10 @@ use std::process::Command;
 
 use crate::Result;
 use crate::node;
-use crate::run::{self, say};
+use crate::run::{self, print};
 use crate::setup::{self, Toolbox, WASM};
 
-const PLACES: [&str; 3] = ["native", "wasm", "shipped"];
+const PLATFORMS: [&str; 3] = ["native", "wasm", "shipped"];
 
 /// The window of client requests, and how many commands to commit in one run.
 const WINDOWS: [(&str, u32); 3] = [("1", 100_000), ("64", 100_000), ("64-batched", 300_000)];
@@ -32,20 +32,20 @@ struct Bench<'a> {
 /// Builds and measures everything and prints the results. A brief run uses the builds of the tests, and only shows that
 /// the benchmark works.
 pub fn bench(tools: &Toolbox, is_brief: bool) -> Result<()> {
-    setup::need_target(tools)?;
-    node::need_node(tools)?;
+    setup::ensure_target(tools)?;
+    node::ensure_node(tools)?;
     let target = run::target_directory();
-    let cargo = |words: &[&str]| {
+    let cargo = |args: &[&str]| {
         let mut cargo = tools.cargo();
-        cargo.args(["build", "--package", "raft-bench"]).args(words);
-        run::pass_through(if is_brief { setup::linting(&mut cargo) } else { &mut cargo })
+        cargo.args(["build", "--package", "raft-bench"]).args(args);
+        run::pass_through(if is_brief { setup::with_clippy(&mut cargo) } else { &mut cargo })
     };
     let wasm = |profile: &str, folder: &str| -> Result<PathBuf> {
         cargo(&["--lib", "--target", WASM, "--profile", profile])?;
         Ok(target.join(WASM).join(folder).join("raft_bench.wasm"))
     };
     let bench = if is_brief {
-        run::pass_through(&mut setup::building_tests(tools))?;
+        run::pass_through(&mut setup::build_tests_command(tools))?;
         let wasm = wasm("dev", "debug")?;
         Bench { tools, native: target.join("debug"), wasms: [wasm.clone(), wasm], runs: 1, divisor: 100 }
     } else {
@@ -63,8 +63,8 @@ impl Bench<'_> {
         self.tools.command(&self.native.join(program).to_string_lossy())
     }
 
-    /// A native program, and the same in each of the other `PLACES`.
-    fn everywhere(&self, program: &str, in_wasm: &[&str]) -> [Command; 3] {
+    /// The commands that run a benchmark on each of the `PLATFORMS`.
+    fn on_all_platforms(&self, program: &str, in_wasm: &[&str]) -> [Command; 3] {
         let [wasm, shipped] = self.wasms.each_ref().map(|wasm| {
             let mut node = self.tools.command("node");
             node.arg("bench/wasm.mjs").arg(wasm).args(in_wasm);
@@ -73,12 +73,12 @@ impl Bench<'_> {
         [self.native(program), wasm, shipped]
     }
 
-    /// The messages or events of a scenario, and the median of its seconds in each place. The places take turns, so that
+    /// The messages or events of a scenario, and the median of its seconds on each platform. They take turns, so that
     /// noise affects all of them equally.
     fn measure(&self, scenario: &str, amount: u32) -> Result<(f64, [f64; 3])> {
         let (mut count, mut times) = (0.0, [const { Vec::new() }; 3]);
         for _ in 0..self.runs {
-            for (mut program, times) in self.everywhere("raft-bench", &[]).into_iter().zip(&mut times) {
+            for (mut program, times) in self.on_all_platforms("raft-bench", &[]).into_iter().zip(&mut times) {
                 let [counted, seconds] = numbers(program.args([scenario, &amount.to_string()]))?;
                 count = counted;
                 times.push(seconds);
@@ -93,14 +93,14 @@ fn throughput(bench: &Bench) -> Result<()> {
     let line = |name: &str, amount: f64, seconds: [f64; 3]| {
         format!("{name:<30}{}", seconds.map(|seconds| format!("{:>8.2} M", amount / seconds / 1e6)).concat())
     };
-    say(&format!(
+    print(&format!(
         "\nFive servers on one thread, 16-byte commands, medians of {} runs (M: millions)\n",
         bench.runs
     ));
-    say(&format!(
+    print(&format!(
         "{:<30}{}{:>20}",
         "",
-        PLACES.map(|place| format!("{place:>10}")).concat(),
+        PLATFORMS.map(|platform| format!("{platform:>10}")).concat(),
         "allocations/commit"
     ));
     for (window, commits) in WINDOWS {
@@ -108,8 +108,8 @@ fn throughput(bench: &Bench) -> Result<()> {
         let (messages, seconds) = bench.measure(window, commits)?;
         let [allocations] = numbers(bench.native("allocations").args([window, &commits.to_string()]))?;
         let (name, commits) = (format!("window {}", window.replace('-', " ")), f64::from(commits));
-        say(&line(&format!("{name}, messages/s"), messages, seconds));
-        say(&format!(
+        print(&line(&format!("{name}, messages/s"), messages, seconds));
+        print(&format!(
             "{}{:>20.1}",
             line(&format!("{name}, commits/s"), commits, seconds),
             allocations / commits
@@ -117,23 +117,23 @@ fn throughput(bench: &Bench) -> Result<()> {
     }
     for (simulation, name) in SIMULATIONS {
         let (events, seconds) = bench.measure(simulation, EVENTS / bench.divisor)?;
-        say(&line(name, events, seconds));
+        print(&line(name, events, seconds));
     }
     Ok(())
 }
 
 /// Measures how much pipelining helps on links that reorder messages.
 fn reordering(bench: &Bench) -> Result<()> {
-    let lines = run::answer(&mut bench.native("reordering")).ok_or("The program `reordering` failed.")?;
-    say("\nA follower catches up on 990 of 1,000 entries, 8 per message, in virtual time\n");
-    say(&format!(
+    let lines = run::output_of(&mut bench.native("reordering")).ok_or("The program `reordering` failed.")?;
+    print("\nA follower catches up on 990 of 1,000 entries, 8 per message, in virtual time\n");
+    print(&format!(
         "{:>8}{:>12}{:>14}{:>12}{:>16}",
         "window", "reordered", "backtracking", "time", "entries sent"
     ));
     for line in lines.lines() {
-        let [window, reordering, backtracking, millis, entries] = words(line)?;
+        let [window, reordering, backtracking, millis, entries] = parse_numbers(line)?;
         let (percent, backtracks) = (reordering / 10.0, if backtracking == 0.0 { "off" } else { "on" });
-        say(&format!("{window:>8}{percent:>10.0} %{backtracks:>14}{millis:>9} ms{entries:>16}"));
+        print(&format!("{window:>8}{percent:>10.0} %{backtracks:>14}{millis:>9} ms{entries:>16}"));
     }
     Ok(())
 }
@@ -141,14 +141,14 @@ fn reordering(bench: &Bench) -> Result<()> {
 /// Measures the memory for an hour with ten requests per second, and the time to seek in it.
 fn hour(bench: &Bench) -> Result<()> {
     let amounts @ [length, seeks] = &[3_600, 200].map(|amount| (amount / bench.divisor).to_string());
-    say(&format!("\n{length} s of five servers with ten requests per second, and {seeks} seeks in them\n"));
-    say(&format!(
+    print(&format!("\n{length} s of five servers with ten requests per second, and {seeks} seeks in them\n"));
+    print(&format!(
         "{:<10}{:>10}{:>12}{:>10}{:>12}{:>10}{:>14}{:>14}",
         "", "memory", "keyframes", "events", "events/s", "clone", "seek, median", "seek, worst"
     ));
-    for (name, mut program) in PLACES.into_iter().zip(bench.everywhere("hour", &["hour"])) {
+    for (name, mut program) in PLATFORMS.into_iter().zip(bench.on_all_platforms("hour", &["hour"])) {
         let [bytes, keyframes, events, seconds, clone, median, worst] = numbers(program.args(amounts))?;
-        say(&format!(
+        print(&format!(
             "{name:<10}{:>7.1} MB{keyframes:>12}{:>8.2} M{:>10.2} M{clone:>7.3} ms{median:>11.2} ms{worst:>11.2} ms",
             bytes / 1e6,
             events / 1e6,
@@ -165,11 +165,11 @@ fn median(mut values: Vec<f64>) -> f64 {
 
 /// The numbers in the one line that a program prints.
 fn numbers<const COUNT: usize>(program: &mut Command) -> Result<[f64; COUNT]> {
-    let answer = run::answer(program).unwrap_or_default();
-    words(&answer).map_err(|problem| format!("`{}`: {problem}", program.get_program().display()))
+    let answer = run::output_of(program).unwrap_or_default();
+    parse_numbers(&answer).map_err(|problem| format!("`{}`: {problem}", program.get_program().display()))
 }
 
-fn words<const COUNT: usize>(line: &str) -> Result<[f64; COUNT]> {
+fn parse_numbers<const COUNT: usize>(line: &str) -> Result<[f64; COUNT]> {
     let numbers: Option<Vec<f64>> = line.split_whitespace().map(|word| word.parse().ok()).collect();
     numbers
         .and_then(|numbers| numbers.try_into().ok())

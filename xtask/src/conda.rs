@@ -6,8 +6,8 @@ use std::process::Command;
 use crate::run;
 use crate::setup::Toolbox;
 
-/// Whether conda, or one of its relatives, is installed.
-pub fn is_there() -> bool {
+/// Whether conda, mamba or micromamba is installed.
+pub fn is_installed() -> bool {
     program().is_some()
 }
 

@@ -11,10 +11,10 @@ use crate::setup::{self, Toolbox};
 
 /// Installs Chromium with its driver for `wasm-pack`. Where Debian has it, the headless version is installed as well,
 /// because it opens a page in a third of the time. The page tests find the browser's path in CHROMIUM.
-pub fn need_chromium(tools: &mut Toolbox) -> Result<()> {
+pub fn ensure_chromium(tools: &mut Toolbox) -> Result<()> {
     if !has_chromium() {
         install(tools, &["chromium", "chromium-driver"], "Chromium and its driver (chromedriver)")?;
-        if run::answer(Command::new("apt-cache").args(["show", HEADLESS])).is_some() {
+        if run::output_of(Command::new("apt-cache").args(["show", HEADLESS])).is_some() {
             // The tests also work without it.
             let _ = install(tools, &[HEADLESS], "headless Chromium");
         }
@@ -39,7 +39,7 @@ fn chromium() -> Option<String> {
 }
 
 /// Installs Hugo, which builds a site with a playground in it for the page tests.
-pub fn need_hugo(tools: &Toolbox) -> Result<()> {
+pub fn ensure_hugo(tools: &Toolbox) -> Result<()> {
     if has_hugo() { Ok(()) } else { install(tools, &["hugo"], "Hugo") }
 }
 
@@ -49,7 +49,7 @@ pub fn has_hugo() -> bool {
 }
 
 /// Installs Java with its compiler, which the tests of `raft-lab try` use.
-pub fn need_java(tools: &Toolbox) -> Result<()> {
+pub fn ensure_java(tools: &Toolbox) -> Result<()> {
     if has_java() { Ok(()) } else { install(tools, &["default-jdk-headless"], "Java's compiler") }
 }
 
@@ -59,14 +59,14 @@ pub fn has_java() -> bool {
 }
 
 /// Installs Firefox, WebKit and its driver, and a virtual screen, which WebKit needs.
-pub fn need_other_browsers(tools: &mut Toolbox) -> Result<()> {
+pub fn ensure_other_browsers(tools: &mut Toolbox) -> Result<()> {
     if !has_firefox() {
         install(tools, &["firefox-esr"], "Firefox")?;
     }
     if !has_webkit() {
         install(tools, &["webkit2gtk-driver", "xvfb", "xauth"], "WebKit and a virtual screen")?;
     }
-    setup::need_tool(tools, &setup::geckodriver())
+    setup::ensure_tool(tools, &setup::geckodriver())
 }
 
 /// Whether Firefox and WebKit are installed.
@@ -85,16 +85,16 @@ fn has_webkit() -> bool {
 /// Installs Debian packages, or returns an error that explains how to install them.
 pub fn install(tools: &Toolbox, packages: &[&str], what: &str) -> Result<()> {
     let names = packages.join(" ");
-    let by_hand = format!(
+    let instructions = format!(
         "{what} can't be found; run `apt-get install {names}` as root, or install it with your system's \
          package manager, and run this command again."
     );
-    if run::on_path("apt-get").is_none() || !(is_root() || may_sudo()) {
-        return Err(by_hand);
+    if run::on_path("apt-get").is_none() || !(is_root() || can_sudo()) {
+        return Err(instructions);
     }
     let terminal = (!is_root() && io::stdin().is_terminal()).then(|| io::stdin().lock());
     if !is_allowed(&names, terminal, io::stderr()) {
-        return Err(by_hand);
+        return Err(instructions);
     }
     let log = setup::log(packages[0])?;
     let update = || run::logged(apt(tools).arg("update"), "updating Debian's package list", &log);
@@ -104,14 +104,14 @@ pub fn install(tools: &Toolbox, packages: &[&str], what: &str) -> Result<()> {
         .and_then(|()| {
             run::logged(apt(tools).args(install).args(packages), &format!("installing {what}"), &log)
         })
-        .map_err(|problem| format!("{problem} To install it by hand: {by_hand}"))
+        .map_err(|problem| format!("{problem} To install it by hand: {instructions}"))
 }
 
 /// Names the packages, and asks for permission if there is a terminal to answer in.
-fn is_allowed(names: &str, terminal: Option<impl BufRead>, mut screen: impl Write) -> bool {
-    let _ = writeln!(screen, "These system packages will be installed with apt-get: {names}");
+fn is_allowed(names: &str, terminal: Option<impl BufRead>, mut output: impl Write) -> bool {
+    let _ = writeln!(output, "These system packages will be installed with apt-get: {names}");
     let Some(mut terminal) = terminal else { return true };
-    let _ = write!(screen, "Continue? [y/N] ").and_then(|()| screen.flush());
+    let _ = write!(output, "Continue? [y/N] ").and_then(|()| output.flush());
     let mut answer = String::new();
     terminal.read_line(&mut answer).is_ok() && ["y", "yes"].contains(&answer.trim().to_lowercase().as_str())
 }
@@ -131,11 +131,11 @@ fn apt(tools: &Toolbox) -> Command {
 }
 
 fn is_root() -> bool {
-    run::answer(Command::new("id").arg("-u")).is_some_and(|id| id == "0")
+    run::output_of(Command::new("id").arg("-u")).is_some_and(|id| id == "0")
 }
 
-fn may_sudo() -> bool {
-    run::answer(Command::new("sudo").args(["-n", "true"])).is_some()
+fn can_sudo() -> bool {
+    run::output_of(Command::new("sudo").args(["-n", "true"])).is_some()
 }
 
 #[cfg(test)]
@@ -147,15 +147,15 @@ mod tests {
         let answers =
             [(None, true), (Some("y\n"), true), (Some("n\n"), false), (Some("\n"), false), (Some(""), false)];
         for (answer, expected) in answers {
-            let mut screen = Vec::new();
+            let mut output = Vec::new();
             assert_eq!(
-                is_allowed("hugo npm", answer.map(str::as_bytes), &mut screen),
+                is_allowed("hugo npm", answer.map(str::as_bytes), &mut output),
                 expected,
                 "{answer:?}"
             );
-            let screen = String::from_utf8(screen).unwrap();
-            assert!(screen.contains("apt-get: hugo npm\n"), "{screen}");
-            assert_eq!(screen.ends_with("[y/N] "), answer.is_some());
+            let output = String::from_utf8(output).unwrap();
+            assert!(output.contains("apt-get: hugo npm\n"), "{output}");
+            assert_eq!(output.ends_with("[y/N] "), answer.is_some());
         }
     }
 }

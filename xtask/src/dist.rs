@@ -1,4 +1,14 @@
 //! Builds the page for release and measures its size.
+//!
+//! 1. Trunk builds the program with the feature `split`, which marks where each part begins. Without that feature, as in
+//!    `cargo xtask serve` and the native tests, everything is in one file.
+//! 2. `xtask/split` divides the wasm by its call graph into the first file and the parts, and wasm-bindgen generates the
+//!    JavaScript for the first file.
+//! 3. `xtask/pack.mjs` bundles each script with esbuild, so that a host page requests the program one round trip earlier.
+//!    It also writes the single file.
+//!
+//! The address of each file of the program has the version in it: a part fits only its own first file, and a 404 tells
+//! the page that the site was updated.
 
 use std::fs;
 use std::path::PathBuf;
@@ -35,17 +45,17 @@ pub struct Options {
 
 impl Options {
     /// Parses the arguments after `dist`.
-    pub fn parse(words: &[&str]) -> Result<Options> {
+    pub fn parse(args: &[&str]) -> Result<Options> {
         let mut options = Options::default();
-        let mut words = words.iter().flat_map(|word| word.splitn(2, '=')).peekable();
-        while let Some(word) = words.next() {
-            match word {
+        let mut args = args.iter().flat_map(|arg| arg.splitn(2, '=')).peekable();
+        while let Some(arg) = args.next() {
+            match arg {
                 "--npm" => options.npm = true,
                 "--scorm" => {
-                    let list = words.next_if(|word| !word.starts_with("--"));
+                    let list = args.next_if(|arg| !arg.starts_with("--"));
                     options.scorm = Some(list.map_or(Ok(Vec::new()), lessons::parse)?);
                 }
-                "--url" => options.url = Some(folder(words.next())?),
+                "--url" => options.url = Some(folder_url(args.next())?),
                 other => {
                     return Err(format!(
                         "`dist` has no option `{other}`; it takes --url URL, --npm and --scorm[=LESSON,…]."
@@ -57,8 +67,8 @@ impl Options {
     }
 }
 
-/// An address that ends with `/` and is safe in a quoted attribute.
-fn folder(url: Option<&str>) -> Result<String> {
+/// Validates `--url`. Returns an address that ends with `/` and is safe in a quoted attribute.
+fn folder_url(url: Option<&str>) -> Result<String> {
     let is_plain = |url: &&str| {
         let name = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://")).unwrap_or_default();
         !name.is_empty() && !name.contains(|c: char| c.is_whitespace() || "?#&\"'<>\\".contains(c))
@@ -89,15 +99,15 @@ pub fn build(tools: &mut Toolbox) -> Result<()> {
 }
 
 /// The command that compiles the program as trunk does here, so that it can start earlier.
-pub fn building(tools: &Toolbox) -> Command {
-    let mut build = setup::building_page(tools, true);
+pub fn build_command(tools: &Toolbox) -> Command {
+    let mut build = setup::build_page_command(tools, true);
     build.args(SPLIT);
     build
 }
 
 fn build_for(tools: &mut Toolbox, url: Option<&str>) -> Result<()> {
-    needs::provide(tools, &needs::TO_BUILD)?;
-    node::need_packages(tools)?;
+    needs::install_missing(tools, &needs::TO_BUILD)?;
+    node::ensure_packages(tools)?;
     let build = ["build", "--release", "--offline=true", "--skip-version-check", "--dist", FOLDER];
     run::pass_through(tools.command("trunk").args(build).args(SPLIT))?;
     if let Some(url) = url {
@@ -130,7 +140,7 @@ fn split(tools: &Toolbox) -> Result<()> {
     step("finish", parts().join("playground_bg.wasm"), parts().join("first-file.tsv"))
 }
 
-/// A command of cargo for `xtask/split`.
+/// A cargo command for `xtask/split`.
 pub fn splitter(tools: &Toolbox, command: &str) -> Command {
     let mut cargo = tools.cargo();
     cargo.args([command, "--locked", "--manifest-path", "xtask/split/Cargo.toml", "--target-dir"]);
@@ -154,23 +164,23 @@ mod tests {
 
     #[test]
     fn the_url_is_the_address_of_a_folder() {
-        for words in [
+        for args in [
             &["--url", "https://raft.example/play", "--npm"][..],
             &["--npm", "--url=https://raft.example/play/"],
         ] {
-            let options = Options::parse(words).unwrap();
+            let options = Options::parse(args).unwrap();
             assert_eq!((options.url.as_deref(), options.npm), (Some("https://raft.example/play/"), true));
         }
-        for words in
+        for args in
             [&["--url"][..], &["--url", "raft.example"], &["--url", "https://a.example/?b"], &["--nmp"]]
         {
-            assert!(Options::parse(words).is_err(), "{words:?}");
+            assert!(Options::parse(args).is_err(), "{args:?}");
         }
     }
 
     #[test]
     fn a_package_for_learning_platforms_has_all_lessons_or_the_chosen_ones() {
-        let scorm = |words: &[&str]| Options::parse(words).unwrap().scorm;
+        let scorm = |args: &[&str]| Options::parse(args).unwrap().scorm;
         assert_eq!(scorm(&["--npm"]), None);
         assert_eq!(scorm(&["--scorm", "--npm"]), Some(Vec::new()));
         let chosen = Some(vec!["log-replication".to_owned(), "election-first".to_owned()]);

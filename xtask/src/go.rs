@@ -9,12 +9,13 @@ use crate::conda;
 use crate::run;
 use crate::setup::{self, Toolbox};
 
-/// The version that is installed if there is none.
+/// The version to install if no recent Go is on PATH.
 const VERSION: &str = "1.25.10";
-const OLDEST: u32 = 21;
+/// The oldest usable Go is 1.21.
+const MIN_MINOR_VERSION: u32 = 21;
 
 /// Installs Go unless a recent one is on PATH. The tests find it on PATH and in GO. Debian's is often too old.
-pub fn need_go(tools: &mut Toolbox) -> Result<()> {
+pub fn ensure_go(tools: &mut Toolbox) -> Result<()> {
     if program(tools)?.is_none() {
         let what = format!("downloading Go {VERSION}");
         run::logged(&mut download(tools)?, &what, &setup::log("go")?)?;
@@ -22,13 +23,13 @@ pub fn need_go(tools: &mut Toolbox) -> Result<()> {
     let program =
         program(tools)?.ok_or("Go doesn't work; install it from https://go.dev and set GO to its path.")?;
     if let Some(folder) = Path::new(&program).parent().filter(|folder| folder.is_absolute()) {
-        tools.prefer(folder.to_owned());
+        tools.prepend_to_path(folder.to_owned());
     }
     tools.set("GO", program);
     Ok(())
 }
 
-/// The command that installs Go in our folder: from conda-forge, or else from its makers.
+/// The command that installs Go in our folder: from conda-forge, or else from go.dev.
 fn download(tools: &Toolbox) -> Result<Command> {
     let folder = folder()?;
     if let Some(install) = conda::install(tools, &format!("go={VERSION}"), &folder) {
@@ -53,8 +54,8 @@ fn program(tools: &Toolbox) -> Result<Option<String>> {
     let users = env::var("GO").unwrap_or("go".to_owned());
     let own = folder()?.join("bin/go").to_string_lossy().into_owned();
     let is_recent = |program: &String| {
-        let version = run::answer(tools.command(program).arg("version"));
-        version.and_then(|answer| minor(&answer)).is_some_and(|minor| OLDEST <= minor)
+        let version = run::output_of(tools.command(program).arg("version"));
+        version.and_then(|output| minor(&output)).is_some_and(|minor| MIN_MINOR_VERSION <= minor)
     };
     Ok([users, own].into_iter().find(is_recent))
 }
@@ -64,8 +65,8 @@ fn folder() -> Result<PathBuf> {
 }
 
 /// The second number of the version: 25 for `go version go1.25.5 linux/amd64`.
-fn minor(answer: &str) -> Option<u32> {
-    answer.split_once("go1.")?.1.split(['.', ' ']).next()?.parse().ok()
+fn minor(output: &str) -> Option<u32> {
+    output.split_once("go1.")?.1.split(['.', ' ']).next()?.parse().ok()
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! `run`, `swarm`, `experiment`, `explore`, `trace`, `incident`, `plan` and `check-codes`, which are commands of `lab/`. It is built in release mode,
+//! Forwards `run`, `swarm`, `trace` and the other commands of `lab/` to that program. It is built in release mode,
 //! because it runs long experiments.
 
 use std::env;
@@ -13,25 +13,24 @@ use crate::setup::{self, Toolbox, WASM};
 /// The variable with the path of a lab program that is already built. The tests set it.
 pub const BUILT: &str = "BUILT_LAB";
 
-/// Builds the lab program and runs `words` with it in the folder `caller`, so that relative file names work. Input,
+/// Builds the lab program and runs `args` with it in the folder `caller`, so that relative file names work. Input,
 /// output and exit status are those of the lab program.
-pub fn obey(tools: &Toolbox, caller: &Path, words: &[&str]) -> Result<ExitCode> {
+pub fn forward(tools: &Toolbox, caller: &Path, args: &[&str]) -> Result<ExitCode> {
     let mut lab = match env::var(BUILT) {
         Ok(program) => tools.command(&program),
         Err(_) => build(tools)?,
     };
-    hand_over(lab.current_dir(caller).args(words))
-        .map_err(|why| format!("can't start the lab program: {why}."))
+    exec(lab.current_dir(caller).args(args)).map_err(|error| format!("can't start the lab program: {error}."))
 }
 
-/// Replaces this program, so that the shell waits for what the other one prints after Ctrl-C.
+/// Replaces this process with `program`, so that the shell waits for what it prints after Ctrl-C.
 #[cfg(unix)]
-fn hand_over(program: &mut Command) -> io::Result<ExitCode> {
+fn exec(program: &mut Command) -> io::Result<ExitCode> {
     Err(std::os::unix::process::CommandExt::exec(program))
 }
 
 #[cfg(not(unix))]
-fn hand_over(program: &mut Command) -> io::Result<ExitCode> {
+fn exec(program: &mut Command) -> io::Result<ExitCode> {
     let code = program.status()?.code().and_then(|code| u8::try_from(code).ok());
     Ok(code.map_or(ExitCode::FAILURE, ExitCode::from))
 }
@@ -62,7 +61,11 @@ pub fn build_for_node(tools: &Toolbox, for_release: bool) -> Result<PathBuf> {
         "--target",
         WASM,
     ]);
-    run::pass_through(if for_release { cargo.arg("--profile=page") } else { setup::linting(&mut cargo) })?;
+    run::pass_through(if for_release {
+        cargo.arg("--profile=page")
+    } else {
+        setup::with_clippy(&mut cargo)
+    })?;
     let built = run::target_directory().join(WASM).join(if for_release { "page" } else { "debug" });
     let folder = run::target_directory().join("raft-lab");
     let mut bindgen = tools.command("wasm-bindgen");

@@ -1,6 +1,14 @@
 //! `cargo xtask`: the commands to serve, test, measure and release Raft Playground.
 //!
-//! Each command first installs the tools it needs, so a new machine only needs Rust.
+//! Each command first installs the tools it needs, so a new machine only needs Rust. xtask is a workspace of its own
+//! without dependencies, so that it starts before anything is downloaded.
+//!
+//! | modules | purpose |
+//! | --- | --- |
+//! | `serve`, `test`, `dist`, `bench`, `walk`, `lab` | the commands |
+//! | `lint`, `sources` | formatting, lints and types of JavaScript, Python and Go, and the files that they apply to |
+//! | `needs`, `setup`, `conda`, `debian`, `node`, `go`, `python` | find and install tools |
+//! | `run`, `tally` | run other programs, and count their test results |
 
 mod bench;
 mod conda;
@@ -22,10 +30,10 @@ use std::env;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use run::{complain, say};
+use run::{print, print_error};
 use setup::Toolbox;
 
-/// The error is a sentence that says what is wrong, where, and what to do.
+/// A result whose error is a sentence that says what is wrong, where, and what to do.
 type Result<T> = std::result::Result<T, String>;
 
 const USAGE: &str = "\
@@ -75,12 +83,12 @@ Missing tools are installed first: the wasm target with rustup; trunk, wasm-bind
 ";
 
 fn main() -> ExitCode {
-    let words: Vec<String> = env::args().skip(1).collect();
-    let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    match enter_repository().and_then(|caller| obey(&words, &caller)) {
+    let args: Vec<String> = env::args().skip(1).collect();
+    let args: Vec<&str> = args.iter().map(String::as_str).collect();
+    match enter_repository().and_then(|caller| dispatch(&args, &caller)) {
         Ok(code) => code,
         Err(problem) => {
-            run::report(&problem);
+            run::report_error(&problem);
             ExitCode::FAILURE
         }
     }
@@ -89,49 +97,49 @@ fn main() -> ExitCode {
 /// Changes to the repository's root, because all paths in this program are relative to it. Returns the
 /// folder from which the program was called.
 fn enter_repository() -> Result<PathBuf> {
-    let caller = env::current_dir().map_err(|why| format!("can't find the current folder: {why}."))?;
+    let caller = env::current_dir().map_err(|error| format!("can't find the current folder: {error}."))?;
     let repository = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     env::set_current_dir(&repository)
-        .map_err(|why| format!("can't open {}: {why}.", repository.display()))?;
+        .map_err(|error| format!("can't open {}: {error}.", repository.display()))?;
     Ok(caller)
 }
 
-fn obey(words: &[&str], caller: &Path) -> Result<ExitCode> {
-    match words {
+fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
+    match args {
         ["serve", options @ ..] => serve::serve(&serve::Options::parse(options)?),
         [
             "run" | "swarm" | "experiment" | "explore" | "trace" | "incident" | "plan" | "try" | "adapter"
             | "catch" | "check-codes",
             ..,
-        ] => lab::obey(&Toolbox::new(), caller, words),
+        ] => lab::forward(&Toolbox::new(), caller, args),
         ["test", parts @ ..] => test::test(parts),
-        ["dist", options @ ..] => done(dist::dist(&mut Toolbox::new(), &dist::Options::parse(options)?)),
-        ["measure", parts @ ..] => done(measure(&mut Toolbox::new(), parts)),
-        ["browsers", options @ ..] => done(browsers(&mut Toolbox::new(), options)),
+        ["dist", options @ ..] => exit_code(dist::dist(&mut Toolbox::new(), &dist::Options::parse(options)?)),
+        ["measure", parts @ ..] => exit_code(measure(&mut Toolbox::new(), parts)),
+        ["browsers", options @ ..] => exit_code(browsers(&mut Toolbox::new(), options)),
         ["walk", options @ ..] => {
-            done(walk::walk(&mut Toolbox::new(), &walk::Options::parse(options, caller)?))
+            exit_code(walk::walk(&mut Toolbox::new(), &walk::Options::parse(options, caller)?))
         }
-        ["bench"] => done(bench::bench(&Toolbox::new(), false)),
-        ["bench", "--brief"] => done(bench::bench(&Toolbox::new(), true)),
-        ["allow-reload"] => done(serve::allow_reload()),
-        ["announce", port, parent] => done(serve::announce(port, parent)),
+        ["bench"] => exit_code(bench::bench(&Toolbox::new(), false)),
+        ["bench", "--brief"] => exit_code(bench::bench(&Toolbox::new(), true)),
+        ["allow-reload"] => exit_code(serve::allow_reload()),
+        ["announce", port, parent] => exit_code(serve::announce(port, parent)),
         ["help" | "--help" | "-h"] => {
-            say(&usage());
+            print(&usage());
             Ok(ExitCode::SUCCESS)
         }
         [] => {
-            complain(&usage());
+            print_error(&usage());
             Ok(ExitCode::from(2))
         }
         _ => {
-            complain(&usage());
-            complain(&format!("error: There is no command `cargo xtask {}`.", words.join(" ")));
+            print_error(&usage());
+            print_error(&format!("error: There is no command `cargo xtask {}`.", args.join(" ")));
             Ok(ExitCode::from(2))
         }
     }
 }
 
-fn done(result: Result<()>) -> Result<ExitCode> {
+fn exit_code(result: Result<()>) -> Result<ExitCode> {
     result.map(|()| ExitCode::SUCCESS)
 }
 
@@ -140,20 +148,20 @@ fn usage() -> String {
 }
 
 /// Builds the page for release, unless `BUILT_PAGE` names one.
-fn need_page(tools: &mut Toolbox) -> Result<()> {
+fn ensure_page(tools: &mut Toolbox) -> Result<()> {
     if env::var_os(test::BUILT_PAGE).is_some() { Ok(()) } else { dist::build(tools) }
 }
 
 /// Measures the built page in a browser.
 fn measure(tools: &mut Toolbox, parts: &[&str]) -> Result<()> {
-    need_page(tools)?;
-    debian::need_chromium(tools)?;
+    ensure_page(tools)?;
+    debian::ensure_chromium(tools)?;
     run::pass_through(tools.command("node").arg("tests/page/measure.mjs").args(parts))
 }
 
 /// Tests the built page in the browsers that `cargo xtask test` does not use.
 fn browsers(tools: &mut Toolbox, options: &[&str]) -> Result<()> {
-    need_page(tools)?;
-    debian::need_other_browsers(tools)?;
+    ensure_page(tools)?;
+    debian::ensure_other_browsers(tools)?;
     run::pass_through(tools.command("node").arg("tests/page/browsers.mjs").args(options))
 }

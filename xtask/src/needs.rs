@@ -7,7 +7,7 @@ use crate::conda;
 use crate::debian;
 use crate::go;
 use crate::node;
-use crate::run::{say, usual};
+use crate::run::{format_estimate, print};
 use crate::setup::{self, Toolbox};
 
 /// A tool that is installed once.
@@ -21,13 +21,13 @@ pub enum Need {
     Trunk,
     /// Generates the JavaScript that loads the wasm.
     WasmBindgen,
-    /// The same, and runs tests with `wasm-pack`.
+    /// wasm-bindgen with its test runner, for `wasm-pack test`.
     WasmBindgenTests,
     /// Runs tests in a browser.
     WasmPack,
     /// Compiles the Go example that `raft-lab try` is tested with.
     Go,
-    /// Compiles a small server for the same tests.
+    /// Compiles a small server that `raft-lab try` is tested with.
     Java,
     /// Builds a book with a playground in it, for the page tests.
     MdBook,
@@ -45,17 +45,22 @@ pub enum Need {
 pub const TO_BUILD: [Need; 4] = [Need::Target, Need::Crates, Need::WasmBindgen, Need::Trunk];
 
 /// Installs what is missing. That can take minutes, so it first prints an estimate, and then its progress.
-pub fn provide(tools: &mut Toolbox, needs: &[Need]) -> Result<()> {
+pub fn install_missing(tools: &mut Toolbox, needs: &[Need]) -> Result<()> {
     let mut missing = Vec::new();
     for need in needs {
-        if !need.is_there(tools)? {
+        if !need.is_installed(tools)? {
             missing.push(*need);
         }
     }
     announce(&missing);
     for need in needs {
-        if let Some(place) = missing.iter().position(|other| other == need) {
-            say(&format!("\n{} of {}, usually {}:", place + 1, missing.len(), usual(need.usual_time())));
+        if let Some(index) = missing.iter().position(|other| other == need) {
+            print(&format!(
+                "\n{} of {}, usually {}:",
+                index + 1,
+                missing.len(),
+                format_estimate(need.install_time())
+            ));
         }
         need.install(tools)?;
     }
@@ -65,26 +70,26 @@ pub fn provide(tools: &mut Toolbox, needs: &[Need]) -> Result<()> {
 /// Prints how many tools are missing, and how long installing them takes.
 fn announce(missing: &[Need]) {
     if !missing.is_empty() {
-        let time = missing.iter().map(|need| need.usual_time()).sum();
+        let time = missing.iter().map(|need| need.install_time()).sum();
         let tools =
             if missing.len() == 1 { "1 tool is".to_owned() } else { format!("{} tools are", missing.len()) };
-        say(&format!(
+        print(&format!(
             "{tools} missing. Installing takes about {} on two cores and happens only once.",
-            usual(time)
+            format_estimate(time)
         ));
     }
 }
 
 impl Need {
-    /// How long installing it takes on two cores.
-    fn usual_time(self) -> Duration {
+    /// How long installing the tool takes on two cores.
+    fn install_time(self) -> Duration {
         Duration::from_secs(match self {
             Need::Target | Need::Crates => 5,
             Need::Hugo => 10,
             Need::NodePackages => 15,
             Need::Go | Need::Java => 20,
             Need::Chromium | Need::OtherBrowsers => 35,
-            Need::Trunk | Need::WasmPack | Need::MdBook if conda::is_there() => 5,
+            Need::Trunk | Need::WasmPack | Need::MdBook if conda::is_installed() => 5,
             Need::WasmBindgen => 35,
             Need::WasmBindgenTests => 75,
             Need::WasmPack | Need::MdBook => 120,
@@ -92,39 +97,41 @@ impl Need {
         })
     }
 
-    fn is_there(self, tools: &Toolbox) -> Result<bool> {
+    fn is_installed(self, tools: &Toolbox) -> Result<bool> {
         match self {
             Need::Target => Ok(setup::has_target(tools)),
             Need::Crates => Ok(setup::has_crates(tools)),
-            Need::Trunk => setup::trunk().is_there(tools),
-            Need::WasmBindgen => setup::wasm_bindgen()?.is_there(tools),
-            Need::WasmBindgenTests => setup::wasm_bindgen_tests()?.is_there(tools),
-            Need::WasmPack => setup::wasm_pack().is_there(tools),
-            Need::MdBook => setup::mdbook().is_there(tools),
+            Need::Trunk => setup::trunk().is_installed(tools),
+            Need::WasmBindgen => setup::wasm_bindgen()?.is_installed(tools),
+            Need::WasmBindgenTests => setup::wasm_bindgen_tests()?.is_installed(tools),
+            Need::WasmPack => setup::wasm_pack().is_installed(tools),
+            Need::MdBook => setup::mdbook().is_installed(tools),
             Need::Go => go::has_go(tools),
             Need::Java => Ok(debian::has_java()),
             Need::Hugo => Ok(debian::has_hugo()),
             Need::Chromium => Ok(debian::has_chromium()),
-            Need::OtherBrowsers => Ok(debian::has_other_browsers() && setup::geckodriver().is_there(tools)?),
+            Need::OtherBrowsers => {
+                Ok(debian::has_other_browsers() && setup::geckodriver().is_installed(tools)?)
+            }
             Need::NodePackages => node::has_packages(),
         }
     }
 
     fn install(self, tools: &mut Toolbox) -> Result<()> {
         match self {
-            Need::Target => setup::need_target(tools),
-            Need::Crates => setup::need_crates(tools),
-            Need::Trunk => setup::need_tool(tools, &setup::trunk()),
-            Need::WasmBindgen => setup::need_tool(tools, &setup::wasm_bindgen()?),
-            Need::WasmBindgenTests => setup::need_tool(tools, &setup::wasm_bindgen_tests()?),
-            Need::WasmPack => setup::need_tool(tools, &setup::wasm_pack()),
-            Need::MdBook => setup::need_tool(tools, &setup::mdbook()),
-            Need::Go => go::need_go(tools),
-            Need::Java => debian::need_java(tools),
-            Need::Hugo => debian::need_hugo(tools),
-            Need::Chromium => debian::need_chromium(tools),
-            Need::OtherBrowsers => debian::need_other_browsers(tools),
-            Need::NodePackages => node::need_packages(tools),
+            Need::Target => setup::ensure_target(tools),
+            Need::Crates => setup::ensure_crates(tools),
+            Need::Trunk => setup::ensure_tool(tools, &setup::trunk()),
+            Need::WasmBindgen => setup::ensure_tool(tools, &setup::wasm_bindgen()?),
+            Need::WasmBindgenTests => setup::ensure_tool(tools, &setup::wasm_bindgen_tests()?),
+            Need::WasmPack => setup::ensure_tool(tools, &setup::wasm_pack()),
+            Need::MdBook => setup::ensure_tool(tools, &setup::mdbook()),
+            Need::Go => go::ensure_go(tools),
+            Need::Java => debian::ensure_java(tools),
+            Need::Hugo => debian::ensure_hugo(tools),
+            Need::Chromium => debian::ensure_chromium(tools),
+            Need::OtherBrowsers => debian::ensure_other_browsers(tools),
+            Need::NodePackages => node::ensure_packages(tools),
         }
     }
 }

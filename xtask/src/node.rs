@@ -12,26 +12,26 @@ const LOCK: &str = "tests/page/package-lock.json";
 /// A copy of the lock file, made after installing, records what is installed. File times don't: git sets them at
 /// checkout.
 const STAMP: &str = "tests/page/node_modules/.installed-lock.json";
-const OLDEST: u32 = 18;
+const MIN_MAJOR_VERSION: u32 = 18;
 
 /// Makes sure that a recent Node.js is installed.
-pub fn need_node(tools: &Toolbox) -> Result<()> {
+pub fn ensure_node(tools: &Toolbox) -> Result<()> {
     if run::on_path("node").is_none() {
         debian::install(tools, &["nodejs", "npm"], "Node.js")?;
     }
-    let version = run::answer(tools.command("node").arg("--version")).unwrap_or_default();
+    let version = run::output_of(tools.command("node").arg("--version")).unwrap_or_default();
     match major(&version) {
-        Some(found) if found >= OLDEST => Ok(()),
+        Some(found) if found >= MIN_MAJOR_VERSION => Ok(()),
         _ => Err(format!(
-            "Node.js {OLDEST} or newer is required, but `node --version` prints “{version}”; install a \
+            "Node.js {MIN_MAJOR_VERSION} or newer is required, but `node --version` prints “{version}”; install a \
              newer version from https://nodejs.org and run this command again."
         )),
     }
 }
 
-/// Installs the packages that the release build and the page tests import.
-pub fn need_packages(tools: &Toolbox) -> Result<()> {
-    need_node(tools)?;
+/// Installs the packages that the release build, the page tests and the lints need.
+pub fn ensure_packages(tools: &Toolbox) -> Result<()> {
+    ensure_node(tools)?;
     if has_packages()? {
         return Ok(());
     }
@@ -44,17 +44,17 @@ pub fn need_packages(tools: &Toolbox) -> Result<()> {
         .current_dir(FOLDER)
         .env("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
     run::logged(&mut npm, "installing npm packages", &setup::log("npm")?)?;
-    fs::write(STAMP, lock()?).map_err(|why| format!("can't write {STAMP}: {why}."))
+    fs::write(STAMP, lock()?).map_err(|error| format!("can't write {STAMP}: {error}."))
 }
 
-/// Whether they are installed in the versions of the lock file.
+/// Whether the npm packages are installed in the versions of the lock file.
 pub fn has_packages() -> Result<bool> {
     let wanted = lock()?;
     Ok(fs::read(STAMP).is_ok_and(|installed| installed == wanted))
 }
 
 fn lock() -> Result<Vec<u8>> {
-    fs::read(LOCK).map_err(|why| format!("can't read {LOCK}: {why}; restore it from Git."))
+    fs::read(LOCK).map_err(|error| format!("can't read {LOCK}: {error}; restore it from Git."))
 }
 
 /// The major version: 20 for `v20.1.2`.

@@ -15,22 +15,22 @@ use crate::Result;
 use crate::tally::Tally;
 
 /// Prints a line. Unlike `println!`, it doesn't panic when the output is closed (`… | head`).
-pub fn say(line: &str) {
+pub fn print(line: &str) {
     let _ = writeln!(io::stdout(), "{line}");
 }
 
 /// Prints a line to standard error.
-pub fn complain(line: &str) {
+pub fn print_error(line: &str) {
     let _ = writeln!(io::stderr(), "{line}");
 }
 
 /// Prints an error, starting with a capital letter.
-pub fn report(problem: &str) {
-    complain(&format!("error: {}", capitalised(problem)));
+pub fn report_error(problem: &str) {
+    print_error(&format!("error: {}", capitalized(problem)));
 }
 
-/// A typical duration in seconds or minutes.
-pub fn usual(time: Duration) -> String {
+/// Formats an estimated duration in seconds or minutes.
+pub fn format_estimate(time: Duration) -> String {
     match time.as_secs() {
         seconds @ 0..90 => format!("{seconds} s"),
         seconds => format!("{} min", (seconds + 30) / 60),
@@ -50,34 +50,34 @@ pub fn on_path(program: &str) -> Option<PathBuf> {
 }
 
 /// The standard output of a program; `None` if it is missing or fails.
-pub fn answer(command: &mut Command) -> Option<String> {
+pub fn output_of(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).stderr(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
 /// Starts a program in the background, without output. The step that needs its result reports errors.
-pub fn start_silently(mut command: Command) -> Option<Child> {
+pub fn spawn_silently(mut command: Command) -> Option<Child> {
     command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().ok()
 }
 
 /// Runs a program and shows its output.
 pub fn pass_through(command: &mut Command) -> Result<()> {
-    let status = command.status().map_err(|why| cannot_start(command, &why))?;
-    if status.success() { Ok(()) } else { Err(format!("`{}` failed: {status}.", shown(command))) }
+    let status = command.status().map_err(|error| cannot_start(command, &error))?;
+    if status.success() { Ok(()) } else { Err(format!("`{}` failed: {status}.", command_line(command))) }
 }
 
-/// Runs a program, copies its output to `screen`, and counts the test results in it.
-pub fn counted(command: &mut Command, screen: impl Write + Send + 'static) -> Result<(ExitStatus, Tally)> {
-    read_along(command, screen, Tally::read)
+/// Runs a program, copies its output to `output`, and counts the test results in it.
+pub fn counted(command: &mut Command, output: impl Write + Send + 'static) -> Result<(ExitStatus, Tally)> {
+    tee(command, output, Tally::read)
 }
 
-/// Runs a program, copies its output to `screen`, and collects what `read` finds in its lines.
-pub fn read_along<T: Default + Send + 'static>(
+/// Runs a program, copies its output to `output`, and collects what `read` finds in its lines.
+pub fn tee<T: Default + Send + 'static>(
     command: &mut Command,
-    mut screen: impl Write + Send + 'static,
+    mut output: impl Write + Send + 'static,
     read: impl Fn(&mut T, &str) + Send + 'static,
 ) -> Result<(ExitStatus, T)> {
-    let _ = writeln!(screen, "$ {}", shown(command));
+    let _ = writeln!(output, "$ {}", command_line(command));
     // In a pipe, cargo prints no colors unless told to.
     if io::stdout().is_terminal() {
         command.env("CARGO_TERM_COLOR", "always");
@@ -85,8 +85,8 @@ pub fn read_along<T: Default + Send + 'static>(
     let found = Arc::new(Mutex::new(T::default()));
     let sink = Arc::clone(&found);
     let status = read_lines(command, move |line| {
-        let _ = screen.write_all(line).and_then(|()| screen.flush());
-        let line = without_colours(&String::from_utf8_lossy(line));
+        let _ = output.write_all(line).and_then(|()| output.flush());
+        let line = strip_colors(&String::from_utf8_lossy(line));
         read(&mut sink.lock().unwrap_or_else(PoisonError::into_inner), line.trim());
     })?;
     let found = mem::take(&mut *found.lock().unwrap_or_else(PoisonError::into_inner));
@@ -94,7 +94,7 @@ pub fn read_along<T: Default + Send + 'static>(
 }
 
 /// The line without color codes.
-fn without_colours(line: &str) -> String {
+fn strip_colors(line: &str) -> String {
     let mut plain = String::with_capacity(line.len());
     let mut rest = line.chars();
     while let Some(character) = rest.next() {
@@ -109,14 +109,14 @@ fn without_colours(line: &str) -> String {
 
 /// Runs a long program with its output in a log file. The terminal shows only the latest line.
 pub fn logged(command: &mut Command, what: &str, log: &Path) -> Result<()> {
-    let cannot_write = |why: io::Error| format!("can't write the log {}: {why}.", log.display());
+    let cannot_write = |error: io::Error| format!("can't write the log {}: {error}.", log.display());
     if let Some(folder) = log.parent() {
         fs::create_dir_all(folder).map_err(cannot_write)?;
     }
     let mut file = File::create(log).map_err(cannot_write)?;
-    let begun = Instant::now();
+    let start = Instant::now();
     let is_terminal = io::stdout().is_terminal();
-    say(&format!("{what} …"));
+    print(&format!("{what} …"));
     let status = read_lines(command, move |line| {
         let _ = file.write_all(line);
         if is_terminal {
@@ -129,19 +129,19 @@ pub fn logged(command: &mut Command, what: &str, log: &Path) -> Result<()> {
     if !status.success() {
         return Err(explain_failure(what, log));
     }
-    say(&format!("{what}: done in {} s", begun.elapsed().as_secs()));
+    print(&format!("{what}: done in {} s", start.elapsed().as_secs()));
     Ok(())
 }
 
 /// Passes each line of a program's output and errors to `sink`, in order.
 fn read_lines(command: &mut Command, mut sink: impl FnMut(&[u8]) + Send + 'static) -> Result<ExitStatus> {
-    let no_pipe = |why: io::Error| format!("can't open a pipe: {why}.");
+    let no_pipe = |error: io::Error| format!("can't open a pipe: {error}.");
     let (reader, writer) = io::pipe().map_err(no_pipe)?;
     command.stdin(Stdio::null()).stdout(writer.try_clone().map_err(no_pipe)?).stderr(writer);
     let spawned = command.spawn();
     // Close the command's copies of the pipe, or the reader never reaches the end.
     command.stdout(Stdio::null()).stderr(Stdio::null());
-    let mut child = spawned.map_err(|why| cannot_start(command, &why))?;
+    let mut child = spawned.map_err(|error| cannot_start(command, &error))?;
 
     let (all_read, wait_for_all_read) = mpsc::channel();
     thread::spawn(move || {
@@ -153,7 +153,8 @@ fn read_lines(command: &mut Command, mut sink: impl FnMut(&[u8]) + Send + 'stati
         }
         let _ = all_read.send(());
     });
-    let status = child.wait().map_err(|why| format!("can't wait for `{}`: {why}.", shown(command)))?;
+    let status =
+        child.wait().map_err(|error| format!("can't wait for `{}`: {error}.", command_line(command)))?;
     // A leftover browser may keep the pipe open, so don't wait forever.
     let _ = wait_for_all_read.recv_timeout(Duration::from_secs(5));
     Ok(status)
@@ -161,19 +162,19 @@ fn read_lines(command: &mut Command, mut sink: impl FnMut(&[u8]) + Send + 'stati
 
 fn show_progress(line: &str) {
     let line: String = line.trim().chars().take(76).collect();
-    let mut screen = io::stdout().lock();
-    let _ = write!(screen, "\r\x1b[K{line}").and_then(|()| screen.flush());
+    let mut output = io::stdout().lock();
+    let _ = write!(output, "\r\x1b[K{line}").and_then(|()| output.flush());
 }
 
-fn cannot_start(command: &Command, why: &io::Error) -> String {
-    format!("can't start `{}`: {why}.", command.get_program().display())
+fn cannot_start(command: &Command, error: &io::Error) -> String {
+    format!("can't start `{}`: {error}.", command.get_program().display())
 }
 
 /// The command as you would type it.
-fn shown(command: &Command) -> String {
+fn command_line(command: &Command) -> String {
     let program = Path::new(command.get_program()).file_name().unwrap_or(OsStr::new("?"));
-    let words = std::iter::once(program).chain(command.get_args());
-    words.map(|word| word.to_string_lossy().into_owned()).collect::<Vec<_>>().join(" ")
+    let args = std::iter::once(program).chain(command.get_args());
+    args.map(|arg| arg.to_string_lossy().into_owned()).collect::<Vec<_>>().join(" ")
 }
 
 fn explain_failure(what: &str, log: &Path) -> String {
@@ -207,8 +208,8 @@ pub fn diagnose(log: &str) -> String {
         "enotfound",
         "econnrefused",
     ];
-    let find = |words: &[&str]| {
-        let has = |line: &str| words.iter().any(|word| line.to_lowercase().contains(word));
+    let find = |phrases: &[&str]| {
+        let has = |line: &str| phrases.iter().any(|phrase| line.to_lowercase().contains(phrase));
         log.lines().map(str::trim).rfind(|line| has(line))
     };
     if find(&["no c compiler", "linker `cc` not found"]).is_some() {
@@ -229,20 +230,23 @@ pub fn diagnose(log: &str) -> String {
     }
 }
 
-fn capitalised(sentence: &str) -> String {
-    let mut letters = sentence.chars();
-    letters.next().map_or(String::new(), |first| first.to_uppercase().chain(letters).collect())
+fn capitalized(sentence: &str) -> String {
+    let mut chars = sentence.chars();
+    chars.next().map_or(String::new(), |first| first.to_uppercase().chain(chars).collect())
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{diagnose, usual};
+    use super::{diagnose, format_estimate};
     use std::time::Duration;
 
     #[test]
     fn durations_are_shown_in_seconds_or_minutes() {
-        let shown = |seconds| usual(Duration::from_secs(seconds));
-        assert_eq!([shown(5), shown(89), shown(90), shown(140)], ["5 s", "89 s", "2 min", "2 min"]);
+        let estimate = |seconds| format_estimate(Duration::from_secs(seconds));
+        assert_eq!(
+            [estimate(5), estimate(89), estimate(90), estimate(140)],
+            ["5 s", "89 s", "2 min", "2 min"]
+        );
     }
 
     #[test]

@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use crate::Result;
 use crate::needs::{self, Need};
-use crate::run::{self, say};
+use crate::run::{self, print};
 use crate::setup::{self, Toolbox};
 
 /// Where the served page is built. It is not dist/, so that tests can run at the same time.
@@ -33,18 +33,18 @@ pub struct Options {
 
 impl Options {
     /// Parses the arguments after `serve`.
-    pub fn parse(words: &[&str]) -> Result<Options> {
+    pub fn parse(args: &[&str]) -> Result<Options> {
         let mut options = Options { port: 8080, profile: "serve".to_owned(), release: false, open: false };
-        let mut words = words.iter().flat_map(|word| match word.split_once('=') {
+        let mut args = args.iter().flat_map(|arg| match arg.split_once('=') {
             Some((option, value)) => vec![option, value],
-            None => vec![*word],
+            None => vec![*arg],
         });
-        while let Some(word) = words.next() {
-            match word {
+        while let Some(arg) = args.next() {
+            match arg {
                 "--release" => options.release = true,
-                "--profile" => options.profile = words.next().ok_or("`--profile` needs a name.")?.to_owned(),
+                "--profile" => options.profile = args.next().ok_or("`--profile` needs a name.")?.to_owned(),
                 "--open" => options.open = true,
-                "--port" | "-p" => options.port = port(words.next())?,
+                "--port" | "-p" => options.port = port(args.next())?,
                 other => {
                     return Err(format!(
                         "`serve` has no option `{other}`; it takes --release, --profile NAME, --port N and --open."
@@ -56,39 +56,39 @@ impl Options {
     }
 }
 
-fn port(word: Option<&str>) -> Result<u16> {
-    word.and_then(|word| word.parse().ok())
+fn port(arg: Option<&str>) -> Result<u16> {
+    arg.and_then(|arg| arg.parse().ok())
         .filter(|port| *port > 0)
         .ok_or("`--port` needs a number from 1 to 65535, for example `--port 8081`.".to_owned())
 }
 
 /// Serves the page until interrupted.
 pub fn serve(options: &Options) -> Result<ExitCode> {
-    need_port(options.port)?;
-    setup::need_compiler()?;
+    ensure_port(options.port)?;
+    setup::ensure_compiler()?;
     let mut tools = Toolbox::new();
-    needs::provide(&mut tools, &[Need::Target, Need::Crates])?;
+    needs::install_missing(&mut tools, &[Need::Target, Need::Crates])?;
     // The page compiles while tools are installed. If that fails, trunk's build reports the error.
-    let has_tools = setup::trunk().is_there(&tools)? && setup::wasm_bindgen()?.is_there(&tools)?;
-    let build = || run::start_silently(setup::building_page(&tools, options.release));
-    let mut ahead = if has_tools { None } else { build() };
-    let installed = needs::provide(&mut tools, &needs::TO_BUILD);
-    if let Some(ahead) = &mut ahead {
+    let has_tools = setup::trunk().is_installed(&tools)? && setup::wasm_bindgen()?.is_installed(&tools)?;
+    let build = || run::spawn_silently(setup::build_page_command(&tools, options.release));
+    let mut background = if has_tools { None } else { build() };
+    let installed = needs::install_missing(&mut tools, &needs::TO_BUILD);
+    if let Some(background) = &mut background {
         if installed.is_err() {
-            let _ = ahead.kill();
+            let _ = background.kill();
         } else {
-            say("compiling the page …");
+            print("compiling the page …");
         }
-        let _ = ahead.wait();
+        let _ = background.wait();
     }
     installed?;
-    setup::tidy_up();
+    setup::remove_tool_builds();
 
     // Installing the tools may have taken minutes, so the port may be taken by now.
-    need_port(options.port)?;
+    ensure_port(options.port)?;
     start_announcing(options.port)?;
     let mut trunk = tools.command("trunk");
-    become_trunk(trunk.env(SERVED, "1").args(trunk_arguments(options)))
+    exec_trunk(trunk.env(SERVED, "1").args(trunk_arguments(options)))
 }
 
 /// Removes the page's security policy from the built page if it is served by us, because it blocks the script that reloads
@@ -98,7 +98,7 @@ pub fn allow_reload() -> Result<()> {
         return Ok(());
     };
     let file = Path::new(&folder).join("index.html");
-    let cannot = |why: io::Error| format!("can't change {}: {why}.", file.display());
+    let cannot = |error: io::Error| format!("can't change {}: {error}.", file.display());
     let page = fs::read_to_string(&file).map_err(cannot)?;
     fs::write(&file, without_policy(&page)?).map_err(cannot)
 }
@@ -124,12 +124,12 @@ fn trunk_arguments(options: &Options) -> Vec<String> {
     arguments.into_iter().map(str::to_owned).collect()
 }
 
-fn need_port(port: u16) -> Result<()> {
-    let Err(why) = TcpListener::bind((Ipv4Addr::LOCALHOST, port)) else {
+fn ensure_port(port: u16) -> Result<()> {
+    let Err(error) = TcpListener::bind((Ipv4Addr::LOCALHOST, port)) else {
         return Ok(());
     };
     let other = if port < 65535 { port.max(1023) + 1 } else { 8081 };
-    Err(match why.kind() {
+    Err(match error.kind() {
         ErrorKind::AddrInUse => format!(
             "Port {port} is in use, perhaps by another `cargo xtask serve`; stop that, or use \
              another port: `cargo xtask serve --port {other}`."
@@ -137,41 +137,41 @@ fn need_port(port: u16) -> Result<()> {
         ErrorKind::PermissionDenied => {
             format!("Only root can use port {port}; use another port: `cargo xtask serve --port {other}`.")
         }
-        _ => format!("Port {port} can't be used ({why}); try `cargo xtask serve --port {other}`."),
+        _ => format!("Port {port} can't be used ({error}); try `cargo xtask serve --port {other}`."),
     })
 }
 
 /// Replaces this process with trunk, so that Ctrl-C or a signal stops the server and frees the port.
 #[cfg(unix)]
-fn become_trunk(trunk: &mut Command) -> Result<ExitCode> {
+fn exec_trunk(trunk: &mut Command) -> Result<ExitCode> {
     use std::os::unix::process::CommandExt;
     Err(format!("can't start trunk: {}.", trunk.exec()))
 }
 
 #[cfg(not(unix))]
-fn become_trunk(trunk: &mut Command) -> Result<ExitCode> {
+fn exec_trunk(trunk: &mut Command) -> Result<ExitCode> {
     crate::run::pass_through(trunk).map(|()| ExitCode::SUCCESS)
 }
 
 /// Starts a second process that prints the address when the page is ready, because this process becomes trunk.
 fn start_announcing(port: u16) -> Result<()> {
-    let cannot = |why: io::Error| format!("can't start this program a second time: {why}.");
+    let cannot = |error: io::Error| format!("can't start this program a second time: {error}.");
     let program = env::current_exe().map_err(cannot)?;
-    let words = ["announce".to_owned(), port.to_string(), std::process::id().to_string()];
-    Command::new(program).args(words).stdin(Stdio::null()).spawn().map_err(cannot)?;
+    let args = ["announce".to_owned(), port.to_string(), std::process::id().to_string()];
+    Command::new(program).args(args).stdin(Stdio::null()).spawn().map_err(cannot)?;
     Ok(())
 }
 
 /// Waits until the page is served, then prints its address. Gives up when the parent process ends.
 pub fn announce(port: &str, parent: &str) -> Result<()> {
     let port = self::port(Some(port))?;
-    while parent_lives(parent) {
+    while is_parent_alive(parent) {
         if is_served(port).unwrap_or(false) {
-            say(&format!("\n    Raft Playground: http://127.0.0.1:{port}/"));
+            print(&format!("\n    Raft Playground: http://127.0.0.1:{port}/"));
             if Path::new(FOLDER).join("course.html").exists() {
-                say(&format!("    Example courses: http://127.0.0.1:{port}/course.html"));
+                print(&format!("    Example courses: http://127.0.0.1:{port}/course.html"));
             }
-            say("    The page is rebuilt when a file changes. Press Ctrl-C to stop.\n");
+            print("    The page is rebuilt when a file changes. Press Ctrl-C to stop.\n");
             return Ok(());
         }
         thread::sleep(Duration::from_millis(200));
@@ -180,12 +180,12 @@ pub fn announce(port: &str, parent: &str) -> Result<()> {
 }
 
 #[cfg(unix)]
-fn parent_lives(parent: &str) -> bool {
+fn is_parent_alive(parent: &str) -> bool {
     std::os::unix::process::parent_id().to_string() == parent
 }
 
 #[cfg(not(unix))]
-fn parent_lives(_parent: &str) -> bool {
+fn is_parent_alive(_parent: &str) -> bool {
     true
 }
 
@@ -200,7 +200,7 @@ fn is_served(port: u16) -> io::Result<bool> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Options, need_port, without_policy};
+    use super::{Options, ensure_port, without_policy};
     use std::net::TcpListener;
 
     #[test]
@@ -215,8 +215,8 @@ mod tests {
 
     #[test]
     fn invalid_ports_are_rejected() {
-        for words in [vec!["--port"], vec!["--port", "x"], vec!["--port", "0"], vec!["--prot"]] {
-            assert!(Options::parse(&words).is_err(), "{words:?}");
+        for args in [vec!["--port"], vec!["--port", "x"], vec!["--port", "0"], vec!["--prot"]] {
+            assert!(Options::parse(&args).is_err(), "{args:?}");
         }
     }
 
@@ -232,7 +232,7 @@ mod tests {
     fn a_port_in_use_suggests_another() {
         let taken = TcpListener::bind("127.0.0.1:0").unwrap();
         let port = taken.local_addr().unwrap().port();
-        let problem = need_port(port).unwrap_err();
+        let problem = ensure_port(port).unwrap_err();
         assert!(problem.starts_with(&format!("Port {port} is in use")), "{problem}");
     }
 }

@@ -20,7 +20,7 @@ pub struct Toolbox {
 }
 
 impl Toolbox {
-    /// Only the tools on PATH.
+    /// A toolbox with only the tools on PATH.
     pub fn new() -> Toolbox {
         Toolbox { folders: Vec::new(), variables: Vec::new() }
     }
@@ -52,7 +52,7 @@ impl Toolbox {
     }
 
     /// Puts a folder first on the PATH of all programs that are started later.
-    pub fn prefer(&mut self, folder: PathBuf) {
+    pub fn prepend_to_path(&mut self, folder: PathBuf) {
         if !self.folders.contains(&folder) {
             self.folders.insert(0, folder);
         }
@@ -68,11 +68,11 @@ pub struct PinnedTool {
     /// Whether conda-forge has this version under the name of the program.
     conda: bool,
     /// Whether to compile it without its default features.
-    lean: bool,
+    no_default_features: bool,
 }
 
 impl PinnedTool {
-    /// The folder where it is installed.
+    /// The folder where the tool is installed.
     fn root(&self) -> Result<PathBuf> {
         let name = self.package.rsplit('/').next().unwrap_or_default();
         // Our own tool changes more often than its version.
@@ -83,13 +83,13 @@ impl PinnedTool {
         Ok(cache()?.join("tools").join(format!("{name}-{}{revision}", self.version)))
     }
 
-    /// Whether it comes from crates.io, and not from a folder here.
+    /// Whether the tool comes from crates.io, and not from a folder here.
     fn is_published(&self) -> bool {
         !self.package.contains('/')
     }
 
-    /// Whether it is already installed.
-    pub fn is_there(&self, tools: &Toolbox) -> Result<bool> {
+    /// Whether the tool is on PATH or in the cache, in its pinned version.
+    pub fn is_installed(&self, tools: &Toolbox) -> Result<bool> {
         Ok(self.is_on_path(tools) || self.is_in(&self.root()?))
     }
 
@@ -108,28 +108,35 @@ pub fn trunk() -> PinnedTool {
     tool("trunk", "0.21.14")
 }
 
-/// Generates the JavaScript that loads the wasm. Ours compiles in a third of the time, unless the other is there already.
+/// Generates the JavaScript that loads the wasm. This is `xtask/bindgen`, which compiles in a third of the time, unless
+/// the complete wasm-bindgen is already installed.
 pub fn wasm_bindgen() -> Result<PinnedTool> {
     let complete = wasm_bindgen_tests()?;
     if complete.is_in(&complete.root()?) {
         return Ok(complete);
     }
     let version = wasm_bindgen_version()?;
-    Ok(PinnedTool { program: "wasm-bindgen", version, package: "xtask/bindgen", conda: false, lean: false })
+    Ok(PinnedTool {
+        program: "wasm-bindgen",
+        version,
+        package: "xtask/bindgen",
+        conda: false,
+        no_default_features: false,
+    })
 }
 
-/// The same with the program that runs tests in a browser.
+/// The complete wasm-bindgen, with the runner for tests in a browser.
 pub fn wasm_bindgen_tests() -> Result<PinnedTool> {
     let version = wasm_bindgen_version()?;
     let program = "wasm-bindgen-test-runner";
     // The default features are for websites with HTTPS.
-    Ok(PinnedTool { program, version, package: "wasm-bindgen-cli", conda: false, lean: true })
+    Ok(PinnedTool { program, version, package: "wasm-bindgen-cli", conda: false, no_default_features: true })
 }
 
-/// The tool must have the version of the crate.
+/// The version of the wasm-bindgen crate in Cargo.lock, which the tool must match.
 fn wasm_bindgen_version() -> Result<String> {
     let lock = fs::read_to_string("Cargo.lock")
-        .map_err(|why| format!("can't read Cargo.lock: {why}; restore it from Git."))?;
+        .map_err(|error| format!("can't read Cargo.lock: {error}; restore it from Git."))?;
     locked_version(&lock, "wasm-bindgen").ok_or(
         "Cargo.lock has no version of wasm-bindgen, which the tool must match; restore Cargo.lock \
          from Git."
@@ -145,7 +152,7 @@ pub fn wasm_pack() -> PinnedTool {
 /// Builds books from Markdown. The page tests put a playground into one.
 pub fn mdbook() -> PinnedTool {
     // The tests don't need its server and search, which take the longest to compile.
-    PinnedTool { lean: true, ..tool("mdbook", "0.5.2") }
+    PinnedTool { no_default_features: true, ..tool("mdbook", "0.5.2") }
 }
 
 /// Controls Firefox.
@@ -154,15 +161,21 @@ pub fn geckodriver() -> PinnedTool {
 }
 
 fn tool(name: &'static str, version: &str) -> PinnedTool {
-    PinnedTool { program: name, version: version.to_owned(), package: name, conda: true, lean: false }
+    PinnedTool {
+        program: name,
+        version: version.to_owned(),
+        package: name,
+        conda: true,
+        no_default_features: false,
+    }
 }
 
 /// Installs Rust's standard library for wasm.
-pub fn need_target(tools: &Toolbox) -> Result<()> {
+pub fn ensure_target(tools: &Toolbox) -> Result<()> {
     if has_target(tools) {
         return Ok(());
     }
-    need_rustup(&format!("Rust's {WASM} target"))?;
+    ensure_rustup(&format!("Rust's {WASM} target"))?;
     let what = format!("installing Rust's {WASM} target");
     run::logged(tools.command("rustup").args(["target", "add", WASM]), &what, &log("target")?)
 }
@@ -170,25 +183,25 @@ pub fn need_target(tools: &Toolbox) -> Result<()> {
 /// Whether Rust's standard library for wasm is installed.
 pub fn has_target(tools: &Toolbox) -> bool {
     let libraries = ["--print", "target-libdir", "--target", WASM];
-    run::answer(tools.command("rustc").args(libraries)).is_some_and(|folder| Path::new(&folder).is_dir())
+    run::output_of(tools.command("rustc").args(libraries)).is_some_and(|folder| Path::new(&folder).is_dir())
 }
 
 /// Installs a component of the Rust toolchain, such as clippy, unless `cargo COMMAND` works.
-pub fn need_component(tools: &Toolbox, component: &str, command: &str) -> Result<()> {
+pub fn ensure_component(tools: &Toolbox, component: &str, command: &str) -> Result<()> {
     if has_component(tools, command) {
         return Ok(());
     }
-    need_rustup(component)?;
+    ensure_rustup(component)?;
     let add = ["component", "add", component];
     run::logged(tools.command("rustup").args(add), &format!("installing {component}"), &log(component)?)
 }
 
 fn has_component(tools: &Toolbox, command: &str) -> bool {
-    run::answer(tools.cargo().args([command, "--version"])).is_some()
+    run::output_of(tools.cargo().args([command, "--version"])).is_some()
 }
 
 /// Downloads all crates in Cargo.lock, because trunk and wasm-pack build offline.
-pub fn need_crates(tools: &Toolbox) -> Result<()> {
+pub fn ensure_crates(tools: &Toolbox) -> Result<()> {
     if has_crates(tools) {
         return Ok(());
     }
@@ -198,24 +211,24 @@ pub fn need_crates(tools: &Toolbox) -> Result<()> {
 
 /// Whether all crates in Cargo.lock are downloaded.
 pub fn has_crates(tools: &Toolbox) -> bool {
-    run::answer(tools.cargo().args(["fetch", "--locked", "--offline"])).is_some()
+    run::output_of(tools.cargo().args(["fetch", "--locked", "--offline"])).is_some()
 }
 
 /// The command that compiles and lints all native tests and programs. Cargo enables the features that tests need only when
 /// it builds a test, so building both at once compiles the shared crates only once.
-pub fn building_tests(tools: &Toolbox) -> Command {
+pub fn build_tests_command(tools: &Toolbox) -> Command {
     let mut build = tools.cargo();
-    linting(&mut build).args(["build", "--locked", "--workspace", "--tests", "--bins"]);
+    with_clippy(&mut build).args(["build", "--locked", "--workspace", "--tests", "--bins"]);
     build
 }
 
 /// Lets clippy compile the project's crates. Unlike `cargo clippy`, the result can run, so lints and tests share a build.
-pub fn linting(cargo: &mut Command) -> &mut Command {
+pub fn with_clippy(cargo: &mut Command) -> &mut Command {
     cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver")
 }
 
 /// The command that compiles the page's program like trunk, so that trunk can reuse the result.
-pub fn building_page(tools: &Toolbox, for_release: bool) -> Command {
+pub fn build_page_command(tools: &Toolbox, for_release: bool) -> Command {
     let mut build = tools.cargo();
     build.args(["build", "--quiet", "--locked", "--target", WASM, "--bin", "playground"]);
     // The profiles set in index.html.
@@ -224,7 +237,7 @@ pub fn building_page(tools: &Toolbox, for_release: bool) -> Command {
 }
 
 /// Checks that there is a C compiler, which Rust needs for linking.
-pub fn need_compiler() -> Result<()> {
+pub fn ensure_compiler() -> Result<()> {
     // The same list as in xtask/cc, which cargo uses as the linker.
     let found = ["cc", "gcc", "clang"].iter().any(|compiler| run::on_path(compiler).is_some());
     if found { Ok(()) } else { Err(run::NO_COMPILER.to_owned()) }
@@ -235,7 +248,7 @@ pub fn log(name: &str) -> Result<PathBuf> {
     Ok(cache()?.join("log").join(name).with_extension("log"))
 }
 
-fn need_rustup(what: &str) -> Result<()> {
+fn ensure_rustup(what: &str) -> Result<()> {
     match run::on_path("rustup") {
         Some(_) => Ok(()),
         None => Err(format!(
@@ -247,7 +260,7 @@ fn need_rustup(what: &str) -> Result<()> {
 }
 
 /// Installs a tool if it is missing, and adds it to the PATH of later commands.
-pub fn need_tool(tools: &mut Toolbox, tool: &PinnedTool) -> Result<()> {
+pub fn ensure_tool(tools: &mut Toolbox, tool: &PinnedTool) -> Result<()> {
     if tool.is_on_path(tools) {
         return Ok(());
     }
@@ -264,7 +277,7 @@ pub fn need_tool(tools: &mut Toolbox, tool: &PinnedTool) -> Result<()> {
             tool.version
         ));
     }
-    tools.prefer(root.join("bin"));
+    tools.prepend_to_path(root.join("bin"));
     Ok(())
 }
 
@@ -274,7 +287,7 @@ fn fetch_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
     let is_published = tool.is_published();
     let conda = tool.conda.then(|| conda::install(tools, &format!("{program}={version}"), root)).flatten();
     let binstall = || {
-        run::answer(tools.cargo().args(["binstall", "-V"]))?;
+        run::output_of(tools.cargo().args(["binstall", "-V"]))?;
         let mut binstall = tools.cargo();
         // Don't let it compile: `compile_tool` is faster.
         binstall.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
@@ -282,21 +295,22 @@ fn fetch_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
         Some(binstall)
     };
     let what = format!("downloading {program} {version}");
-    let mut ways = conda.into_iter().chain(is_published.then(binstall).flatten()).peekable();
-    if is_published && ways.peek().is_none() {
+    let mut installers = conda.into_iter().chain(is_published.then(binstall).flatten()).peekable();
+    if is_published && installers.peek().is_none() {
         let helpers = if tool.conda { "conda, micromamba or cargo-binstall" } else { "cargo-binstall" };
-        run::say(&format!(
+        run::print(&format!(
             "{program} has to be compiled. To save that time, install {helpers}, or {program} {version} itself, for \
              example with brew."
         ));
     }
     let log = log(&format!("{program}-download"))?;
-    let is_fetched = ways.any(|mut way| run::logged(&mut way, &what, &log).is_ok() && tool.is_in(root));
+    let is_fetched =
+        installers.any(|mut command| run::logged(&mut command, &what, &log).is_ok() && tool.is_in(root));
     is_fetched.then_some(()).ok_or(format!("{program} {version} can't be downloaded."))
 }
 
 fn compile_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
-    need_compiler()?;
+    ensure_compiler()?;
     let mut install = tools.cargo();
     if run::on_path("nice").is_some() {
         // The page may compile at the same time. It takes longer, so it goes first.
@@ -322,7 +336,7 @@ fn compile_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
         // As in xtask/bindgen.
         install.args(["--config", "profile.dev.package.walrus.opt-level=1"]);
     }
-    install.args(tool.lean.then_some("--no-default-features"));
+    install.args(tool.no_default_features.then_some("--no-default-features"));
     install.arg("--root").arg(root);
     // All tools share a directory, so that common crates compile once and an interrupted installation can
     // continue.
@@ -333,7 +347,7 @@ fn compile_tool(tools: &Toolbox, tool: &PinnedTool, root: &Path) -> Result<()> {
 
 /// Deletes the files from compiling the tools. They are large and no longer needed, unless another command is compiling
 /// a tool right now.
-pub fn tidy_up() {
+pub fn remove_tool_builds() {
     if let Ok(cache) = cache() {
         let build = cache.join("build");
         // If nothing was compiled, there is nothing to delete.
@@ -350,12 +364,12 @@ fn is_in_use(build: &Path) -> bool {
 }
 
 fn has_version(mut program: Command, version: &str) -> bool {
-    run::answer(program.arg("--version")).is_some_and(|answer| names_version(&answer, version))
+    run::output_of(program.arg("--version")).is_some_and(|output| reports_version(&output, version))
 }
 
-/// Whether an answer such as `trunk 0.21.14`, `mdbook v0.5.4` or `wasm-bindgen 0.2.126 (…)` has this version.
-fn names_version(answer: &str, version: &str) -> bool {
-    answer.split_whitespace().nth(1).map(|word| word.trim_start_matches('v')) == Some(version)
+/// Whether output such as `trunk 0.21.14`, `mdbook v0.5.4` or `wasm-bindgen 0.2.126 (…)` has this version.
+fn reports_version(output: &str, version: &str) -> bool {
+    output.split_whitespace().nth(1).map(|word| word.trim_start_matches('v')) == Some(version)
 }
 
 /// The version of a package in a Cargo.lock file.
@@ -366,9 +380,10 @@ fn locked_version(lock: &str, package: &str) -> Option<String> {
     Some(version.trim_end_matches('"').to_owned())
 }
 
+/// The folder for installed tools and their logs.
 pub fn cache() -> Result<PathBuf> {
-    let given = env::var_os("XDG_CACHE_HOME").map(PathBuf::from).filter(|path| path.is_absolute());
-    given
+    let configured = env::var_os("XDG_CACHE_HOME").map(PathBuf::from).filter(|path| path.is_absolute());
+    configured
         .or_else(|| Some(env::home_dir()?.join(".cache")))
         .map(|folder| folder.join("raft-playground"))
         .ok_or("There is no home directory for the tools; set HOME or XDG_CACHE_HOME.".to_owned())
@@ -376,7 +391,7 @@ pub fn cache() -> Result<PathBuf> {
 
 #[cfg(test)]
 mod tests {
-    use super::{is_in_use, locked_version, names_version};
+    use super::{is_in_use, locked_version, reports_version};
     use std::{env, fs, process};
 
     #[test]
@@ -393,11 +408,11 @@ mod tests {
 
     #[test]
     fn a_tool_must_have_exactly_the_required_version() {
-        assert!(names_version("trunk 0.21.14", "0.21.14"));
-        assert!(names_version("mdbook v0.5.4", "0.5.4"));
-        assert!(names_version("wasm-bindgen 0.2.126 (abc)", "0.2.126"));
-        assert!(!names_version("wasm-bindgen 0.2.12", "0.2.126"));
-        assert!(!names_version("", "0.2.126"));
+        assert!(reports_version("trunk 0.21.14", "0.21.14"));
+        assert!(reports_version("mdbook v0.5.4", "0.5.4"));
+        assert!(reports_version("wasm-bindgen 0.2.126 (abc)", "0.2.126"));
+        assert!(!reports_version("wasm-bindgen 0.2.12", "0.2.126"));
+        assert!(!reports_version("", "0.2.126"));
     }
 
     #[test]

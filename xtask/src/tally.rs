@@ -50,8 +50,8 @@ impl Sum for Tally {
 /// The number before a word: 12 for `passed` in `ok. 12 passed; 0 failed`.
 fn number_before(line: &str, word: &str) -> usize {
     let words: Vec<&str> = line.split([' ', ';']).filter(|word| !word.is_empty()).collect();
-    let at = words.iter().position(|found| *found == word).unwrap_or(0);
-    at.checked_sub(1).and_then(|before| words[before].parse().ok()).unwrap_or(0)
+    let index = words.iter().position(|found| *found == word).unwrap_or(0);
+    index.checked_sub(1).and_then(|before| words[before].parse().ok()).unwrap_or(0)
 }
 
 #[cfg(test)]

@@ -1,4 +1,15 @@
 //! Runs the tests and checks in parts and adds up the results.
+//!
+//! `.ci/run` runs `cargo xtask test` and then `cargo xtask test release`, and prints the sum.
+//!
+//! * A part whose tool is missing fails and names the tool, so that no test is skipped unnoticed.
+//! * Clippy compiles the native tests, so that the lints need no build of their own. A plain `cargo test` compiles them
+//!   again.
+//! * Slow native tests, and those that need Go or Java, are marked `#[ignore]`, and only `test release` runs them. Tests
+//!   whose names start with `instructions` run only on request.
+//! * `test` runs the page tests in `DEBUG` (`tests/page/run.mjs`) in a debug build. `test release` runs all others in the
+//!   page as it ships, and briefly each command that the README names (`tests/page/commands.test.mjs`).
+//! * With `BUILT_PAGE=dist`, commands use the page in that folder instead of building it.
 
 use std::env;
 use std::io::{self, Write};
@@ -9,11 +20,11 @@ use crate::Result;
 use crate::dist;
 use crate::lab;
 use crate::needs::{self, Need};
-use crate::run::{self, say, usual};
+use crate::run::{self, format_estimate, print};
 use crate::setup::{self, Toolbox, WASM};
 use crate::tally::Tally;
 
-/// The variable that has the folder of a page that is already built, for the page tests and the commands that use one.
+/// The environment variable with the folder of a page that is already built, for the page tests and the commands that use one.
 pub const BUILT_PAGE: &str = "BUILT_PAGE";
 const XTASK: [&str; 2] = ["--manifest-path", "xtask/Cargo.toml"];
 
@@ -24,53 +35,65 @@ struct TestPart {
     /// What it checks, in a few words.
     about: &'static str,
     /// How many seconds it takes on two cores if only the parts before it have run.
-    usual: u64,
+    typical_seconds: u64,
     needs: &'static [Need],
     run: fn(&mut Toolbox) -> Result<Tally>,
 }
 
 /// The parts of `cargo xtask test`. The fast ones come first, so that simple mistakes show up early.
 const PARTS: [TestPart; 7] = [
-    TestPart { name: "format", about: "code formatting (cargo fmt)", usual: 5, needs: &[], run: format },
+    TestPart {
+        name: "format",
+        about: "code formatting (cargo fmt)",
+        typical_seconds: 5,
+        needs: &[],
+        run: format,
+    },
     TestPart {
         name: "clippy",
         about: "lints, while compiling the native tests",
-        usual: 220,
+        typical_seconds: 220,
         needs: &[],
         run: clippy,
     },
     TestPart {
         name: "native",
         about: "the native tests, except slow ones",
-        usual: 110,
+        typical_seconds: 110,
         needs: &[],
         run: native,
     },
-    TestPart { name: "doctest", about: "examples in the documentation", usual: 5, needs: &[], run: doctest },
+    TestPart {
+        name: "doctest",
+        about: "examples in the documentation",
+        typical_seconds: 5,
+        needs: &[],
+        run: doctest,
+    },
     TestPart {
         name: "clippy-wasm",
         about: "lints for the page as wasm",
-        usual: 90,
+        typical_seconds: 90,
         needs: &[],
         run: clippy_wasm,
     },
     TestPart {
         name: "browser",
         about: "tests in a browser (wasm-pack)",
-        usual: 25,
+        typical_seconds: 25,
         needs: &[Need::Chromium, Need::WasmPack, Need::WasmBindgenTests],
         run: browser,
     },
     TestPart {
         name: "page",
         about: "the main tests of the page, in a debug build (Playwright)",
-        usual: 70,
+        typical_seconds: 70,
         needs: &[Need::Chromium, Need::NodePackages, Need::Trunk, Need::WasmBindgen],
         run: page,
     },
 ];
 
-/// How many of them `cargo xtask test quick` runs.
+/// How many of the first `PARTS` `cargo xtask test quick` runs.
 const QUICK: usize = 3;
 
 /// The parts of `cargo xtask test release`. The page compiles while the first ones run.
@@ -78,22 +101,28 @@ const RELEASE: [TestPart; 4] = [
     TestPart {
         name: "doc",
         about: "the documentation builds without warnings",
-        usual: 50,
+        typical_seconds: 50,
         needs: &[],
         run: doc,
     },
     TestPart {
         name: "slow",
         about: "the slow native tests, and those with Go and Java",
-        usual: 250,
+        typical_seconds: 250,
         needs: &[Need::Go, Need::Java],
         run: slow,
     },
-    TestPart { name: "swarm", about: "random faults break nothing", usual: 15, needs: &[], run: swarm },
+    TestPart {
+        name: "swarm",
+        about: "random faults break nothing",
+        typical_seconds: 15,
+        needs: &[],
+        run: swarm,
+    },
     TestPart {
         name: "shipped",
         about: "the other tests of the page, as it ships, and the README's commands",
-        usual: 650,
+        typical_seconds: 650,
         needs: &[
             Need::Chromium,
             Need::NodePackages,
@@ -133,38 +162,39 @@ pub fn test(names: &[&str]) -> Result<ExitCode> {
     let parts = choose(names)?;
     let mut tools = Toolbox::new();
     // It compiles the tests.
-    setup::need_component(&tools, "clippy", "clippy")?;
-    needs::provide(&mut tools, &[Need::Target, Need::Crates])?;
-    let time = Duration::from_secs(parts.iter().map(|part| part.usual).sum());
-    say(&format!("This takes about {} on two cores, and less the next time.", usual(time)));
+    setup::ensure_component(&tools, "clippy", "clippy")?;
+    needs::install_missing(&mut tools, &[Need::Target, Need::Crates])?;
+    let time = Duration::from_secs(parts.iter().map(|part| part.typical_seconds).sum());
+    print(&format!("This takes about {} on two cores, and less the next time.", format_estimate(time)));
     // Installing tools, and the end of a build, leave a core idle. Each part repeats its build, and reports any error.
     let has = |name| parts.iter().any(|part| part.name == name);
-    let mut ahead = Vec::new();
+    let mut background = Vec::new();
     if has("clippy") && has("browser") {
-        ahead.extend([setup::building_tests(&tools), building_wasm_tests(&tools)]);
+        background.extend([setup::build_tests_command(&tools), build_wasm_tests_command(&tools)]);
     }
     if has("shipped") && env::var_os(BUILT_PAGE).is_none() {
-        ahead.push(dist::building(&tools));
+        background.push(dist::build_command(&tools));
     }
-    let ahead: Vec<Child> = ahead.into_iter().filter_map(run::start_silently).collect();
+    let background: Vec<Child> = background.into_iter().filter_map(run::spawn_silently).collect();
     let mut all_needs = Vec::new();
     for need in parts.iter().flat_map(|part| part.needs) {
         if !all_needs.contains(need) {
             all_needs.push(*need);
         }
     }
-    if let Err(problem) = needs::provide(&mut tools, &all_needs) {
+    if let Err(problem) = needs::install_missing(&mut tools, &all_needs) {
         // Only the parts that need the missing tool fail.
-        run::report(&problem);
+        run::report_error(&problem);
     }
     let count = parts.len();
-    let attempts = parts.into_iter().enumerate();
-    let outcomes: Vec<TestPartResult> =
-        attempts.map(|(done, part)| attempt(part, &format!("{} of {count}", done + 1), &mut tools)).collect();
-    for mut build in ahead {
+    let numbered = parts.into_iter().enumerate();
+    let outcomes: Vec<TestPartResult> = numbered
+        .map(|(done, part)| run_part(part, &format!("{} of {count}", done + 1), &mut tools))
+        .collect();
+    for mut build in background {
         let _ = build.wait();
     }
-    setup::tidy_up();
+    setup::remove_tool_builds();
     Ok(report(&outcomes))
 }
 
@@ -192,39 +222,40 @@ fn choose(names: &[&str]) -> Result<Vec<&'static TestPart>> {
     })
 }
 
-fn attempt(part: &'static TestPart, place: &str, tools: &mut Toolbox) -> TestPartResult {
-    let time = usual(Duration::from_secs(part.usual));
-    say(&format!("\n== {} ({place}, usually {time}): {}", part.name, part.about));
-    let begun = Instant::now();
-    let tally =
-        needs::provide(tools, part.needs).and_then(|()| (part.run)(tools)).unwrap_or_else(|problem| {
-            run::report(&problem);
+fn run_part(part: &'static TestPart, position: &str, tools: &mut Toolbox) -> TestPartResult {
+    let time = format_estimate(Duration::from_secs(part.typical_seconds));
+    print(&format!("\n== {} ({position}, usually {time}): {}", part.name, part.about));
+    let start = Instant::now();
+    let tally = needs::install_missing(tools, part.needs).and_then(|()| (part.run)(tools)).unwrap_or_else(
+        |problem| {
+            run::report_error(&problem);
             Tally::check(false)
-        });
-    let time = begun.elapsed();
-    say(&format!("== {}: {}", part.name, shown(tally, time)));
+        },
+    );
+    let time = start.elapsed();
+    print(&format!("== {}: {}", part.name, summary(tally, time)));
     TestPartResult { part: part.name, tally, time }
 }
 
 fn report(outcomes: &[TestPartResult]) -> ExitCode {
-    say("");
+    print("");
     for TestPartResult { part, tally, time } in outcomes {
         let mark = if tally.failed == 0 { "ok    " } else { "FAILED" };
-        say(&format!("{mark} {part:<12} {}", shown(*tally, *time)));
+        print(&format!("{mark} {part:<12} {}", summary(*tally, *time)));
     }
     let sum: Tally = outcomes.iter().map(|outcome| outcome.tally).sum();
     let time = outcomes.iter().map(|outcome| outcome.time).sum::<Duration>();
-    say(&format!("total  {:.1} s\n", time.as_secs_f64()));
-    say(&format!("{} passed, {} failed", sum.passed, sum.failed));
+    print(&format!("total  {:.1} s\n", time.as_secs_f64()));
+    print(&format!("{} passed, {} failed", sum.passed, sum.failed));
     if sum.failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-fn shown(tally: Tally, time: Duration) -> String {
+fn summary(tally: Tally, time: Duration) -> String {
     format!("{} passed, {} failed, {:.1} s", tally.passed, tally.failed, time.as_secs_f64())
 }
 
 fn format(tools: &mut Toolbox) -> Result<Tally> {
-    setup::need_component(tools, "rustfmt", "fmt")?;
+    setup::ensure_component(tools, "rustfmt", "fmt")?;
     let format = ["fmt", "--all", "--check"];
     let folders = [".", "xtask", "xtask/bindgen", "xtask/split"];
     folders.into_iter().map(|folder| check(tools.cargo().args(format).current_dir(folder))).sum()
@@ -232,24 +263,25 @@ fn format(tools: &mut Toolbox) -> Result<Tally> {
 
 /// Compiles all native tests, so that the other parts only run them.
 fn clippy(tools: &mut Toolbox) -> Result<Tally> {
-    Ok(lint(&mut setup::building_tests(tools))? + lint(tools.cargo().args(["test", "--no-run"]).args(XTASK))?)
+    Ok(lint(&mut setup::build_tests_command(tools))?
+        + lint(tools.cargo().args(["test", "--no-run"]).args(XTASK))?)
 }
 
 fn clippy_wasm(tools: &mut Toolbox) -> Result<Tally> {
-    lint(&mut building_wasm_tests(tools))
+    lint(&mut build_wasm_tests_command(tools))
 }
 
 /// The build that wasm-pack begins with.
-fn building_wasm_tests(tools: &Toolbox) -> Command {
+fn build_wasm_tests_command(tools: &Toolbox) -> Command {
     let mut build = tools.cargo();
-    setup::linting(&mut build).args(["build", "--tests", "--target", WASM]);
+    setup::with_clippy(&mut build).args(["build", "--tests", "--target", WASM]);
     build
 }
 
-/// Compiles with clippy. A warning doesn't stop the build, but fails the check.
+/// Compiles with Clippy. A warning doesn't stop the build, but fails the check.
 fn lint(build: &mut Command) -> Result<Tally> {
     let is_warning = |found: &mut bool, line: &str| *found |= line.starts_with("warning");
-    let (status, warned) = run::read_along(setup::linting(build), io::stdout(), is_warning)?;
+    let (status, warned) = run::tee(setup::with_clippy(build), io::stdout(), is_warning)?;
     Ok(Tally::check(status.success() && !warned))
 }
 
@@ -266,14 +298,14 @@ fn doctest(tools: &mut Toolbox) -> Result<Tally> {
 }
 
 fn cargo_test(tools: &Toolbox, options: &[&str]) -> Result<Tally> {
-    count(setup::linting(tools.cargo().args(["test", "--workspace", "--no-fail-fast"]).args(options)))
+    count(setup::with_clippy(tools.cargo().args(["test", "--workspace", "--no-fail-fast"]).args(options)))
 }
 
 fn doc(tools: &mut Toolbox) -> Result<Tally> {
     check(tools.cargo().args(["doc", "--workspace", "--no-deps"]).env("RUSTDOCFLAGS", "--deny warnings"))
 }
 
-/// 2,000 seeds without a failure count as one test, and 300 long ones as another.
+/// Runs the swarm. 2,000 seeds without a failure count as one test, and 300 long ones as another.
 fn swarm(tools: &mut Toolbox) -> Result<Tally> {
     let lab = build_lab(tools)?;
     let swarm =
@@ -283,27 +315,28 @@ fn swarm(tools: &mut Toolbox) -> Result<Tally> {
 
 /// The path of the lab program. The debug build of the tests is fast enough, and avoids another build.
 fn build_lab(tools: &Toolbox) -> Result<String> {
-    run::pass_through(setup::building_tests(tools).arg("--quiet"))?;
+    run::pass_through(setup::build_tests_command(tools).arg("--quiet"))?;
     Ok(run::target_directory().join("debug/lab").to_string_lossy().into_owned())
 }
 
 fn browser(tools: &mut Toolbox) -> Result<Tally> {
-    count(setup::linting(tools.command("wasm-pack").args(["test", "--headless", "--chrome"])))
+    count(setup::with_clippy(tools.command("wasm-pack").args(["test", "--headless", "--chrome"])))
 }
 
-/// With the profile and the compiler of `browser`, trunk has little left to compile.
+/// Runs the main page tests in a debug build. With the profile and the compiler of `browser`, trunk has little left to
+/// compile.
 fn page(tools: &mut Toolbox) -> Result<Tally> {
     let folder = run::target_directory().join("tested-site");
     let mut trunk = tools.command("trunk");
     trunk.args(["build", "--offline=true", "--skip-version-check", "--dist"]).arg(&folder);
-    run::pass_through(setup::linting(&mut trunk))?;
+    run::pass_through(setup::with_clippy(&mut trunk))?;
     count(page_tests(tools, "--debug")?.env(BUILT_PAGE, folder))
 }
 
 fn shipped(tools: &mut Toolbox) -> Result<Tally> {
     let lab_for_node = lab::build_for_node(tools, false)?;
     let linted = lint(&mut dist::splitter(tools, "build"))?;
-    crate::need_page(tools)?;
+    crate::ensure_page(tools)?;
     let mut tests = page_tests(tools, "--release")?;
     // Otherwise the README's commands would build the page again while other tests use it.
     tests.env(BUILT_PAGE, env::var_os(BUILT_PAGE).unwrap_or("dist".into()));
@@ -324,27 +357,27 @@ fn check(command: &mut Command) -> Result<Tally> {
 
 /// Runs a command that prints how many tests passed and failed.
 fn count(command: &mut Command) -> Result<Tally> {
-    count_on(command, io::stdout())
+    count_with_output(command, io::stdout())
 }
 
-/// A command that fails without reporting a failed test, for example because it doesn't compile, counts as one
-/// failure.
-fn count_on(command: &mut Command, screen: impl Write + Send + 'static) -> Result<Tally> {
-    let (status, tally) = run::counted(command, screen)?;
+/// Runs a command, copies its output, and counts its test results. A command that fails without reporting a failed test,
+/// for example because it doesn't compile, counts as one failure.
+fn count_with_output(command: &mut Command, output: impl Write + Send + 'static) -> Result<Tally> {
+    let (status, tally) = run::counted(command, output)?;
     let failed_uncounted = !status.success() && tally.failed == 0;
     Ok(tally + Tally { passed: 0, failed: usize::from(failed_uncounted) })
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{PARTS, RELEASE, choose, count_on};
+    use super::{PARTS, RELEASE, choose, count_with_output};
     use crate::tally::Tally;
     use std::io;
     use std::process::Command;
 
     fn counted(script: &str) -> Tally {
         // Not printed, or xtask would count this output as test results.
-        count_on(Command::new("sh").args(["-c", script]), io::sink()).unwrap()
+        count_with_output(Command::new("sh").args(["-c", script]), io::sink()).unwrap()
     }
 
     #[test]
