@@ -15,7 +15,7 @@ export const fetchFile = (name) => fetch(ADDRESSES[name]);
  * Loads the first file of the program, which downloads its other parts when it needs them.
  *
  * @param {number} again the number of panics so far
- * @returns {Promise<object>} the exports of src/element.rs
+ * @returns {Promise<Record<string, Function>>} the exports of src/element.rs
  */
 export async function load(again = 0) {
   const { href } = ADDRESSES["playground.js"];

@@ -1,5 +1,6 @@
 // Loads the program from the page itself. The single file has this instead of files.js (xtask/one_file.mjs).
 
+// @ts-expect-error: xtask/one_file.mjs generates this module.
 import createProgram from "./playground.js";
 
 export { SANDBOX } from "./addresses.js";

@@ -75,7 +75,12 @@ export function startWithParts(initSync, { module, parts }) {
  */
 export const loaderOf = (names) => async (callback, data) => {
   const modules = Promise.all(source ? names.map(compileOnce) : []);
-  const isLinked = await Promise.all([modules, loadStyle()]).then(([all]) => all.forEach(link)).then(() => true, () => false);
+  const isLinked = await Promise.all([modules, loadStyle()])
+    .then(([all]) => all.forEach(link))
+    .then(
+      () => true,
+      () => false,
+    );
   firstFile.__indirect_function_table.get(callback)(data, isLinked);
 };
 

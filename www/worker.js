@@ -1,10 +1,17 @@
-// Does long work beside the page (src/app/helper.rs).
+// Runs long computations off the main thread (src/app/worker.rs).
 import { load } from "./files.js";
 
 const program = load();
 
-/** The page hears only of errors that are thrown outside a promise. */
-const report = (error) => setTimeout(() => { throw error; });
+/**
+ * Rethrows an error outside a promise: only then does the page get an `error` event.
+ *
+ * @param {unknown} error
+ */
+const report = (error) =>
+  setTimeout(() => {
+    throw error;
+  });
 program.catch(report);
 
 addEventListener("message", ({ data }) => program.then(({ work }) => work(data)).then(postMessage, report));

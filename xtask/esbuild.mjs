@@ -42,12 +42,24 @@ export async function bundle(folder, entry, { modules = {}, isWhole = false, opt
     name: "modules",
     setup(build) {
       build.onResolve({ filter: /./ }, ({ kind, path, resolveDir }) =>
-        (kind === "dynamic-import" && !isWhole) || options?.external?.includes(path) ? { external: true } : { path: resolve(resolveDir, path) });
+        (kind === "dynamic-import" && !isWhole) || options?.external?.includes(path)
+          ? { external: true }
+          : { path: resolve(resolveDir, path) },
+      );
       build.onLoad({ filter: /./ }, ({ path }) => (nameOf(path) in modules ? { contents: modules[nameOf(path)] } : undefined));
     },
   };
   const { outputFiles, metafile } = await esbuild.build({
-    ...COMMON, format: "esm", logOverride: QUIET, ...options, absWorkingDir: root, entryPoints: [entry], bundle: true, plugins: [plugin], write: false, metafile: true,
+    ...COMMON,
+    format: "esm",
+    logOverride: QUIET,
+    ...options,
+    absWorkingDir: root,
+    entryPoints: [entry],
+    bundle: true,
+    plugins: [plugin],
+    write: false,
+    metafile: true,
   });
   return { code: outputFiles[0].text.replace(/\bimport\((?!")/g, `import(${UNTOUCHED}`), inputs: Object.keys(metafile.inputs) };
 }

@@ -23,8 +23,10 @@ export async function oneFile(dist, files, modules) {
       ...modules,
       "files.js": 'export * from "./one-file.js";',
       "playground.js": `export default () => { ${program.code}; return program; };`,
-      "write/files.js": text("write/files.js").replace(/new URL\("\.\/([^"]+)", import\.meta\.url\)/g, (_, name) =>
-        `"data:application/gzip;base64,${packed(readFileSync(join(dist, "write", name)))}"`),
+      "write/files.js": text("write/files.js").replace(
+        /new URL\("\.\/([^"]+)", import\.meta\.url\)/g,
+        (_, name) => `"data:application/gzip;base64,${packed(readFileSync(join(dist, "write", name)))}"`,
+      ),
     },
   });
   // At the end, so that the first picture does not wait for it.

@@ -11,7 +11,17 @@ import { asScript, bundle, minifyStyle } from "./esbuild.mjs";
 import { oneFile } from "./one_file.mjs";
 
 /** The scripts that pages and other scripts load by their address. */
-const ENTRIES = ["raft-playground.js", "prose.js", "frame.js", "host.js", "files.js", "worker.js", "homework.js", "check.js", "write/view.js"];
+const ENTRIES = [
+  "raft-playground.js",
+  "prose.js",
+  "frame.js",
+  "host.js",
+  "files.js",
+  "worker.js",
+  "homework.js",
+  "check.js",
+  "write/view.js",
+];
 const STYLES = ["playground.css", "panels.css"];
 /** The style of the first picture. */
 const FIRST_STYLE = /(?<=<template id="poster">\s*<style>)[^]*?(?=<\/style>)/;
@@ -30,7 +40,11 @@ function write(name, content) {
 }
 
 /** @param {(string | Buffer)[]} contents */
-const digest = (contents) => contents.reduce((hash, content) => hash.update(content), createHash("sha256")).digest("hex").slice(0, 12);
+const digest = (contents) =>
+  contents
+    .reduce((hash, content) => hash.update(content), createHash("sha256"))
+    .digest("hex")
+    .slice(0, 12);
 
 /**
  * Each import's name ends in 16 random digits, which don't compress. A counter of the same length does, and saves 4 KB.
@@ -58,7 +72,9 @@ async function program() {
   const version = digest([first, ...others]).slice(0, 6);
   /** @param {string} stem */
   const nameOf = (stem) => `playground-${stem.replace(/^split_/, "").replace("_", "-")}.${version}.wasm`;
-  const loaders = Object.entries(parts).map(([part, stems]) => `export const __wasm_split_load_${part} = loaderOf(${JSON.stringify(stems.map(nameOf))});`);
+  const loaders = Object.entries(parts).map(
+    ([part, stems]) => `export const __wasm_split_load_${part} = loaderOf(${JSON.stringify(stems.map(nameOf))});`,
+  );
   const modules = {
     "bindgen.js": glue,
     "__wasm_split.js": `import { loaderOf } from "./parts.js";\n${loaders.join("\n")}`,
@@ -118,4 +134,4 @@ const how = { modules: { "addresses.js": addresses + sandbox }, options: { exter
 const entries = await Promise.all(ENTRIES.map((entry) => bundle(dist, entry, how)));
 const replaced = [script, ...entries].flatMap(({ inputs }) => inputs);
 for (const name of [...replaced, ...STYLES, "tools.css", "playground_bg.wasm", "one-file.js"]) rmSync(join(dist, name), { force: true });
-ENTRIES.forEach((entry, index) => write(entry, entries[index].code));
+for (const [index, entry] of ENTRIES.entries()) write(entry, entries[index].code);

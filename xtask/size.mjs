@@ -18,13 +18,23 @@ const parts = JSON.parse(readFileSync(join(split, "parts.json"), "utf8"));
 /** @type {[string, string[]][]} */
 const rows = [
   ["first file", [join(app, "playground_bg.wasm")]],
-  ["page, scripts, styles", [join(dist, "index.html"), join(dist, "raft-playground.js"), join(app, "playground.js"), join(app, "panels.css")]],
+  [
+    "page, scripts, styles",
+    [join(dist, "index.html"), join(dist, "raft-playground.js"), join(app, "playground.js"), join(app, "panels.css")],
+  ],
   ["+ styles of the parts", [join(app, "playground-tools.css")]],
-  ...Object.entries(parts).map(([part, stems]) => /** @type {[string, string[]]} */ ([`+ ${part}`, stems.map((stem) => join(split, `${stem}.wasm`))])),
-  ["scripts of Write Raft", [join(app, "playground-sandbox.js"), ...readdirSync(join(dist, "write")).map((name) => join(dist, "write", name))]],
+  ...Object.entries(parts).map(
+    ([part, stems]) => /** @type {[string, string[]]} */ ([`+ ${part}`, stems.map((stem) => join(split, `${stem}.wasm`))]),
+  ),
+  [
+    "scripts of Write Raft",
+    [join(app, "playground-sandbox.js"), ...readdirSync(join(dist, "write")).map((name) => join(dist, "write", name))],
+  ],
 ];
 const paths = [...new Set(rows.flatMap(([, files]) => files))];
-const sizes = new Map(await Promise.all(paths.map(async (path) => /** @type {const} */ ([path, (await compress(readFileSync(path))).length]))));
+const sizes = new Map(
+  await Promise.all(paths.map(async (path) => /** @type {const} */ ([path, (await compress(readFileSync(path))).length]))),
+);
 
 console.log("With Brotli. A part counts with all that it shares with other parts.");
 for (const [name, files] of [...rows, /** @type {const} */ (["everything", paths])]) {

@@ -55,7 +55,10 @@ function xtask(line, env = {}) {
 }
 
 test("the README names every command that is tested here", () => {
-  assert.deepEqual(Object.keys(BRIEFLY).filter((begin) => !NAMED.some((line) => line.startsWith(begin))), []);
+  assert.deepEqual(
+    Object.keys(BRIEFLY).filter((begin) => !NAMED.some((line) => line.startsWith(begin))),
+    [],
+  );
 });
 
 for (const line of NAMED.filter((line) => !TESTED_ELSEWHERE.test(line))) {

@@ -7,12 +7,16 @@ const { open, stop } = await start();
 after(stop);
 
 const drop = (page, bytes, name = "mine.raft") =>
-  look(page, (root, [bytes, name]) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
-    const app = root.querySelector(".app");
-    app.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true, composed: true }));
-  }, [[...bytes], name]);
+  look(
+    page,
+    (root, [bytes, name]) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([new Uint8Array(bytes)], name));
+      const app = root.querySelector(".app");
+      app.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true, composed: true }));
+    },
+    [[...bytes], name],
+  );
 
 test("a file is read in UTF-16 and with old line ends, and rejected in an unknown encoding", async () => {
   const { page, errors, close } = await open("?seed=1&paused");

@@ -11,7 +11,10 @@ test("a new visitor sees an election and its reason within ten seconds, at the d
   const { page, errors, close } = await open("?seed=1");
   await pass(page, 10_000);
   await page.locator('[data-role="leader"]').waitFor();
-  await page.getByText(/becomes leader of term/).first().waitFor();
+  await page
+    .getByText(/becomes leader of term/)
+    .first()
+    .waitFor();
   assert.match(await page.locator(".why").innerText(), /§5\.2/);
   assert.deepEqual(errors, []);
   await close();

@@ -39,7 +39,9 @@ for (const { name, viewport, presents = false, ...least } of SCREENS) {
 for (const { name, viewport, presents, ...least } of SCREENS.filter(({ presents }) => !presents)) {
   test(`the start page, the pages for audiences and the list of finished lessons fit ${name}`, async () => {
     const { page, close } = await open("", { viewport, firstVisit: true });
-    const done = LESSONS.slice(0, 5).map((lesson) => `done ${lesson}\n`).join("");
+    const done = LESSONS.slice(0, 5)
+      .map((lesson) => `done ${lesson}\n`)
+      .join("");
     await page.evaluate((done) => (localStorage["raft-playground progress"] = `raft-progress 1\n${done}`), done);
     await page.reload();
     await ready(page);

@@ -9,12 +9,18 @@ after(stop);
 /** Where everything is that can be clicked on the stage, in the card, and below. */
 const places = (page) =>
   look(page, (root) =>
-    [...root.querySelectorAll(".columns, .server .body, .tools button, .card button, .quiz button, .bottom button, [role=tab]")].map((one) => {
-      const { x, y, width, height } = one.getBoundingClientRect();
-      return [x, y, x + width, y + height].map(Math.round);
-    }));
+    [...root.querySelectorAll(".columns, .server .body, .tools button, .card button, .quiz button, .bottom button, [role=tab]")].map(
+      (one) => {
+        const { x, y, width, height } = one.getBoundingClientRect();
+        return [x, y, x + width, y + height].map(Math.round);
+      },
+    ),
+  );
 
-for (const [width, height] of [[1280, 800], [390, 844]]) {
+for (const [width, height] of [
+  [1280, 800],
+  [390, 844],
+]) {
   test(`at ${width} pixels a notice moves nothing, covers nothing that is needed next, and goes with the next thing`, async () => {
     const { page, errors, close } = await open("?seed=1&speed=1", { viewport: { width, height } });
     await aLeader(page);

@@ -17,7 +17,7 @@ const DEBUG = ["logs", "time", "why", "partition", "verbs", "message", "crash", 
 const LONG = ["commands", "layout", "write", "npm", "recipes", "axe", "course", "write_exercises", "share", "phone", "scorm", "walk"];
 const FILES_TOGETHER = 3;
 /** Far longer than any files take, even on a busy machine: one that waits in vain must not stop the others. */
-const LONGEST_MS = 900_000;
+const TIMEOUT_MS = 900_000;
 const ONE_PROCESS = "--in-this-process";
 
 const [how, ...rest] = process.argv.slice(2);
@@ -30,7 +30,9 @@ function nameOf(file) {
 
 function group(isDebug) {
   const folder = fileURLToPath(new URL(".", import.meta.url));
-  const all = readdirSync(folder).filter((file) => file.endsWith(".test.mjs")).map(nameOf);
+  const all = readdirSync(folder)
+    .filter((file) => file.endsWith(".test.mjs"))
+    .map(nameOf);
   return (isDebug ? DEBUG : all.filter((name) => !DEBUG.includes(name))).map((name) => `${folder}${name}.test.mjs`);
 }
 
@@ -61,7 +63,7 @@ async function runAll(files) {
 async function run(files, browser) {
   const begun = performance.now();
   const args = ["--test-reporter=spec", fileURLToPath(import.meta.url), ONE_PROCESS, ...files];
-  const tests = spawn(process.execPath, args, { env: { ...process.env, SHARED_BROWSER: browser }, timeout: LONGEST_MS });
+  const tests = spawn(process.execPath, args, { env: { ...process.env, SHARED_BROWSER: browser }, timeout: TIMEOUT_MS });
   const printed = [];
   for (const stream of [tests.stdout, tests.stderr]) stream.on("data", (bytes) => printed.push(bytes));
   const status = await new Promise((resolve) => tests.on("close", resolve));

@@ -8,7 +8,6 @@ const HOUR_US = 3_600_000_000;
 const { open, stop } = await start();
 after(stop);
 
-
 test("the page follows a pointer along an hour of events, and returns to the same state", async () => {
   const { page, errors, close } = await open("?seed=7&servers=3&speed=10&load=1000");
   await page.evaluate(() => document.querySelector("raft-playground").seek("3600s"));

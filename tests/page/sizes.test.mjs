@@ -11,7 +11,10 @@ import { newPage, ready, start } from "./visit.mjs";
 const { site, browser, stop } = await start();
 after(stop);
 
-site.pages.set("/a-course.html", '<script type="module" src="raft-playground.js"></script><raft-playground scenario="log-figure-8"></raft-playground>');
+site.pages.set(
+  "/a-course.html",
+  '<script type="module" src="raft-playground.js"></script><raft-playground scenario="log-figure-8"></raft-playground>',
+);
 const sizes = new Map();
 
 /** The kilobytes of a file of the site, with Brotli. */
@@ -23,10 +26,15 @@ function sizeOf(path) {
 for (const [what, path, limit, done] of [
   ["a lesson in a course page", "a-course.html", 550, ready],
   ["a link to a lesson", "?scenario=log-figure-8", 550, ready],
-  ["Learn Raft", "", 550, async (page) => {
-    await page.getByText("Learn Raft", { exact: true }).click();
-    await page.getByRole("button", { name: /^Next/ }).waitFor();
-  }],
+  [
+    "Learn Raft",
+    "",
+    550,
+    async (page) => {
+      await page.getByText("Learn Raft", { exact: true }).click();
+      await page.getByRole("button", { name: /^Next/ }).waitFor();
+    },
+  ],
   ["the first exercise of Write Raft with its servers", "?write=1", 950, (page) => page.locator(".servers.there").waitFor()],
 ]) {
   test(`${what} takes at most ${limit} KB`, async () => {
@@ -45,22 +53,47 @@ for (const [what, path, limit, done] of [
 
 /** Modules and crates that only parts use. */
 const OF_PARTS = [
-  "raft_playground::features::parts", "incident", "planner", "trace", "trials", "explore", "swarm", "guests", "catch", "sim::trace",
-  "sim::world::replay::mistakes", "lessons::practice", "lessons::search", "homework::class", "homework::workbook", "homework::check",
+  "raft_playground::features::parts",
+  "incident",
+  "planner",
+  "trace",
+  "trials",
+  "explore",
+  "swarm",
+  "guests",
+  "catch",
+  "sim::trace",
+  "sim::world::replay::mistakes",
+  "lessons::practice",
+  "lessons::search",
+  "homework::class",
+  "homework::workbook",
+  "homework::check",
 ];
 /** What the first file needs of a part: to declare, copy, compare and drop its commands and values, and to ask for it. */
-const DECLARATIONS = /drop_in_place|Command::(control|group)\b| as core::(clone::Clone|cmp::PartialEq)|Trace::has_decisions|__wasm_split|::(functions|work|runs|show_guests)::\{\{closure/;
+const DECLARATIONS =
+  /drop_in_place|Command::(control|group)\b| as core::(clone::Clone|cmp::PartialEq)|Trace::has_decisions|__wasm_split|::(functions|work|runs|show_guests)::\{\{closure/;
 /** The linker merges equal functions under any of their names, and only very short ones are equal. */
 const MAX_MERGED_BYTES = 100;
 
-const foreign = (functions) => functions
-  .filter(([bytes, name]) => MAX_MERGED_BYTES < bytes && !DECLARATIONS.test(name) && OF_PARTS.some((path) => new RegExp(`(^|[< ])${path}::`).test(name)))
-  .map(([, name]) => name);
+const foreign = (functions) =>
+  functions
+    .filter(
+      ([bytes, name]) =>
+        MAX_MERGED_BYTES < bytes && !DECLARATIONS.test(name) && OF_PARTS.some((path) => new RegExp(`(^|[< ])${path}::`).test(name)),
+    )
+    .map(([, name]) => name);
 
 test("the first file has no code of a part", () => {
   const listing = readFileSync(resolve(process.env.CARGO_TARGET_DIR ?? "target", "parts/first-file.tsv"), "utf8");
-  const functions = listing.trim().split("\n").map((line) => line.split("\t"));
-  assert.ok(functions.some(([, name]) => name.startsWith("raft::server::Server::step")), "the names can be read");
+  const functions = listing
+    .trim()
+    .split("\n")
+    .map((line) => line.split("\t"));
+  assert.ok(
+    functions.some(([, name]) => name.startsWith("raft::server::Server::step")),
+    "the names can be read",
+  );
   assert.deepEqual(foreign(functions), []);
   assert.equal(foreign([[900, "incident::infer::incident"]]).length, 1, "a part's function would be found");
 });
@@ -69,5 +102,8 @@ test("the first file has the text of no lesson", () => {
   const app = `${DIST}${versionOf(DIST)}/`;
   const [first, lessons] = [readFileSync(`${app}playground_bg.wasm`), readdirSync(`${app}lessons`)];
   assert.ok(100 < lessons.length);
-  assert.deepEqual(lessons.filter((name) => first.includes(readFileSync(`${app}lessons/${name}`))), []);
+  assert.deepEqual(
+    lessons.filter((name) => first.includes(readFileSync(`${app}lessons/${name}`))),
+    [],
+  );
 });

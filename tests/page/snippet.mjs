@@ -21,8 +21,7 @@ export async function openSnippet(browser, site, form, snippet) {
     frame,
     errors,
     state: () => frame.evaluate(() => document.querySelector("raft-playground").state),
-    comesTo: (digest) =>
-      until(frame, (digest) => document.querySelector("raft-playground")?.state?.digest === digest, digest),
+    comesTo: (digest) => until(frame, (digest) => document.querySelector("raft-playground")?.state?.digest === digest, digest),
     says: (words) => frame.locator(".notice", { hasText: words }).first().waitFor(),
     close,
   };

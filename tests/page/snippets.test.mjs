@@ -25,7 +25,11 @@ for (const name of files) {
     await until(opened.frame, isAt, now ?? snippet.match(/pin=(?:"|)1-[0-9a-f]{16}-(S\d+-t\d+-c\d+)/)[1]);
     // The notice about the pin may appear a little after the moment is reached.
     if (told || now) await opened.says(told ?? "Raft Playground has changed since");
-    else assert.deepEqual((await opened.state()).notices.filter((words) => !words.includes("You opened a shared moment")), []);
+    else
+      assert.deepEqual(
+        (await opened.state()).notices.filter((words) => !words.includes("You opened a shared moment")),
+        [],
+      );
     assert.deepEqual(opened.errors, []);
     await opened.close();
   });

@@ -8,7 +8,11 @@ test("`:has()` looks only for classes, so that a new message does not make the b
     const text = await readFile(new URL(`../../www/${file}`, import.meta.url), "utf8");
     const looked = [...text.matchAll(/:has\(([^()]*[(]?)/g)].map(([, looked]) => looked);
     assert.ok(looked.length > 0, file);
-    assert.deepEqual(looked.filter((one) => /[[:*]/.test(one)), [], file);
+    assert.deepEqual(
+      looked.filter((one) => /[[:*]/.test(one)),
+      [],
+      file,
+    );
   }
 });
 

@@ -34,16 +34,24 @@ test("recorded actions give the same digest in the terminal", async () => {
   for (const line of ["request set x 1", "until a leader", "wait 20ms"]) {
     await page.keyboard.type(line);
     await page.keyboard.press("Enter");
-    await shows(page, (root, line) => {
-      const newest = root.querySelector(".answers > div");
-      return newest?.className === "done" && newest.textContent.includes(line);
-    }, line);
+    await shows(
+      page,
+      (root, line) => {
+        const newest = root.querySelector(".answers > div");
+        return newest?.className === "done" && newest.textContent.includes(line);
+      },
+      line,
+    );
   }
   const here = await state(page);
   assert.ok(here.leader && 1 < here.branches.length);
 
   await page.locator('[data-control="what-i-did"]').click();
-  await page.locator(".scenario").getByText(/request +set x 1/).first().waitFor();
+  await page
+    .locator(".scenario")
+    .getByText(/request +set x 1/)
+    .first()
+    .waitFor();
   const { name, bytes } = await saved(page, () => control(page, "save-what-i-did").click());
   assert.match(name, /what-i-did\.raft$/);
   assert.match(bytes.toString("utf8"), /^seed +5\noption +load-interval 250ms/m);

@@ -7,12 +7,20 @@ const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const SESSIONS = "tests/released/links.json";
 const HALF = "half of ";
 
-const inFolder = (folder, end) => readdirSync(ROOT + folder).filter((name) => name.endsWith(end)).map((name) => `${folder}/${name}`);
+const inFolder = (folder, end) =>
+  readdirSync(ROOT + folder)
+    .filter((name) => name.endsWith(end))
+    .map((name) => `${folder}/${name}`);
 
 /** The names of all files. A session is named after its place in the list of released links. */
 export function names() {
   const sessions = JSON.parse(readFileSync(ROOT + SESSIONS, "utf8")).map((_, at) => `${SESSIONS}#${at}`);
-  const whole = [...inFolder("scenarios", ".raft"), ...inFolder("scenarios/regressions", ".raft"), ...inFolder("tests/trace", ".jsonl"), ...sessions];
+  const whole = [
+    ...inFolder("scenarios", ".raft"),
+    ...inFolder("scenarios/regressions", ".raft"),
+    ...inFolder("tests/trace", ".jsonl"),
+    ...sessions,
+  ];
   return [...whole, ...whole.map((name) => HALF + name)];
 }
 
@@ -29,5 +37,12 @@ export async function bytesOf(name) {
 /** Every statement of the lessons. */
 export function statements() {
   const texts = inFolder("scenarios", ".raft").map((name) => readFileSync(ROOT + name, "utf8"));
-  return [...new Set(texts.flatMap((text) => text.split("\n")).map((line) => line.trim()).filter(Boolean))];
+  return [
+    ...new Set(
+      texts
+        .flatMap((text) => text.split("\n"))
+        .map((line) => line.trim())
+        .filter(Boolean),
+    ),
+  ];
 }
