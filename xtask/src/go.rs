@@ -13,6 +13,7 @@ use crate::setup::{self, Toolbox};
 const VERSION: &str = "1.25.10";
 /// The oldest usable Go is 1.21.
 const MIN_MINOR_VERSION: u32 = 21;
+const BROKEN: &str = "Go doesn't work; install it from https://go.dev and set GO to its path.";
 
 /// Installs Go unless a recent one is on PATH. The tests find it on PATH and in GO. Debian's is often too old.
 pub fn ensure_go(tools: &mut Toolbox) -> Result<()> {
@@ -20,13 +21,17 @@ pub fn ensure_go(tools: &mut Toolbox) -> Result<()> {
         let what = format!("downloading Go {VERSION}");
         run::logged(&mut download(tools)?, &what, &setup::log("go")?)?;
     }
-    let program =
-        program(tools)?.ok_or("Go doesn't work; install it from https://go.dev and set GO to its path.")?;
+    let program = program(tools)?.ok_or(BROKEN)?;
     if let Some(folder) = Path::new(&program).parent().filter(|folder| folder.is_absolute()) {
         tools.prepend_to_path(folder.to_owned());
     }
     tools.set("GO", program);
     Ok(())
+}
+
+/// The `go` command that `ensure_go` has found or installed.
+pub fn command(tools: &Toolbox) -> Result<Command> {
+    Ok(tools.command(&program(tools)?.ok_or(BROKEN)?))
 }
 
 /// The command that installs Go in our folder: from conda-forge, or else from go.dev.

@@ -17,11 +17,14 @@ mod dist;
 mod go;
 mod lab;
 mod lessons;
+mod lint;
 mod needs;
 mod node;
+mod python;
 mod run;
 mod serve;
 mod setup;
+mod sources;
 mod tally;
 mod test;
 mod walk;
@@ -59,8 +62,9 @@ Serve, test, measure and release Raft Playground
                            check the completion codes of a class (cargo xtask check-codes --help)
   cargo xtask test         run the lints, the native tests, and the page in Chromium
   cargo xtask test release run all other tests, with the page as it ships
-  cargo xtask test quick   run only the lints and the native tests; use it before a commit
+  cargo xtask test quick   run only Rust's lints and the native tests; use it before a commit
   cargo xtask test PART…   run only these parts (listed below)
+  cargo xtask fmt          format Rust, JavaScript, Python and Go
   cargo xtask dist [--url URL] [--npm] [--scorm[=LESSON,…]]
                            build the page for release into dist/ and print its size
                              --url  the address where you will host it, for links and previews
@@ -113,6 +117,7 @@ fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
             ..,
         ] => lab::forward(&Toolbox::new(), caller, args),
         ["test", parts @ ..] => test::test(parts),
+        ["fmt"] => exit_code(lint::format(&mut Toolbox::new())),
         ["dist", options @ ..] => exit_code(dist::dist(&mut Toolbox::new(), &dist::Options::parse(options)?)),
         ["measure", parts @ ..] => exit_code(measure(&mut Toolbox::new(), parts)),
         ["browsers", options @ ..] => exit_code(browsers(&mut Toolbox::new(), options)),

@@ -37,8 +37,10 @@ pub enum Need {
     Chromium,
     /// Firefox and WebKit, with their drivers.
     OtherBrowsers,
-    /// The packages that the page tests import.
+    /// The npm packages for the page tests and the lints.
     NodePackages,
+    /// Checks the crates that we depend on.
+    CargoDeny,
 }
 
 /// The tools to build the page.
@@ -89,11 +91,11 @@ impl Need {
             Need::NodePackages => 15,
             Need::Go | Need::Java => 20,
             Need::Chromium | Need::OtherBrowsers => 35,
-            Need::Trunk | Need::WasmPack | Need::MdBook if conda::is_installed() => 5,
+            Need::Trunk | Need::WasmPack | Need::MdBook | Need::CargoDeny if conda::is_installed() => 5,
             Need::WasmBindgen => 35,
             Need::WasmBindgenTests => 75,
             Need::WasmPack | Need::MdBook => 120,
-            Need::Trunk => 300,
+            Need::Trunk | Need::CargoDeny => 300,
         })
     }
 
@@ -106,6 +108,7 @@ impl Need {
             Need::WasmBindgenTests => setup::wasm_bindgen_tests()?.is_installed(tools),
             Need::WasmPack => setup::wasm_pack().is_installed(tools),
             Need::MdBook => setup::mdbook().is_installed(tools),
+            Need::CargoDeny => setup::cargo_deny().is_installed(tools),
             Need::Go => go::has_go(tools),
             Need::Java => Ok(debian::has_java()),
             Need::Hugo => Ok(debian::has_hugo()),
@@ -126,6 +129,7 @@ impl Need {
             Need::WasmBindgenTests => setup::ensure_tool(tools, &setup::wasm_bindgen_tests()?),
             Need::WasmPack => setup::ensure_tool(tools, &setup::wasm_pack()),
             Need::MdBook => setup::ensure_tool(tools, &setup::mdbook()),
+            Need::CargoDeny => setup::ensure_tool(tools, &setup::cargo_deny()),
             Need::Go => go::ensure_go(tools),
             Need::Java => debian::ensure_java(tools),
             Need::Hugo => debian::ensure_hugo(tools),

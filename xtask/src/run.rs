@@ -66,12 +66,18 @@ pub fn pass_through(command: &mut Command) -> Result<()> {
     if status.success() { Ok(()) } else { Err(format!("`{}` failed: {status}.", command_line(command))) }
 }
 
-/// Runs a program, copies its output to `output`, and counts the test results in it.
+/// Runs a command that counts as one test.
+pub fn check(command: &mut Command) -> Result<Tally> {
+    let (status, _) = counted(command, io::stdout())?;
+    Ok(Tally::check(status.success()))
+}
+
+/// Runs a program, copies what it prints to `output`, and counts the test results in it.
 pub fn counted(command: &mut Command, output: impl Write + Send + 'static) -> Result<(ExitStatus, Tally)> {
     tee(command, output, Tally::read)
 }
 
-/// Runs a program, copies its output to `output`, and collects what `read` finds in its lines.
+/// Runs a program, copies what it prints to `output`, and collects what `read` finds in its lines.
 pub fn tee<T: Default + Send + 'static>(
     command: &mut Command,
     mut output: impl Write + Send + 'static,

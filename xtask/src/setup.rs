@@ -155,6 +155,11 @@ pub fn mdbook() -> PinnedTool {
     PinnedTool { no_default_features: true, ..tool("mdbook", "0.5.2") }
 }
 
+/// Checks the licenses, sources and duplicates of crates.
+pub fn cargo_deny() -> PinnedTool {
+    tool("cargo-deny", "0.19.0")
+}
+
 /// Controls Firefox.
 pub fn geckodriver() -> PinnedTool {
     tool("geckodriver", "0.37.1")
@@ -363,7 +368,8 @@ fn is_in_use(build: &Path) -> bool {
         .is_ok_and(|lock| matches!(lock.try_lock(), Err(fs::TryLockError::WouldBlock)))
 }
 
-fn has_version(mut program: Command, version: &str) -> bool {
+/// Whether the program runs and reports this version.
+pub fn has_version(mut program: Command, version: &str) -> bool {
     run::output_of(program.arg("--version")).is_some_and(|output| reports_version(&output, version))
 }
 

@@ -19,8 +19,9 @@ use std::time::{Duration, Instant};
 use crate::Result;
 use crate::dist;
 use crate::lab;
+use crate::lint;
 use crate::needs::{self, Need};
-use crate::run::{self, format_estimate, print};
+use crate::run::{self, check, format_estimate, print};
 use crate::setup::{self, Toolbox, WASM};
 use crate::tally::Tally;
 
@@ -41,7 +42,7 @@ struct TestPart {
 }
 
 /// The parts of `cargo xtask test`. The fast ones come first, so that simple mistakes show up early.
-const PARTS: [TestPart; 7] = [
+const PARTS: [TestPart; 9] = [
     TestPart {
         name: "format",
         about: "code formatting (cargo fmt)",
@@ -62,6 +63,20 @@ const PARTS: [TestPart; 7] = [
         typical_seconds: 110,
         needs: &[],
         run: native,
+    },
+    TestPart {
+        name: "exceptions",
+        about: "the list of unchecked files has not grown",
+        typical_seconds: 1,
+        needs: &[],
+        run: |_| lint::exceptions(),
+    },
+    TestPart {
+        name: "javascript",
+        about: "formatting, lints (Biome) and types (TypeScript) of JavaScript",
+        typical_seconds: 5,
+        needs: &[Need::NodePackages],
+        run: lint::javascript,
     },
     TestPart {
         name: "doctest",
@@ -97,7 +112,7 @@ const PARTS: [TestPart; 7] = [
 const QUICK: usize = 3;
 
 /// The parts of `cargo xtask test release`. The page compiles while the first ones run.
-const RELEASE: [TestPart; 4] = [
+const RELEASE: [TestPart; 7] = [
     TestPart {
         name: "doc",
         about: "the documentation builds without warnings",
@@ -111,6 +126,27 @@ const RELEASE: [TestPart; 4] = [
         typical_seconds: 250,
         needs: &[Need::Go, Need::Java],
         run: slow,
+    },
+    TestPart {
+        name: "go",
+        about: "formatting (gofmt) and lints (go vet) of Go",
+        typical_seconds: 5,
+        needs: &[Need::Go],
+        run: lint::go,
+    },
+    TestPart {
+        name: "python",
+        about: "formatting, lints (Ruff) and types (mypy) of Python",
+        typical_seconds: 1,
+        needs: &[],
+        run: lint::python,
+    },
+    TestPart {
+        name: "deny",
+        about: "licenses, sources and duplicates of crates (cargo deny)",
+        typical_seconds: 3,
+        needs: &[Need::CargoDeny],
+        run: lint::deny,
     },
     TestPart {
         name: "swarm",
@@ -257,8 +293,8 @@ fn summary(tally: Tally, time: Duration) -> String {
 fn format(tools: &mut Toolbox) -> Result<Tally> {
     setup::ensure_component(tools, "rustfmt", "fmt")?;
     let format = ["fmt", "--all", "--check"];
-    let folders = [".", "xtask", "xtask/bindgen", "xtask/split"];
-    folders.into_iter().map(|folder| check(tools.cargo().args(format).current_dir(folder))).sum()
+    let checks = lint::WORKSPACES.map(|folder| check(tools.cargo().args(format).current_dir(folder)));
+    checks.into_iter().sum::<Result<Tally>>().map(lint::with_format_hint)
 }
 
 /// Compiles all native tests, so that the other parts only run them.
@@ -347,12 +383,6 @@ fn page_tests(tools: &Toolbox, group: &str) -> Result<Command> {
     let mut node = tools.command("node");
     node.args(["tests/page/run.mjs", group]).env(lab::BUILT, build_lab(tools)?);
     Ok(node)
-}
-
-/// Runs a command that counts as one test.
-fn check(command: &mut Command) -> Result<Tally> {
-    let (status, _) = run::counted(command, io::stdout())?;
-    Ok(Tally::check(status.success()))
 }
 
 /// Runs a command that prints how many tests passed and failed.

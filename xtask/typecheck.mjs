@@ -1,0 +1,36 @@
+// Checks the types of these files like `tsc --checkJs --strict`, with the globals of a browser or of Node.js.
+//
+//     node xtask/typecheck.mjs browser|node FILE…
+//
+// Unlike tsc, it reports no errors in the files that they import, which may be exceptions (xtask/unchecked.txt).
+import { createRequire } from "node:module";
+import { fileURLToPath } from "node:url";
+
+const PACKAGES = fileURLToPath(new URL("../tests/page/node_modules/", import.meta.url));
+/** @type {typeof import("typescript")} */
+const ts = createRequire(PACKAGES)("typescript");
+
+/** @type {Record<string, import("typescript").CompilerOptions>} */
+const GLOBALS = {
+  browser: { lib: ["lib.es2023.d.ts", "lib.dom.d.ts", "lib.dom.iterable.d.ts", "lib.dom.asynciterable.d.ts"], types: [] },
+  node: { lib: ["lib.es2023.d.ts"], types: ["node"], typeRoots: [`${PACKAGES}@types`], paths: { "*": [`${PACKAGES}*`] } },
+};
+
+const [platform, ...files] = process.argv.slice(2);
+const program = ts.createProgram(files, {
+  allowJs: true,
+  checkJs: true,
+  strict: true,
+  noEmit: true,
+  target: ts.ScriptTarget.ES2023,
+  module: ts.ModuleKind.ESNext,
+  moduleResolution: ts.ModuleResolutionKind.Bundler,
+  ...GLOBALS[platform],
+});
+const sources = files.flatMap((file) => program.getSourceFile(file) ?? []);
+const errors = [
+  ...program.getOptionsDiagnostics(),
+  ...sources.flatMap((source) => [...program.getSyntacticDiagnostics(source), ...program.getSemanticDiagnostics(source)]),
+];
+process.stdout.write(ts.formatDiagnostics(errors, ts.createCompilerHost({})));
+process.exitCode = errors.length === 0 ? 0 : 1;
