@@ -17,7 +17,8 @@ const GLOBALS = {
 };
 
 const [platform, ...files] = process.argv.slice(2);
-const program = ts.createProgram(files, {
+/** @type {import("typescript").CompilerOptions} */
+const options = {
   allowJs: true,
   checkJs: true,
   strict: true,
@@ -26,11 +27,15 @@ const program = ts.createProgram(files, {
   module: ts.ModuleKind.ESNext,
   moduleResolution: ts.ModuleResolutionKind.Bundler,
   ...GLOBALS[platform],
-});
+};
+const host = ts.createCompilerHost(options);
+// As tsc does: the comments of the type libraries take long to parse.
+host.jsDocParsingMode = ts.JSDocParsingMode.ParseForTypeErrors;
+const program = ts.createProgram(files, options, host);
 const sources = files.flatMap((file) => program.getSourceFile(file) ?? []);
 const errors = [
   ...program.getOptionsDiagnostics(),
   ...sources.flatMap((source) => [...program.getSyntacticDiagnostics(source), ...program.getSemanticDiagnostics(source)]),
 ];
-process.stdout.write(ts.formatDiagnostics(errors, ts.createCompilerHost({})));
+process.stdout.write(ts.formatDiagnostics(errors, host));
 process.exitCode = errors.length === 0 ? 0 : 1;

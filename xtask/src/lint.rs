@@ -110,6 +110,7 @@ fn gofmt(tools: &mut Toolbox) -> Result<Command> {
 }
 
 /// Vets the package in a folder. `go vet` takes only whole packages, so its findings in exceptions are filtered out.
+/// It finds nothing else in a package in which an exception doesn't compile.
 fn vet(tools: &Toolbox, folder: &Path, exceptions: &[String]) -> Result<Tally> {
     // With a list of files, it also works outside a module.
     let entries = folder.read_dir().map_err(|error| format!("can't read {}: {error}.", folder.display()))?;

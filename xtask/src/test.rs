@@ -25,7 +25,7 @@ use crate::run::{self, check, format_estimate, print};
 use crate::setup::{self, Toolbox, WASM};
 use crate::tally::Tally;
 
-/// The environment variable with the folder of a page that is already built, for the page tests and the commands that use one.
+/// The environment variable with the folder of a built page, for the page tests and the commands that use one.
 pub const BUILT_PAGE: &str = "BUILT_PAGE";
 const XTASK: [&str; 2] = ["--manifest-path", "xtask/Cargo.toml"];
 
