@@ -1,14 +1,17 @@
 //! Reads logs, which may be compressed.
 
-use std::io::Read;
+use std::io::{ErrorKind, Read};
 
-use miniz_oxide::inflate::stream::{InflateState, inflate};
-use miniz_oxide::{DataFormat, MZFlush, MZStatus};
+use flate2::bufread::MultiGzDecoder;
 
 use crate::machine::Machine;
 
-/// The most bytes of an unpacked log.
-const MAX: usize = 2_000_000_000;
+/// The size limit of a decompressed log, which is untrusted input.
+const MAX_BYTES: u64 = 2_000_000_000;
+/// The first bytes of each member of a gzip file.
+const GZIP_MAGIC: &[u8] = b"\x1f\x8b";
+/// The length of a member's header without its optional fields.
+const GZIP_HEADER_BYTES: usize = 10;
 
 /// The content of a file; `-` is standard input.
 pub(crate) fn content(name: &str, machine: &dyn Machine) -> Result<Vec<u8>, String> {
@@ -17,59 +20,48 @@ pub(crate) fn content(name: &str, machine: &dyn Machine) -> Result<Vec<u8>, Stri
     read.map_err(|why| format!("can't read this file: {why}"))?;
     match incident::other_packing(name, &bytes) {
         Some(why) => Err(why),
-        None => unpacked(bytes),
+        None if bytes.starts_with(GZIP_MAGIC) => gunzip(&bytes, MAX_BYTES),
+        None => Ok(bytes),
     }
 }
 
-/// A file, unpacked if it is compressed. Files that were joined are read as one.
-fn unpacked(file: Vec<u8>) -> Result<Vec<u8>, String> {
-    if !file.starts_with(b"\x1f\x8b") {
-        return Ok(file);
+/// Decompresses all members of a gzip file, and verifies their checksums. It ignores padding after the last member, and
+/// reads a log that is still being written as far as it goes.
+fn gunzip(file: &[u8], max_bytes: u64) -> Result<Vec<u8>, String> {
+    let (mut decoder, mut content) = (MultiGzDecoder::new(file), Vec::new());
+    let result = decoder.by_ref().take(max_bytes + 1).read_to_end(&mut content);
+    if max_bytes < content.len() as u64 {
+        return Err(format!("unpacked, this file is larger than {} GB", max_bytes / 1_000_000_000));
     }
-    let (mut rest, mut content) = (&file[..], Vec::new());
-    while rest.starts_with(b"\x1f\x8b") {
-        let data = data(rest).ok_or("this gzip file is damaged")?;
-        let length = unpack(data, &mut content)?;
-        // A checksum and the size follow.
-        rest = data.get(length + 8..).unwrap_or_default();
+    let Err(error) = result else { return Ok(content) };
+    let is_truncated = error.kind() == ErrorKind::UnexpectedEof;
+    // The decoder reads padding as the header of another member, and rejects it.
+    let last_header = &file[file.len().saturating_sub(decoder.get_ref().len() + GZIP_HEADER_BYTES)..];
+    let is_padded = decoder.header().is_none() && !last_header.starts_with(GZIP_MAGIC);
+    if (is_truncated || is_padded) && !content.is_empty() {
+        Ok(content)
+    } else {
+        Err("this gzip file is damaged".to_owned())
     }
-    Ok(content)
 }
 
-/// What follows the header.
-fn data(file: &[u8]) -> Option<&[u8]> {
-    let flags = *file.get(3)?;
-    let mut rest = file.get(10..)?;
-    if flags & 4 != 0 {
-        let length = usize::from(u16::from_le_bytes([*rest.first()?, *rest.get(1)?]));
-        rest = rest.get(2 + length..)?;
-    }
-    // The name and a comment.
-    for flag in [8, 16] {
-        if flags & flag != 0 {
-            rest = &rest[rest.iter().position(|byte| *byte == 0)? + 1..];
-        }
-    }
-    if flags & 2 != 0 { rest.get(2..) } else { Some(rest) }
-}
+#[cfg(test)]
+mod tests {
+    use std::io::Read;
 
-/// Adds the unpacked data, and returns the length of the packed data. The end of a log that is still being written may
-/// be missing.
-fn unpack(data: &[u8], content: &mut Vec<u8>) -> Result<usize, String> {
-    let (mut state, mut part) = (InflateState::new_boxed(DataFormat::Raw), vec![0; 1 << 18]);
-    let mut done = 0;
-    loop {
-        let result = inflate(&mut state, &data[done..], &mut part, MZFlush::None);
-        done += result.bytes_consumed;
-        content.extend_from_slice(&part[..result.bytes_written]);
-        if MAX < content.len() {
-            return Err(format!("unpacked, this file is larger than {} GB", MAX / 1_000_000_000));
-        }
-        match result.status {
-            Ok(MZStatus::StreamEnd) => return Ok(done),
-            Ok(_) if 0 < result.bytes_consumed + result.bytes_written => {}
-            _ if done == data.len() && !content.is_empty() => return Ok(done),
-            _ => return Err("this gzip file is damaged".to_owned()),
-        }
+    use flate2::Compression;
+    use flate2::read::GzEncoder;
+
+    use super::gunzip;
+
+    #[test]
+    fn the_size_limit_applies_to_all_members_together() {
+        let mut member = Vec::new();
+        GzEncoder::new(&[b'x'; 500][..], Compression::fast())
+            .read_to_end(&mut member)
+            .expect("it is in memory");
+        let file = member.repeat(2);
+        assert_eq!(gunzip(&file, 1_000), Ok(vec![b'x'; 1_000]));
+        assert!(gunzip(&file, 999).is_err_and(|error| error.contains("larger than")));
     }
 }

@@ -3,6 +3,7 @@
 use std::io::Write;
 use std::process::{Command, Stdio};
 
+use flate2::{Compression, GzBuilder};
 use serde_json::{Value, json};
 
 /// The exit status and the output for a log on standard input.
@@ -128,18 +129,57 @@ fn a_mistake_in_several_files_has_the_file_and_its_line() {
     );
 }
 
+/// One event as `gzip` writes it: a header with the file's name, the data, and 8 bytes with the checksum and the size.
+fn gzip_member() -> Vec<u8> {
+    let mut encoder = GzBuilder::new().filename("raft.log").write(Vec::new(), Compression::default());
+    encoder.write_all(b"{\"server\":1,\"log\":0}\n").expect("it writes to memory");
+    encoder.finish().expect("it writes to memory")
+}
+
+#[track_caller]
+fn check_gzip(folder: &str, parts: &[&[u8]], events: &str) {
+    let (status, stdout, stderr) = trace_files(folder, &[], &[("raft.log.gz", &parts.concat())]);
+    let expected = format!("raft.log.gz\n  {events} of S1 = 1\n  every decision follows Raft\n");
+    assert_eq!((status, stdout, &*stderr), (Some(0), expected, ""));
+}
+
+#[track_caller]
+fn check_damaged(folder: &str, parts: &[&[u8]]) {
+    let (status, _, stderr) = trace_files(folder, &[], &[("raft.log.gz", &parts.concat())]);
+    assert_eq!((status, &*stderr), (Some(1), "raft.log.gz: this gzip file is damaged\n"));
+}
+
 #[test]
-fn a_log_may_be_compressed_and_joined() {
-    // `gzip` with the name of the file, twice.
-    let event = miniz_oxide::deflate::compress_to_vec(b"{\"server\":1,\"log\":0}\n", 6);
-    let part = [b"\x1f\x8b\x08\x08\0\0\0\0\0\x03raft.log\0", &event[..], &[0; 8]].concat();
-    let (status, told, _) = trace_files("gzip", &[], &[("raft.log.gz", &[&part[..], &part[..]].concat())]);
-    assert_eq!(
-        (status, &*told),
-        (Some(0), "raft.log.gz\n  2 events of S1 = 1\n  every decision follows Raft\n")
-    );
-    let (status, _, told) = trace_files("damaged", &[], &[("raft.log.gz", b"\x1f\x8b\x08\x08damaged")]);
-    assert_eq!((status, &*told), (Some(1), "raft.log.gz: this gzip file is damaged\n"));
+fn a_log_may_be_compressed_joined_and_padded() {
+    let member = gzip_member();
+    check_gzip("gzip", &[&member, &member], "2 events");
+    check_gzip("gzip", &[&member, &member, &[0; 3]], "2 events");
+    check_gzip("gzip", &[&member, &[0; 512]], "1 event");
+}
+
+#[test]
+fn a_compressed_log_that_is_still_being_written_is_read_as_far_as_it_goes() {
+    let mut encoder = GzBuilder::new().write(Vec::new(), Compression::default());
+    encoder.write_all(&b"{\"server\":1,\"log\":0}\n".repeat(5_000)).expect("it writes to memory");
+    encoder.flush().expect("it writes to memory");
+    check_gzip("unfinished", &[encoder.get_ref()], "5000 events");
+    let member = gzip_member();
+    check_gzip("unfinished", &[&member, &member[..member.len() - 3]], "2 events");
+}
+
+#[test]
+fn a_compressed_log_with_a_wrong_checksum_is_damaged() {
+    let (member, mut wrong) = (gzip_member(), gzip_member());
+    wrong[member.len() - 8] ^= 1;
+    check_damaged("checksum", &[&wrong]);
+    check_damaged("checksum", &[&member, &wrong]);
+    check_damaged("checksum", &[&wrong, &member, &[0; 512]]);
+}
+
+#[test]
+fn a_compressed_log_with_a_broken_header_is_damaged() {
+    check_damaged("damaged", &[b"\x1f\x8b\x08\x08damaged"]);
+    check_damaged("damaged", &[&gzip_member(), b"\x1f\x8b\x07\0 is no method of compression"]);
 }
 
 #[test]
