@@ -8,9 +8,9 @@ use planner::FormField;
 use raft::Flaw;
 use trials::{Question, Survey};
 
-use crate::own::ADAPTERS;
-use crate::swarm::Quarry;
-use crate::{catch, codes, explore, incident, measure, own, plan, run, swarm, trace};
+use crate::adapter::ADAPTERS;
+use crate::swarm::Target;
+use crate::{catch, check_codes, experiment, explore, incident, plan, run, swarm, trace, r#try};
 
 /// A parsed command.
 #[derive(Debug, PartialEq, Eq)]
@@ -20,13 +20,13 @@ pub(crate) enum Subcommand {
     /// Run the swarm.
     Swarm(swarm::Options),
     /// Run an experiment.
-    Experiment(measure::Options),
+    Experiment(experiment::Options),
     /// Visit everything that can happen.
     Explore(explore::Options),
     /// Catch flaws with scenarios.
     Catch(catch::Options),
     /// Check the completion codes of a class.
-    CheckCodes(codes::Options),
+    CheckCodes(check_codes::Options),
     /// A command that the npm package has, too.
     Portable(Portable),
 }
@@ -43,7 +43,7 @@ pub(crate) enum Portable {
     /// Simulate a planned cluster.
     Plan(plan::Options),
     /// Try servers of another implementation.
-    Try(own::Options),
+    Try(r#try::Options),
     /// Print the adapter for this language.
     Adapter(&'static str),
 }
@@ -133,7 +133,7 @@ fn parse_run(words: &[&str]) -> Result<Subcommand, String> {
 }
 
 fn parse_swarm(words: &[&str]) -> Result<Subcommand, String> {
-    let (mut seeds, mut from, mut seconds, mut quarry) = (None, None, None, Quarry::Nothing);
+    let (mut seeds, mut from, mut seconds, mut target) = (None, None, None, Target::NoFlaw);
     let mut words = Arguments::new(words);
     while let Some(word) = words.next()? {
         match word {
@@ -141,13 +141,13 @@ fn parse_swarm(words: &[&str]) -> Result<Subcommand, String> {
             Argument::Option("--from") => from = Some(words.number("--from", 0..=u64::MAX)?),
             Argument::Option("--seconds") => seconds = Some(words.number("--seconds", 1..=3_600)?),
             Argument::Option(option @ ("--flaw" | "--flaws")) => {
-                if quarry != Quarry::Nothing {
+                if target != Target::NoFlaw {
                     return Err("use either --flaw NAME once, or --flaws".to_owned());
                 }
-                quarry = if option == "--flaws" {
-                    Quarry::EveryFlaw
+                target = if option == "--flaws" {
+                    Target::EveryFlaw
                 } else {
-                    Quarry::Flaw(flaw(words.value(option)?)?)
+                    Target::Flaw(flaw(words.value(option)?)?)
                 };
             }
             Argument::Option("--help" | "-h") => return Ok(help(swarm::HELP.to_owned())),
@@ -159,14 +159,14 @@ fn parse_swarm(words: &[&str]) -> Result<Subcommand, String> {
             }
         }
     }
-    if quarry == Quarry::EveryFlaw && from.is_some() {
+    if target == Target::EveryFlaw && from.is_some() {
         return Err("--from does not work with --flaws, which always starts with the first seed; \
                     use it with --flaw NAME"
             .to_owned());
     }
-    let (seeds, from) = (seeds.unwrap_or(quarry.seeds()), from.unwrap_or(1));
+    let (seeds, from) = (seeds.unwrap_or(target.seeds()), from.unwrap_or(1));
     match from.checked_add(seeds - 1) {
-        Some(_) => Ok(Subcommand::Swarm(swarm::Options { quarry, seeds, from, seconds })),
+        Some(_) => Ok(Subcommand::Swarm(swarm::Options { target, seeds, from, seconds })),
         None => {
             Err(format!("{seeds} seeds are too many with --from {from}: the highest seed is {}", u64::MAX))
         }
@@ -181,7 +181,7 @@ fn parse_experiment(words: &[&str]) -> Result<Subcommand, String> {
             Argument::Plain(name) => names.push(name),
             Argument::Option("--trials") => trials = words.number("--trials", 1..=100_000)?,
             Argument::Option("--csv") => csv = true,
-            Argument::Option("--help" | "-h") => return Ok(help(measure::help())),
+            Argument::Option("--help" | "-h") => return Ok(help(experiment::help())),
             Argument::Option(other) => {
                 return Err(format!(
                     "unknown option `{other}`: `experiment` takes --trials N, --csv and --help"
@@ -197,7 +197,7 @@ fn parse_experiment(words: &[&str]) -> Result<Subcommand, String> {
     };
     let question =
         Question::named(name).ok_or_else(|| format!("unknown experiment `{name}`. Names: {known}"))?;
-    Ok(Subcommand::Experiment(measure::Options { question, file, trials, csv }))
+    Ok(Subcommand::Experiment(experiment::Options { question, file, trials, csv }))
 }
 
 fn parse_explore(words: &[&str]) -> Result<Subcommand, String> {
@@ -304,7 +304,7 @@ fn parse_try(words: &[&str]) -> Result<Portable, String> {
     let program: Vec<String> = words[own..].iter().skip(1).map(|word| (*word).to_owned()).collect();
     let all = FAULTS.map(|(name, _)| name);
     let mut options =
-        own::Options { program, servers: 3, seeds: 200, from: 1, seconds: 10, faults: None, fields: None };
+        r#try::Options { program, servers: 3, seeds: 200, from: 1, seconds: 10, faults: None, fields: None };
     let mut words = Arguments::new(&words[..own]);
     while let Some(word) = words.next()? {
         match word {
@@ -331,7 +331,7 @@ fn parse_try(words: &[&str]) -> Result<Portable, String> {
                 }
                 options.fields = Some(fields.to_owned());
             }
-            Argument::Option("--help" | "-h") => return Ok(Portable::Help(own::HELP.to_owned())),
+            Argument::Option("--help" | "-h") => return Ok(Portable::Help(r#try::HELP.to_owned())),
             Argument::Option(other) => {
                 return Err(format!(
                     "unknown option `{other}`: `try` takes --servers N, --seeds N, --from SEED, --seconds S, \
@@ -390,7 +390,7 @@ fn parse_catch(words: &[&str]) -> Result<Subcommand, String> {
 }
 
 fn parse_check_codes(words: &[&str]) -> Result<Subcommand, String> {
-    let (mut tables, mut options) = (Vec::new(), codes::Options::default());
+    let (mut tables, mut options) = (Vec::new(), check_codes::Options::default());
     let mut words = Arguments::new(words);
     while let Some(word) = words.next()? {
         match word {
@@ -398,7 +398,7 @@ fn parse_check_codes(words: &[&str]) -> Result<Subcommand, String> {
             Argument::Plain(file) => tables.push(file),
             Argument::Option("--grades") => options.grades = true,
             Argument::Option("--table") => options.table = true,
-            Argument::Option("--help" | "-h") => return Ok(help(codes::HELP.to_owned())),
+            Argument::Option("--help" | "-h") => return Ok(help(check_codes::HELP.to_owned())),
             Argument::Option(other) => {
                 return Err(format!(
                     "unknown option `{other}`: `check-codes` takes --grades, --table and --help"
@@ -478,7 +478,7 @@ impl<'a> Arguments<'a> {
 mod tests {
     use super::{Portable, Subcommand, parse};
     use crate::run;
-    use crate::swarm::{self, Quarry};
+    use crate::swarm::{self, Target};
     use raft::Flaw;
 
     fn parsed(line: &str) -> Result<Subcommand, String> {
@@ -509,15 +509,15 @@ mod tests {
 
     #[test]
     fn swarm_has_a_default_for_everything() {
-        let check = |line: &str, quarry, seeds, from, seconds| {
-            let options = swarm::Options { quarry, seeds, from, seconds };
+        let check = |line: &str, target, seeds, from, seconds| {
+            let options = swarm::Options { target, seeds, from, seconds };
             assert_eq!(parsed(line), Ok(Subcommand::Swarm(options)), "{line}");
         };
-        check("swarm", Quarry::Nothing, 2_000, 1, None);
-        check("swarm --seeds 7 --from=0 --seconds=3", Quarry::Nothing, 7, 0, Some(3));
-        check("swarm --flaw vote-twice", Quarry::Flaw(Flaw::VoteTwice), 500, 1, None);
-        check("swarm --flaws --seeds 9", Quarry::EveryFlaw, 9, 1, None);
-        check("swarm --from 18446744073709551615 --seeds 1", Quarry::Nothing, 1, u64::MAX, None);
+        check("swarm", Target::NoFlaw, 2_000, 1, None);
+        check("swarm --seeds 7 --from=0 --seconds=3", Target::NoFlaw, 7, 0, Some(3));
+        check("swarm --flaw vote-twice", Target::Flaw(Flaw::VoteTwice), 500, 1, None);
+        check("swarm --flaws --seeds 9", Target::EveryFlaw, 9, 1, None);
+        check("swarm --from 18446744073709551615 --seeds 1", Target::NoFlaw, 1, u64::MAX, None);
     }
 
     #[test]

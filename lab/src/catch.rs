@@ -8,8 +8,8 @@ use homework::{Code, Number};
 use scenario::{ScenarioError, flaw_does};
 use serde::Serialize;
 
-use crate::run::contents;
-use crate::screen::{Terminal, Tone, harmless};
+use crate::run::read_bounded;
+use crate::terminal::{Style, Terminal, sanitize};
 
 /// The help text, without the flaws.
 const HELP: &str = "\
@@ -36,11 +36,11 @@ file can't be read, and 2 for an invalid command.
 
 /// The help text.
 pub(crate) fn help() -> String {
-    let flaws: String = Level::all().map(|level| told(&level)).collect();
+    let flaws: String = Level::all().map(|level| help_row(&level)).collect();
     format!("{HELP}\nFlaws, the easy ones first:\n\n{flaws}")
 }
 
-fn told(level: &Level) -> String {
+fn help_row(level: &Level) -> String {
     format!("  {:<37}{}\n", level.flaw.name(), flaw_does(level.flaw))
 }
 
@@ -96,15 +96,15 @@ struct SuiteFailureJson {
     message: String,
 }
 
-/// Plays the scenarios of a file, and returns whether they are right and catch something.
-pub(crate) fn catch(options: &Options, input: &mut dyn Read, screen: &mut Terminal<'_>) -> bool {
+/// Plays the scenarios of a file, and returns whether all pass on correct Raft and catch at least one flaw.
+pub(crate) fn run(options: &Options, input: &mut dyn Read, terminal: &mut Terminal<'_>) -> bool {
     let text = match read(&options.file, input) {
         Ok(text) => text,
         Err(problem) => {
             let Options { file, json, .. } = options;
             match json {
-                true => screen.say(&serde_json::json!({ "file": file, "problem": problem }).to_string()),
-                false => screen.complain(&harmless(&format!("{file}: {problem}"))),
+                true => terminal.print(&serde_json::json!({ "file": file, "problem": problem }).to_string()),
+                false => terminal.print_error(&sanitize(&format!("{file}: {problem}"))),
             }
             return false;
         }
@@ -113,15 +113,15 @@ pub(crate) fn catch(options: &Options, input: &mut dyn Read, screen: &mut Termin
     let report = report(options, &suite);
     if options.json {
         // Serializing numbers and strings never fails.
-        screen.say(&serde_json::to_string(&report).unwrap_or_default());
+        terminal.print(&serde_json::to_string(&report).unwrap_or_default());
     } else {
-        tell(&report, screen);
+        print_text(&report, terminal);
     }
     0 < report.caught && report.scenarios.iter().all(|scenario| scenario.failures.is_empty())
 }
 
 fn read(file: &str, input: &mut dyn Read) -> Result<String, String> {
-    let bytes = if file == "-" { contents(input) } else { File::open(file).and_then(contents) };
+    let bytes = if file == "-" { read_bounded(input) } else { File::open(file).and_then(read_bounded) };
     scenario::text_of(&bytes.map_err(|why| format!("can't read this file: {why}"))?)
 }
 
@@ -173,26 +173,26 @@ fn failures(test: &Test) -> Vec<SuiteFailureJson> {
     }
 }
 
-fn tell(report: &SuiteJson<'_>, screen: &mut Terminal<'_>) {
+fn print_text(report: &SuiteJson<'_>, terminal: &mut Terminal<'_>) {
     for FlawJson { flaw, does, caught_by } in &report.flaws {
         let (verdict, by) = match caught_by {
             Some(TestNameJson { title, line }) => {
-                (screen.paint(Tone::Good, "caught"), format!("line {line}: {}", harmless(title)))
+                (terminal.paint(Style::Success, "caught"), format!("line {line}: {}", sanitize(title)))
             }
-            None => (screen.paint(Tone::Bad, "missed"), screen.paint(Tone::Quiet, does)),
+            None => (terminal.paint(Style::Failure, "missed"), terminal.paint(Style::Dim, does)),
         };
-        screen.say(&format!("{verdict}  {flaw:<37}{}", by.trim_end_matches(": ")));
+        terminal.print(&format!("{verdict}  {flaw:<37}{}", by.trim_end_matches(": ")));
     }
-    screen.say(&format!("\n{} of {} flaws caught", report.caught, report.all));
+    terminal.print(&format!("\n{} of {} flaws caught", report.caught, report.all));
     if let Some(code) = &report.code {
-        screen.say(code);
+        terminal.print(code);
     }
     let file = if report.file == "-" { "standard input" } else { report.file };
     for TestJson { name, failures } in &report.scenarios {
         for SuiteFailureJson { line, column, message } in failures {
             let column = column.map_or(String::new(), |column| format!(":{column}"));
-            let place = format!("{file}:{}{column}", line.unwrap_or(name.line));
-            screen.complain(&harmless(&format!("{place}: {message}")));
+            let position = format!("{file}:{}{column}", line.unwrap_or(name.line));
+            terminal.print_error(&sanitize(&format!("{position}: {message}")));
         }
     }
 }

@@ -8,7 +8,7 @@ use experiment::Experiment;
 use raft::Config;
 
 use crate::run;
-use crate::screen::{Terminal, Tone, harmless};
+use crate::terminal::{Style, Terminal, sanitize};
 
 /// The help text.
 pub(crate) const HELP: &str = "\
@@ -27,7 +27,7 @@ Each of them multiplies the number of states, so start small. The exit status is
 broken, 1 if one can, if there are more than 10 million states, or if the file has an error, and 2 for an invalid command.
 ";
 
-/// The most states of a search, which need up to a gigabyte.
+/// The maximum number of states in a search. They need up to a gigabyte.
 const MAX_STATES: usize = 10_000_000;
 
 /// The options of `explore`.
@@ -42,50 +42,50 @@ pub(crate) struct Options {
 }
 
 /// Runs the search, and returns whether every property holds.
-pub(crate) fn explore(options: &Options, input: &mut dyn Read, screen: &mut Terminal<'_>) -> bool {
+pub(crate) fn run(options: &Options, input: &mut dyn Read, terminal: &mut Terminal<'_>) -> bool {
     let start = match &options.file {
         None => Ok(Start::fresh(3, Config::default())),
-        Some(file) => end_of(file, input),
+        Some(file) => final_state(file, input),
     };
     let start = match start {
         Ok(start) => start,
         Err(why) => {
-            screen.complain(&harmless(&why));
+            terminal.print_error(&sanitize(&why));
             return false;
         }
     };
     let Options { timeouts, requests, crashes, .. } = *options;
     let bounds = Bounds::from(&start, timeouts, requests, crashes);
-    let (begun, mut search) = (Instant::now(), Search::new(start, bounds));
+    let (start_time, mut search) = (Instant::now(), Search::new(start, bounds));
     while !search.is_over() && search.states() < MAX_STATES {
         search.run(1_000);
     }
-    let (states, seconds) = (search.states(), begun.elapsed().as_secs_f64());
-    screen.say(&format!(
+    let (states, seconds) = (search.states(), start_time.elapsed().as_secs_f64());
+    terminal.print(&format!(
         "# {states} states in {seconds:.1} s, up to {} steps away: {timeouts} timeouts, {requests} requests, {crashes} crashes",
         search.depth()
     ));
     if !search.is_over() {
-        screen.complain(
+        terminal.print_error(
             "There are more states than fit into memory. Every property holds so far. Choose smaller numbers",
         );
         return false;
     }
     let Some(broken) = search.broken() else {
-        screen.say(&screen.paint(Tone::Good, "No property can be broken within these bounds"));
+        terminal.print(&terminal.paint(Style::Success, "No property can be broken within these bounds"));
         return true;
     };
     let headline = format!("{} can be broken in {} steps:", broken.law, broken.story.len());
-    screen.say(&screen.paint(Tone::Bad, headline));
+    terminal.print(&terminal.paint(Style::Failure, headline));
     for (line, number) in broken.story.iter().zip(1..) {
-        screen.say(&format!("{number:>3}. {line}"));
+        terminal.print(&format!("{number:>3}. {line}"));
     }
     false
 }
 
-/// Where a scenario ends.
-fn end_of(file: &str, input: &mut dyn Read) -> Result<Start, String> {
-    let scenario = run::scenario_in(file, input)?;
+/// Runs a scenario, and returns its final state as the start of a search.
+fn final_state(file: &str, input: &mut dyn Read) -> Result<Start, String> {
+    let scenario = run::load_scenario(file, input)?;
     let mut run = Experiment::guided(scenario).map_err(|why| format!("{file}: {why}"))?;
     run.finish(|_| {});
     if let Some(failure) = run.watch().director().failure() {

@@ -4,7 +4,7 @@ use std::io::{ErrorKind, Read};
 
 use flate2::bufread::MultiGzDecoder;
 
-use crate::machine::Machine;
+use crate::platform::Platform;
 
 /// The size limit of a decompressed log, which is untrusted input.
 const MAX_BYTES: u64 = 2_000_000_000;
@@ -13,10 +13,10 @@ const GZIP_MAGIC: &[u8] = b"\x1f\x8b";
 /// The length of a member's header without its optional fields.
 const GZIP_HEADER_BYTES: usize = 10;
 
-/// The content of a file; `-` is standard input.
-pub(crate) fn content(name: &str, machine: &dyn Machine) -> Result<Vec<u8>, String> {
+/// Reads a file, and decompresses it if it is gzip. `-` is standard input.
+pub(crate) fn read_log(name: &str, platform: &dyn Platform) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
-    let read = machine.open(name).and_then(|mut source| source.read_to_end(&mut bytes));
+    let read = platform.open(name).and_then(|mut source| source.read_to_end(&mut bytes));
     read.map_err(|why| format!("can't read this file: {why}"))?;
     match incident::other_packing(name, &bytes) {
         Some(why) => Err(why),

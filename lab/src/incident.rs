@@ -3,9 +3,9 @@
 use incident::{ClusterLogs, EpisodeKind, Incident, Naming, RaftGroup};
 use serde::Serialize;
 
-use crate::files::content;
-use crate::machine::Machine;
-use crate::screen::{Terminal, Tone, harmless};
+use crate::files::read_log;
+use crate::platform::Platform;
+use crate::terminal::{Style, Terminal, sanitize};
 
 /// The help text.
 pub(crate) const HELP: &str = "\
@@ -30,8 +30,8 @@ The exit status is 0 if the logs were read, whatever they show, 1 if they can't 
 line of Raft, and 2 for an invalid command.
 ";
 
-/// The table has the most serious findings, at most this many.
-const ROWS: usize = 20;
+/// The maximum number of findings in the table, which shows the most serious ones.
+const MAX_ROWS: usize = 20;
 
 /// The options of `incident`.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -53,7 +53,7 @@ struct IncidentJson<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     regions: Vec<u64>,
     servers: Vec<MemberJson<'a>>,
-    findings: Vec<InsightJson<'a>>,
+    findings: Vec<FindingJson<'a>>,
     episodes: Vec<EpisodeJson<'a>>,
 }
 
@@ -66,7 +66,7 @@ struct MemberJson<'a> {
 }
 
 #[derive(Serialize)]
-struct InsightJson<'a> {
+struct FindingJson<'a> {
     kind: &'static str,
     from: String,
     to: String,
@@ -100,69 +100,69 @@ struct QuoteJson<'a> {
 }
 
 /// Reads the files, and returns whether that succeeded.
-pub(crate) fn incident(options: &Options, machine: &dyn Machine, screen: &mut Terminal<'_>) -> bool {
+pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<'_>) -> bool {
     let mut logs = ClusterLogs::default();
-    let mut all_is_well = true;
-    let mut fail = |screen: &mut Terminal<'_>, what: &str, why: &str| {
-        all_is_well = false;
-        screen.complain(&harmless(&format!("{what}: {why}")));
+    let mut is_success = true;
+    let mut fail = |terminal: &mut Terminal<'_>, what: &str, why: &str| {
+        is_success = false;
+        terminal.print_error(&sanitize(&format!("{what}: {why}")));
     };
     for name in &options.files {
-        match content(name, machine) {
+        match read_log(name, platform) {
             Ok(bytes) => logs.add(name, &bytes),
-            Err(why) => fail(screen, name, &why),
+            Err(why) => fail(terminal, name, &why),
         }
     }
     let groups = logs.groups();
-    match chosen(&logs, &groups, options.region) {
+    match choose_group(&logs, &groups, options.region) {
         Ok(group) => {
             let incident =
                 logs.incident(group, if options.invents_names { Naming::Invented } else { Naming::Own });
             if options.json {
                 let json = json(&incident, &groups, (!options.invents_names).then_some(&logs));
-                screen.say(&serde_json::to_string(&json).expect("it has only text and numbers"));
+                terminal.print(&serde_json::to_string(&json).expect("it has only text and numbers"));
             } else {
-                print(&incident, &groups, screen);
+                print_text(&incident, &groups, terminal);
             }
             let worst = incident.worst();
             if let Some(file) = &options.svg
-                && let Err(why) = machine.save(file, &incident.svg(worst, incident.window(Some(worst))))
+                && let Err(why) = platform.save(file, &incident.svg(worst, incident.window(Some(worst))))
             {
-                fail(screen, file, &format!("can't write this file: {why}"));
+                fail(terminal, file, &format!("can't write this file: {why}"));
             }
         }
         // The files that can't be read were named already.
         Err(_) if logs.size().0 == 0 => {}
-        Err(why) => fail(screen, &options.files.join(", "), &why),
+        Err(why) => fail(terminal, &options.files.join(", "), &why),
     }
-    all_is_well
+    is_success
 }
 
-fn chosen(logs: &ClusterLogs, groups: &[RaftGroup], region: Option<u64>) -> Result<RaftGroup, String> {
+fn choose_group(logs: &ClusterLogs, groups: &[RaftGroup], region: Option<u64>) -> Result<RaftGroup, String> {
     let unknown =
         "no line is of etcd, hashicorp/raft or TiKV. For the log of your own Raft, use the command `trace`";
     let first = *groups.first().ok_or(logs.advice().unwrap_or(unknown))?;
     let Some(region) = region else { return Ok(first) };
     let found = groups.iter().copied().find(|group| group.region == Some(region));
-    found.ok_or_else(|| format!("no line is of region {region}. The logs have {}", listed(groups)))
+    found.ok_or_else(|| format!("no line is of region {region}. The logs have {}", list_groups(groups)))
 }
 
-fn listed(groups: &[RaftGroup]) -> String {
+fn list_groups(groups: &[RaftGroup]) -> String {
     let names: Vec<String> = groups.iter().take(5).map(RaftGroup::to_string).collect();
     let more = groups.len() - names.len();
     names.join("; ") + &if 0 < more { format!("; and {more} more") } else { String::new() }
 }
 
-fn print(incident: &Incident, groups: &[RaftGroup], screen: &mut Terminal<'_>) {
+fn print_text(incident: &Incident, groups: &[RaftGroup], terminal: &mut Terminal<'_>) {
     let (worst, clock) = (&incident.insights[incident.worst()], incident.clock);
-    screen.say(&screen.paint(Tone::Title, harmless(&worst.headline)));
-    screen.say(
-        &screen.paint(Tone::Quiet, format!("{}, {}", incident.system, clock.span(worst.from, worst.to))),
+    terminal.print(&terminal.paint(Style::Title, sanitize(&worst.headline)));
+    terminal.print(
+        &terminal.paint(Style::Dim, format!("{}, {}", incident.system, clock.span(worst.from, worst.to))),
     );
     [&worst.detail, &worst.advice]
         .into_iter()
         .filter(|text| !text.is_empty())
-        .for_each(|text| screen.say(&harmless(text)));
+        .for_each(|text| terminal.print(&sanitize(text)));
 
     // The other leaders are in the findings.
     let first = incident
@@ -172,23 +172,23 @@ fn print(incident: &Incident, groups: &[RaftGroup], screen: &mut Terminal<'_>) {
     let mut rows: Vec<(i64, &str)> = first.map(|first| (first.from, &*first.text)).into_iter().collect();
     rows.extend(
         incident
-            .most_serious(ROWS)
+            .most_serious(MAX_ROWS)
             .into_iter()
-            .map(|place| (incident.insights[place].from, &*incident.insights[place].headline)),
+            .map(|index| (incident.insights[index].from, &*incident.insights[index].headline)),
     );
     rows.sort_by_key(|(at, _)| *at);
-    screen.say("");
+    terminal.print("");
     for (at, text) in rows {
-        screen.say(&format!("  {}  {}", screen.paint(Tone::Quiet, incident.moment(at)), harmless(text)));
+        terminal.print(&format!("  {}  {}", terminal.paint(Style::Dim, incident.moment(at)), sanitize(text)));
     }
-    let more = (ROWS < incident.insights.len())
-        .then(|| format!("{} smaller findings are only in --json.", incident.insights.len() - ROWS));
+    let more = (MAX_ROWS < incident.insights.len())
+        .then(|| format!("{} smaller findings are only in --json.", incident.insights.len() - MAX_ROWS));
     let others = (1 < groups.len())
-        .then(|| format!("The logs also have {}. Choose a region with --region.", listed(&groups[1..])));
+        .then(|| format!("The logs also have {}. Choose a region with --region.", list_groups(&groups[1..])));
     let notes: Vec<String> = more.into_iter().chain(others).chain(incident.notes.iter().cloned()).collect();
     if !notes.is_empty() {
-        screen.say("");
-        notes.iter().for_each(|note| screen.say(&screen.paint(Tone::Quiet, harmless(note))));
+        terminal.print("");
+        notes.iter().for_each(|note| terminal.print(&terminal.paint(Style::Dim, sanitize(note))));
     }
 }
 
@@ -198,7 +198,7 @@ fn json<'a>(incident: &'a Incident, groups: &[RaftGroup], logs: Option<&'a Clust
         let quotes = lines.iter().filter_map(|line| logs?.quote(*line));
         quotes.map(|quote| QuoteJson { file: quote.file, line: quote.number }).collect()
     };
-    let findings = incident.insights.iter().map(|insight| InsightJson {
+    let findings = incident.insights.iter().map(|insight| FindingJson {
         kind: insight.kind.name(),
         from: time(insight.from),
         to: time(insight.to),

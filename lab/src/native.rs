@@ -15,25 +15,25 @@ use std::time::{Duration, Instant};
 
 use tempfile::TempDir;
 
-use crate::cores;
-use crate::machine::{Launch, Machine, Output, Processes};
+use crate::parallel;
+use crate::platform::{Launch, Output, Platform, Processes};
 
-/// This computer.
+/// The [`Platform`] of the native program.
 pub(crate) struct Native {
-    begun: Instant,
+    start_time: Instant,
     announced: Mutex<BTreeSet<String>>,
-    kept: Mutex<Vec<String>>,
+    stored: Mutex<Vec<String>>,
     is_interrupted: Arc<AtomicBool>,
 }
 
 impl Native {
     pub(crate) fn new() -> Native {
-        let (announced, kept, is_interrupted) = Default::default();
-        Native { begun: Instant::now(), announced, kept, is_interrupted }
+        let (announced, stored, is_interrupted) = Default::default();
+        Native { start_time: Instant::now(), announced, stored, is_interrupted }
     }
 }
 
-impl Machine for Native {
+impl Platform for Native {
     fn open(&self, file: &str) -> io::Result<Box<dyn Read + '_>> {
         Ok(if file == "-" { Box::new(io::stdin().lock()) } else { Box::new(File::open(file)?) })
     }
@@ -43,33 +43,33 @@ impl Machine for Native {
     }
 
     fn now(&self) -> Duration {
-        self.begun.elapsed()
+        self.start_time.elapsed()
     }
 
-    fn test(&self, seeds: Range<u64>, passes: &(dyn Fn(u64) -> bool + Sync)) {
+    fn test_seeds(&self, seeds: Range<u64>, passes: &(dyn Fn(u64) -> bool + Sync)) {
         // The lowest seed that has failed so far. Later ones don't matter any more.
-        let failed = AtomicU64::new(u64::MAX);
-        cores::on_all_cores(seeds.start, seeds.end - seeds.start, |seed| {
-            if seed < failed.load(Ordering::Relaxed) && !passes(seed) {
-                failed.fetch_min(seed, Ordering::Relaxed);
+        let lowest_failed = AtomicU64::new(u64::MAX);
+        parallel::map(seeds.start, seeds.end - seeds.start, |seed| {
+            if seed < lowest_failed.load(Ordering::Relaxed) && !passes(seed) {
+                lowest_failed.fetch_min(seed, Ordering::Relaxed);
             }
         });
     }
 
     fn announce(&self, line: &str) {
         if self.announced.lock().expect("a panic aborts").insert(line.to_owned()) {
-            // The progress may be in this line.
+            // Clears the progress line.
             let clear = if io::stderr().is_terminal() { "\r\x1b[K" } else { "" };
             let _ = writeln!(io::stderr(), "{clear}{line}");
         }
     }
 
-    fn keep(&self, text: &str) {
-        self.kept.lock().expect("a panic aborts").push(text.to_owned());
+    fn store(&self, text: &str) {
+        self.stored.lock().expect("a panic aborts").push(text.to_owned());
     }
 
-    fn kept(&self) -> Vec<String> {
-        self.kept.lock().expect("a panic aborts").clone()
+    fn stored(&self) -> Vec<String> {
+        self.stored.lock().expect("a panic aborts").clone()
     }
 
     fn catch_interrupt(&self) {
@@ -78,7 +78,7 @@ impl Machine for Native {
             use signal_hook::consts::SIGINT;
             use signal_hook::flag::{register, register_conditional_shutdown};
             // If this fails, Ctrl-C ends the command at once, as it does the second time.
-            let (status, flag) = (crate::machine::INTERRUPTED.into(), &self.is_interrupted);
+            let (status, flag) = (crate::platform::INTERRUPTED.into(), &self.is_interrupted);
             let _ = register_conditional_shutdown(SIGINT, status, flag.clone())
                 .and_then(|_| register(SIGINT, flag.clone()));
         }
@@ -88,7 +88,7 @@ impl Machine for Native {
         self.is_interrupted.load(Ordering::SeqCst)
     }
 
-    fn folder(&self) -> String {
+    fn current_dir(&self) -> String {
         env::current_dir().unwrap_or_default().to_string_lossy().into_owned()
     }
 
@@ -102,6 +102,7 @@ impl Machine for Native {
     }
 }
 
+/// Child processes by their number, with one channel for the output of all.
 struct Children {
     running: BTreeMap<u32, (Child, ChildStdin)>,
     started: u32,
@@ -111,14 +112,14 @@ struct Children {
 }
 
 impl Children {
-    /// Passes on what the last program writes.
-    fn read(&self, mut source: impl Read + Send + 'static, is_error: bool) {
+    /// Starts a thread that forwards an output stream of the newest process to the channel.
+    fn forward(&self, mut source: impl Read + Send + 'static, is_stderr: bool) {
         let (sender, process) = (self.sender.clone(), self.started);
         thread::spawn(move || {
-            let mut part = vec![0; 1 << 16];
+            let mut buffer = vec![0; 1 << 16];
             loop {
-                let length = source.read(&mut part).unwrap_or_default();
-                let output = Output { process, is_error, bytes: part[..length].to_vec() };
+                let length = source.read(&mut buffer).unwrap_or_default();
+                let output = Output { process, is_stderr, bytes: buffer[..length].to_vec() };
                 if sender.send(output).is_err() || length == 0 {
                     return;
                 }
@@ -128,21 +129,21 @@ impl Children {
 }
 
 impl Processes for Children {
-    fn start(&mut self, Launch { words, fields, has_own_folder }: &Launch) -> io::Result<u32> {
-        let mut command = Command::new(&words[0]);
-        command.args(&words[1..]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    fn start(&mut self, Launch { argv, fields, use_temp_dir }: &Launch) -> io::Result<u32> {
+        let mut command = Command::new(&argv[0]);
+        command.args(&argv[1..]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         command.envs(fields.iter().map(|fields| ("RAFT_LAB_FIELDS", fields)));
-        if *has_own_folder {
+        if *use_temp_dir {
             let folder = self.folder.take().map_or_else(|| TempDir::with_prefix("raft-lab-"), Ok)?;
             command.current_dir(self.folder.insert(folder));
         }
         let mut child = command.spawn()?;
         self.started += 1;
         if let Some(output) = child.stdout.take() {
-            self.read(output, false);
+            self.forward(output, false);
         }
         if let Some(errors) = child.stderr.take() {
-            self.read(errors, true);
+            self.forward(errors, true);
         }
         let input = child.stdin.take().expect("it is piped");
         self.running.insert(self.started, (child, input));
@@ -155,8 +156,8 @@ impl Processes for Children {
         }
     }
 
-    fn next(&mut self, within: Duration) -> Option<Output> {
-        self.outputs.recv_timeout(within).ok()
+    fn receive(&mut self, timeout: Duration) -> Option<Output> {
+        self.outputs.recv_timeout(timeout).ok()
     }
 
     fn status(&mut self, process: u32) -> String {

@@ -7,39 +7,39 @@ use std::time::Duration;
 
 use wasm_bindgen::prelude::*;
 
-use crate::machine::{Launch, Machine, Output, Processes};
-use crate::screen::Terminal;
-use crate::{arguments, finish, obey_on};
+use crate::platform::{Launch, Output, Platform, Processes};
+use crate::terminal::Terminal;
+use crate::{arguments, dispatch_portable, finish};
 
 #[wasm_bindgen]
 extern "C" {
-    /// What `raft-lab.mjs` does for the command.
+    /// The object through which `raft-lab.mjs` provides files, threads and processes.
     #[derive(Clone)]
     pub type Node;
     #[wasm_bindgen(method)]
     fn now(this: &Node) -> f64;
     #[wasm_bindgen(method, catch)]
-    fn open(this: &Node, file: &str) -> Result<i32, Problem>;
+    fn open(this: &Node, file: &str) -> Result<i32, OsError>;
     #[wasm_bindgen(method, catch)]
-    fn read(this: &Node, file: i32, part: &mut [u8]) -> Result<usize, Problem>;
+    fn read(this: &Node, file: i32, buffer: &mut [u8]) -> Result<usize, OsError>;
     #[wasm_bindgen(method, catch)]
-    fn write(this: &Node, file: i32, part: &[u8]) -> Result<usize, Problem>;
+    fn write(this: &Node, file: i32, buffer: &[u8]) -> Result<usize, OsError>;
     #[wasm_bindgen(method, catch)]
-    fn save(this: &Node, file: &str, text: &str) -> Result<(), Problem>;
-    #[wasm_bindgen(method)]
-    fn test(this: &Node, count: f64, passes: &dyn Fn(f64) -> bool);
+    fn save(this: &Node, file: &str, text: &str) -> Result<(), OsError>;
+    #[wasm_bindgen(method, js_name = test)]
+    fn test_seeds(this: &Node, count: f64, passes: &dyn Fn(f64) -> bool);
     #[wasm_bindgen(method)]
     fn announce(this: &Node, line: &str);
-    #[wasm_bindgen(method)]
-    fn keep(this: &Node, text: &str);
-    #[wasm_bindgen(method)]
-    fn kept(this: &Node) -> Vec<String>;
+    #[wasm_bindgen(method, js_name = keep)]
+    fn store(this: &Node, text: &str);
+    #[wasm_bindgen(method, js_name = kept)]
+    fn stored(this: &Node) -> Vec<String>;
     #[wasm_bindgen(method, js_name = catchInterrupt)]
     fn catch_interrupt(this: &Node);
     #[wasm_bindgen(method, js_name = isInterrupted)]
     fn is_interrupted(this: &Node) -> bool;
-    #[wasm_bindgen(method)]
-    fn folder(this: &Node) -> String;
+    #[wasm_bindgen(method, js_name = folder)]
+    fn current_dir(this: &Node) -> String;
     #[wasm_bindgen(method, js_name = isFile)]
     fn is_file(this: &Node, path: &str) -> bool;
     #[wasm_bindgen(method, js_name = newFolder)]
@@ -47,65 +47,68 @@ extern "C" {
     #[wasm_bindgen(method, catch)]
     fn start(
         this: &Node,
-        words: Vec<String>,
+        argv: Vec<String>,
         fields: Option<String>,
-        own_folder: bool,
-    ) -> Result<u32, Problem>;
-    #[wasm_bindgen(method)]
-    fn tell(this: &Node, process: u32, text: &str);
-    #[wasm_bindgen(method)]
-    fn hear(this: &Node, within_ms: f64) -> Option<Heard>;
+        use_temp_dir: bool,
+    ) -> Result<u32, OsError>;
+    #[wasm_bindgen(method, js_name = tell)]
+    fn write_stdin(this: &Node, process: u32, text: &str);
+    #[wasm_bindgen(method, js_name = hear)]
+    fn receive_output(this: &Node, timeout_ms: f64) -> Option<NodeOutput>;
     #[wasm_bindgen(method)]
     fn status(this: &Node, process: u32) -> String;
     #[wasm_bindgen(method)]
     fn kill(this: &Node, process: u32);
 
     /// An error of the operating system.
-    type Problem;
+    type OsError;
     #[wasm_bindgen(method, getter)]
-    fn code(this: &Problem) -> Option<String>;
+    fn code(this: &OsError) -> Option<String>;
     #[wasm_bindgen(method, getter)]
-    fn message(this: &Problem) -> String;
+    fn message(this: &OsError) -> String;
 
-    /// What a process has written.
-    type Heard;
+    /// A chunk of the output of a process.
+    type NodeOutput;
     #[wasm_bindgen(method, getter)]
-    fn process(this: &Heard) -> u32;
+    fn process(this: &NodeOutput) -> u32;
     #[wasm_bindgen(method, getter, js_name = isError)]
-    fn is_error(this: &Heard) -> bool;
+    fn is_stderr(this: &NodeOutput) -> bool;
     #[wasm_bindgen(method, getter)]
-    fn bytes(this: &Heard) -> Vec<u8>;
+    fn bytes(this: &NodeOutput) -> Vec<u8>;
 }
 
 /// Runs the command, and returns the exit status.
 #[wasm_bindgen]
-pub fn run(words: Vec<String>, colours: bool, node: Node) -> u8 {
-    let (mut results, mut problems) =
-        (NodeFile { node: &node, number: 1 }, NodeFile { node: &node, number: 2 });
-    let told = node.clone();
+pub fn run(argv: Vec<String>, colors: bool, node: Node) -> u8 {
+    let (mut stdout, mut stderr) = (NodeFile { node: &node, fd: 1 }, NodeFile { node: &node, fd: 2 });
+    let hook_node = node.clone();
     panic::set_hook(Box::new(move |panic| {
-        let _ = writeln!(NodeFile { node: &told, number: 2 }, "{panic}");
+        let _ = writeln!(NodeFile { node: &hook_node, fd: 2 }, "{panic}");
     }));
-    let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    let screen = Terminal::new(&mut results, &mut problems, colours);
-    finish(arguments::parse_portable(&words, ""), |command, screen| obey_on(&node, command, screen), screen)
+    let argv: Vec<&str> = argv.iter().map(String::as_str).collect();
+    let terminal = Terminal::new(&mut stdout, &mut stderr, colors);
+    finish(
+        arguments::parse_portable(&argv, ""),
+        |command, terminal| dispatch_portable(&node, command, terminal),
+        terminal,
+    )
 }
 
 /// An open file.
 struct NodeFile<'a> {
     node: &'a Node,
-    number: i32,
+    fd: i32,
 }
 
 impl Read for NodeFile<'_> {
-    fn read(&mut self, part: &mut [u8]) -> io::Result<usize> {
-        Ok(self.node.read(self.number, part)?)
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        Ok(self.node.read(self.fd, buffer)?)
     }
 }
 
 impl Write for NodeFile<'_> {
-    fn write(&mut self, part: &[u8]) -> io::Result<usize> {
-        Ok(self.node.write(self.number, part)?)
+    fn write(&mut self, buffer: &[u8]) -> io::Result<usize> {
+        Ok(self.node.write(self.fd, buffer)?)
     }
 
     fn flush(&mut self) -> io::Result<()> {
@@ -113,17 +116,17 @@ impl Write for NodeFile<'_> {
     }
 }
 
-impl From<Problem> for io::Error {
-    fn from(problem: Problem) -> io::Error {
-        let is_closed = problem.code().as_deref() == Some("EPIPE");
-        io::Error::new(if is_closed { ErrorKind::BrokenPipe } else { ErrorKind::Other }, problem.message())
+impl From<OsError> for io::Error {
+    fn from(error: OsError) -> io::Error {
+        let is_closed = error.code().as_deref() == Some("EPIPE");
+        io::Error::new(if is_closed { ErrorKind::BrokenPipe } else { ErrorKind::Other }, error.message())
     }
 }
 
-impl Machine for Node {
+impl Platform for Node {
     fn open(&self, file: &str) -> io::Result<Box<dyn Read + '_>> {
-        let number = if file == "-" { 0 } else { self.open(file)? };
-        Ok(Box::new(NodeFile { node: self, number }))
+        let fd = if file == "-" { 0 } else { self.open(file)? };
+        Ok(Box::new(NodeFile { node: self, fd }))
     }
 
     fn save(&self, file: &str, text: &str) -> io::Result<()> {
@@ -134,20 +137,20 @@ impl Machine for Node {
         Duration::from_secs_f64(self.now() / 1e3)
     }
 
-    fn test(&self, seeds: Range<u64>, passes: &(dyn Fn(u64) -> bool + Sync)) {
-        self.test((seeds.end - seeds.start) as f64, &|done| passes(seeds.start + done as u64));
+    fn test_seeds(&self, seeds: Range<u64>, passes: &(dyn Fn(u64) -> bool + Sync)) {
+        self.test_seeds((seeds.end - seeds.start) as f64, &|offset| passes(seeds.start + offset as u64));
     }
 
     fn announce(&self, line: &str) {
         self.announce(line);
     }
 
-    fn keep(&self, text: &str) {
-        self.keep(text);
+    fn store(&self, text: &str) {
+        self.store(text);
     }
 
-    fn kept(&self) -> Vec<String> {
-        self.kept()
+    fn stored(&self) -> Vec<String> {
+        self.stored()
     }
 
     fn catch_interrupt(&self) {
@@ -158,8 +161,8 @@ impl Machine for Node {
         self.is_interrupted()
     }
 
-    fn folder(&self) -> String {
-        self.folder()
+    fn current_dir(&self) -> String {
+        self.current_dir()
     }
 
     fn is_file(&self, path: &str) -> bool {
@@ -175,17 +178,17 @@ impl Machine for Node {
 
 impl Processes for &Node {
     fn start(&mut self, launch: &Launch) -> io::Result<u32> {
-        let Launch { words, fields, has_own_folder } = launch.clone();
-        Ok(Node::start(self, words, fields, has_own_folder)?)
+        let Launch { argv, fields, use_temp_dir } = launch.clone();
+        Ok(Node::start(self, argv, fields, use_temp_dir)?)
     }
 
     fn write(&mut self, process: u32, text: &str) {
-        self.tell(process, text);
+        self.write_stdin(process, text);
     }
 
-    fn next(&mut self, within: Duration) -> Option<Output> {
-        let heard = self.hear(within.as_secs_f64() * 1e3)?;
-        Some(Output { process: heard.process(), is_error: heard.is_error(), bytes: heard.bytes() })
+    fn receive(&mut self, timeout: Duration) -> Option<Output> {
+        let output = self.receive_output(timeout.as_secs_f64() * 1e3)?;
+        Some(Output { process: output.process(), is_stderr: output.is_stderr(), bytes: output.bytes() })
     }
 
     fn status(&mut self, process: u32) -> String {

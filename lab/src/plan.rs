@@ -3,9 +3,9 @@
 use planner::{Forecast, FormField, PlanForm, PlanReport};
 use serde_json::json;
 
-use crate::files::content;
-use crate::machine::Machine;
-use crate::screen::{Terminal, Tone, harmless};
+use crate::files::read_log;
+use crate::platform::Platform;
+use crate::terminal::{Style, Terminal, sanitize};
 
 /// The help text.
 pub(crate) fn help() -> String {
@@ -47,15 +47,15 @@ pub(crate) struct Options {
 }
 
 /// Simulates the plan, and returns whether that succeeded.
-pub(crate) fn plan(options: &Options, machine: &dyn Machine, screen: &mut Terminal<'_>) -> bool {
-    run(options, machine, screen).inspect_err(|why| screen.complain(&harmless(why))).is_ok()
+pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<'_>) -> bool {
+    simulate(options, platform, terminal).inspect_err(|why| terminal.print_error(&sanitize(why))).is_ok()
 }
 
-fn run(options: &Options, machine: &dyn Machine, screen: &mut Terminal<'_>) -> Result<(), String> {
+fn simulate(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<'_>) -> Result<(), String> {
     let mut form = options.form.clone();
     let name = options.form.entered(FormField::Ping);
     if !name.is_empty() {
-        let text = content(name, machine)
+        let text = read_log(name, platform)
             .and_then(|bytes| scenario::text_of(&bytes))
             .map_err(|why| format!("{name}: {why}"))?;
         let text = Some(text).filter(|text| !text.trim().is_empty()).ok_or(format!("{name}: it is empty"))?;
@@ -69,37 +69,37 @@ fn run(options: &Options, machine: &dyn Machine, screen: &mut Terminal<'_>) -> R
         let PlanReport { headline, cluster, sections, settings, method } = &report;
         let sections: Vec<_> = sections
             .iter()
-            .map(|one| json!({ "title": one.title, "rows": one.rows, "text": one.text }))
+            .map(|section| json!({ "title": section.title, "rows": section.rows, "text": section.text }))
             .collect();
         let json = json!({ "headline": headline, "cluster": cluster, "sections": sections, "settings": settings, "method": method, "plan": form.line() });
-        screen.say(&json.to_string());
+        terminal.print(&json.to_string());
     } else {
-        print(&report, screen);
+        print_text(&report, terminal);
     }
     for (file, text) in [(&options.svg, Some(report.svg())), (&options.scenario, forecast.typical_crash())] {
         if let Some(file) = file {
             let text = text.ok_or(format!("{file}: this cluster has no new leader after a crash"))?;
-            machine.save(file, &text).map_err(|why| format!("{file}: can't write this file: {why}"))?;
+            platform.save(file, &text).map_err(|why| format!("{file}: can't write this file: {why}"))?;
         }
     }
     Ok(())
 }
 
-fn print(report: &PlanReport, screen: &mut Terminal<'_>) {
-    screen.say(&screen.paint(Tone::Title, &report.headline));
-    screen.say(&report.cluster);
+fn print_text(report: &PlanReport, terminal: &mut Terminal<'_>) {
+    terminal.print(&terminal.paint(Style::Title, &report.headline));
+    terminal.print(&report.cluster);
     for section in &report.sections {
-        screen.say(&format!("\n{}", screen.paint(Tone::Title, &section.title)));
+        terminal.print(&format!("\n{}", terminal.paint(Style::Title, &section.title)));
         let width =
             |column: usize| section.rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
         for row in &section.rows {
             let cells = row.iter().enumerate().map(|(column, cell)| format!("  {cell:0$}", width(column)));
-            screen.say(cells.collect::<String>().trim_end());
+            terminal.print(cells.collect::<String>().trim_end());
         }
-        screen.say(&format!("  {}", section.text));
+        terminal.print(&format!("  {}", section.text));
     }
     for (name, flags) in report.named_settings() {
-        screen.say(&format!("  {name}: {flags}"));
+        terminal.print(&format!("  {name}: {flags}"));
     }
-    screen.say(&format!("\n{}", screen.paint(Tone::Quiet, &report.method)));
+    terminal.print(&format!("\n{}", terminal.paint(Style::Dim, &report.method)));
 }

@@ -6,9 +6,9 @@ use scenario::{Scenario, Sentence};
 use serde::Serialize;
 use trace::{File, Names, Opened, Problem, Run};
 
-use crate::files::content;
-use crate::machine::Machine;
-use crate::screen::{Terminal, Tone, harmless};
+use crate::files::read_log;
+use crate::platform::Platform;
+use crate::terminal::{Style, Terminal, sanitize};
 
 /// The help text.
 pub(crate) const HELP: &str = "\
@@ -96,7 +96,7 @@ struct RemarkJson {
 }
 
 #[derive(Serialize)]
-struct Unreadable<'a> {
+struct UnreadableJson<'a> {
     file: &'a str,
     problem: &'a str,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -112,15 +112,15 @@ struct FieldJson<'a> {
 }
 
 /// Replays the files, and returns whether all runs follow Raft.
-pub(crate) fn trace(options: &Options, machine: &dyn Machine, screen: &mut Terminal<'_>) -> bool {
-    let mut all_is_well = true;
+pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<'_>) -> bool {
+    let mut is_success = true;
     let mut files: Vec<(&str, Vec<u8>)> = Vec::new();
     for name in &options.files {
-        match content(name, machine) {
+        match read_log(name, platform) {
             Ok(bytes) => files.push((name, bytes)),
             Err(problem) => {
-                all_is_well = false;
-                complain(name, &problem, &[], options.json, screen);
+                is_success = false;
+                print_unreadable(name, &problem, &[], options.json, terminal);
             }
         }
     }
@@ -132,29 +132,33 @@ pub(crate) fn trace(options: &Options, machine: &dyn Machine, screen: &mut Termi
                 for run in &file.runs {
                     let report = replay(&name, run, &file);
                     let is_right = report.mistakes.is_empty() && report.violations.is_empty();
-                    all_is_well &= is_right && report.lacks.is_empty();
-                    if options.json { print_json(&report, screen) } else { print(&report, run, screen) }
+                    is_success &= is_right && report.lacks.is_empty();
+                    if options.json {
+                        print_json(&report, terminal)
+                    } else {
+                        print_text(&report, run, terminal)
+                    }
                 }
             }
             Err(problem) => {
-                all_is_well = false;
+                is_success = false;
                 let fields = match &problem {
                     Problem::NoEvents { fields, .. } => &fields[..],
                     _ => &[],
                 };
-                complain(&name, &problem.to_string(), fields, options.json, screen);
+                print_unreadable(&name, &problem.to_string(), fields, options.json, terminal);
             }
         }
     }
-    all_is_well
+    is_success
 }
 
-fn complain<'a>(
+fn print_unreadable<'a>(
     name: &str,
     problem: &str,
     fields: &'a [trace::FoundField],
     json: bool,
-    screen: &mut Terminal<'_>,
+    terminal: &mut Terminal<'_>,
 ) {
     if json {
         let field = |field: &'a trace::FoundField| FieldJson {
@@ -163,18 +167,18 @@ fn complain<'a>(
             likely: field.likely,
         };
         let fields = fields.iter().map(field).collect();
-        return print_json(&Unreadable { file: name, problem, fields }, screen);
+        return print_json(&UnreadableJson { file: name, problem, fields }, terminal);
     }
-    screen.complain(&format!("{}: {}", harmless(name), harmless(problem)));
+    terminal.print_error(&format!("{}: {}", sanitize(name), sanitize(problem)));
     if fields.is_empty() {
         return;
     }
-    screen.complain(
+    terminal.print_error(
         "  These fields were found. Say what they mean, as in --fields server=node,currentTerm=epoch:",
     );
     for trace::FoundField { name, example, likely } in fields {
         let likely = likely.map_or(String::new(), |likely| format!(" ({likely}?)"));
-        screen.complain(&format!("    {} = {}{likely}", harmless(name), harmless(example)));
+        terminal.print_error(&format!("    {} = {}{likely}", sanitize(name), sanitize(example)));
     }
 }
 
@@ -182,19 +186,19 @@ fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> TraceJson<'a> {
     let scenario = Scenario { title: None, setup: scenario::replayed(run), lines: Vec::new() };
     let mut experiment = Experiment::new(scenario).expect("the reader checks the number of servers");
     while experiment.step() {}
-    let place = |line: u32| {
+    let location = |line: u32| {
         let (file, line) = file.place(line);
         (file.map(str::to_owned), line)
     };
-    let made = |at: Time, server: ServerId, line: u32, mistake: sim::Mistake| {
+    let mistake_json = |at: Time, server: ServerId, line: u32, mistake: sim::Mistake| {
         let Sentence { headline, detail, .. } = scenario::narrate_mistake(server, mistake);
         let (section, rule, at_us) = (mistake.rule().section(), mistake.rule().name(), at.as_micros());
-        let (file, line) = place(line);
+        let (file, line) = location(line);
         MistakeJson { line, file, server: server.number(), at_us, headline, detail, section, rule }
     };
     let mistake = |mark: &TimelineMark| {
         let MarkKind::Mistake(server, line, mistake) = mark.kind else { return None };
-        Some(made(mark.from.at, server, line, mistake))
+        Some(mistake_json(mark.from.at, server, line, mistake))
     };
     let harmless = experiment.world().harmless_mistakes().iter();
     let violation = |verdict: &check::Verdict| TraceViolationJson {
@@ -203,7 +207,7 @@ fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> TraceJson<'a> {
         at_us: verdict.at.as_micros(),
     };
     let remark = |remark: &trace::Remark| {
-        let (file, line) = place(remark.line);
+        let (file, line) = location(remark.line);
         RemarkJson { line, file, count: remark.count, text: remark.unclear.to_string() }
     };
     TraceJson {
@@ -213,7 +217,9 @@ fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> TraceJson<'a> {
         events: run.trace.reports().len(),
         skipped: file.skipped,
         mistakes: experiment.timeline().marks().filter_map(mistake).collect(),
-        harmless: harmless.map(|first| made(first.at, first.server, first.line, first.mistake)).collect(),
+        harmless: harmless
+            .map(|first| mistake_json(first.at, first.server, first.line, first.mistake))
+            .collect(),
         violations: experiment.judges().violations().iter().map(violation).collect(),
         remarks: run.remarks.iter().map(remark).collect(),
         taken: file.taken.iter().map(String::as_str).chain(run.taken.iter().copied()).collect(),
@@ -221,62 +227,63 @@ fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> TraceJson<'a> {
     }
 }
 
-fn print_json(report: &impl Serialize, screen: &mut Terminal<'_>) {
-    screen.say(&serde_json::to_string(report).expect("it has only text and numbers"));
+fn print_json(report: &impl Serialize, terminal: &mut Terminal<'_>) {
+    terminal.print(&serde_json::to_string(report).expect("it has only text and numbers"));
 }
 
-fn print(report: &TraceJson<'_>, run: &Run, screen: &mut Terminal<'_>) {
-    let named = |text: &str| harmless(&run.with_own_names(text));
+fn print_text(report: &TraceJson<'_>, run: &Run, terminal: &mut Terminal<'_>) {
+    let with_names = |text: &str| sanitize(&run.with_own_names(text));
     let name =
-        [Some(report.file), report.run].into_iter().flatten().map(harmless).collect::<Vec<_>>().join(": ");
-    screen.say(&screen.paint(Tone::Title, name));
-    let both = |(number, name): (u8, &String)| match format!("S{number}") {
-        ours if ours == *name => ours,
-        ours => format!("{ours} = {}", harmless(name)),
+        [Some(report.file), report.run].into_iter().flatten().map(sanitize).collect::<Vec<_>>().join(": ");
+    terminal.print(&terminal.paint(Style::Title, name));
+    let describe_server = |(number, name): (u8, &String)| match format!("S{number}") {
+        default_name if default_name == *name => default_name,
+        default_name => format!("{default_name} = {}", sanitize(name)),
     };
-    let names: Vec<String> = (1..).zip(report.servers).map(both).collect();
-    let servers = screen.paint(Tone::Quiet, names.join(", "));
+    let names: Vec<String> = (1..).zip(report.servers).map(describe_server).collect();
+    let servers = terminal.paint(Style::Dim, names.join(", "));
     let events = if report.events == 1 { "event" } else { "events" };
-    screen.say(&format!("  {} {events} of {servers}", report.events));
-    let tell = |mistake: &MistakeJson, tone: Tone, screen: &mut Terminal<'_>| {
+    terminal.print(&format!("  {} {events} of {servers}", report.events));
+    let print_mistake = |mistake: &MistakeJson, style: Style, terminal: &mut Terminal<'_>| {
         let MistakeJson { line, file, at_us, headline, detail, section, rule, .. } = mistake;
-        let place = place(file.as_ref(), *line);
-        screen.say(&format!("  {}", screen.paint(tone, format!("{place}: {}", named(headline)))));
-        screen.say(&format!("    {} ({section}, {rule}; at {} s)", named(detail), seconds(*at_us)));
+        let location = location(file.as_ref(), *line);
+        terminal
+            .print(&format!("  {}", terminal.paint(style, format!("{location}: {}", with_names(headline)))));
+        terminal.print(&format!("    {} ({section}, {rule}; at {} s)", with_names(detail), seconds(*at_us)));
     };
     if let Some(first) = report.mistakes.first() {
-        tell(first, Tone::Bad, screen);
+        print_mistake(first, Style::Failure, terminal);
         if let Some(more) = report.mistakes.len().checked_sub(1).filter(|more| 0 < *more) {
-            screen.say(&format!("    {more} more, which may follow from it"));
+            terminal.print(&format!("    {more} more, which may follow from it"));
         }
     }
     for TraceViolationJson { detail, at_us, .. } in &report.violations {
-        screen.say(&format!("  {} at {} s", named(detail.trim_end_matches('.')), seconds(*at_us)));
+        terminal.print(&format!("  {} at {} s", with_names(detail.trim_end_matches('.')), seconds(*at_us)));
     }
     if report.mistakes.is_empty() && report.violations.is_empty() {
         let verdict = run.verdict();
         let verdict = match (report.lacks.is_empty(), run.is_understood()) {
-            (false, _) => screen.paint(Tone::Bad, verdict),
+            (false, _) => terminal.paint(Style::Failure, verdict),
             (true, true) if !report.harmless.is_empty() => "no mistake that does harm:".to_owned(),
-            (true, true) => screen.paint(Tone::Good, verdict),
+            (true, true) => terminal.paint(Style::Success, verdict),
             (true, false) => verdict + ":",
         };
-        screen.say(&format!("  {verdict}"));
+        terminal.print(&format!("  {verdict}"));
     }
     for mistake in &report.harmless {
-        tell(mistake, Tone::Quiet, screen);
+        print_mistake(mistake, Style::Dim, terminal);
     }
     for (remark, RemarkJson { file, line, .. }) in run.remarks.iter().zip(&report.remarks) {
-        screen.say(&format!("  {}: {}", place(file.as_ref(), *line), harmless(&remark.to_string())));
+        terminal.print(&format!("  {}: {}", location(file.as_ref(), *line), sanitize(&remark.to_string())));
     }
     if !report.taken.is_empty() {
-        let taken = harmless(&report.taken.join("; "));
-        screen.say(&format!("  {}", screen.paint(Tone::Quiet, format!("how it was read: {taken}"))));
+        let taken = sanitize(&report.taken.join("; "));
+        terminal.print(&format!("  {}", terminal.paint(Style::Dim, format!("how it was read: {taken}"))));
     }
 }
 
-fn place(file: Option<&String>, line: u32) -> String {
-    file.map_or_else(|| format!("line {line}"), |file| format!("{}, line {line}", harmless(file)))
+fn location(file: Option<&String>, line: u32) -> String {
+    file.map_or_else(|| format!("line {line}"), |file| format!("{}, line {line}", sanitize(file)))
 }
 
 fn seconds(micros: u64) -> String {

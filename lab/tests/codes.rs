@@ -37,7 +37,7 @@ fn check(table: impl AsRef<[u8]>) -> (i32, Vec<String>, String) {
     check_with(&[], table)
 }
 
-/// The same with more arguments.
+/// Runs `check-codes` with extra arguments. Returns the exit status, the results and the summary.
 fn check_with(arguments: &[&str], table: impl AsRef<[u8]>) -> (i32, Vec<String>, String) {
     let mut lab = Command::new(env!("CARGO_BIN_EXE_lab"));
     lab.args(["check-codes", "-"]).args(arguments);

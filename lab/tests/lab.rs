@@ -29,21 +29,21 @@ fn lab(arguments: &str, input: impl AsRef<[u8]>) -> Output {
 }
 
 /// The exit status, standard output and standard error.
-fn answer(arguments: &str, input: impl AsRef<[u8]>) -> (i32, String, String) {
+fn run_lab(arguments: &str, input: impl AsRef<[u8]>) -> (i32, String, String) {
     let Output { status, stdout, stderr } = lab(arguments, input);
     let text = |bytes| String::from_utf8(bytes).expect("it writes UTF-8");
     (status.code().expect("it exits by itself"), text(stdout), text(stderr))
 }
 
-fn check(arguments: &str, input: &str, status: i32, results: &str) {
-    let expected = (status, results.to_owned(), String::new());
-    assert_eq!(answer(arguments, input), expected, "lab {arguments}");
+fn check(arguments: &str, input: &str, status: i32, stdout: &str) {
+    let expected = (status, stdout.to_owned(), String::new());
+    assert_eq!(run_lab(arguments, input), expected, "lab {arguments}");
 }
 
 fn check_json(arguments: &str, input: &str, status: i32, expected: &[Value]) {
-    let (found, results, problems) = answer(arguments, input);
-    let objects: Vec<Value> = results.lines().map(object).collect();
-    assert_eq!((found, objects.as_slice(), problems.as_str()), (status, expected, ""), "lab {arguments}");
+    let (found, stdout, stderr) = run_lab(arguments, input);
+    let objects: Vec<Value> = stdout.lines().map(object).collect();
+    assert_eq!((found, objects.as_slice(), stderr.as_str()), (status, expected, ""), "lab {arguments}");
 }
 
 fn object(line: &str) -> Value {
@@ -56,42 +56,42 @@ fn under_both_names_it_runs_a_lesson_in_any_folder() {
         let mut lab = Command::new(program);
         lab.args(["run", "log-figure-8"]).current_dir(env!("CARGO_TARGET_TMPDIR"));
         let output = lab.output().expect("it runs");
-        let told = String::from_utf8_lossy(&output.stdout);
-        assert!(output.status.success() && told.contains("\npassed at "), "{program}: {told}");
+        let stdout = String::from_utf8_lossy(&output.stdout);
+        assert!(output.status.success() && stdout.contains("\npassed at "), "{program}: {stdout}");
     }
 }
 
 #[test]
 fn a_run_prints_say_lines_actions_and_the_result() {
-    let told = "\
+    let expected = "\
 standard input: A crash
    0.000000 s  All is quiet.
    0.000000 s  crash    S1 S2
 goal not reached: S3 leads
 passed at 0.000000 s, event 2
 ";
-    check("run -", CRASH, 0, told);
+    check("run -", CRASH, 0, expected);
 }
 
 #[test]
 fn why_adds_events_and_all_adds_routine_events() {
     let input = "servers 2\nuntil one leader\nwait 1s\n";
-    let lines = |arguments| answer(arguments, input).1.lines().count();
+    let lines = |arguments| run_lab(arguments, input).1.lines().count();
     assert!(lines("run -") < lines("run --why -"));
     assert!(lines("run --why -") < lines("run --why --all -"));
 
-    let (_, told, _) = answer("run --why -", input);
-    assert!(told.contains(" becomes leader of term 1\n"), "{told}");
-    assert!(told.contains("(§5.2, Candidates 2)\n"), "{told}");
+    let (_, stdout, _) = run_lab("run --why -", input);
+    assert!(stdout.contains(" becomes leader of term 1\n"), "{stdout}");
+    assert!(stdout.contains("(§5.2, Candidates 2)\n"), "{stdout}");
 }
 
 #[test]
 fn a_failed_expectation_is_printed_with_its_line() {
-    let (status, told, problems) =
-        answer("run -", "servers 3\nsay Hush.\nexpect S1 is crashed\nsay Never.\n");
-    assert_eq!((status, problems.as_str()), (1, ""));
-    assert!(told.contains("\nstandard input:3: "), "{told}");
-    assert!(told.ends_with("\n    expect S1 is crashed\nfailed at 0.000000 s, event 0\n"), "{told}");
+    let (status, stdout, stderr) =
+        run_lab("run -", "servers 3\nsay Hush.\nexpect S1 is crashed\nsay Never.\n");
+    assert_eq!((status, stderr.as_str()), (1, ""));
+    assert!(stdout.contains("\nstandard input:3: "), "{stdout}");
+    assert!(stdout.ends_with("\n    expect S1 is crashed\nfailed at 0.000000 s, event 0\n"), "{stdout}");
 }
 
 /// Two logs that no run of Raft leads to.
@@ -109,27 +109,27 @@ expect   no violation
 fn contradictory_logs_are_a_warning_not_a_violation() {
     let warning = "S1 and S2 can't both have these logs: they share entry 3 of term 3, but entry 2 differs \
                    (Log Matching, §5.3). Entries up to 3 are not checked";
-    let (status, told, problems) = answer("run -", CLASH);
-    assert_eq!((status, problems.as_str()), (0, ""), "{told}");
-    let place =
+    let (status, stdout, stderr) = run_lab("run -", CLASH);
+    assert_eq!((status, stderr.as_str()), (0, ""), "{stdout}");
+    let position =
         format!("\nstandard input:3: warning: {warning}\n    state    S2 term 5 log 1 2 3\npassed at ");
-    assert!(told.contains(&place), "{told}");
-    let report = object(&answer("run --json -", CLASH).1);
+    assert!(stdout.contains(&position), "{stdout}");
+    let report = object(&run_lab("run --json -", CLASH).1);
     assert_eq!(report["warnings"], json!([{ "line": 3, "message": warning }]));
     assert_eq!((&report["passed"], &report["violations"]), (&json!(true), &json!([])));
 
     // A committed entry on a single server is also a contradiction, in an earlier line.
     let committed = CLASH.replace("S1 S3 term 5 log 1 1 3", "S1 term 5 log 1 1 3 commit 3");
-    assert_eq!(object(&answer("run --json -", &committed).1)["warnings"], report["warnings"], "{committed}");
+    assert_eq!(object(&run_lab("run --json -", &committed).1)["warnings"], report["warnings"], "{committed}");
 
     let resolved = CLASH.replace("elect ", "state    S2 term 5 log 1 1 3\nelect ");
-    assert!(!answer("run -", &resolved).1.contains("warning"), "a later line sets the state anew");
+    assert!(!run_lab("run -", &resolved).1.contains("warning"), "a later line sets the state anew");
 }
 
 #[test]
 fn a_failed_expectation_says_why() {
     let input = "servers 3\nelect S1\ncrash S2 S3\nrequest S1 set x 1\nuntil C1 answered within 100ms\n";
-    let (status, told, _) = answer("run -", input);
+    let (status, stdout, _) = run_lab("run -", input);
     assert_eq!(status, 1);
     for part in [
         "timed out waiting until C1 answered: C1 is waiting\n",
@@ -137,9 +137,9 @@ fn a_failed_expectation_says_why() {
         "\n  - S1 counts 1 of 3 for entry 1: one more is needed\n",
         "\n    S2 and S3 have crashed.",
     ] {
-        assert!(told.contains(part), "{part}: {told}");
+        assert!(stdout.contains(part), "{part}: {stdout}");
     }
-    let why = object(&answer("run --json -", input).1)["failures"][0]["why"].clone();
+    let why = object(&run_lab("run --json -", input).1)["failures"][0]["why"].clone();
     let headlines: Vec<_> = why.as_array().expect("it says why").iter().map(|why| &why["headline"]).collect();
     assert!(headlines.contains(&&json!("Not counted yet: S2 and S3")), "{why}");
 }
@@ -147,8 +147,8 @@ fn a_failed_expectation_says_why() {
 #[test]
 fn a_failed_condition_is_explained_by_a_why_not_answer() {
     let check = |lines: &str, question: &str| {
-        let (_, told, _) = answer("run -", format!("servers 3\n{lines}\n"));
-        assert!(told.contains(&format!("\n  {question}\n")), "{lines}: {told}");
+        let (_, stdout, _) = run_lab("run -", format!("servers 3\n{lines}\n"));
+        assert!(stdout.contains(&format!("\n  {question}\n")), "{lines}: {stdout}");
     };
     check("crash S2 S3\nuntil a leader within 1s", "Why isn't S1 the leader?");
     check("expect S2 is leader", "Why isn't S2 the leader?");
@@ -162,44 +162,44 @@ fn a_failed_condition_is_explained_by_a_why_not_answer() {
 
 #[test]
 fn all_errors_are_printed_with_line_column_and_caret() {
-    let (status, told, problems) = answer("run -", "servers 3\ncrash S1\x1b[2J\n\tcrsh S2\nuntil S1 leads");
-    assert_eq!((status, told.as_str()), (1, ""));
-    let lines: Vec<&str> = problems.lines().collect();
-    assert_eq!(lines.len(), 6, "{problems}");
-    assert!(lines[0].starts_with("standard input:2:7: "), "{problems}");
+    let (status, stdout, stderr) = run_lab("run -", "servers 3\ncrash S1\x1b[2J\n\tcrsh S2\nuntil S1 leads");
+    assert_eq!((status, stdout.as_str()), (1, ""));
+    let lines: Vec<&str> = stderr.lines().collect();
+    assert_eq!(lines.len(), 6, "{stderr}");
+    assert!(lines[0].starts_with("standard input:2:7: "), "{stderr}");
     assert_eq!(lines[1..3], ["    crash S1 [2J", "          ^"]);
-    assert!(lines[3].starts_with("standard input:3:2: ") && lines[3].contains("“crash”"), "{problems}");
+    assert!(lines[3].starts_with("standard input:3:2: ") && lines[3].contains("“crash”"), "{stderr}");
     assert_eq!(lines[4..6], ["     crsh S2", "     ^"]);
 }
 
 #[test]
 fn an_error_far_to_the_right_stays_visible() {
-    let (_, _, problems) = answer("run -", format!("servers 3\ncrash{}S1 sink\n", " ".repeat(300)));
-    let lines: Vec<&str> = problems.lines().collect();
-    assert!(lines[0].starts_with("standard input:2:309: "), "{problems}");
+    let (_, _, stderr) = run_lab("run -", format!("servers 3\ncrash{}S1 sink\n", " ".repeat(300)));
+    let lines: Vec<&str> = stderr.lines().collect();
+    assert!(lines[0].starts_with("standard input:2:309: "), "{stderr}");
     let caret = lines[2].chars().count();
-    assert!(caret < 110, "{problems}");
-    assert!(lines[1].chars().skip(caret - 1).collect::<String>().starts_with("sink"), "{problems}");
+    assert!(caret < 110, "{stderr}");
+    assert!(lines[1].chars().skip(caret - 1).collect::<String>().starts_with("sink"), "{stderr}");
 }
 
 #[test]
 fn an_unreadable_file_does_not_stop_the_others() {
-    let (status, told, problems) = answer("run no-such-file.raft -", CRASH);
+    let (status, stdout, stderr) = run_lab("run no-such-file.raft -", CRASH);
     assert_eq!(status, 1);
-    assert!(problems.starts_with("no-such-file.raft: can't read this file: "), "{problems}");
-    assert!(told.ends_with("\n\n1 passed, 1 failed\n"), "{told}");
+    assert!(stderr.starts_with("no-such-file.raft: can't read this file: "), "{stderr}");
+    assert!(stdout.ends_with("\n\n1 passed, 1 failed\n"), "{stdout}");
 }
 
 #[test]
 fn a_file_with_an_unknown_encoding_is_rejected() {
-    let (status, _, problems) = answer("run -", b"title Caf\xe9\nservers 3\n");
-    let told = "standard input: line 1 is not valid UTF-8: save the file as UTF-8 in your editor\n";
-    assert_eq!((status, problems.as_str()), (1, told));
+    let (status, _, stderr) = run_lab("run -", b"title Caf\xe9\nservers 3\n");
+    let expected = "standard input: line 1 is not valid UTF-8: save the file as UTF-8 in your editor\n";
+    assert_eq!((status, stderr.as_str()), (1, expected));
 }
 
 #[test]
 fn json_prints_one_object_per_file() {
-    let digest = object(&answer("run --json -", CRASH).1)["digest"].clone();
+    let digest = object(&run_lab("run --json -", CRASH).1)["digest"].clone();
     assert_eq!(digest.as_str().map(str::len), Some(16), "{digest}");
     let passed = json!({
         "file": "-", "title": "A crash", "passed": true, "failures": [], "violations": [],
@@ -216,30 +216,30 @@ fn json_prints_one_object_per_file() {
 
 #[test]
 fn json_errors_have_a_position() {
-    let place = |input| {
-        let failure = object(&answer("run --json -", input).1)["failures"][0].clone();
+    let position = |input| {
+        let failure = object(&run_lab("run --json -", input).1)["failures"][0].clone();
         (failure["line"].clone(), failure["column"].clone())
     };
-    assert_eq!(place("servers 3\n crsh S1\n"), (json!(2), json!(2)));
-    assert_eq!(place("servers 3\nexpect S1 leads\n"), (json!(2), Value::Null));
+    assert_eq!(position("servers 3\n crsh S1\n"), (json!(2), json!(2)));
+    assert_eq!(position("servers 3\nexpect S1 leads\n"), (json!(2), Value::Null));
 }
 
 #[test]
 fn json_with_why_has_the_events() {
-    let (status, results, _) = answer("run --json --why -", CRASH);
-    assert_eq!(status, 0, "{results}");
-    let crash = object(&results)["happenings"][0].clone();
+    let (status, stdout, _) = run_lab("run --json --why -", CRASH);
+    assert_eq!(status, 0, "{stdout}");
+    let crash = object(&stdout)["happenings"][0].clone();
     assert_eq!((&crash["at_us"], &crash["event"]), (&json!(0), &json!(1)), "{crash}");
     assert!(crash["headline"].as_str().is_some_and(|headline| headline.contains("S1")), "{crash}");
 }
 
 #[test]
 fn a_hunt_prints_a_scenario_that_expects_the_violation() {
-    let (status, story, _) = answer("swarm --flaw commit-without-quorum", "");
+    let (status, story, _) = run_lab("swarm --flaw commit-without-quorum", "");
     assert_eq!(status, 0, "{story}");
-    let (status, results, _) = answer("run --json -", &story);
-    assert_eq!(status, 0, "{story}{results}");
-    let violation = &object(&results)["violations"][0];
+    let (status, stdout, _) = run_lab("run --json -", &story);
+    assert_eq!(status, 0, "{story}{stdout}");
+    let violation = &object(&stdout)["violations"][0];
     assert_eq!(violation["expected"], true, "{violation}");
     let property = violation["property"].as_str().expect("it is named");
     assert!(story.ends_with(&format!("\nexpect   violation {property}\n\n")), "{story}");
@@ -247,30 +247,30 @@ fn a_hunt_prints_a_scenario_that_expects_the_violation() {
     // Without the expectation, the violation is a failure.
     let lines = story.lines().filter(|line| !line.starts_with("expect"));
     let unexpected: String = lines.map(|line| line.to_owned() + "\n").collect();
-    let (status, told, _) = answer("run -", &unexpected);
-    assert_eq!(status, 1, "{told}");
-    assert!(told.contains(" is broken: "), "{told}");
+    let (status, stdout, _) = run_lab("run -", &unexpected);
+    assert_eq!(status, 1, "{stdout}");
+    assert!(stdout.contains(" is broken: "), "{stdout}");
 
     // The command that it names gives the same.
     let again = story.lines().find_map(|line| line.strip_prefix("# Rerun: lab ")).expect(&story);
-    assert_eq!(answer(again, "").1, story);
+    assert_eq!(run_lab(again, "").1, story);
 }
 
 #[test]
 fn the_swarm_reports_its_seeds_and_no_failure() {
-    let (status, told, _) = answer("swarm --seeds 3 --from 5 --seconds 1", "");
-    assert_eq!(status, 0, "{told}");
+    let (status, stdout, _) = run_lab("swarm --seeds 3 --from 5 --seconds 1", "");
+    assert_eq!(status, 0, "{stdout}");
     assert!(
-        told.starts_with("# 3 seeds, ")
-            && told.contains("# slowest recovery after healing: ")
-            && told.ends_with("\n# no seed failed\n"),
-        "{told}"
+        stdout.starts_with("# 3 seeds, ")
+            && stdout.contains("# slowest recovery after healing: ")
+            && stdout.ends_with("\n# no seed failed\n"),
+        "{stdout}"
     );
 }
 
 #[test]
 fn a_flaw_without_a_failing_seed_is_reported_as_not_found() {
-    let (status, table, _) = answer("swarm --flaws --seeds 1 --seconds 1", "");
+    let (status, table, _) = run_lab("swarm --flaws --seeds 1 --seconds 1", "");
     // Printing the table here would confuse tools that count test results.
     assert_eq!(status, 1, "{table:?}");
     assert!(table.starts_with("flaw ") && table.contains(" not found "), "{table:?}");
@@ -280,12 +280,12 @@ fn a_flaw_without_a_failing_seed_is_reported_as_not_found() {
 
 #[test]
 fn help_goes_to_standard_output_and_errors_to_standard_error() {
-    let (status, told, problems) = answer("run --help", "");
-    assert_eq!((status, problems.as_str()), (0, ""));
-    assert!(told.contains("  lab run "), "{told}");
-    let (status, told, problems) = answer("run --hlep", "");
-    assert_eq!((status, told.as_str()), (2, ""));
-    assert!(problems.starts_with("error: unknown option `--hlep`"), "{problems}");
+    let (status, stdout, stderr) = run_lab("run --help", "");
+    assert_eq!((status, stderr.as_str()), (0, ""));
+    assert!(stdout.contains("  lab run "), "{stdout}");
+    let (status, stdout, stderr) = run_lab("run --hlep", "");
+    assert_eq!((status, stdout.as_str()), (2, ""));
+    assert!(stderr.starts_with("error: unknown option `--hlep`"), "{stderr}");
 }
 
 #[test]
@@ -301,12 +301,12 @@ fn help_uses_the_name_that_the_program_was_called_by() {
 
 #[test]
 fn a_library_scenario_runs_by_name() {
-    let (status, told, _) = answer("run log-figure-8 log-figure-8.raft", "");
-    assert!(status == 0 && told.starts_with("log-figure-8: "), "{told}");
-    assert!(told.ends_with("\n\n2 passed, 0 failed\n"), "{told}");
-    let (status, _, problems) = answer("run log-figur-8", "");
+    let (status, stdout, _) = run_lab("run log-figure-8 log-figure-8.raft", "");
+    assert!(status == 0 && stdout.starts_with("log-figure-8: "), "{stdout}");
+    assert!(stdout.ends_with("\n\n2 passed, 0 failed\n"), "{stdout}");
+    let (status, _, stderr) = run_lab("run log-figur-8", "");
     assert_eq!(status, 1);
-    assert!(problems.ends_with("; did you mean “log-figure-8”?\n"), "{problems}");
+    assert!(stderr.ends_with("; did you mean “log-figure-8”?\n"), "{stderr}");
 }
 
 /// Two questions, and no randomness.
@@ -323,7 +323,7 @@ decide
 
 #[test]
 fn a_run_asks_questions_and_prints_the_answers() {
-    let told = "\
+    let expected = "\
 standard input
    0.000000 s  Is there a leader?
    0.000000 s  The answer is no.
@@ -335,8 +335,8 @@ standard input
                Decided by: S1 is running
 passed at 0.000000 s, event 0
 ";
-    check("run -", QUESTIONS, 0, told);
-    let given = told
+    check("run -", QUESTIONS, 0, expected);
+    let given = expected
         .replace(
             "The answer is no.",
             "You answered YES. The answer is no.\n               No server has asked for votes yet.",
@@ -347,7 +347,7 @@ passed at 0.000000 s, event 0
 
 #[test]
 fn json_has_the_questions_with_their_answers() {
-    let questions = |arguments| object(&answer(arguments, QUESTIONS).1)["questions"].clone();
+    let questions = |arguments| object(&run_lab(arguments, QUESTIONS).1)["questions"].clone();
     let first = json!({
         "line": 2, "question": "Is there a leader?", "kind": "yes-no",
         "answer": "no", "decided_line": 4, "decided_by": "a leader",
@@ -377,23 +377,23 @@ fn it_compiles_with_only_the_features_it_asks_for() {
 
 #[test]
 fn a_search_begins_before_the_first_event_if_the_scenario_only_has_a_setup() {
-    let (status, results, _) = answer("explore - --timeouts 0", "servers 3");
-    assert!(status == 0 && results.starts_with("# 1 states in "), "{results}");
+    let (status, stdout, _) = run_lab("explore - --timeouts 0", "servers 3");
+    assert!(status == 0 && stdout.starts_with("# 1 states in "), "{stdout}");
 }
 
 #[test]
 fn an_experiment_starts_from_the_end_of_the_file() {
     let far = "servers 3\nlatency 1ms\ndisk 1ms\noption election-timeout 3s..6s\nstart\n\
                latency all -> all 500ms\nuntil a leader within 20s\nrequest set x 1";
-    let (status, told, problems) = answer("experiment commit - --trials 5", far);
-    assert_eq!((status, problems.as_str()), (0, ""), "{told}");
+    let (status, stdout, stderr) = run_lab("experiment commit - --trials 5", far);
+    assert_eq!((status, stderr.as_str()), (0, ""), "{stdout}");
     let head = "\n# latency all -> all 500ms\n# Not used: line 8, request set x 1\n";
-    assert!(told.contains(head), "{told}");
-    let row = told.lines().find(|line| line.starts_with("the disks as they are")).expect("it is measured");
-    assert!(row.split("  ").nth(2).is_some_and(|wait| wait.trim().ends_with(" s")), "{told}");
-    let (status, _, problems) = answer("experiment commit bug-old-reply-counts --trials 1", "");
-    assert_eq!((status, problems.as_str()), (0, ""), "a file can expect a violation");
-    let (status, told, problems) = answer("experiment commit -", "servers 3\ncrash S7");
-    assert_eq!((status, told.as_str()), (1, ""));
-    assert_eq!(problems, "-:2: there is no S7 in this cluster\n");
+    assert!(stdout.contains(head), "{stdout}");
+    let row = stdout.lines().find(|line| line.starts_with("the disks as they are")).expect("it is measured");
+    assert!(row.split("  ").nth(2).is_some_and(|wait| wait.trim().ends_with(" s")), "{stdout}");
+    let (status, _, stderr) = run_lab("experiment commit bug-old-reply-counts --trials 1", "");
+    assert_eq!((status, stderr.as_str()), (0, ""), "a file can expect a violation");
+    let (status, stdout, stderr) = run_lab("experiment commit -", "servers 3\ncrash S7");
+    assert_eq!((status, stdout.as_str()), (1, ""));
+    assert_eq!(stderr, "-:2: there is no S7 in this cluster\n");
 }

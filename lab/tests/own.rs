@@ -48,9 +48,9 @@ fn lab(name: &str, program: &str, adapted: bool, options: &[&str]) -> (bool, Str
     let adapter = concat!(env!("CARGO_MANIFEST_DIR"), "/adapters/raft_lab.py");
     let program: Vec<&str> =
         ["python3"].into_iter().chain(adapted.then_some(adapter)).chain(["server.py"]).collect();
-    let told = try_in(&folder, options, &program);
+    let output = try_in(&folder, options, &program);
     fs::remove_dir_all(&folder).expect("it was created");
-    told
+    output
 }
 
 /// A new folder.
@@ -77,25 +77,25 @@ fn try_in(folder: &Path, options: &[&str], program: &[&str]) -> (bool, String) {
         .args(program)
         .output()
         .expect("it was built");
-    let told = [lab.stdout, lab.stderr].map(|text| String::from_utf8_lossy(&text).into_owned()).concat();
-    (lab.status.success(), told)
+    let output = [lab.stdout, lab.stderr].map(|text| String::from_utf8_lossy(&text).into_owned()).concat();
+    (lab.status.success(), output)
 }
 
-/// The example, written in all these ways at once, runs for some seeds.
-fn is_not_accused(language: &Language, habits: &[&str], options: &[&str]) {
+/// Checks that the example passes with all these habits (correct variations of its code) applied.
+fn assert_passes(language: &Language, habits: &[&str], options: &[&str]) {
     let changes: Vec<_> = habits.iter().map(|habit| language.habit(habit)).collect();
-    let (is_fine, told) = language.try_with(&changes, options);
-    assert!(is_fine && told.contains("nothing went wrong"), "{habits:?}: {told}");
-    assert!(!told.contains("logs no events"), "{habits:?}: {told}");
+    let (is_success, output) = language.try_with(&changes, options);
+    assert!(is_success && output.contains("nothing went wrong"), "{habits:?}: {output}");
+    assert!(!output.contains("logs no events"), "{habits:?}: {output}");
 }
 
-/// Returns how the command says that the example with this mistake is wrong.
+/// Checks that `try` finds this mistake in the example, and returns the output.
 fn find(language: &Language, mistake: &str, habits: &[&str], options: &[&str]) -> String {
     let mut changes = vec![language.mistake(mistake)];
     changes.extend(habits.iter().map(|habit| language.habit(habit)));
-    let (is_fine, told) = language.try_with(&changes, options);
-    assert!(!is_fine && told.contains(changes[0].says), "{mistake} isn't found: {told}");
-    told
+    let (is_success, output) = language.try_with(&changes, options);
+    assert!(!is_success && output.contains(changes[0].expected_report), "{mistake} isn't found: {output}");
+    output
 }
 
 /// Habits that fit together.
@@ -106,8 +106,8 @@ const EARLY_CRASH: [&str; 8] = ["--servers", "2", "--seconds", "1", "--faults", 
 
 #[test]
 fn a_correct_server_is_not_accused() {
-    is_not_accused(&PYTHON, &[], &["--seeds", "2", "--seconds", "5"]);
-    is_not_accused(
+    assert_passes(&PYTHON, &[], &["--seeds", "2", "--seconds", "5"]);
+    assert_passes(
         &PYTHON,
         &[HABITS[0], HABITS[1], NUMBERS],
         &["--from", "3", "--seeds", "2", "--seconds", "5"],
@@ -117,26 +117,27 @@ fn a_correct_server_is_not_accused() {
 #[test]
 #[ignore = "needs Node.js and Java"]
 fn a_correct_server_in_java_or_javascript_is_not_accused() {
-    is_not_accused(&JAVA, &[], &["--seeds", "2", "--seconds", "3"]);
-    is_not_accused(&JAVASCRIPT, &[], &["--seeds", "2", "--seconds", "3"]);
+    assert_passes(&JAVA, &[], &["--seeds", "2", "--seconds", "3"]);
+    assert_passes(&JAVASCRIPT, &[], &["--seeds", "2", "--seconds", "3"]);
 }
 
 #[test]
 fn a_mistake_is_found_without_a_logging_function_and_explained_with_a_few_faults() {
-    let told = find(&PYTHON, "its vote isn't on the disk", &[], &EARLY_CRASH);
-    let counts =
-        told.split_once("Shortened from ").and_then(|(_, rest)| rest.split_once(" faults and requests to "));
+    let output = find(&PYTHON, "its vote isn't on the disk", &[], &EARLY_CRASH);
+    let counts = output
+        .split_once("Shortened from ")
+        .and_then(|(_, rest)| rest.split_once(" faults and requests to "));
     let (before, after) = counts.expect("it says how much shorter the run is");
     let number = |text: &str| text.split(':').next().and_then(|text| text.parse::<u32>().ok());
-    assert!(number(after) < number(before), "{told}");
+    assert!(number(after) < number(before), "{output}");
 }
 
 #[test]
 #[ignore = "needs Node.js and Java"]
 fn a_mistake_in_java_or_javascript_is_found() {
     for language in [&JAVA, &JAVASCRIPT] {
-        let told = find(language, "its vote isn't on the disk", &[], &EARLY_CRASH);
-        assert!(told.contains("restarts without its vote"), "{told}");
+        let output = find(language, "its vote isn't on the disk", &[], &EARLY_CRASH);
+        assert!(output.contains("restarts without its vote"), "{output}");
     }
 }
 
@@ -158,8 +159,8 @@ fn by_hand_every_mistake_is_found() {
     let logs: &[&str] = &["it calls the logging function"];
     for (language, habits) in [(&PYTHON, logs), (&PYTHON, &[]), (&JAVA, &[]), (&JAVASCRIPT, &[])] {
         for mistake in language.mistakes() {
-            let told = find(language, mistake.name, habits, &["--seeds", "1000"]);
-            println!("{} {habits:?}, {}:\n{told}", language.example.0, mistake.name);
+            let output = find(language, mistake.name, habits, &["--seeds", "1000"]);
+            println!("{} {habits:?}, {}:\n{output}", language.example.0, mistake.name);
         }
     }
 }
@@ -169,7 +170,7 @@ fn by_hand_every_mistake_is_found() {
 fn by_hand_no_habit_is_accused() {
     for language in [&PYTHON, &JAVA, &JAVASCRIPT] {
         for habit in language.habits() {
-            is_not_accused(language, &[habit.name], &["--seeds", "50"]);
+            assert_passes(language, &[habit.name], &["--seeds", "50"]);
         }
     }
 }
@@ -178,18 +179,22 @@ fn by_hand_no_habit_is_accused() {
 fn without_a_log_the_clients_answers_are_judged() {
     // The adapter doesn't know this name.
     let wrong = PYTHON.with(&[PYTHON.mistake("it answers before the entry is committed")]);
-    let (is_fine, told) = lab("silent", &wrong.replace("current_term", "epoch"), true, &["--seeds", "40"]);
-    assert!(!is_fine && told.contains("Linearizability") && told.contains("logs no events"), "{told}");
+    let (is_success, output) =
+        lab("silent", &wrong.replace("current_term", "epoch"), true, &["--seeds", "40"]);
+    assert!(
+        !is_success && output.contains("Linearizability") && output.contains("logs no events"),
+        "{output}"
+    );
 }
 
 #[test]
 fn a_program_that_fails_is_reported_with_its_last_lines() {
-    let (is_fine, told) = lab("ends", "print('I give up')", false, &["--seeds", "1"]);
-    assert!(!is_fine && told.contains("the program ended") && told.contains("I give up"), "{told}");
-    assert!(!told.contains("Shortened"), "nothing has happened yet: {told}");
+    let (is_success, output) = lab("ends", "print('I give up')", false, &["--seeds", "1"]);
+    assert!(!is_success && output.contains("the program ended") && output.contains("I give up"), "{output}");
+    assert!(!output.contains("Shortened"), "nothing has happened yet: {output}");
     let floods = "import json\nprint(json.dumps({'wait': 0}), flush=True)\nwhile True: print('x' * 80)";
-    let (is_fine, told) = lab("floods", floods, false, &["--seeds", "1"]);
-    assert!(!is_fine && told.contains("lines in one turn"), "{told}");
+    let (is_success, output) = lab("floods", floods, false, &["--seeds", "1"]);
+    assert!(!is_success && output.contains("lines in one turn"), "{output}");
 }
 
 #[test]
@@ -210,8 +215,8 @@ fn with_each_adapter_a_server_keeps_what_it_has_saved() {
             );
         }
         let options = ["--servers", "1", "--seeds", "3", "--seconds", "4", "--faults", "crashes,disks"];
-        let (is_fine, told) = try_in(&folder, &options, &words(run, &folder));
-        assert!(is_fine && !told.contains("never"), "{run}: {told}");
+        let (is_success, output) = try_in(&folder, &options, &words(run, &folder));
+        assert!(is_success && !output.contains("never"), "{run}: {output}");
         fs::remove_dir_all(&folder).expect("it was created");
     }
 }
@@ -237,8 +242,8 @@ for line in sys.stdin:
         send(message["src"], {"type": "error", "code": 10, "in_reply_to": body["msg_id"]})
 "#;
     let options = ["--servers", "2", "--seeds", "1", "--seconds", "1", "--faults", "none"];
-    let (is_fine, told) = lab("greets", server, false, &options);
-    assert!(is_fine, "{told}");
+    let (is_success, output) = lab("greets", server, false, &options);
+    assert!(is_success, "{output}");
 }
 
 #[test]
@@ -265,9 +270,9 @@ for line in sys.stdin:
     print(json.dumps({"src": message["dest"], "dest": message["src"], "body": answer}), file=sys.stderr, flush=True)
 "#;
     let options = ["--servers", "1", "--seeds", "2", "--seconds", "2", "--faults", "none"];
-    let (is_fine, told) = lab("plain", server, false, &options);
-    assert!(is_fine, "{told}");
+    let (is_success, output) = lab("plain", server, false, &options);
+    assert!(is_success, "{output}");
     let stale = server.replace("values.get(body[\"key\"])", "0");
-    let (is_fine, told) = lab("stale", &stale, false, &options);
-    assert!(!is_fine && told.contains("Linearizability"), "{told}");
+    let (is_success, output) = lab("stale", &stale, false, &options);
+    assert!(!is_success && output.contains("Linearizability"), "{output}");
 }

@@ -35,7 +35,7 @@ fn prepare(own: &str, options: &str) -> (TempDir, Command) {
     (folder, lab)
 }
 
-fn told(output: &Output) -> String {
+fn printed(output: &Output) -> String {
     String::from_utf8_lossy(&[&output.stdout[..], &output.stderr].concat()).into_owned()
 }
 
@@ -57,8 +57,8 @@ def started():
 "#;
     let (folder, mut lab) = prepare(own, "--seeds 6 --faults crashes --fields log=entries");
     let output = lab.output().expect("it was built");
-    assert!(output.status.success(), "{}", told(&output));
-    assert_eq!(told(&output).matches("restarted with log=entries").count(), 1, "{}", told(&output));
+    assert!(output.status.success(), "{}", printed(&output));
+    assert_eq!(printed(&output).matches("restarted with log=entries").count(), 1, "{}", printed(&output));
     assert_eq!(names_in(folder.path()), ["server.py", "tmp"]);
     assert_eq!(names_in(&folder.path().join("tmp")), [""; 0]);
 }
@@ -67,7 +67,7 @@ def started():
 fn a_program_that_needs_the_current_folder_runs_there() {
     let (_folder, mut lab) = prepare("open('server.py').close()", "--seeds 1 --faults none");
     let output = lab.output().expect("it was built");
-    assert!(output.status.success() && told(&output).contains("all runs share"), "{}", told(&output));
+    assert!(output.status.success() && printed(&output).contains("all runs share"), "{}", printed(&output));
 }
 
 #[test]
@@ -83,7 +83,7 @@ def started():
 "#;
     let (folder, mut lab) = prepare(own, "--from 5 --seeds 3 --faults none");
     let output = lab.output().expect("it was built");
-    let told = told(&output);
+    let told = printed(&output);
     assert!(output.status.success() && told.starts_with("nothing went wrong in 3 runs"), "{told}");
     for expected in ["without consequences, in seed 5: S1 stays in term 1", "“Gossip” isn't a known event"]
     {
@@ -113,7 +113,7 @@ def asked():
     let kill = format!("kill -INT {}", lab.id());
     assert!(Command::new("sh").args(["-c", &kill]).status().expect("there is a shell").success());
     let output = lab.wait_with_output().expect("it ends");
-    let told = told(&output);
+    let told = printed(&output);
     assert_eq!(output.status.code(), Some(130), "{told}");
     assert!(told.starts_with("seed 1: S1: the program ended") && told.contains("I give up"), "{told}");
     assert_eq!(names_in(folder.path()), ["failed", "seed-1.jsonl", "server.py", "tmp"]);

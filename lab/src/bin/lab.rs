@@ -1,4 +1,4 @@
-//! The laboratory, as `cargo xtask` starts it.
+//! The command line tool, as `cargo xtask` starts it.
 
 use std::process::ExitCode;
 

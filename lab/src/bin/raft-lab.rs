@@ -1,4 +1,4 @@
-//! The laboratory, as `cargo install` names it.
+//! The command line tool, as `cargo install` names it.
 
 use std::process::ExitCode;
 

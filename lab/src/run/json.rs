@@ -1,4 +1,5 @@
-//! `run --json`: one JSON object per line. Existing fields never change, but new ones may be added.
+//! `run --json`: one JSON object per line. It may gain fields, but never lose or change one, because other programs
+//! read it.
 
 use check::Verdict;
 use experiment::{Item, News, Outcome};
@@ -7,7 +8,7 @@ use scenario::{AnswerKind, QuizQuestion, Scenario, Sentence};
 use serde::Serialize;
 
 use super::{AnswerInput, FileProblem, Options, parse, play, read};
-use crate::screen::Terminal;
+use crate::terminal::Terminal;
 
 /// The result of a file.
 #[derive(Serialize)]
@@ -19,7 +20,7 @@ struct FileJson<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<FailureJson>,
     #[serde(flatten)]
-    ending: Option<EndingJson>,
+    outcome: Option<OutcomeJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
     happenings: Option<Vec<SentenceJson>>,
 }
@@ -32,12 +33,12 @@ struct FailureJson {
     column: Option<u32>,
     message: String,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    why: Vec<Because>,
+    why: Vec<ReasonJson>,
 }
 
 /// A reason why an expectation failed.
 #[derive(Serialize)]
-struct Because {
+struct ReasonJson {
     headline: String,
     detail: String,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -48,7 +49,7 @@ struct Because {
 
 /// The result of a scenario that ran.
 #[derive(Serialize)]
-struct EndingJson {
+struct OutcomeJson {
     violations: Vec<ViolationJson>,
     goals: Vec<GoalJson>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -115,52 +116,52 @@ struct SentenceJson {
 pub(super) fn run(
     options: &Options,
     file: &str,
-    reader: &mut AnswerInput<'_>,
-    screen: &mut Terminal<'_>,
+    answers: &mut AnswerInput<'_>,
+    terminal: &mut Terminal<'_>,
 ) -> bool {
-    let scenario = read(file, reader.input).map_err(|trouble| vec![trouble]).and_then(|text| parse(&text));
+    let scenario = read(file, answers.input).map_err(|problem| vec![problem]).and_then(|text| parse(&text));
     let report = match scenario {
-        Ok(scenario) => played(options, file, &scenario, reader),
-        Err(troubles) => unplayable(file, troubles),
+        Ok(scenario) => run_report(options, file, &scenario, answers),
+        Err(problems) => error_report(file, problems),
     };
     // Serializing numbers and strings never fails.
-    screen.say(&serde_json::to_string(&report).unwrap_or_default());
+    terminal.print(&serde_json::to_string(&report).unwrap_or_default());
     report.passed
 }
 
-fn unplayable(file: &str, troubles: Vec<FileProblem>) -> FileJson<'_> {
-    let failures = troubles.into_iter().map(FailureJson::from).collect();
+fn error_report(file: &str, problems: Vec<FileProblem>) -> FileJson<'_> {
+    let failures = problems.into_iter().map(FailureJson::from).collect();
     let warnings = Vec::new();
-    FileJson { file, title: None, passed: false, failures, warnings, ending: None, happenings: None }
+    FileJson { file, title: None, passed: false, failures, warnings, outcome: None, happenings: None }
 }
 
-fn played<'a>(
+fn run_report<'a>(
     options: &Options,
     file: &'a str,
     scenario: &Scenario,
-    reader: &mut AnswerInput<'_>,
+    answers: &mut AnswerInput<'_>,
 ) -> FileJson<'a> {
     let title = scenario.title.as_ref().map(ToString::to_string);
     let mut happenings = Vec::new();
     let (outcome, why) = play(scenario, |_, item| {
         if options.why && matches!(item.news, News::Explained(..) | News::Happened(_)) {
-            happenings.extend(told(item, options.all));
+            happenings.extend(sentence_json(item, options.all));
         }
     });
-    let told = |failures: &[scenario::Failure]| -> Vec<FailureJson> {
+    let to_json = |failures: &[scenario::Failure]| -> Vec<FailureJson> {
         failures.iter().map(|failure| FileProblem::from(failure).into()).collect()
     };
-    let mut failures = told(&outcome.failures);
+    let mut failures = to_json(&outcome.failures);
     if let Some((failure, (_, answer))) = failures.first_mut().zip(why) {
-        failure.why = answer.into_iter().map(Because::from).collect();
+        failure.why = answer.into_iter().map(ReasonJson::from).collect();
     }
     FileJson {
         file,
         title,
         passed: outcome.is_success(),
         failures,
-        warnings: told(&outcome.warnings),
-        ending: Some(EndingJson::of(&outcome, reader)),
+        warnings: to_json(&outcome.warnings),
+        outcome: Some(OutcomeJson::of(&outcome, answers)),
         happenings: options.why.then_some(happenings),
     }
 }
@@ -171,24 +172,24 @@ impl From<FileProblem> for FailureJson {
     }
 }
 
-impl From<Sentence> for Because {
-    fn from(Sentence { headline, detail, source, .. }: Sentence) -> Because {
+impl From<Sentence> for ReasonJson {
+    fn from(Sentence { headline, detail, source, .. }: Sentence) -> ReasonJson {
         let (section, rule) = source.map(|source| (source.section, source.rule)).unzip();
-        Because { headline, detail, section, rule }
+        ReasonJson { headline, detail, section, rule }
     }
 }
 
-impl EndingJson {
-    fn of(outcome: &Outcome, reader: &mut AnswerInput<'_>) -> EndingJson {
+impl OutcomeJson {
+    fn of(outcome: &Outcome, answers: &mut AnswerInput<'_>) -> OutcomeJson {
         let goal = |goal: &scenario::Goal| GoalJson {
             line: goal.line,
             goal: goal.condition.to_string(),
             reached: goal.reached,
         };
-        EndingJson {
+        OutcomeJson {
             violations: outcome.violations.iter().map(|verdict| violation(verdict, outcome)).collect(),
             goals: outcome.goals.iter().map(goal).collect(),
-            questions: outcome.questions.iter().map(|asked| question(asked, reader.given())).collect(),
+            questions: outcome.questions.iter().map(|asked| question(asked, answers.next_given())).collect(),
             digest: format!("{:016x}", outcome.digest),
             events: outcome.events,
             time_us: outcome.time.as_micros(),
@@ -231,7 +232,7 @@ fn question(asked: &QuizQuestion, given: Option<String>) -> QuestionJson {
     }
 }
 
-fn told(item: &Item, all: bool) -> Option<SentenceJson> {
+fn sentence_json(item: &Item, all: bool) -> Option<SentenceJson> {
     let sentence = item.sentence().filter(|sentence| all || !sentence.is_routine())?;
     let moment = item.moment();
     Some(SentenceJson {

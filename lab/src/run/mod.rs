@@ -1,7 +1,7 @@
 //! The `run` command: runs scenarios to their end.
 
+mod answers;
 mod json;
-mod reader;
 mod text;
 
 use std::fs::File;
@@ -11,8 +11,8 @@ use experiment::{Experiment, Item, News, Outcome};
 use lessons::{LESSONS, Lesson};
 use scenario::{Failure, Question, Scenario, ScenarioError, Sentence};
 
-use crate::screen::Terminal;
-use reader::AnswerInput;
+use crate::terminal::Terminal;
+use answers::AnswerInput;
 
 /// The help text, without the lessons.
 const HELP: &str = "\
@@ -48,7 +48,7 @@ unexpectedly, or a file can't be read or parsed, and 2 for an invalid command.
 /// The help text.
 pub(crate) fn help() -> String {
     let mut help = format!("{HELP}\nLessons:\n");
-    for topic in LESSONS.chunk_by(|one, other| one.topic == other.topic) {
+    for topic in LESSONS.chunk_by(|a, b| a.topic == b.topic) {
         help += &format!("\n  {}\n", topic[0].topic);
         for lesson in topic {
             help += &format!("    {:<32} {}\n", lesson.name, lesson.title());
@@ -77,21 +77,21 @@ pub(crate) fn run(
     options: &Options,
     input: &mut dyn BufRead,
     is_terminal: bool,
-    screen: &mut Terminal<'_>,
+    terminal: &mut Terminal<'_>,
 ) -> bool {
-    let mut reader = AnswerInput::new(options, input, is_terminal);
+    let mut answers = AnswerInput::new(options, input, is_terminal);
     let mut passed = 0;
     for file in &options.files {
-        let is_well = if options.json {
-            json::run(options, file, &mut reader, screen)
+        let is_success = if options.json {
+            json::run(options, file, &mut answers, terminal)
         } else {
-            text::run(options, file, &mut reader, screen)
+            text::run(options, file, &mut answers, terminal)
         };
-        passed += usize::from(is_well);
+        passed += usize::from(is_success);
     }
     let failed = options.files.len() - passed;
     if !options.json && options.files.len() > 1 {
-        screen.say(&format!("\n{passed} passed, {failed} failed"));
+        terminal.print(&format!("\n{passed} passed, {failed} failed"));
     }
     failed == 0
 }
@@ -119,16 +119,16 @@ impl From<&Failure> for FileProblem {
     }
 }
 
-/// The scenario in a file, in standard input, or of the library; or what is wrong with it.
-pub(crate) fn scenario_in(file: &str, input: &mut dyn Read) -> Result<Scenario, String> {
-    let text = read(file, input).map_err(|trouble| format!("{file}: {}", trouble.message))?;
+/// Reads and parses a scenario: a file, `-` for standard input, or the name of a lesson.
+pub(crate) fn load_scenario(file: &str, input: &mut dyn Read) -> Result<Scenario, String> {
+    let text = read(file, input).map_err(|problem| format!("{file}: {}", problem.message))?;
     Scenario::parse(&text).map_err(|errors| format!("{file}: {errors}"))
 }
 
-/// The text of a file. If there is no such file, the text of the library's scenario with this name.
+/// The text of a file. If there is no such file, the text of the lesson with this name.
 fn read(file: &str, input: &mut dyn Read) -> Result<String, FileProblem> {
-    let about_all = |message| FileProblem { line: None, column: None, message };
-    let bytes = if file == "-" { contents(input) } else { File::open(file).and_then(contents) };
+    let without_position = |message| FileProblem { line: None, column: None, message };
+    let bytes = if file == "-" { read_bounded(input) } else { File::open(file).and_then(read_bounded) };
     let bytes = match bytes {
         Err(why) if why.kind() == ErrorKind::NotFound => {
             let name = file.strip_suffix(".raft").unwrap_or(file);
@@ -137,15 +137,15 @@ fn read(file: &str, input: &mut dyn Read) -> Result<String, FileProblem> {
             }
             let nearest =
                 lessons::nearest(name).map_or(String::new(), |name| format!("; did you mean “{name}”?"));
-            return Err(about_all(format!("can't read this file: {why}{nearest}")));
+            return Err(without_position(format!("can't read this file: {why}{nearest}")));
         }
-        bytes => bytes.map_err(|why| about_all(format!("can't read this file: {why}")))?,
+        bytes => bytes.map_err(|why| without_position(format!("can't read this file: {why}")))?,
     };
-    scenario::text_of(&bytes).map_err(about_all)
+    scenario::text_of(&bytes).map_err(without_position)
 }
 
-/// All bytes, or enough to know that there are too many.
-pub(crate) fn contents(source: impl Read) -> io::Result<Vec<u8>> {
+/// Reads to EOF, or just far enough to know that the text exceeds the size limit of a scenario.
+pub(crate) fn read_bounded(source: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     source.take(2 * Scenario::MAX_BYTES as u64 + 3).read_to_end(&mut bytes)?;
     Ok(bytes)
@@ -157,16 +157,16 @@ fn parse(text: &str) -> Result<Scenario, Vec<FileProblem>> {
 }
 
 /// Why the first failure of the outcome happened.
-type Why = Option<(Question, Vec<Sentence>)>;
+type Explanation = Option<(Question, Vec<Sentence>)>;
 
 /// Runs a scenario to its end, and passes on each item of its feed.
-fn play(scenario: &Scenario, mut watch: impl FnMut(&Experiment, &Item)) -> (Outcome, Why) {
+fn play(scenario: &Scenario, mut on_item: impl FnMut(&Experiment, &Item)) -> (Outcome, Explanation) {
     let mut why = None;
     let outcome = experiment::run(scenario, &mut |now, item| {
         if let News::Failed(..) = item.news {
             why = now.director().why(now.world(), now.judges());
         }
-        watch(now, item);
+        on_item(now, item);
     });
     (outcome.expect("what was parsed has a setup that works"), why)
 }

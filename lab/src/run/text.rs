@@ -1,183 +1,190 @@
-//! `run` for people.
+//! The text output of `run`.
 
 use check::Verdict;
 use experiment::{Item, News, Outcome};
 use raft::Time;
 use scenario::{Failure, Line, QuizAnswer, QuizLine, QuizQuestion, Scenario, Sentence, Statement};
 
-use super::{AnswerInput, FileProblem, Options, Why, parse, play, read};
-use crate::screen::{Terminal, Tone, harmless};
+use super::{AnswerInput, Explanation, FileProblem, Options, parse, play, read};
+use crate::terminal::{Style, Terminal, sanitize};
 
 /// The maximum width of a source line in an error.
-const WIDTH: usize = 100;
-/// The space below a time.
-const MARGIN: &str = "               ";
+const MAX_EXCERPT_WIDTH: usize = 100;
+/// An indentation as wide as the column of timestamps.
+const INDENT: &str = "               ";
 
 /// Runs one file, prints its progress and returns whether it passed.
 pub(super) fn run(
     options: &Options,
     file: &str,
-    reader: &mut AnswerInput<'_>,
-    screen: &mut Terminal<'_>,
+    answers: &mut AnswerInput<'_>,
+    terminal: &mut Terminal<'_>,
 ) -> bool {
     let name = if file == "-" { "standard input" } else { file };
-    let text = match read(file, reader.input) {
+    let text = match read(file, answers.input) {
         Ok(text) => text,
-        Err(trouble) => {
-            screen.complain(&place(name, &trouble));
+        Err(problem) => {
+            terminal.print_error(&with_position(name, &problem));
             return false;
         }
     };
     match parse(&text) {
-        Ok(scenario) => play_and_tell(options, name, &text, &scenario, reader, screen),
-        Err(troubles) => {
-            for trouble in &troubles {
-                screen.complain(&shown(name, &text, trouble));
+        Ok(scenario) => play_and_print(options, name, &text, &scenario, answers, terminal),
+        Err(problems) => {
+            for problem in &problems {
+                terminal.print_error(&with_excerpt(name, &text, problem));
             }
             false
         }
     }
 }
 
-fn play_and_tell(
+fn play_and_print(
     options: &Options,
     name: &str,
     text: &str,
     scenario: &Scenario,
-    reader: &mut AnswerInput<'_>,
-    screen: &mut Terminal<'_>,
+    answers: &mut AnswerInput<'_>,
+    terminal: &mut Terminal<'_>,
 ) -> bool {
     let title = scenario.title.as_ref().map_or("", |title| title.as_str());
     let separator = if title.is_empty() { "" } else { ": " };
-    screen.say(&screen.paint(Tone::Title, format!("{}{separator}{title}", harmless(name))));
+    terminal.print(&terminal.paint(Style::Title, format!("{}{separator}{title}", sanitize(name))));
     let mut given = None;
     let (outcome, why) = play(scenario, |now, item| match &item.news {
         News::Line(moment, line) => {
-            tell_line(line, moment.at, screen);
+            print_line(line, moment.at, terminal);
             match (&line.statement, now.director().question_of(line.number)) {
-                (Statement::Quiz(QuizLine::Ask(_)), Some(question)) => given = ask(&question, reader, screen),
+                (Statement::Quiz(QuizLine::Ask(_)), Some(question)) => {
+                    given = ask(&question, answers, terminal)
+                }
                 (Statement::Quiz(QuizLine::Decide(_)), Some(question)) => {
-                    tell_answer(&question, given.take().as_deref(), moment.at, screen);
+                    print_answer(&question, given.take().as_deref(), moment.at, terminal);
                 }
                 _ => {}
             }
         }
-        News::Explained(..) | News::Happened(_) if options.why => tell_item(item, options.all, screen),
-        News::Violated(_, verdict) => tell_violation(verdict, screen),
+        News::Explained(..) | News::Happened(_) if options.why => print_item(item, options.all, terminal),
+        News::Violated(_, verdict) => print_violation(verdict, terminal),
         // Failures are printed at the end.
         News::Explained(..) | News::Happened(_) | News::Failed(..) => {}
     });
-    tell_ending(&outcome, &why, name, text, screen);
+    print_outcome(&outcome, &why, name, text, terminal);
     outcome.is_success()
 }
 
 /// Prints texts and actions. Failed `until` and `expect` lines come at the end.
-fn tell_line(line: &Line, now: Time, screen: &mut Terminal<'_>) {
-    let told = match &line.statement {
+fn print_line(line: &Line, now: Time, terminal: &mut Terminal<'_>) {
+    let text = match &line.statement {
         Statement::Say(prose) | Statement::Quiz(QuizLine::Ask(prose)) => prose.to_string(),
-        Statement::Hint(hint) => screen.paint(Tone::Quiet, format!("Hint: {hint}")),
-        instruction @ (Statement::Do(_) | Statement::Elect { .. }) => screen.paint(Tone::Title, instruction),
+        Statement::Hint(hint) => terminal.paint(Style::Dim, format!("Hint: {hint}")),
+        instruction @ (Statement::Do(_) | Statement::Elect { .. }) => {
+            terminal.paint(Style::Title, instruction)
+        }
         _ => return,
     };
-    screen.say(&format!("{}  {told}", moment(now)));
+    terminal.print(&format!("{}  {text}", timestamp(now)));
 }
 
 /// Prints the choices, and returns the reader's answer, if there is one.
-fn ask(question: &QuizQuestion, reader: &mut AnswerInput<'_>, screen: &mut Terminal<'_>) -> Option<String> {
-    for (place, (_, text)) in (0..).zip(&question.choices) {
-        screen.say(&format!("{MARGIN}{}  {text}", QuizAnswer::Choice(place)));
+fn ask(
+    question: &QuizQuestion,
+    answers: &mut AnswerInput<'_>,
+    terminal: &mut Terminal<'_>,
+) -> Option<String> {
+    for (index, (_, text)) in (0..).zip(&question.choices) {
+        terminal.print(&format!("{INDENT}{}  {text}", QuizAnswer::Choice(index)));
     }
-    reader.answer(question, screen)
+    answers.answer(question, terminal)
 }
 
 /// Prints the right answer, the reply to the given one, and what decided.
-fn tell_answer(question: &QuizQuestion, given: Option<&str>, now: Time, screen: &mut Terminal<'_>) {
+fn print_answer(question: &QuizQuestion, given: Option<&str>, now: Time, terminal: &mut Terminal<'_>) {
     let Some(right) = question.answer else { return };
     let answer = given.and_then(|given| question.read(given));
     let verdict = match given {
         None => format!("The answer is {right}."),
-        Some(_) if answer == Some(right) => screen.paint(Tone::Good, format!("Correct: {right}.")),
-        Some(given) => {
-            screen.paint(Tone::Bad, format!("You answered {}. The answer is {right}.", harmless(given)))
-        }
+        Some(_) if answer == Some(right) => terminal.paint(Style::Success, format!("Correct: {right}.")),
+        Some(given) => terminal
+            .paint(Style::Failure, format!("You answered {}. The answer is {right}.", sanitize(given))),
     };
-    screen.say(&format!("{}  {verdict}", moment(now)));
+    terminal.print(&format!("{}  {verdict}", timestamp(now)));
     if let Some(reply) = answer.and_then(|answer| question.reply_to(answer)) {
-        screen.say(&format!("{MARGIN}{reply}"));
+        terminal.print(&format!("{INDENT}{reply}"));
     }
-    let decided_by = screen.paint(Tone::Quiet, format!("Decided by: {}", question.decided_by()));
-    screen.say(&format!("{MARGIN}{decided_by}"));
+    let decided_by = terminal.paint(Style::Dim, format!("Decided by: {}", question.decided_by()));
+    terminal.print(&format!("{INDENT}{decided_by}"));
 }
 
-fn tell_item(item: &Item, all: bool, screen: &mut Terminal<'_>) {
+fn print_item(item: &Item, all: bool, terminal: &mut Terminal<'_>) {
     if let Some(sentence) = item.sentence().filter(|sentence| all || !sentence.is_routine()) {
-        tell_sentence(&format!("{}    ", moment(item.moment().at)), &sentence, screen);
+        print_sentence(&format!("{}    ", timestamp(item.moment().at)), &sentence, terminal);
     }
 }
 
 /// Prints a headline, and below it the detail with the same indentation.
-fn tell_sentence(before: &str, sentence: &Sentence, screen: &mut Terminal<'_>) {
+fn print_sentence(prefix: &str, sentence: &Sentence, terminal: &mut Terminal<'_>) {
     let Sentence { headline, detail, source, .. } = sentence;
-    screen.say(&format!("{before}{headline}"));
+    terminal.print(&format!("{prefix}{headline}"));
     let source = source.map_or(String::new(), |source| format!("({}, {})", source.section, source.rule));
     let reason = [detail.as_str(), &source].join(" ");
     if !reason.trim().is_empty() {
-        screen.say(&format!("{:1$}{2}", "", before.len(), screen.paint(Tone::Quiet, reason.trim())));
+        terminal.print(&format!("{:1$}{2}", "", prefix.len(), terminal.paint(Style::Dim, reason.trim())));
     }
 }
 
-fn tell_violation(verdict: &Verdict, screen: &mut Terminal<'_>) {
+fn print_violation(verdict: &Verdict, terminal: &mut Terminal<'_>) {
     let Sentence { headline, detail, .. } = scenario::narrate_verdict(verdict);
-    let told = screen.paint(Tone::Bad, format!("{headline}: {detail}"));
-    screen.say(&format!("{}  {told}", moment(verdict.at)));
+    let text = terminal.paint(Style::Failure, format!("{headline}: {detail}"));
+    terminal.print(&format!("{}  {text}", timestamp(verdict.at)));
 }
 
-fn tell_ending(outcome: &Outcome, why: &Why, name: &str, text: &str, screen: &mut Terminal<'_>) {
+fn print_outcome(outcome: &Outcome, why: &Explanation, name: &str, text: &str, terminal: &mut Terminal<'_>) {
     for goal in &outcome.goals {
         let reached = if goal.reached { "reached" } else { "not reached" };
-        screen.say(&format!("goal {reached}: {}", goal.condition));
+        terminal.print(&format!("goal {reached}: {}", goal.condition));
     }
     for Failure { line, message } in &outcome.warnings {
         let warning = Failure { line: *line, message: format!("warning: {message}") };
-        screen.say(&shown(name, text, &(&warning).into()));
+        terminal.print(&with_excerpt(name, text, &(&warning).into()));
     }
-    for (place, failure) in outcome.failures.iter().enumerate() {
-        screen.say(&shown(name, text, &failure.into()));
-        if let Some((question, answer)) = why.as_ref().filter(|_| place == 0) {
-            screen.say(&format!("  {question}"));
-            answer.iter().for_each(|sentence| tell_sentence("  - ", sentence, screen));
+    for (index, failure) in outcome.failures.iter().enumerate() {
+        terminal.print(&with_excerpt(name, text, &failure.into()));
+        if let Some((question, answer)) = why.as_ref().filter(|_| index == 0) {
+            terminal.print(&format!("  {question}"));
+            answer.iter().for_each(|sentence| print_sentence("  - ", sentence, terminal));
         }
     }
     let verdict = match outcome.is_success() {
-        true => screen.paint(Tone::Good, "passed"),
-        false => screen.paint(Tone::Bad, "failed"),
+        true => terminal.paint(Style::Success, "passed"),
+        false => terminal.paint(Style::Failure, "failed"),
     };
-    screen.say(&format!("{verdict} at {} s, event {}", seconds(outcome.time), outcome.events));
+    terminal.print(&format!("{verdict} at {} s, event {}", seconds(outcome.time), outcome.events));
 }
 
 /// A problem with its position and its line, and a caret below the column.
-fn shown(name: &str, text: &str, trouble: &FileProblem) -> String {
-    let line = trouble.line.and_then(|line| text.split('\n').nth(line as usize - 1));
+fn with_excerpt(name: &str, text: &str, problem: &FileProblem) -> String {
+    let line = problem.line.and_then(|line| text.split('\n').nth(line as usize - 1));
     let Some(line) = line.map(str::trim_end).filter(|line| !line.is_empty()) else {
-        return place(name, trouble);
+        return with_position(name, problem);
     };
-    let column = trouble.column.map_or(0, |column| column as usize - 1);
+    let column = problem.column.map_or(0, |column| column as usize - 1);
     // If the line is too long, show the part with the error.
-    let skipped = column.saturating_sub(WIDTH - 20);
-    let excerpt: String = harmless(line).chars().skip(skipped).take(WIDTH).collect();
-    let caret = trouble.column.map_or(String::new(), |_| format!("\n    {:>1$}", "^", column - skipped + 1));
-    format!("{}\n    {excerpt}{caret}", place(name, trouble))
+    let skipped = column.saturating_sub(MAX_EXCERPT_WIDTH - 20);
+    let excerpt: String = sanitize(line).chars().skip(skipped).take(MAX_EXCERPT_WIDTH).collect();
+    let caret = problem.column.map_or(String::new(), |_| format!("\n    {:>1$}", "^", column - skipped + 1));
+    format!("{}\n    {excerpt}{caret}", with_position(name, problem))
 }
 
 /// `file:line:column: message`, without the parts that are missing.
-fn place(name: &str, trouble: &FileProblem) -> String {
+fn with_position(name: &str, problem: &FileProblem) -> String {
     let part = |number: Option<u32>| number.map_or(String::new(), |number| format!(":{number}"));
-    let FileProblem { line, column, message } = trouble;
-    harmless(&format!("{name}{}{}: {message}", part(*line), part(*column)))
+    let FileProblem { line, column, message } = problem;
+    sanitize(&format!("{name}{}{}: {message}", part(*line), part(*column)))
 }
 
 /// A time, padded to a column.
-fn moment(time: Time) -> String {
+fn timestamp(time: Time) -> String {
     format!("{:>11} s", seconds(time))
 }
 

@@ -5,50 +5,50 @@ use std::time::Instant;
 use raft::Flaw;
 use swarm::{Hunt, TrialOutcome};
 
-use super::{Options, story};
-use crate::cores;
-use crate::screen::{Terminal, Tone};
+use super::{Options, report};
+use crate::parallel;
+use crate::terminal::{Style, Terminal};
 
 /// Hunts for one flaw, prints the first seed that fails, and returns whether there is one.
-pub(super) fn find(flaw: Flaw, options: &Options, screen: &mut Terminal<'_>) -> bool {
-    let found = first(flaw, options);
+pub(super) fn find(flaw: Flaw, options: &Options, terminal: &mut Terminal<'_>) -> bool {
+    let found = first_failure(flaw, options);
     match &found {
         Some((seed, outcome)) => {
-            let who = format!("Seed {seed} with {}", flaw.name());
-            story::tell(&outcome.shrink(), &who, &options.again(*seed), screen);
+            let label = format!("Seed {seed} with {}", flaw.name());
+            report::print_failure(&outcome.shrink(), &label, &options.rerun_command(*seed), terminal);
         }
-        None => screen.say(&format!("# {}: none of {} seeds failed", flaw.name(), options.seeds)),
+        None => terminal.print(&format!("# {}: none of {} seeds failed", flaw.name(), options.seeds)),
     }
     found.is_some()
 }
 
 /// Hunts for every flaw, prints a table, and returns whether all were found.
-pub(super) fn find_all(options: &Options, screen: &mut Terminal<'_>) -> bool {
-    cores::name_pieces_in_panics("the hunt for flaw number");
-    let begun = Instant::now();
+pub(super) fn find_all(options: &Options, terminal: &mut Terminal<'_>) -> bool {
+    parallel::name_items_in_panics("the hunt for flaw number");
+    let start_time = Instant::now();
     let count = Flaw::ALL.len();
-    let finds = cores::on_all_cores(0, count as u64, |place| first(Flaw::ALL[place as usize], options));
+    let results = parallel::map(0, count as u64, |index| first_failure(Flaw::ALL[index as usize], options));
     let bound = options.seeds;
-    screen.say(&row("flaw", "property broken", "seeds needed", "bound"));
-    for (flaw, find) in Flaw::ALL.iter().zip(&finds) {
-        let line = match find.as_ref().and_then(|(seed, outcome)| Some((seed, outcome.failure.as_ref()?))) {
+    terminal.print(&row("flaw", "property broken", "seeds needed", "bound"));
+    for (flaw, result) in Flaw::ALL.iter().zip(&results) {
+        let line = match result.as_ref().and_then(|(seed, outcome)| Some((seed, outcome.failure.as_ref()?))) {
             Some((seed, failure)) => row(flaw.name(), failure.name(), seed, bound),
-            None => screen.paint(Tone::Bad, row(flaw.name(), "not found", "", bound)),
+            None => terminal.paint(Style::Failure, row(flaw.name(), "not found", "", bound)),
         };
-        screen.say(&line);
+        terminal.print(&line);
     }
-    let found = finds.iter().flatten().count();
+    let found = results.iter().flatten().count();
     let (verdict, missing) = (if found == count { "ok" } else { "FAILED" }, count - found);
     // The format of cargo's test results, which `cargo xtask test` parses.
-    let elapsed = begun.elapsed().as_secs_f64();
-    screen.say(&format!(
+    let elapsed = start_time.elapsed().as_secs_f64();
+    terminal.print(&format!(
         "\ntest result: {verdict}. {found} passed; {missing} failed; finished in {elapsed:.1}s"
     ));
     found == count
 }
 
 /// The first seed that fails with a flaw, and its run.
-fn first(flaw: Flaw, options: &Options) -> Option<(u64, TrialOutcome)> {
+fn first_failure(flaw: Flaw, options: &Options) -> Option<(u64, TrialOutcome)> {
     let hunt = Hunt { flaw };
     let seeds = options.from..=options.from + (options.seeds - 1);
     let mut runs = seeds.map(|seed| (seed, options.run(hunt.plan(seed))));

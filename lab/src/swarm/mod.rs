@@ -1,13 +1,13 @@
 //! The `swarm` command: runs random clusters with random faults on all cores, and hunts for deliberate flaws.
 
 mod hunts;
+mod report;
 mod seeds;
-mod story;
 
 use raft::{Duration, Flaw};
 use swarm::{Hunt, Plan, TrialOutcome};
 
-use crate::screen::Terminal;
+use crate::terminal::Terminal;
 
 /// The help text.
 pub(crate) const HELP: &str = "\
@@ -35,7 +35,7 @@ if not, and 2 for an invalid command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Options {
     /// What to look for.
-    pub(crate) quarry: Quarry,
+    pub(crate) target: Target,
     /// The number of seeds.
     pub(crate) seeds: u64,
     /// The first seed.
@@ -46,13 +46,13 @@ pub(crate) struct Options {
 
 impl Options {
     /// The command that reruns one seed.
-    fn again(&self, seed: u64) -> String {
+    fn rerun_command(&self, seed: u64) -> String {
         let seconds = self.seconds.map_or(String::new(), |seconds| format!(" --seconds {seconds}"));
-        let flaw = match self.quarry {
-            Quarry::Flaw(flaw) => format!(" --flaw {}", flaw.name()),
-            Quarry::Nothing | Quarry::EveryFlaw => String::new(),
+        let flaw = match self.target {
+            Target::Flaw(flaw) => format!(" --flaw {}", flaw.name()),
+            Target::NoFlaw | Target::EveryFlaw => String::new(),
         };
-        crate::as_called(&format!("raft-lab swarm{flaw} --from {seed} --seeds 1{seconds}"))
+        crate::with_program_name(&format!("raft-lab swarm{flaw} --from {seed} --seeds 1{seconds}"))
     }
 
     /// Runs a seed's plan.
@@ -64,30 +64,30 @@ impl Options {
 
 /// What to look for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Quarry {
+pub(crate) enum Target {
     /// No flaw: every seed must pass.
-    Nothing,
+    NoFlaw,
     /// The first seed on which this flaw breaks something.
     Flaw(Flaw),
-    /// That seed for every flaw.
+    /// The first failing seed of every flaw.
     EveryFlaw,
 }
 
-impl Quarry {
+impl Target {
     /// The default number of seeds.
     pub(crate) fn seeds(self) -> u64 {
         match self {
-            Quarry::Nothing => 2_000,
-            Quarry::Flaw(_) | Quarry::EveryFlaw => Hunt::MAX_SEEDS,
+            Target::NoFlaw => 2_000,
+            Target::Flaw(_) | Target::EveryFlaw => Hunt::MAX_SEEDS,
         }
     }
 }
 
 /// Runs the command, and returns whether it succeeded.
-pub(crate) fn swarm(options: &Options, screen: &mut Terminal<'_>) -> bool {
-    match options.quarry {
-        Quarry::Nothing => seeds::run(options, screen),
-        Quarry::Flaw(flaw) => hunts::find(flaw, options, screen),
-        Quarry::EveryFlaw => hunts::find_all(options, screen),
+pub(crate) fn run(options: &Options, terminal: &mut Terminal<'_>) -> bool {
+    match options.target {
+        Target::NoFlaw => seeds::run(options, terminal),
+        Target::Flaw(flaw) => hunts::find(flaw, options, terminal),
+        Target::EveryFlaw => hunts::find_all(options, terminal),
     }
 }

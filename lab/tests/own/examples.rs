@@ -43,13 +43,13 @@ pub(crate) const JAVASCRIPT: Language = Language {
     run: "node raft_lab.mjs raft.mjs",
 };
 
-/// A mistake or a habit.
+/// A patch for an example: a mistake, or a habit (a correct variation of the code).
 pub(crate) struct Change {
     pub(crate) name: &'static str,
     /// The lines of the example, and those that replace them.
     texts: Vec<[Vec<&'static str>; 2]>,
     /// A part of the report of a mistake.
-    pub(crate) says: &'static str,
+    pub(crate) expected_report: &'static str,
 }
 
 impl Language {
@@ -102,25 +102,26 @@ impl Language {
     /// Runs the command on the changed example, and returns whether nothing went wrong, and its output.
     pub(crate) fn try_with(&self, changes: &[Change], options: &[&str]) -> (bool, String) {
         let folder = self.build(&self.with(changes));
-        let told = try_in(&folder, options, &words(self.run, &folder));
+        let output = try_in(&folder, options, &words(self.run, &folder));
         fs::remove_dir_all(&folder).expect("it was created");
-        told
+        output
     }
 }
 
 fn changes(file: &'static str) -> Vec<Change> {
     let change = |block: &'static str| {
         let mut lines = block.lines();
-        let mut change = Change { name: lines.next().unwrap_or_default(), texts: Vec::new(), says: "" };
-        for (sign, text) in lines.filter_map(|line| line.split_at_checked(1)) {
-            if sign == "-" && change.texts.last().is_none_or(|[_, new]| !new.is_empty()) {
+        let mut change =
+            Change { name: lines.next().unwrap_or_default(), texts: Vec::new(), expected_report: "" };
+        for (prefix, text) in lines.filter_map(|line| line.split_at_checked(1)) {
+            if prefix == "-" && change.texts.last().is_none_or(|[_, new]| !new.is_empty()) {
                 change.texts.push(Default::default());
             }
-            match (sign, change.texts.last_mut()) {
+            match (prefix, change.texts.last_mut()) {
                 ("-", Some([old, _])) => old.push(text),
                 ("+", Some([_, new])) => new.push(text),
-                ("=", _) => change.says = text,
-                _ => panic!("{}: {sign}{text} is no change", change.name),
+                ("=", _) => change.expected_report = text,
+                _ => panic!("{}: {prefix}{text} is no change", change.name),
             }
         }
         change

@@ -1,4 +1,4 @@
-//! The reader of a scenario, who answers its questions.
+//! Answers to the questions of a scenario, from the command line or typed at a terminal.
 
 use std::io::{BufRead, Read};
 use std::slice;
@@ -6,17 +6,17 @@ use std::slice;
 use scenario::QuizQuestion;
 
 use super::Options;
-use crate::screen::Terminal;
+use crate::terminal::Terminal;
 
-/// The longest line that a reader can type.
+/// The maximum length of a typed answer.
 const MAX_LINE_BYTES: u64 = 1_000;
 
 /// Standard input, and the answers from the command line.
 pub(crate) struct AnswerInput<'a> {
     pub(super) input: &'a mut dyn BufRead,
     answers: slice::Iter<'a, String>,
-    /// Whether someone at a terminal can answer.
-    is_there: bool,
+    /// Whether to prompt for answers on the terminal.
+    is_interactive: bool,
 }
 
 impl<'a> AnswerInput<'a> {
@@ -25,22 +25,22 @@ impl<'a> AnswerInput<'a> {
         input: &'a mut dyn BufRead,
         is_terminal: bool,
     ) -> AnswerInput<'a> {
-        let is_there = is_terminal && !options.json && options.files.iter().all(|file| file != "-");
-        AnswerInput { input, answers: options.answers.iter(), is_there }
+        let is_interactive = is_terminal && !options.json && options.files.iter().all(|file| file != "-");
+        AnswerInput { input, answers: options.answers.iter(), is_interactive }
     }
 
     /// The next answer from the command line.
-    pub(super) fn given(&mut self) -> Option<String> {
+    pub(super) fn next_given(&mut self) -> Option<String> {
         self.answers.next().cloned()
     }
 
     /// The answer to a question: from the command line, or else typed. None if there is none.
-    pub(super) fn answer(&mut self, question: &QuizQuestion, screen: &mut Terminal<'_>) -> Option<String> {
-        if let Some(given) = self.given() {
+    pub(super) fn answer(&mut self, question: &QuizQuestion, terminal: &mut Terminal<'_>) -> Option<String> {
+        if let Some(given) = self.next_given() {
             return Some(given);
         }
-        while self.is_there {
-            screen.say(&format!("Your answer ({}), or Enter to skip:", question.kind));
+        while self.is_interactive {
+            terminal.print(&format!("Your answer ({}), or Enter to skip:", question.kind));
             let typed = self.line()?;
             match typed.trim() {
                 "" => return None,
@@ -51,7 +51,7 @@ impl<'a> AnswerInput<'a> {
         None
     }
 
-    /// A line of input. None at its end.
+    /// Reads a line of input. None at EOF.
     fn line(&mut self) -> Option<String> {
         let mut line = String::new();
         let length = self.input.take(MAX_LINE_BYTES).read_line(&mut line);
@@ -65,16 +65,16 @@ mod tests {
 
     use super::AnswerInput;
     use crate::run::Options;
-    use crate::screen::Terminal;
+    use crate::terminal::Terminal;
 
-    /// The answers to this question of two readers in a row.
+    /// Asks a yes-or-no question twice, and returns both answers.
     fn answers(options: &Options, typed: &str) -> [Option<String>; 2] {
         let scenario = Scenario::parse("ask Q\ndecide a leader").expect("it is one");
         let question = &experiment::run(&scenario, &mut |_, _| {}).expect("it works").questions[0];
-        let (mut input, mut results, mut problems) = (typed.as_bytes(), Vec::new(), Vec::new());
-        let mut reader = AnswerInput::new(options, &mut input, true);
-        let mut screen = Terminal::new(&mut results, &mut problems, false);
-        [(); 2].map(|()| reader.answer(question, &mut screen))
+        let (mut input, mut stdout, mut stderr) = (typed.as_bytes(), Vec::new(), Vec::new());
+        let mut answers = AnswerInput::new(options, &mut input, true);
+        let mut terminal = Terminal::new(&mut stdout, &mut stderr, false);
+        [(); 2].map(|()| answers.answer(question, &mut terminal))
     }
 
     #[test]

@@ -10,8 +10,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use guests::Attempt;
 use swarm::Plan;
 
-use crate::machine::{Launch, Machine};
-use crate::screen::{Terminal, Tone, harmless};
+use crate::platform::{Launch, Platform};
+use crate::terminal::{Style, Terminal, sanitize};
 
 use programs::ServerProcesses;
 use report::SeedRemarks;
@@ -40,38 +40,8 @@ Ctrl-C ends the search or the shortening, and prints what was found.
 The exit status is 0 if nothing went wrong, 1 if something did, 2 for an invalid command, and 130 after Ctrl-C.
 ";
 
-/// The part of a shell script that unpacks the package `raftlab` for Go, and these other files.
-macro_rules! go_files {
-    (only $($file:literal),*) => {
-        concat!($("unpack ", $file, " <<'END'\n", include_str!(concat!("../../adapters/go/", $file)), "END\n"),*)
-    };
-    ($($file:literal),*) => {
-        go_files!(
-            only "raftlab/entries.go", "raftlab/events.go", "raftlab/names.go", "raftlab/output.go", "raftlab/recorder.go",
-            "raftlab/roles.go", "raftlab/rpcs.go", "raftlab/state.go", "raftlab/values.go", $($file),*
-        )
-    };
-}
-
-/// The adapters, by language.
-pub(crate) const ADAPTERS: [(&str, &str); 6] = [
-    (
-        "go",
-        concat!(
-            include_str!("../../adapters/go/mit/begin.sh"),
-            go_files!("mit/applied.go", "mit/main.go", "mit/network.go", "mit/store.go"),
-            include_str!("../../adapters/go/mit/build.sh"),
-        ),
-    ),
-    ("go-plain", concat!(include_str!("../../adapters/go/plain.sh"), go_files!("raftlab/lab.go"))),
-    ("python", include_str!("../../adapters/raft_lab.py")),
-    ("javascript", include_str!("../../adapters/raft_lab.mjs")),
-    ("java", include_str!("../../adapters/RaftLab.java")),
-    ("rust", include_str!("../../adapters/raft_lab.rs")),
-];
-
 /// How long to look for a shorter run.
-const SHORTENS_FOR: std::time::Duration = std::time::Duration::from_secs(45);
+const SHRINK_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(45);
 
 /// The options of `try`.
 #[derive(Debug, PartialEq, Eq)]
@@ -103,103 +73,102 @@ impl Options {
 }
 
 /// Tries seeds until one fails. Returns whether none did.
-pub(crate) fn run(options: &Options, machine: &dyn Machine, screen: &mut Terminal<'_>) -> bool {
-    let begun = machine.now();
-    machine.catch_interrupt();
-    let (launch, is_simulated) = match launch::find(options, machine) {
+pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<'_>) -> bool {
+    let start_time = platform.now();
+    platform.catch_interrupt();
+    let (launch, is_simulated) = match launch::find(options, platform) {
         Ok(found) => found,
-        Err(_) if machine.is_interrupted() => return false,
-        Err(trouble) => {
-            report::headline(options.from, &trouble, screen);
+        Err(_) if platform.is_interrupted() => return false,
+        Err(problem) => {
+            report::print_headline(options.from, &problem, terminal);
             return false;
         }
     };
     if !is_simulated && options.faults.is_none() {
-        machine.announce(NO_ADAPTER);
+        platform.announce(NO_ADAPTER);
     }
     let (has_events, remarks) = (AtomicBool::new(false), SeedRemarks::default());
-    let first = Mutex::new(None::<(u64, Attempt)>);
-    machine.test(options.from..options.from + options.seeds, &|seed| {
+    let first_failure = Mutex::new(None::<(u64, Attempt)>);
+    platform.test_seeds(options.from..options.from + options.seeds, &|seed| {
         let attempt =
-            guests::attempt(&options.plan(seed, is_simulated), &mut ServerProcesses::new(&launch, machine));
+            guests::attempt(&options.plan(seed, is_simulated), &mut ServerProcesses::new(&launch, platform));
         // Ctrl-C also ends the servers, which isn't their fault.
-        if machine.is_interrupted() {
+        if platform.is_interrupted() {
             return false;
         }
-        attempt.notes.iter().flat_map(|note| note.lines()).for_each(|line| machine.announce(&harmless(line)));
+        attempt
+            .notes
+            .iter()
+            .flat_map(|note| note.lines())
+            .for_each(|line| platform.announce(&sanitize(line)));
         has_events.fetch_or(attempt.has_events, Ordering::Relaxed);
         if attempt.outcome.failure.is_none() {
-            remarks.add(seed, &attempt, machine);
+            remarks.add(seed, &attempt, platform);
             return true;
         }
-        let mut first = first.lock().expect("a panic aborts");
-        if first.as_ref().is_none_or(|(known, _)| seed < *known) {
-            *first = Some((seed, attempt));
+        let mut first_failure = first_failure.lock().expect("a panic aborts");
+        if first_failure.as_ref().is_none_or(|(known, _)| seed < *known) {
+            *first_failure = Some((seed, attempt));
         }
         false
     });
-    let first = first.into_inner().expect("a panic aborts");
-    let is_fine = first.is_none();
-    if let Some((seed, attempt)) = first {
-        let short = explain(seed, attempt, &launch, machine, screen);
-        remarks.add(seed, &short, machine);
-    } else if machine.is_interrupted() {
-        screen.say("interrupted: nothing has gone wrong so far");
+    let first_failure = first_failure.into_inner().expect("a panic aborts");
+    let is_success = first_failure.is_none();
+    if let Some((seed, attempt)) = first_failure {
+        let shrunk = shrink_and_report(seed, attempt, &launch, platform, terminal);
+        remarks.add(seed, &shrunk, platform);
+    } else if platform.is_interrupted() {
+        terminal.print("interrupted: nothing has gone wrong so far");
     } else {
-        let verdict = screen.paint(Tone::Good, "nothing went wrong");
-        let seconds = (machine.now() - begun).as_secs_f64();
-        screen.say(&format!("{verdict} in {} runs ({seconds:.1} s)", options.seeds));
+        let verdict = terminal.paint(Style::Success, "nothing went wrong");
+        let seconds = (platform.now() - start_time).as_secs_f64();
+        terminal.print(&format!("{verdict} in {} runs ({seconds:.1} s)", options.seeds));
     }
-    SeedRemarks::tell(machine, screen);
-    if !has_events.into_inner() && !machine.is_interrupted() {
-        screen.say(NO_LOG);
+    SeedRemarks::print(platform, terminal);
+    if !has_events.into_inner() && !platform.is_interrupted() {
+        terminal.print(NO_LOG);
     }
-    is_fine
+    is_success
 }
 
-/// Shortens a failed run, saves it, and says what went wrong. Returns the shortened run.
-fn explain(
+/// Shortens a failed run, saves it, and prints what went wrong. Returns the shortened run.
+fn shrink_and_report(
     seed: u64,
     attempt: Attempt,
     launch: &Launch,
-    machine: &dyn Machine,
-    screen: &mut Terminal<'_>,
+    platform: &dyn Platform,
+    terminal: &mut Terminal<'_>,
 ) -> Attempt {
     let before = attempt.outcome.faults;
     if before == 0 {
         // The program has failed before anything happened, so there is nothing to shorten or to see.
-        report::failure(seed, &attempt, screen);
+        report::print_failure(seed, &attempt, terminal);
         return attempt;
     }
-    let seconds = SHORTENS_FOR.as_secs();
-    machine.announce(&format!(
+    let seconds = SHRINK_TIMEOUT.as_secs();
+    platform.announce(&format!(
         "Seed {seed} goes wrong. Shortening the run for up to {seconds} s, or until Ctrl-C …"
     ));
-    let (end, programs) = (machine.now() + SHORTENS_FOR, &mut ServerProcesses::new(launch, machine));
-    let short = guests::shorten(attempt, &|| end < machine.now() || machine.is_interrupted(), programs);
-    report::failure(seed, &short, screen);
-    let (after, saved) = (short.outcome.faults, report::save(seed, &short.log, machine));
-    screen.say(&format!("  Shortened from {before} faults and requests to {after}: {saved}"));
-    if !machine.is_interrupted() && !guests::repeats(&short, programs) && !machine.is_interrupted() {
-        screen.say(
+    let (deadline, programs) = (platform.now() + SHRINK_TIMEOUT, &mut ServerProcesses::new(launch, platform));
+    let shrunk =
+        guests::shorten(attempt, &|| deadline < platform.now() || platform.is_interrupted(), programs);
+    report::print_failure(seed, &shrunk, terminal);
+    let (after, saved) = (shrunk.outcome.faults, report::save(seed, &shrunk.log, platform));
+    terminal.print(&format!("  Shortened from {before} faults and requests to {after}: {saved}"));
+    if !platform.is_interrupted() && !guests::repeats(&shrunk, programs) && !platform.is_interrupted() {
+        terminal.print(
             "  It doesn't go wrong each time. Does your program have threads, or read a clock of its own?",
         );
     }
-    short
+    shrunk
 }
 
 const NO_ADAPTER: &str = "Your program has no adapter, so it runs in real time, and the only faults are partitions, as in Maelstrom.\n\
                           --faults chooses others.";
 
-/// What a log would add.
+/// The note for a program that logs no events.
 const NO_LOG: &str = "Your program logs no events, so only its messages and answers were judged. With a log, wrong decisions are\n\
                       found before they do harm, and the playground shows each server's entries: see docs/own-raft.md.";
-
-/// Prints an adapter.
-pub(crate) fn adapter(language: &str, screen: &mut Terminal<'_>) {
-    let text = ADAPTERS.iter().find(|(name, _)| *name == language).map_or("", |(_, text)| text);
-    screen.say(text.trim_end());
-}
 
 #[cfg(test)]
 mod tests {

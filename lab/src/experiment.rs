@@ -8,8 +8,8 @@ use scenario::{Instruction, Line, Scenario, Statement};
 use sim::{ServerAction, Setting, Setup, World};
 use trials::{Question, Survey, changes_in, cluster_of};
 
-use crate::screen::{Terminal, harmless};
-use crate::{cores, run};
+use crate::terminal::{Terminal, sanitize};
+use crate::{parallel, run};
 
 /// The help text.
 pub(crate) fn help() -> String {
@@ -48,15 +48,15 @@ pub(crate) struct Options {
     pub(crate) csv: bool,
 }
 
-/// The most lines that are listed because they make no difference.
+/// The maximum number of unused lines that the output lists.
 const MAX_UNUSED: usize = 10;
 
-/// Runs the experiment, and returns whether it could.
-pub(crate) fn measure(options: &Options, input: &mut dyn Read, screen: &mut Terminal<'_>) -> bool {
-    let base = match options.file.as_ref().map(|file| end_of(file, input)).transpose() {
+/// Runs the experiment, and returns whether that succeeded.
+pub(crate) fn run(options: &Options, input: &mut dyn Read, terminal: &mut Terminal<'_>) -> bool {
+    let base = match options.file.as_ref().map(|file| final_state(file, input)).transpose() {
         Ok(base) => base,
         Err(why) => {
-            screen.complain(&harmless(&why));
+            terminal.print_error(&sanitize(&why));
             return false;
         }
     };
@@ -65,24 +65,24 @@ pub(crate) fn measure(options: &Options, input: &mut dyn Read, screen: &mut Term
         None => Survey::new(options.question, &Setup::default(), options.trials),
     };
     let value = |number| survey.trial(number).map_or(0, |trial| trial.run());
-    for value in cores::on_all_cores(0, survey.count(), value) {
+    for value in parallel::map(0, survey.count(), value) {
         survey.note(value);
     }
     if options.csv {
-        screen.say(survey.csv().trim_end());
+        terminal.print(survey.csv().trim_end());
         return true;
     }
-    screen.say(&format!("# {}", options.question.title()));
-    screen.say(&format!("# {}", options.question.method()));
+    terminal.print(&format!("# {}", options.question.title()));
+    terminal.print(&format!("# {}", options.question.method()));
     if let Some((world, unused)) = base {
         if 0 < world.events() {
             let at = world.now().as_micros() / 1_000;
-            screen.say(&format!("# Each run starts from the cluster at {at} ms, with empty logs."));
-            changes_in(&world).iter().for_each(|line| screen.say(&format!("# {line}")));
+            terminal.print(&format!("# Each run starts from the cluster at {at} ms, with empty logs."));
+            changes_in(&world).iter().for_each(|line| terminal.print(&format!("# {line}")));
         }
-        unused.iter().take(MAX_UNUSED).for_each(|line| screen.say(&format!("# Not used: {line}")));
+        unused.iter().take(MAX_UNUSED).for_each(|line| terminal.print(&format!("# Not used: {line}")));
         if let Some(more) = unused.len().checked_sub(MAX_UNUSED + 1) {
-            screen.say(&format!("# Not used: {} more", more + 1));
+            terminal.print(&format!("# Not used: {} more", more + 1));
         }
     }
     let rows = survey.table();
@@ -94,14 +94,14 @@ pub(crate) fn measure(options: &Options, input: &mut dyn Read, screen: &mut Term
             let width = width(column).unwrap_or(0);
             if column == 0 { format!("{cell:<width$}") } else { format!("{cell:>width$}") }
         });
-        screen.say(&cells.collect::<Vec<_>>().join("  "));
+        terminal.print(&cells.collect::<Vec<_>>().join("  "));
     }
     true
 }
 
 /// The world at the end of a scenario, and the lines that make no difference to an experiment.
-fn end_of(file: &str, input: &mut dyn Read) -> Result<(World, Vec<String>), String> {
-    let scenario = run::scenario_in(file, input)?;
+fn final_state(file: &str, input: &mut dyn Read) -> Result<(World, Vec<String>), String> {
+    let scenario = run::load_scenario(file, input)?;
     let unused = unused(&scenario);
     // With all checks, because a line can expect a violation.
     let mut run = Experiment::new(scenario).map_err(|why| format!("{file}: {why}"))?;
@@ -114,7 +114,7 @@ fn end_of(file: &str, input: &mut dyn Read) -> Result<(World, Vec<String>), Stri
     }
 }
 
-/// What only changes logs, messages and clients: *line 15, request leader set x 1*.
+/// Lists the lines that only change logs, messages and clients: *line 15, request leader set x 1*.
 fn unused(scenario: &Scenario) -> Vec<String> {
     let is_unused = |statement: &Statement| match statement {
         Statement::Do(instruction) | Statement::Try(instruction) => match instruction {
@@ -128,7 +128,7 @@ fn unused(scenario: &Scenario) -> Vec<String> {
         },
         _ => false,
     };
-    let words = |line: &Line| {
+    let describe = |line: &Line| {
         let text = line.statement.to_string();
         format!("line {}, {}", line.number, text.split_whitespace().collect::<Vec<_>>().join(" "))
     };
@@ -136,6 +136,6 @@ fn unused(scenario: &Scenario) -> Vec<String> {
     let load = setup.load_interval.map(|_| "load-interval, because only the experiment sends requests");
     let trace =
         setup.trace.as_ref().map(|_| "the events of the trace, which don't tell how long messages take");
-    let lines = scenario.lines.iter().filter(|line| is_unused(&line.statement)).map(words);
+    let lines = scenario.lines.iter().filter(|line| is_unused(&line.statement)).map(describe);
     load.into_iter().chain(trace).map(str::to_owned).chain(lines).collect()
 }

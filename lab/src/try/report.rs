@@ -1,4 +1,4 @@
-//! Says what `try` has found.
+//! Prints what `try` has found.
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;
@@ -7,11 +7,11 @@ use guests::{Attempt, Wrong};
 use serde::{Deserialize, Serialize};
 use swarm::TrialFailure;
 
-use crate::machine::Machine;
-use crate::screen::{Terminal, Tone, harmless};
+use crate::platform::Platform;
+use crate::terminal::{Style, Terminal, sanitize};
 
-/// Says what went wrong, and which rule forbids it.
-pub(super) fn failure(seed: u64, attempt: &Attempt, screen: &mut Terminal<'_>) {
+/// Prints what went wrong, and which rule forbids it.
+pub(super) fn print_failure(seed: u64, attempt: &Attempt, terminal: &mut Terminal<'_>) {
     let Some(failure) = &attempt.outcome.failure else { return };
     let what = match (&attempt.wrong, failure) {
         (Some(wrong), _) => wrong.headline.clone(),
@@ -21,36 +21,37 @@ pub(super) fn failure(seed: u64, attempt: &Attempt, screen: &mut Terminal<'_>) {
         }
         (None, failure) => failure.told(),
     };
-    headline(seed, &what, screen);
+    print_headline(seed, &what, terminal);
     if let Some(wrong) = &attempt.wrong {
-        screen.say(&format!("  {}", harmless(&reason(wrong))));
+        terminal.print(&format!("  {}", sanitize(&reason(wrong))));
     }
 }
 
-/// Says what went wrong. Further lines are the program's own.
-pub(super) fn headline(seed: u64, what: &str, screen: &mut Terminal<'_>) {
-    let mut lines = what.lines().map(harmless);
-    screen.say(&screen.paint(Tone::Bad, format!("seed {seed}: {}", lines.next().unwrap_or_default())));
-    lines.for_each(|line| screen.say(&format!("    {line}")));
+/// Prints the first line of a failure as a headline, and indents the rest, which is the program's output.
+pub(super) fn print_headline(seed: u64, what: &str, terminal: &mut Terminal<'_>) {
+    let mut lines = what.lines().map(sanitize);
+    terminal
+        .print(&terminal.paint(Style::Failure, format!("seed {seed}: {}", lines.next().unwrap_or_default())));
+    lines.for_each(|line| terminal.print(&format!("    {line}")));
 }
 
 fn reason(Wrong { detail, rule, section, .. }: &Wrong) -> String {
     format!("{detail} ({section}, {rule})")
 }
 
-/// Writes the log of a run, and returns how to see it.
-pub(super) fn save(seed: u64, log: &str, machine: &dyn Machine) -> String {
+/// Writes the log of a run, and returns a message that says how to view it.
+pub(super) fn save(seed: u64, log: &str, platform: &dyn Platform) -> String {
     let file = format!("seed-{seed}.jsonl");
-    match machine.save(&file, log) {
+    match platform.save(&file, log) {
         Ok(()) => format!("drop {file} onto the playground to see it"),
         Err(why) => format!("can't write {file}: {why}"),
     }
 }
 
-/// What doesn't stop the search, and is told at its end: one remark of each kind, from the lowest seed.
+/// Warnings that don't stop the search, printed at its end: one of each kind, from the lowest seed.
 #[derive(Default)]
 pub(super) struct SeedRemarks {
-    /// The lowest seed of each kind that was passed on to the machine.
+    /// The lowest seed of each kind that is stored in the platform.
     seeds: Mutex<BTreeMap<String, u64>>,
 }
 
@@ -63,8 +64,8 @@ struct SeedRemark {
 }
 
 impl SeedRemarks {
-    /// Keeps the harmless mistakes of a run, and what isn't understood in it.
-    pub(super) fn add(&self, seed: u64, attempt: &Attempt, machine: &dyn Machine) {
+    /// Stores the harmless mistakes of a run, and what isn't understood in it.
+    pub(super) fn add(&self, seed: u64, attempt: &Attempt, platform: &dyn Platform) {
         let mistakes = attempt.harmless.iter().map(|wrong| {
             let headline = format!("A mistake without consequences, in seed {seed}: {}", wrong.headline);
             (wrong.rule, vec![headline, reason(wrong)])
@@ -79,21 +80,21 @@ impl SeedRemarks {
             if seed < *lowest {
                 *lowest = seed;
                 let remark = SeedRemark { kind: kind.to_owned(), seed, lines, log: attempt.log.clone() };
-                machine.keep(&serde_json::to_string(&remark).expect("it has only texts and numbers"));
+                platform.store(&serde_json::to_string(&remark).expect("it has only texts and numbers"));
             }
         }
     }
 
     /// Prints the remarks, and saves their runs.
-    pub(super) fn tell(machine: &dyn Machine, screen: &mut Terminal<'_>) {
+    pub(super) fn print(platform: &dyn Platform, terminal: &mut Terminal<'_>) {
         let mut all: Vec<SeedRemark> =
-            machine.kept().iter().filter_map(|text| serde_json::from_str(text).ok()).collect();
+            platform.stored().iter().filter_map(|text| serde_json::from_str(text).ok()).collect();
         all.sort_by_key(|remark| (remark.kind.clone(), remark.seed));
         all.dedup_by(|later, first| later.kind == first.kind);
         for SeedRemark { seed, mut lines, log, .. } in all {
-            lines.push(save(seed, &log, machine));
-            let lines: Vec<String> = lines.iter().map(|line| harmless(line)).collect();
-            screen.say(&lines.join("\n  "));
+            lines.push(save(seed, &log, platform));
+            let lines: Vec<String> = lines.iter().map(|line| sanitize(line)).collect();
+            terminal.print(&lines.join("\n  "));
         }
     }
 }

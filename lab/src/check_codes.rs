@@ -6,10 +6,10 @@ use std::io::Read;
 
 use homework::{Class, Past};
 
-use crate::screen::{Terminal, harmless};
+use crate::terminal::{Terminal, sanitize};
 
 /// The texts that lessons had before, so that older codes stay valid.
-const PAST: &str = include_str!("../../crates/homework/past-lessons.txt");
+const PAST_LESSONS: &str = include_str!("../../crates/homework/past-lessons.txt");
 
 /// What to check.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -56,22 +56,22 @@ an invalid command.
 ";
 
 /// Checks all codes of a table, and returns whether they are valid.
-pub(crate) fn check_codes(options: &Options, input: &mut dyn Read, screen: &mut Terminal<'_>) -> bool {
+pub(crate) fn run(options: &Options, input: &mut dyn Read, terminal: &mut Terminal<'_>) -> bool {
     match read(options, input) {
         Ok((table, texts)) => {
             let class = Class::check_with(&table, Past::new(&texts));
             if options.grades {
-                class.grade_lines().for_each(|line| screen.say(&line));
+                class.grade_lines().for_each(|line| terminal.print(&line));
             } else if options.table {
-                class.point_lines().for_each(|line| screen.say(&line));
+                class.point_lines().for_each(|line| terminal.print(&line));
             } else {
-                class.lines().for_each(|line| screen.say(&line));
+                class.lines().for_each(|line| terminal.print(&line));
             }
-            screen.complain(&class.summary());
+            terminal.print_error(&class.summary());
             class.is_valid()
         }
         Err(problem) => {
-            screen.complain(&problem);
+            terminal.print_error(&problem);
             false
         }
     }
@@ -85,10 +85,10 @@ fn read(options: &Options, input: &mut dyn Read) -> Result<(Vec<u8>, String), St
         file => File::open(file).and_then(|mut file| file.read_to_end(&mut table)),
     };
     let unreadable =
-        |file: &str, why: &dyn Display| format!("{}: can't read this file: {why}", harmless(file));
+        |file: &str, why: &dyn Display| format!("{}: can't read this file: {why}", sanitize(file));
     size.map_err(|why| unreadable(&options.file, &why))?;
     let table = homework::table_of(table).map_err(|why| unreadable(&options.file, &why))?;
-    let mut texts = PAST.to_owned();
+    let mut texts = PAST_LESSONS.to_owned();
     for file in &options.scenarios {
         let text = fs::read_to_string(file).map_err(|why| unreadable(file, &why))?;
         texts += &format!("=== own\n{text}\n");

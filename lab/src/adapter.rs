@@ -1,0 +1,42 @@
+//! The `adapter` command: prints a file of `lab/adapters`, which connects a program to `try`.
+//!
+//! The adapters run inside other people's programs, and most of them write the log from the program's variables. An
+//! adapter leaves out what it can't see for certain, so that the log doesn't claim to be complete.
+
+use crate::terminal::Terminal;
+
+/// The part of a shell script that unpacks the package `raftlab` for Go, and these other files.
+macro_rules! go_files {
+    (only $($file:literal),*) => {
+        concat!($("unpack ", $file, " <<'END'\n", include_str!(concat!("../adapters/go/", $file)), "END\n"),*)
+    };
+    ($($file:literal),*) => {
+        go_files!(
+            only "raftlab/entries.go", "raftlab/events.go", "raftlab/names.go", "raftlab/output.go", "raftlab/recorder.go",
+            "raftlab/roles.go", "raftlab/rpcs.go", "raftlab/state.go", "raftlab/values.go", $($file),*
+        )
+    };
+}
+
+/// The adapters, by language.
+pub(crate) const ADAPTERS: [(&str, &str); 6] = [
+    (
+        "go",
+        concat!(
+            include_str!("../adapters/go/mit/begin.sh"),
+            go_files!("mit/applied.go", "mit/main.go", "mit/network.go", "mit/store.go"),
+            include_str!("../adapters/go/mit/build.sh"),
+        ),
+    ),
+    ("go-plain", concat!(include_str!("../adapters/go/plain.sh"), go_files!("raftlab/lab.go"))),
+    ("python", include_str!("../adapters/raft_lab.py")),
+    ("javascript", include_str!("../adapters/raft_lab.mjs")),
+    ("java", include_str!("../adapters/RaftLab.java")),
+    ("rust", include_str!("../adapters/raft_lab.rs")),
+];
+
+/// Prints an adapter.
+pub(crate) fn run(language: &str, terminal: &mut Terminal<'_>) {
+    let text = ADAPTERS.iter().find(|(name, _)| *name == language).map_or("", |(_, text)| text);
+    terminal.print(text.trim_end());
+}

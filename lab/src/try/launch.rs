@@ -1,0 +1,75 @@
+//! Finds out how to start a program, so that runs don't share their files.
+
+use super::Options;
+use super::programs::ServerProcesses;
+use crate::platform::{Launch, Platform};
+
+/// Java's options that say where its classes are.
+const CLASS_PATH: [&str; 3] = ["-cp", "-classpath", "--class-path"];
+
+const SHARED_FOLDER_WARNING: &str =
+    "Your program starts only in the current folder, so all runs share the files that it writes there.";
+
+/// Finds a way to start the program, and returns it with whether the program runs in simulated time.
+///
+/// # Errors
+///
+/// If the program doesn't start.
+pub(super) fn find(options: &Options, platform: &dyn Platform) -> Result<(Launch, bool), String> {
+    let setup = options.plan(options.from, true).setup;
+    let start = |argv, use_temp_dir| {
+        let launch = Launch { argv, fields: options.fields.clone(), use_temp_dir };
+        let is_simulated = guests::start(&setup, &mut ServerProcesses::new(&launch, platform))?;
+        Ok((launch, is_simulated))
+    };
+    let argv = with_absolute_paths(&options.program, &platform.current_dir(), |path| platform.is_file(path));
+    // Commands such as `cargo run` look for their files in the current folder.
+    start(argv, true).or_else(|_: String| {
+        start(options.program.clone(), false).inspect(|_| platform.announce(SHARED_FOLDER_WARNING))
+    })
+}
+
+/// Makes the paths in a command absolute, so that it runs in any directory.
+fn with_absolute_paths(program: &[String], folder: &str, is_file: impl Fn(&str) -> bool) -> Vec<String> {
+    let is_windows = folder.contains('\\');
+    let absolute = |path: &str| {
+        let is_absolute = path.starts_with(['/', '\\']) || is_windows && path.contains(':');
+        if is_absolute { path.to_owned() } else { format!("{folder}/{path}") }
+    };
+    let name = program[0].rsplit(['/', '\\']).next().unwrap_or_default();
+    // A name without a folder is looked up in `PATH`.
+    let mut argv = vec![if name == program[0] { name.to_owned() } else { absolute(&program[0]) }];
+    let is_java = ["java", "java.exe"].contains(&name);
+    if is_java && !program.iter().any(|arg| CLASS_PATH.contains(&&**arg)) {
+        argv.extend(["-cp".to_owned(), folder.to_owned()]);
+    }
+    let separator = if is_windows { ";" } else { ":" };
+    for (previous, arg) in program.iter().zip(&program[1..]) {
+        argv.push(match arg {
+            _ if is_java && CLASS_PATH.contains(&&**previous) => {
+                arg.split(separator).map(absolute).collect::<Vec<_>>().join(separator)
+            }
+            _ if is_file(arg) => absolute(arg),
+            _ => arg.clone(),
+        });
+    }
+    argv
+}
+
+#[cfg(test)]
+mod tests {
+    #[track_caller]
+    fn check(command: &str, expected: &str) {
+        let argv: Vec<String> = command.split(' ').map(str::to_owned).collect();
+        let found = super::with_absolute_paths(&argv, "/lab", |path| path.ends_with(".py"));
+        assert_eq!(found.join(" "), expected);
+    }
+
+    #[test]
+    fn a_command_finds_its_files_from_any_folder() {
+        check("python3 -u /a.py b.py --data state", "python3 -u /a.py /lab/b.py --data state");
+        check("./raft-server", "/lab/./raft-server");
+        check("java MyRaft", "java -cp /lab MyRaft");
+        check("/bin/java -cp lib/*:/c MyRaft", "/bin/java -cp /lab/lib/*:/c MyRaft");
+    }
+}
