@@ -3,6 +3,8 @@
 //! The adapters run inside other people's programs, and most of them write the log from the program's variables. An
 //! adapter leaves out what it can't see for certain, so that the log doesn't claim to be complete.
 
+use clap::Args;
+
 use crate::terminal::Terminal;
 
 /// The part of a shell script that unpacks the package `raftlab` for Go, and these other files.
@@ -19,7 +21,7 @@ macro_rules! go_files {
 }
 
 /// The adapters, by language.
-pub(crate) const ADAPTERS: [(&str, &str); 6] = [
+const ADAPTERS: [(&str, &str); 6] = [
     (
         "go",
         concat!(
@@ -35,8 +37,19 @@ pub(crate) const ADAPTERS: [(&str, &str); 6] = [
     ("rust", include_str!("../adapters/raft_lab.rs")),
 ];
 
+/// The options of `adapter`.
+#[derive(Args, Debug, PartialEq, Eq)]
+#[command(
+    after_help = "Save it next to your program (docs/own-raft.md):\n  raft-lab adapter python > raft_lab.py"
+)]
+pub(crate) struct Options {
+    /// The language of your program.
+    #[arg(value_parser = ADAPTERS.map(|(name, _)| name))]
+    language: String,
+}
+
 /// Prints an adapter.
-pub(crate) fn run(language: &str, terminal: &mut Terminal<'_>) {
-    let text = ADAPTERS.iter().find(|(name, _)| *name == language).map_or("", |(_, text)| text);
+pub(crate) fn run(options: &Options, terminal: &mut Terminal<'_>) {
+    let text = ADAPTERS.iter().find(|(name, _)| *name == options.language).map_or("", |(_, text)| text);
     terminal.print(text.trim_end());
 }

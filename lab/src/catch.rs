@@ -4,6 +4,7 @@ use std::fs::File;
 use std::io::Read;
 
 use catch::{Failed, Fault, Level, Suite, Test};
+use clap::Args;
 use homework::{Code, Number};
 use scenario::{ScenarioError, flaw_does};
 use serde::Serialize;
@@ -11,47 +12,45 @@ use serde::Serialize;
 use crate::run::read_bounded;
 use crate::terminal::{Style, Terminal, sanitize};
 
-/// The help text, without the flaws.
-const HELP: &str = "\
-Plays your scenarios on correct Raft and on broken servers (docs/catch.md). A scenario catches a flaw if it
+/// The end of the help text, without the flaws.
+const AFTER_HELP: &str = "\
+It plays your scenarios on correct Raft and on broken servers (docs/catch.md). A scenario catches a flaw if it
 passes on correct Raft, but its expectation fails on servers with the flaw. End with what servers or clients must
 do: `expect`, `until`, or `never` followed by `wait`. `flaw`, `said` and `violation` aren't allowed. To see why a
 flaw is missed, copy the file, add `flaw NAME` below the title, and use `raft-lab run --why COPY`.
 
-  raft-lab catch FILE [--json] [--for NUMBER]
-
-  FILE     a file with scenarios, each beginning with its `title`; `-` reads standard input
-  --for NUMBER
-           also prints the completion code of the student with this number, for homework
-  --json   prints one JSON object:
-             file, problem?     why the file can't be read; then there is nothing else
-             caught, all        how many flaws were caught, and how many there are
-             flaws              [{flaw, does, caught_by?}]: caught_by is {title, line}
-             scenarios          [{title, line, failures}]: failures is [{line?, column?, message}]
-             code?              the completion code, with --for
+With --json, the object has:
+  file, problem?     why the file can't be read; then there is nothing else
+  caught, all        how many flaws were caught, and how many there are
+  flaws              [{flaw, does, caught_by?}]: caught_by is {title, line}
+  scenarios          [{title, line, failures}]: failures is [{line?, column?, message}]
+  code?              the completion code, with --for
 
 The exit status is 0 if all scenarios pass on correct Raft and at least one flaw is caught, 1 if not or if the
 file can't be read, and 2 for an invalid command.
 ";
 
-/// The help text.
-pub(crate) fn help() -> String {
+/// The end of the help text, with the flaws.
+fn after_help() -> String {
     let flaws: String = Level::all().map(|level| help_row(&level)).collect();
-    format!("{HELP}\nFlaws, the easy ones first:\n\n{flaws}")
+    format!("{AFTER_HELP}\nFlaws, the easy ones first:\n\n{flaws}")
 }
 
 fn help_row(level: &Level) -> String {
     format!("  {:<37}{}\n", level.flaw.name(), flaw_does(level.flaw))
 }
 
-/// What to catch flaws with.
-#[derive(Debug, PartialEq, Eq)]
+/// The options of `catch`.
+#[derive(Args, Debug, PartialEq, Eq)]
+#[command(after_help = after_help())]
 pub(crate) struct Options {
-    /// The file with the scenarios. `-` is standard input.
+    /// One file with scenarios, each beginning with its `title`; `-` reads standard input.
     pub(crate) file: String,
-    /// Whether to print JSON.
+    /// Print one JSON object.
+    #[arg(long)]
     pub(crate) json: bool,
-    /// The student who gets a completion code.
+    /// Also print the completion code of the student with this number, for homework.
+    #[arg(long = "for", value_parser = |text: &str| Number::typed(text).ok_or("use a number or a user name"))]
     pub(crate) number: Option<Number>,
 }
 

@@ -4,6 +4,7 @@ use std::fmt::Display;
 use std::fs::{self, File};
 use std::io::Read;
 
+use clap::Args;
 use homework::{Class, Past};
 
 use crate::terminal::{Terminal, sanitize};
@@ -11,32 +12,14 @@ use crate::terminal::{Terminal, sanitize};
 /// The texts that lessons had before, so that older codes stay valid.
 const PAST_LESSONS: &str = include_str!("../../crates/homework/past-lessons.txt");
 
-/// What to check.
-#[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct Options {
-    /// The table with the codes. `-` is standard input.
-    pub(crate) file: String,
-    /// The files of the lecturer's own scenarios.
-    pub(crate) scenarios: Vec<String>,
-    /// Whether to print the points of each student in each lesson, and not the codes.
-    pub(crate) table: bool,
-    /// Whether to print them as numbers, with a total.
-    pub(crate) grades: bool,
-}
+/// The end of the help text.
+const AFTER_HELP: &str = "\
+It replays each code (docs/homework.md). FILE is a table as a spreadsheet saves it (CSV or .xlsx), with the
+students' numbers in one column, and codes anywhere in each row. Add your own scenarios if the class has done
+some of them:
+  raft-lab check-codes class.csv own.raft
 
-/// The help text.
-pub(crate) const HELP: &str = "\
-Checks completion codes (docs/homework.md): replays each one, and prints a table of the results.
-
-  raft-lab check-codes FILE [SCENARIO.raft…] [--grades | --table]
-
-  FILE     a table as a spreadsheet saves it (CSV or .xlsx), with the students' numbers in one column, and
-           codes anywhere in each row; `-` reads standard input
-  SCENARIO.raft
-           your own scenarios, if the class has done some of them
-  --grades prints a row for each student, with the points in each lesson and their total: one point for each
-           right first answer, and one for a solved task
-  --table  prints a row for each student, with `right/questions` in each lesson, `missing` or `invalid`
+With --grades, each right first answer is one point, and so is a solved task.
 
 The results go to standard output, with the same separator as in the file:
   row      the row in the file
@@ -52,8 +35,40 @@ The results go to standard output, with the same separator as in the file:
 A summary with the wrong answers to each question goes to standard error.
 
 The exit status is 0 if all codes are valid or unfinished, 1 if not, if there are none or if a file can't be read, and 2 for
-an invalid command.
-";
+an invalid command.";
+
+/// The options of `check-codes`.
+#[derive(Args, Debug, PartialEq, Eq)]
+#[command(after_help = AFTER_HELP)]
+pub(crate) struct Options {
+    /// One table with the codes, and any of your own scenarios, which end with `.raft`; `-` reads standard input.
+    #[arg(value_name = "FILE", required = true)]
+    files: Vec<String>,
+    /// Print a row for each student, with the points in each lesson and their total.
+    #[arg(long)]
+    grades: bool,
+    /// Print a row for each student, with `right/questions` in each lesson, `missing` or `invalid`.
+    #[arg(long)]
+    table: bool,
+}
+
+impl Options {
+    /// The file with the codes, and the scenario files. They may come in any order.
+    ///
+    /// # Errors
+    ///
+    /// If there isn't exactly one file with codes.
+    pub(crate) fn split_files(&self) -> Result<(&str, Vec<&str>), String> {
+        let (scenarios, tables): (Vec<&str>, Vec<&str>) =
+            self.files.iter().map(String::as_str).partition(|file| file.ends_with(".raft"));
+        match tables[..] {
+            [table] => Ok((table, scenarios)),
+            _ => Err("`check-codes` needs one FILE, or `-` for standard input, as in \
+                      `raft-lab check-codes class.csv`. Your own scenarios end with `.raft`"
+                .to_owned()),
+        }
+    }
+}
 
 /// Checks all codes of a table, and returns whether they are valid.
 pub(crate) fn run(options: &Options, input: &mut dyn Read, terminal: &mut Terminal<'_>) -> bool {
@@ -79,17 +94,18 @@ pub(crate) fn run(options: &Options, input: &mut dyn Read, terminal: &mut Termin
 
 /// The table, and the texts of all scenarios that aren't in the program.
 fn read(options: &Options, input: &mut dyn Read) -> Result<(Vec<u8>, String), String> {
+    let (table_file, scenarios) = options.split_files()?;
     let mut table = Vec::new();
-    let size = match &*options.file {
+    let size = match table_file {
         "-" => input.read_to_end(&mut table),
         file => File::open(file).and_then(|mut file| file.read_to_end(&mut table)),
     };
     let unreadable =
         |file: &str, why: &dyn Display| format!("{}: can't read this file: {why}", sanitize(file));
-    size.map_err(|why| unreadable(&options.file, &why))?;
-    let table = homework::table_of(table).map_err(|why| unreadable(&options.file, &why))?;
+    size.map_err(|why| unreadable(table_file, &why))?;
+    let table = homework::table_of(table).map_err(|why| unreadable(table_file, &why))?;
     let mut texts = PAST_LESSONS.to_owned();
-    for file in &options.scenarios {
+    for file in scenarios {
         let text = fs::read_to_string(file).map_err(|why| unreadable(file, &why))?;
         texts += &format!("=== own\n{text}\n");
     }

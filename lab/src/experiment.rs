@@ -2,49 +2,51 @@
 
 use std::io::Read;
 
+use clap::{Args, value_parser};
 use experiment::Experiment;
 use raft::Time;
 use scenario::{Instruction, Line, Scenario, Statement};
 use sim::{ServerAction, Setting, Setup, World};
 use trials::{Question, Survey, changes_in, cluster_of};
 
+use crate::arguments::one_of;
 use crate::terminal::{Terminal, sanitize};
 use crate::{parallel, run};
 
-/// The help text.
-pub(crate) fn help() -> String {
+/// The end of the help text, with the experiments.
+fn after_help() -> String {
     let questions: String =
         Question::ALL.map(|question| format!("  {:<13}{}\n", question.name(), question.title())).concat();
     format!(
         "\
-Runs a short scenario with many seeds, and prints what it measures, like the panel Experiments of the
-page. The same cluster always gives the same values.
-
-  raft-lab experiment NAME [FILE] [--trials N] [--csv]
-
+Experiments:
 {questions}
-  FILE         a scenario, or `-` for standard input. It runs to its end, and each run starts from the
-               cluster there: its servers, options, links, disks and clocks, but with empty logs
-               (default: five servers with the paper's timing)
-  --trials N   the number of runs for each point (default: {})
-  --csv        print the value of every run: times in microseconds, and shares in thousandths
+An experiment runs a short scenario with many seeds, and prints what it measures, like the panel
+Experiments of the page. The same cluster always gives the same values.
 
-The exit status is 0, 1 if the file has an error, and 2 for an invalid command.
-",
-        Survey::TRIALS
+FILE runs to its end, and each run starts from the cluster there: its servers, options, links, disks
+and clocks, but with empty logs.
+
+The exit status is 0, 1 if the file has an error, and 2 for an invalid command."
     )
 }
 
 /// The options of `experiment`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Args, Clone, Debug, PartialEq, Eq)]
+#[command(after_help = after_help())]
 pub(crate) struct Options {
-    /// What is measured.
+    /// What to measure.
+    #[arg(value_name = "NAME", hide_possible_values = true)]
+    #[arg(value_parser = one_of(Question::ALL.map(Question::name), Question::named))]
     pub(crate) question: Question,
-    /// The file with the cluster.
+    /// A scenario, or `-` for standard input (default: five servers with the paper's timing).
     pub(crate) file: Option<String>,
-    /// The number of trials for each point.
+    /// The number of runs for each point.
+    #[arg(long, value_name = "N", default_value_t = Survey::TRIALS)]
+    #[arg(value_parser = value_parser!(u64).range(1..=100_000))]
     pub(crate) trials: u64,
-    /// Whether to print every value.
+    /// Print the value of every run: times in microseconds, and shares in thousandths.
+    #[arg(long)]
     pub(crate) csv: bool,
 }
 

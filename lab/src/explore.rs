@@ -4,40 +4,39 @@ use std::io::Read;
 use std::time::Instant;
 
 use ::explore::{Bounds, Search, Start};
+use clap::{Args, value_parser};
 use experiment::Experiment;
 use raft::Config;
 
 use crate::run;
 use crate::terminal::{Style, Terminal, sanitize};
 
-/// The help text.
-pub(crate) const HELP: &str = "\
-Visits every state that a cluster can reach within bounds, and checks each one. Messages can be lost, delayed,
-reordered and duplicated without limit. If a property can be broken, it prints a shortest way.
+/// The end of the help text.
+const AFTER_HELP: &str = "\
+The search visits every state that a cluster can reach, and checks each one. Messages can be lost, delayed,
+reordered and duplicated without limit. If a property can be broken, it prints a shortest way. Each bound
+multiplies the number of states, so start small.
 
-  raft-lab explore [FILE] [--timeouts N] [--requests N] [--crashes N]
-
-  FILE          a scenario: the search begins where it ends. `-` reads standard input. The default is a new
-                cluster of three servers
-  --timeouts N  how often a server may start an election (default: 2)
-  --requests N  how many commands the leaders may get (default: 1)
-  --crashes N   how often a server may crash and restart (default: 0)
-
-Each of them multiplies the number of states, so start small. The exit status is 0 if no property can be
-broken, 1 if one can, if there are more than 10 million states, or if the file has an error, and 2 for an invalid command.
-";
+The exit status is 0 if no property can be broken, 1 if one can, if there are more than 10 million states, or if
+the file has an error, and 2 for an invalid command.";
 
 /// The maximum number of states in a search. They need up to a gigabyte.
 const MAX_STATES: usize = 10_000_000;
 
 /// The options of `explore`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Args, Clone, Debug, PartialEq, Eq)]
+#[command(after_help = AFTER_HELP)]
 pub(crate) struct Options {
-    /// The scenario at whose end the search begins.
+    /// A scenario at whose end the search begins; `-` reads standard input (default: three new servers).
     pub(crate) file: Option<String>,
-    /// The bounds.
+    /// How often a server may start an election.
+    #[arg(long, value_name = "N", default_value_t = 2, value_parser = value_parser!(u8).range(0..=9))]
     pub(crate) timeouts: u8,
+    /// How many commands the leaders may get.
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = value_parser!(u8).range(0..=9))]
     pub(crate) requests: u8,
+    /// How often a server may crash and restart.
+    #[arg(long, value_name = "N", default_value_t = 0, value_parser = value_parser!(u8).range(0..=9))]
     pub(crate) crashes: u8,
 }
 

@@ -1,5 +1,6 @@
 //! The `incident` command: says from the ordinary logs of a cluster when it had no leader, and why.
 
+use clap::Args;
 use incident::{ClusterLogs, EpisodeKind, Incident, Naming, RaftGroup};
 use serde::Serialize;
 
@@ -7,41 +8,43 @@ use crate::files::read_log;
 use crate::platform::Platform;
 use crate::terminal::{Style, Terminal, sanitize};
 
-/// The help text.
-pub(crate) const HELP: &str = "\
-Reads the ordinary logs of etcd, Consul, Nomad, Vault, rqlite or TiKV, and says when the cluster had no
-leader, and why (docs/incident.md).
+/// The end of the help text.
+const AFTER_HELP: &str = "\
+It reads the ordinary logs of etcd, Consul, Nomad, Vault, rqlite or TiKV, and says when the cluster had no
+leader, and why (docs/incident.md):
+  raft-lab incident etcd-*.log
 
-  raft-lab incident [--json] [--svg FILE] [--invent-names] [--region N] FILE…
-
-  FILE            the log of one or more servers, which may be a tar archive or compressed with gzip;
-                  `-` reads standard input
-  --svg FILE      save the picture of the most serious finding
-  --invent-names  call the servers server-1, server-2 and so on, and quote no lines
-  --region N      the region of TiKV; by default, the one with the most elections
-  --json          print one JSON object:
-                    system, headline, notes [text], regions? [number], servers [{name, id?, has_log}]
-                    findings  [{kind, from, to, headline, detail, advice, causes [name], lines}]
-                    episodes  [{kind, server?, other?, term?, from, to, perhaps_to, text, lines}]
-                  lines are [{file, line}]. Times are in RFC 3339, without the year or the zone if the
-                  logs have none.
+With --json, the object has:
+  system, headline, notes [text], regions? [number], servers [{name, id?, has_log}]
+  findings  [{kind, from, to, headline, detail, advice, causes [name], lines}]
+  episodes  [{kind, server?, other?, term?, from, to, perhaps_to, text, lines}]
+lines are [{file, line}]. Times are in RFC 3339, without the year or the zone if the
+logs have none.
 
 The exit status is 0 if the logs were read, whatever they show, 1 if they can't be read or have no
-line of Raft, and 2 for an invalid command.
-";
+line of Raft, and 2 for an invalid command.";
 
 /// The maximum number of findings in the table, which shows the most serious ones.
 const MAX_ROWS: usize = 20;
 
 /// The options of `incident`.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Args, Debug, PartialEq, Eq)]
+#[command(after_help = AFTER_HELP)]
 pub(crate) struct Options {
-    /// The logs. `-` is standard input.
+    /// The log of one or more servers, which may be a tar archive or compressed with gzip; `-` reads standard input.
+    #[arg(value_name = "FILE", required = true)]
     pub(crate) files: Vec<String>,
+    /// Print one JSON object.
+    #[arg(long)]
     pub(crate) json: bool,
-    /// Where to save the picture.
+    /// Save the picture of the most serious finding.
+    #[arg(long, value_name = "FILE")]
     pub(crate) svg: Option<String>,
-    pub(crate) invents_names: bool,
+    /// Call the servers server-1, server-2 and so on, and quote no lines.
+    #[arg(long)]
+    pub(crate) invent_names: bool,
+    /// The region of TiKV (default: the one with the most elections).
+    #[arg(long, value_name = "N")]
     pub(crate) region: Option<u64>,
 }
 
@@ -117,9 +120,9 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
     match choose_group(&logs, &groups, options.region) {
         Ok(group) => {
             let incident =
-                logs.incident(group, if options.invents_names { Naming::Invented } else { Naming::Own });
+                logs.incident(group, if options.invent_names { Naming::Invented } else { Naming::Own });
             if options.json {
-                let json = json(&incident, &groups, (!options.invents_names).then_some(&logs));
+                let json = json(&incident, &groups, (!options.invent_names).then_some(&logs));
                 terminal.print(&serde_json::to_string(&json).expect("it has only text and numbers"));
             } else {
                 print_text(&incident, &groups, terminal);

@@ -85,10 +85,9 @@ pub fn run(argv: Vec<String>, colors: bool, node: Node) -> u8 {
     panic::set_hook(Box::new(move |panic| {
         let _ = writeln!(NodeFile { node: &hook_node, fd: 2 }, "{panic}");
     }));
-    let argv: Vec<&str> = argv.iter().map(String::as_str).collect();
     let terminal = Terminal::new(&mut stdout, &mut stderr, colors);
     finish(
-        arguments::parse_portable(&argv, ""),
+        arguments::parse_portable(&argv),
         |command, terminal| dispatch_portable(&node, command, terminal),
         terminal,
     )

@@ -1,5 +1,6 @@
 //! The `plan` command: says how long a planned cluster is without a leader, and how slow a write is.
 
+use clap::Args;
 use planner::{Forecast, FormField, PlanForm, PlanReport};
 use serde_json::json;
 
@@ -7,43 +8,75 @@ use crate::files::read_log;
 use crate::platform::Platform;
 use crate::terminal::{Style, Terminal, sanitize};
 
-/// The help text.
-pub(crate) fn help() -> String {
+/// The end of the help text, with the regions.
+fn after_help() -> String {
     format!(
         "\
-Simulates a planned cluster: how long a write takes, how long there is no leader after a crash, what may
-fail, and which settings fit (docs/plan.md). No option is required.
+It says how long a write takes, how long there is no leader after a crash, what may fail, and which
+settings fit (docs/plan.md). No option is required.
 
-  raft-lab plan [OPTION…]
-
-  --product NAME     etcd, k3s, Consul, Nomad or Vault
-  --flags TEXT       its settings, as in --flags=\"--election-timeout=2500\"
-  --members REGIONS  the region of each member, with commas: eastus,westus,westeurope
-  --clients REGIONS  the regions with clients; by default, those of the members
-  --ping FILE        instead of regions, what ping printed, or round trips in ms; `-` reads standard input
-  --disk TIME        how long a write to disk usually takes: 2ms
-  --disk-tail TIME   how long the slowest of a hundred takes: 10ms
-  --svg FILE         save the figures as a picture
-  --scenario FILE    save the crash with the median outage, for `raft-lab run` or the page
-  --json             print one JSON object: headline, cluster, sections [{{title, rows, text}}], settings,
-                     method, and plan, which the page takes as ?plan=
+With --json, the object has headline, cluster, sections [{{title, rows, text}}], settings, method, and plan,
+which the page takes as ?plan=
 
 Regions: {}.
 
-The exit status is 0, or 1 if a value is wrong or a file fails, and 2 for an invalid command.
-",
+The exit status is 0, or 1 if a value is wrong or a file fails, and 2 for an invalid command.",
         planner::regions().collect::<Vec<_>>().join(", ")
     )
 }
 
-/// The options of `plan`.
-#[derive(Debug, Default, PartialEq, Eq)]
+/// The options of `plan`. The planner checks the values, so a wrong one has the exit status 1.
+#[derive(Args, Debug, PartialEq, Eq)]
+#[command(after_help = after_help())]
 pub(crate) struct Options {
-    /// It has the name of a file instead of what ping printed.
-    pub(crate) form: PlanForm,
-    pub(crate) json: bool,
-    pub(crate) svg: Option<String>,
-    pub(crate) scenario: Option<String>,
+    /// The product: etcd, k3s, Consul, Nomad or Vault.
+    #[arg(long, value_name = "NAME")]
+    product: Option<String>,
+    /// The product's settings, as in --flags="--election-timeout=2500".
+    #[arg(long, value_name = "TEXT")]
+    flags: Option<String>,
+    /// The region of each member, with commas: eastus,westus,westeurope.
+    #[arg(long, value_name = "REGIONS")]
+    members: Option<String>,
+    /// The regions with clients (default: those of the members).
+    #[arg(long, value_name = "REGIONS")]
+    clients: Option<String>,
+    /// Instead of regions, what ping printed, or round trips in ms; `-` reads standard input.
+    #[arg(long, value_name = "FILE")]
+    ping: Option<String>,
+    /// How long a write to disk usually takes: 2ms.
+    #[arg(long, value_name = "TIME")]
+    disk: Option<String>,
+    /// How long the slowest of a hundred writes takes: 10ms.
+    #[arg(long, value_name = "TIME")]
+    disk_tail: Option<String>,
+    /// Save the figures as a picture.
+    #[arg(long, value_name = "FILE")]
+    svg: Option<String>,
+    /// Save the crash with the median outage, for `raft-lab run` or the page.
+    #[arg(long, value_name = "FILE")]
+    scenario: Option<String>,
+    /// Print one JSON object.
+    #[arg(long)]
+    json: bool,
+}
+
+impl Options {
+    /// The planner's form. Its ping field has the name of the file, not its content.
+    pub(crate) fn form(&self) -> PlanForm {
+        FormField::ALL.into_iter().fold(PlanForm::default(), |form, field| {
+            let value = match field {
+                FormField::Product => &self.product,
+                FormField::Members => &self.members,
+                FormField::Clients => &self.clients,
+                FormField::Ping => &self.ping,
+                FormField::Disk => &self.disk,
+                FormField::DiskTail => &self.disk_tail,
+                FormField::Flags => &self.flags,
+            };
+            form.with(field, value.as_deref().unwrap_or_default())
+        })
+    }
 }
 
 /// Simulates the plan, and returns whether that succeeded.
@@ -52,8 +85,8 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
 }
 
 fn simulate(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<'_>) -> Result<(), String> {
-    let mut form = options.form.clone();
-    let name = options.form.entered(FormField::Ping);
+    let mut form = options.form();
+    let name = options.ping.as_deref().unwrap_or_default();
     if !name.is_empty() {
         let text = read_log(name, platform)
             .and_then(|bytes| scenario::text_of(&bytes))

@@ -1,5 +1,6 @@
 //! The `trace` command: replays the logs of another implementation, and names its first wrong decision.
 
+use clap::Args;
 use experiment::{Experiment, MarkKind, TimelineMark};
 use raft::{ServerId, Time};
 use scenario::{Scenario, Sentence};
@@ -10,39 +11,37 @@ use crate::files::read_log;
 use crate::platform::Platform;
 use crate::terminal::{Style, Terminal, sanitize};
 
-/// The help text.
-pub(crate) const HELP: &str = "\
-Replays the log of another implementation of Raft (docs/trace.md), and names the first decision that
-Raft doesn't allow.
+/// The end of the help text.
+const AFTER_HELP: &str = "\
+It replays the log of another implementation of Raft (docs/trace.md), and names the first decision that
+Raft doesn't allow. Files of one run are read together: one for each server, or raft.log and raft.log.1.
 
-  raft-lab trace [--json] [--fields NAMES] FILE…
-
-  FILE     a log, which may be compressed with gzip; `-` reads standard input. Files of one run are read
-           together: one for each server, or raft.log and raft.log.1
-  --fields what the log calls its fields, such as server=node,currentTerm=epoch
-  --json   print one JSON object per run, each on its own line:
-             file, run?, servers (their names, S1 first), events, skipped (other lines in the file),
-             mistakes    [{line, file?, server, at_us, headline, detail, section, rule}]: the first 20, in order
-             harmless?   the same: the first of each kind that has the effect of a lost message
-             violations  [{property, detail, at_us}]
-             remarks     [{line, file?, count, text}]: what isn't understood, and what to write instead
-             taken       [text]: what the log was taken for
-             lacks       [field]: what the events lack, if no decision was read
-           A file that can't be read has only file, problem and fields [{name, example, likely?}].
-           file is missing in mistakes and remarks if there is only one.
+With --json, each object has:
+  file, run?, servers (their names, S1 first), events, skipped (other lines in the file),
+  mistakes    [{line, file?, server, at_us, headline, detail, section, rule}]: the first 20, in order
+  harmless?   the same: the first of each kind that has the effect of a lost message
+  violations  [{property, detail, at_us}]
+  remarks     [{line, file?, count, text}]: what isn't understood, and what to write instead
+  taken       [text]: what the log was taken for
+  lacks       [field]: what the events lack, if no decision was read
+A file that can't be read has only file, problem and fields [{name, example, likely?}].
+file is missing in mistakes and remarks if there is only one.
 
 The exit status is 0 if no run has a mistake, 1 if one does, if no decision was read in it, or if a
-file can't be read, and 2 for an invalid command. Harmless mistakes don't count.
-";
+file can't be read, and 2 for an invalid command. Harmless mistakes don't count.";
 
 /// The options of `trace`.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Args, Debug, PartialEq, Eq)]
+#[command(after_help = AFTER_HELP)]
 pub(crate) struct Options {
-    /// The logs. `-` is standard input.
+    /// A log, which may be compressed with gzip; `-` reads standard input.
+    #[arg(value_name = "FILE", required = true)]
     pub(crate) files: Vec<String>,
-    /// What the logs call their fields.
-    pub(crate) names: Names,
-    /// Whether to print JSON.
+    /// What the log calls its fields, such as server=node,currentTerm=epoch.
+    #[arg(long = "fields", value_parser = Names::parse)]
+    pub(crate) names: Option<Names>,
+    /// Print one JSON object per run, each on its own line.
+    #[arg(long)]
     pub(crate) json: bool,
 }
 
@@ -125,7 +124,7 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
         }
     }
     let files: Vec<(&str, &[u8])> = files.iter().map(|(name, bytes)| (*name, &**bytes)).collect();
-    for Opened { names, file } in trace::read_files(&files, &options.names) {
+    for Opened { names, file } in trace::read_files(&files, &options.names.clone().unwrap_or_default()) {
         let name = names.join(", ");
         match file {
             Ok(file) => {

@@ -282,10 +282,29 @@ fn a_flaw_without_a_failing_seed_is_reported_as_not_found() {
 fn help_goes_to_standard_output_and_errors_to_standard_error() {
     let (status, stdout, stderr) = run_lab("run --help", "");
     assert_eq!((status, stderr.as_str()), (0, ""));
-    assert!(stdout.contains("  lab run "), "{stdout}");
+    assert!(stdout.contains("Usage: lab run "), "{stdout}");
     let (status, stdout, stderr) = run_lab("run --hlep", "");
     assert_eq!((status, stdout.as_str()), (2, ""));
-    assert!(stderr.starts_with("error: unknown option `--hlep`"), "{stderr}");
+    assert!(stderr.starts_with("error: unexpected argument '--hlep'"), "{stderr}");
+    assert!(stderr.contains("a similar argument exists: '--help'"), "{stderr}");
+    let (status, stdout, stderr) = run_lab("", "");
+    assert_eq!((status, stdout.as_str()), (2, ""));
+    assert!(stderr.contains("\n  check-codes "), "{stderr}");
+}
+
+#[test]
+fn the_version_is_that_of_the_package() {
+    check("--version", "", 0, concat!("raft-lab ", env!("CARGO_PKG_VERSION"), "\n"));
+}
+
+#[test]
+fn completions_have_the_commands_and_their_options() {
+    for shell in ["bash", "zsh", "fish", "powershell", "elvish"] {
+        let (status, script, stderr) = run_lab(&format!("completions {shell}"), "");
+        assert_eq!((status, stderr.as_str()), (0, ""), "{shell}");
+        assert!(script.contains("check-codes") && script.contains("invent-names"), "{shell}: {script}");
+    }
+    assert_eq!(run_lab("completions cobol", "").0, 2);
 }
 
 #[test]
@@ -294,9 +313,9 @@ fn help_uses_the_name_that_the_program_was_called_by() {
         let output = Command::new(program).arg("--help").env("CARGO_PKG_NAME", package).output();
         String::from_utf8(output.expect("it is built").stdout).expect("it writes UTF-8")
     };
-    assert!(usage(env!("CARGO_BIN_EXE_raft-lab"), "").starts_with("raft-lab run FILE…"));
-    assert!(usage(env!("CARGO_BIN_EXE_lab"), "").starts_with("lab run FILE…"));
-    assert!(usage(env!("CARGO_BIN_EXE_lab"), "xtask").starts_with("cargo xtask run FILE…"));
+    assert!(usage(env!("CARGO_BIN_EXE_raft-lab"), "").contains("Usage: raft-lab <COMMAND>"));
+    assert!(usage(env!("CARGO_BIN_EXE_lab"), "").contains("Usage: lab <COMMAND>"));
+    assert!(usage(env!("CARGO_BIN_EXE_lab"), "xtask").contains("Usage: cargo xtask <COMMAND>"));
 }
 
 #[test]

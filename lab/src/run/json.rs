@@ -144,7 +144,7 @@ fn run_report<'a>(
     let title = scenario.title.as_ref().map(ToString::to_string);
     let mut happenings = Vec::new();
     let (outcome, why) = play(scenario, |_, item| {
-        if options.why && matches!(item.news, News::Explained(..) | News::Happened(_)) {
+        if options.prints_events() && matches!(item.news, News::Explained(..) | News::Happened(_)) {
             happenings.extend(sentence_json(item, options.all));
         }
     });
@@ -162,7 +162,7 @@ fn run_report<'a>(
         failures,
         warnings: to_json(&outcome.warnings),
         outcome: Some(OutcomeJson::of(&outcome, answers)),
-        happenings: options.why.then_some(happenings),
+        happenings: options.prints_events().then_some(happenings),
     }
 }
 

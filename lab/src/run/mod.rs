@@ -7,6 +7,7 @@ mod text;
 use std::fs::File;
 use std::io::{self, BufRead, ErrorKind, Read};
 
+use clap::Args;
 use experiment::{Experiment, Item, News, Outcome};
 use lessons::{LESSONS, Lesson};
 use scenario::{Failure, Question, Scenario, ScenarioError, Sentence};
@@ -14,40 +15,29 @@ use scenario::{Failure, Question, Scenario, ScenarioError, Sentence};
 use crate::terminal::Terminal;
 use answers::AnswerInput;
 
-/// The help text, without the lessons.
-const HELP: &str = "\
-Runs scenarios and reports whether their expectations held.
-
-  raft-lab run [--why] [--all] [--json] [--answer ANSWER]… FILE…
-
-  FILE     a scenario file (docs/scenario-language.md), or the name of a lesson;
-           `-` reads standard input
-  --why    also print each event and its reason, without routine events such as heartbeats
-  --all    like --why, with routine events
-  --answer ANSWER
-           answers the next question, as in `--answer yes`, `3`, `S1,S3` or `B`; without it, a
-           terminal asks you
-  --json   print one JSON object per file, each on its own line:
-             file, title, passed,
-             failures    [{line?, column?, message, why?}]: errors in the text or in the run; why
-                         explains a failed expectation: [{headline, detail, section?, rule?}]
-             warnings?   [{line, message}]: lines that ran, but describe an impossible state
-             violations  [{property, detail, at_us, servers, term, index?, events, expected}]
-             goals       [{line, goal, reached}]
-             questions?  [{line, question, kind, choices?, answer, decided_line, decided_by, given?,
-                         correct?, reply?}]: answer is null if the run didn't decide it; kind is
-                         yes-no, number, server, servers or choice; given is from --answer
-             digest (16 hexadecimal digits), events, time_us (virtual microseconds),
-             happenings  [{at_us, event, headline, detail, section?, rule?, server?}] with --why
-           A file that can't be read or parsed has only the first four.
+/// The end of the help text, without the lessons.
+const AFTER_HELP: &str = "\
+With --json, each object has:
+  file, title, passed,
+  failures    [{line?, column?, message, why?}]: errors in the text or in the run; why
+              explains a failed expectation: [{headline, detail, section?, rule?}]
+  warnings?   [{line, message}]: lines that ran, but describe an impossible state
+  violations  [{property, detail, at_us, servers, term, index?, events, expected}]
+  goals       [{line, goal, reached}]
+  questions?  [{line, question, kind, choices?, answer, decided_line, decided_by, given?,
+              correct?, reply?}]: answer is null if the run didn't decide it; kind is
+              yes-no, number, server, servers or choice; given is from --answer
+  digest (16 hexadecimal digits), events, time_us (virtual microseconds),
+  happenings  [{at_us, event, headline, detail, section?, rule?, server?}] with --why
+A file that can't be read or parsed has only the first four.
 
 The exit status is 0 if every scenario passed, 1 if an expectation failed, a property was broken
 unexpectedly, or a file can't be read or parsed, and 2 for an invalid command.
 ";
 
-/// The help text.
-pub(crate) fn help() -> String {
-    let mut help = format!("{HELP}\nLessons:\n");
+/// The end of the help text, with the lessons.
+fn after_help() -> String {
+    let mut help = format!("{AFTER_HELP}\nLessons:\n");
     for topic in LESSONS.chunk_by(|a, b| a.topic == b.topic) {
         help += &format!("\n  {}\n", topic[0].topic);
         for lesson in topic {
@@ -58,18 +48,31 @@ pub(crate) fn help() -> String {
 }
 
 /// The options of `run`.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Args, Debug, Default, PartialEq, Eq)]
+#[command(after_help = after_help())]
 pub(crate) struct Options {
-    /// The scenario files. `-` is standard input.
+    /// A scenario file (docs/scenario-language.md), or a lesson such as `log-figure-8`; `-` reads standard input.
+    #[arg(value_name = "FILE", required = true)]
     pub(crate) files: Vec<String>,
-    /// Whether to print events.
+    /// Also print each event and its reason, without routine events such as heartbeats.
+    #[arg(long)]
     pub(crate) why: bool,
-    /// Whether to print routine events, too.
+    /// Like --why, with routine events.
+    #[arg(long)]
     pub(crate) all: bool,
-    /// Whether to print JSON.
+    /// Print one JSON object per file, each on its own line.
+    #[arg(long)]
     pub(crate) json: bool,
-    /// The answers to the questions, in order.
+    /// Answer the next question: `yes`, `3`, `S1,S3` or `B`. Without it, a terminal asks you.
+    #[arg(long = "answer", value_name = "ANSWER")]
     pub(crate) answers: Vec<String>,
+}
+
+impl Options {
+    /// Whether to print events: `--all` implies `--why`.
+    pub(crate) fn prints_events(&self) -> bool {
+        self.why || self.all
+    }
 }
 
 /// Runs each file, and returns whether all passed. Questions are asked if the input is a terminal.

@@ -64,7 +64,9 @@ fn play_and_print(
                 _ => {}
             }
         }
-        News::Explained(..) | News::Happened(_) if options.why => print_item(item, options.all, terminal),
+        News::Explained(..) | News::Happened(_) if options.prints_events() => {
+            print_item(item, options.all, terminal)
+        }
         News::Violated(_, verdict) => print_violation(verdict, terminal),
         // Failures are printed at the end.
         News::Explained(..) | News::Happened(_) | News::Failed(..) => {}

@@ -17,7 +17,7 @@ pub(super) fn find(flaw: Flaw, options: &Options, terminal: &mut Terminal<'_>) -
             let label = format!("Seed {seed} with {}", flaw.name());
             report::print_failure(&outcome.shrink(), &label, &options.rerun_command(*seed), terminal);
         }
-        None => terminal.print(&format!("# {}: none of {} seeds failed", flaw.name(), options.seeds)),
+        None => terminal.print(&format!("# {}: none of {} seeds failed", flaw.name(), options.seeds())),
     }
     found.is_some()
 }
@@ -28,7 +28,7 @@ pub(super) fn find_all(options: &Options, terminal: &mut Terminal<'_>) -> bool {
     let start_time = Instant::now();
     let count = Flaw::ALL.len();
     let results = parallel::map(0, count as u64, |index| first_failure(Flaw::ALL[index as usize], options));
-    let bound = options.seeds;
+    let bound = options.seeds();
     terminal.print(&row("flaw", "property broken", "seeds needed", "bound"));
     for (flaw, result) in Flaw::ALL.iter().zip(&results) {
         let line = match result.as_ref().and_then(|(seed, outcome)| Some((seed, outcome.failure.as_ref()?))) {
@@ -50,7 +50,7 @@ pub(super) fn find_all(options: &Options, terminal: &mut Terminal<'_>) -> bool {
 /// The first seed that fails with a flaw, and its run.
 fn first_failure(flaw: Flaw, options: &Options) -> Option<(u64, TrialOutcome)> {
     let hunt = Hunt { flaw };
-    let seeds = options.from..=options.from + (options.seeds - 1);
+    let seeds = options.from..=options.from + (options.seeds() - 1);
     let mut runs = seeds.map(|seed| (seed, options.run(hunt.plan(seed))));
     runs.find(|(_, outcome)| outcome.failure.is_some())
 }

@@ -23,7 +23,7 @@ struct SeedResult {
 pub(super) fn run(options: &Options, terminal: &mut Terminal<'_>) -> bool {
     parallel::name_items_in_panics("seed");
     let start_time = Instant::now();
-    let results = parallel::map(options.from, options.seeds, |seed| run_seed(seed, options));
+    let results = parallel::map(options.from, options.seeds(), |seed| run_seed(seed, options));
     let elapsed = start_time.elapsed().as_secs_f64();
 
     let mut failed = 0;
@@ -35,7 +35,7 @@ pub(super) fn run(options: &Options, terminal: &mut Terminal<'_>) -> bool {
     }
     let events: u64 = results.iter().map(|result| result.events).sum();
     let seconds = results.iter().map(|result| result.micros).sum::<u64>() as f64 / 1e6;
-    let seeds = options.seeds;
+    let seeds = options.seeds();
     let s = if seeds == 1 { "" } else { "s" };
     terminal.print(&format!(
         "# {seeds} seed{s}, {seconds:.1} virtual seconds, {events} events in {elapsed:.1} s: \

@@ -7,7 +7,9 @@ mod report;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use guests::Attempt;
+use clap::builder::PossibleValuesParser;
+use clap::{ArgAction, Args, value_parser};
+use guests::{Attempt, FAULTS};
 use swarm::Plan;
 
 use crate::platform::{Launch, Platform};
@@ -16,58 +18,70 @@ use crate::terminal::{Style, Terminal, sanitize};
 use programs::ServerProcesses;
 use report::SeedRemarks;
 
-/// The help text.
-pub(crate) const HELP: &str = "\
-Tries your own Raft: starts a cluster of your program in a simulated world, with faults, and looks for the
-first decision that Raft doesn't allow. docs/own-raft.md tells what your program needs.
+/// The end of the help text.
+const AFTER_HELP: &str = "\
+It starts a cluster of your program in a simulated world, with faults, and looks for the first decision
+that Raft doesn't allow. docs/own-raft.md tells what your program needs.
 
-  raft-lab try [OPTIONS] -- PROGRAM [ARGUMENT…]
-
-  --servers N     number of servers, from 1 to 9 (default: 3)
-  --seeds N       number of runs (default: 200). It stops at the first one that goes wrong
-  --from SEED     first seed (default: 1)
-  --seconds S     simulated seconds with faults in each run (default: 10)
-  --faults NAMES  which faults there can be, joined with commas:
-                  crashes, pauses, partitions, messages (late, lost, doubled or reordered), disks, clocks
-                  or none (default: all, and for a program without an adapter only partitions)
-  --fields NAMES  what your program calls its variables, if the adapter can't tell, such as
-                  currentTerm=term,votedFor=vote
+The faults are crashes, pauses, partitions, messages (late, lost, doubled or reordered), disks and clocks.
+The default is all of them, and for a program without an adapter only partitions.
 
 It shortens the failed run and writes it to seed-N.jsonl. Drop that file onto the playground to see it.
 
 Ctrl-C ends the search or the shortening, and prints what was found.
 
-The exit status is 0 if nothing went wrong, 1 if something did, 2 for an invalid command, and 130 after Ctrl-C.
-";
+The exit status is 0 if nothing went wrong, 1 if something did, 2 for an invalid command, and 130 after Ctrl-C.";
 
 /// How long to look for a shorter run.
 const SHRINK_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(45);
 
 /// The options of `try`.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Args, Debug, PartialEq, Eq)]
+#[command(after_help = AFTER_HELP)]
 pub(crate) struct Options {
-    /// The program and its arguments.
+    /// Your program and its arguments, after `--`, as in `raft-lab try -- python3 my_raft.py`.
+    #[arg(last = true, required = true)]
     pub(crate) program: Vec<String>,
-    /// The number of servers.
+    /// The number of servers, from 1 to 9.
+    #[arg(long, value_name = "N", default_value_t = 3, value_parser = value_parser!(u8).range(1..=9))]
     pub(crate) servers: u8,
-    /// The number of seeds.
+    /// The number of runs. It stops at the first one that goes wrong.
+    #[arg(long, value_name = "N", default_value_t = 200)]
+    #[arg(value_parser = value_parser!(u64).range(1..=1_000_000_000))]
     pub(crate) seeds: u64,
     /// The first seed.
+    #[arg(long, value_name = "SEED", default_value_t = 1)]
+    #[arg(value_parser = value_parser!(u64).range(0..=1_000_000_000))]
     pub(crate) from: u64,
     /// The simulated seconds with faults in each run.
+    #[arg(long, value_name = "S", default_value_t = 10, value_parser = value_parser!(u64).range(1..=3_600))]
     pub(crate) seconds: u64,
-    /// The faults, if they were chosen.
-    pub(crate) faults: Option<Vec<&'static str>>,
-    /// What the program calls its variables.
+    /// Which faults there can be, joined with commas, or `none`.
+    #[arg(long, value_name = "NAMES", action = ArgAction::Set, value_delimiter = ',', hide_possible_values = true)]
+    #[arg(value_parser = PossibleValuesParser::new(FAULTS.iter().map(|(name, _)| *name).chain(["none"])))]
+    pub(crate) faults: Option<Vec<String>>,
+    /// What your program calls its variables, if the adapter can't tell: currentTerm=term,votedFor=vote.
+    #[arg(long, value_name = "NAMES", value_parser = parse_fields)]
     pub(crate) fields: Option<String>,
+}
+
+/// Checks that the value of `--fields` is a list of pairs. The adapter interprets them.
+fn parse_fields(fields: &str) -> Result<String, &'static str> {
+    let is_pair = |pair: &str| pair.split_once('=').is_some_and(|(field, _)| !field.is_empty());
+    if fields.split(',').all(is_pair) {
+        Ok(fields.to_owned())
+    } else {
+        Err("use pairs such as currentTerm=term,votedFor=vote")
+    }
 }
 
 impl Options {
     fn plan(&self, seed: u64, is_simulated: bool) -> Plan {
         // A program for Maelstrom expects no other faults, and has no disk to survive a crash.
         let is_default = |name: &str| is_simulated || name == "partitions";
-        let is_chosen =
-            |name: &str| self.faults.as_ref().map_or(is_default(name), |chosen| chosen.contains(&name));
+        let is_chosen = |name: &str| {
+            self.faults.as_ref().map_or(is_default(name), |chosen| chosen.iter().any(|fault| fault == name))
+        };
         guests::plan(seed, self.servers, self.seconds, is_chosen)
     }
 }
@@ -183,13 +197,13 @@ mod tests {
                 seeds: 1,
                 from: 1,
                 seconds: 1,
-                faults,
+                faults: faults.map(|names| names.into_iter().map(str::to_owned).collect()),
                 fields: None,
             };
             (0..20).map(|seed| format!("{:?}", options.plan(seed, is_simulated))).collect::<Vec<_>>()
         };
         assert_eq!(with(None, false), with(Some(vec!["partitions"]), true));
-        assert_eq!(with(None, true), with(Some(guests::FAULTS.map(|(name, _)| name).to_vec()), false));
+        assert_eq!(with(None, true), with(Some(FAULTS.map(|(name, _)| name).to_vec()), false));
         assert_ne!(with(None, true), with(None, false));
     }
 }
