@@ -29,17 +29,17 @@ pub(crate) enum Move {
 }
 
 impl Move {
-    /// The move's index in a host's cache of effects.
-    fn slot(self) -> usize {
-        match self {
+    /// The move's index in a host's cache of effects. Only the first four commands have one: most searches have no more.
+    fn slot(self) -> Option<usize> {
+        Some(match self {
             Move::Campaign => 0,
             Move::Sync => 1,
             Move::Restart | Move::Start => 2,
             Move::Heartbeat => 3,
-            // Every search proposes only a few commands.
-            Move::Propose(number) => 4 + usize::from(number),
+            Move::Propose(number @ ..4) => 4 + usize::from(number),
+            Move::Propose(_) => return None,
             Move::Receive(number) => 8 + usize::from(number),
-        }
+        })
     }
 }
 
@@ -110,7 +110,7 @@ impl StateInterner {
     /// The effect of `action` at `host`. The real server runs only the first time.
     pub(crate) fn effect(&mut self, host: HostNumber, action: Move) -> Rc<MoveEffect> {
         let slot = action.slot();
-        if let Some(Some(known)) = self.effects[host as usize].get(slot) {
+        if let Some(Some(known)) = slot.and_then(|slot| self.effects[host as usize].get(slot)) {
             return known.clone();
         }
         let event = match action {
@@ -125,9 +125,11 @@ impl StateInterner {
         let HostOutcome { sent, applied, reasons } = moved.step(event);
         let sent = sent.into_iter().map(|message| self.message_number(message)).collect();
         let effect = Rc::new(MoveEffect { host: self.host_number(moved), sent, applied, reasons });
-        let known = &mut self.effects[host as usize];
-        known.resize(known.len().max(slot + 1), None);
-        known[slot] = Some(effect.clone());
+        if let Some(slot) = slot {
+            let known = &mut self.effects[host as usize];
+            known.resize(known.len().max(slot + 1), None);
+            known[slot] = Some(effect.clone());
+        }
         effect
     }
 
@@ -147,5 +149,18 @@ impl StateInterner {
             messages.push(message);
             MessageNumber::try_from(messages.len() - 1).expect("message numbers must fit")
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Move;
+
+    #[test]
+    fn no_two_moves_with_different_effects_share_a_slot_of_the_cache() {
+        let moves = [Move::Campaign, Move::Sync, Move::Restart, Move::Heartbeat].into_iter();
+        let moves = moves.chain((0..=u8::MAX).map(Move::Propose)).chain((0..300).map(Move::Receive));
+        let slots: Vec<usize> = moves.filter_map(Move::slot).collect();
+        assert!(slots.is_sorted_by(|one, next| one < next));
     }
 }

@@ -144,9 +144,9 @@ impl TraceWriter {
                 EventKind::Sent { id, packet: Packet::Raft(message), copy_of } => {
                     if let Some(request) = copy_of.and_then(|id| self.answered.get(&id)).cloned() {
                         self.answered.insert(*id, request);
-                    } else if let Some(place) = self.open.iter().position(|request| answers(message, request))
+                    } else if let Some(index) = self.open.iter().position(|request| answers(message, request))
                     {
-                        let request = self.open.remove(place);
+                        let request = self.open.remove(index);
                         self.write_event(
                             world,
                             message.from,
