@@ -29,6 +29,8 @@ function nameOf(file) {
 }
 
 function group(isDebug) {
+  // `cargo xtask test FILE…` sets this.
+  if (process.env.PAGE_TESTS) return process.env.PAGE_TESTS.split("\n");
   const folder = fileURLToPath(new URL(".", import.meta.url));
   const all = readdirSync(folder)
     .filter((file) => file.endsWith(".test.mjs"))

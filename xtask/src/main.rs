@@ -64,6 +64,7 @@ Serve, test, measure and release Raft Playground
   cargo xtask test release run all other tests, with the page as it ships
   cargo xtask test quick   run only Rust's lints and the native tests; use it before a commit
   cargo xtask test PART…   run only these parts (listed below)
+  cargo xtask test FILE…   run only these files of page tests; after `shipped`, in the page as it ships
   cargo xtask fmt          format Rust, JavaScript, Python and Go
   cargo xtask dist [--url URL] [--npm] [--scorm[=LESSON,…]]
                            build the page for release into dist/ and print its size

@@ -13,6 +13,7 @@
 
 use std::env;
 use std::io::{self, Write};
+use std::path::Path;
 use std::process::{Child, Command, ExitCode};
 use std::time::{Duration, Instant};
 
@@ -157,7 +158,7 @@ const RELEASE: [TestPart; 7] = [
     },
     TestPart {
         name: "shipped",
-        about: "the other tests of the page, as it ships, and the README's commands",
+        about: "the other tests of the page, as it ships, and xtask's commands",
         typical_seconds: 650,
         needs: &[
             Need::Chromium,
@@ -193,10 +194,17 @@ pub fn usage() -> String {
     )
 }
 
-/// Runs the given parts. A failing part doesn't stop the others.
-pub fn test(names: &[&str]) -> Result<ExitCode> {
-    let parts = choose(names)?;
+/// Runs the given parts, and of the page tests only the given files, if there are any. A failing part doesn't stop the others.
+pub fn test(args: &[&str]) -> Result<ExitCode> {
+    let (files, names): (Vec<&str>, Vec<&str>) = args.iter().partition(|arg| arg.ends_with(".mjs"));
+    if let Some(file) = files.iter().find(|file| !Path::new(file).is_file()) {
+        return Err(format!(
+            "There is no file {file}; name a file of page tests such as tests/page/crash.test.mjs."
+        ));
+    }
+    let parts = choose(if names.is_empty() && !files.is_empty() { &["page"] } else { &names })?;
     let mut tools = Toolbox::new();
+    tools.set("PAGE_TESTS", files.join("\n"));
     // It compiles the tests.
     setup::ensure_component(&tools, "clippy", "clippy")?;
     needs::install_missing(&mut tools, &[Need::Target, Need::Crates])?;
@@ -374,7 +382,7 @@ fn shipped(tools: &mut Toolbox) -> Result<Tally> {
     let linted = lint(&mut dist::splitter(tools, "build"))?;
     crate::ensure_page(tools)?;
     let mut tests = page_tests(tools, "--release")?;
-    // Otherwise the README's commands would build the page again while other tests use it.
+    // Otherwise xtask's commands would build the page again while other tests use it.
     tests.env(BUILT_PAGE, env::var_os(BUILT_PAGE).unwrap_or("dist".into()));
     Ok(linted + count(tests.env("LAB_FOR_NODE", lab_for_node))?)
 }
