@@ -1,5 +1,15 @@
 // The custom element for a playground. It knows nothing about the program inside: it loads, mounts and removes it,
-// forwards calls to it, and reports errors.
+// forwards calls to it, and reports errors. src/element.rs, src/api and src/features/shared/options.rs define the methods,
+// events and settings, so that each is defined once.
+//
+// Invariants:
+// - Text never becomes HTML (textContent), and there are no style attributes: strict security policies forbid both, and links
+//   are untrusted input. This holds for all scripts in www/.
+// - The element keeps the session before each action of the visitor: after a panic the program must not be called, and
+//   visitors still keep their work.
+// - An off-screen playground draws no frames, and downloads nothing until the visitor scrolls near it: a page can have many.
+// - Messages from the parent of an iframe have the same rights as the visitor (forOthers): the parent can be any site, so
+//   locks apply.
 
 import { holdEvents } from "./early.js";
 import { followViews } from "./history.js";

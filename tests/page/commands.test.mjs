@@ -1,49 +1,37 @@
-// The commands that the README names, each run briefly.
+// The commands that `cargo xtask help` lists, each run briefly.
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { test } from "node:test";
 import { launch } from "./serve.mjs";
 import { aLeader, newPage } from "./visit.mjs";
 
-const README = await readFile("README.md", "utf8");
-/** Its lines for a terminal, and the rows of its table of commands. */
-const NAMED = [...README.matchAll(/^cargo xtask ([^#\n]*[^#\s])|^\| `([a-z-]+)` \|/gm)].map(([, line, row]) => line ?? row);
-/** `cargo xtask test release` builds dist/, and `serve` has a test of its own. */
-const TESTED_ELSEWHERE = /^(test|dist|serve)\b/;
-
-/** Real files for the names in the README. */
-const FILES = {
-  "raft_lab.py my_raft.py": "lab/adapters/raft_lab.py lab/examples/raft.py",
-  "test.log": "tests/trace/correct-1.jsonl",
-  "etcd-*.log": "crates/incident/tests/logs/etcd-3.3-link-cut/*.log",
-  "tests.raft": "-",
-  "class.csv": "tests/released/codes.txt",
-};
+/** `cargo xtask test release` builds dist/, `serve` has a test of its own, and `fmt` would change files. */
+const NOT_RUN_HERE = ["test", "dist", "serve", "fmt"];
 
 /** What `-` reads. */
 const INPUT = "title Votes survive a crash\nservers 3\nelect S1\ncrash S2\nexpect S2 vote S1\n";
 
-/** By how a command begins: the options that make it brief, what it prints, and its exit status. */
-const BRIEFLY = {
-  run: ["", /^passed at /m],
-  "swarm --flaws": ["--seeds 1 --seconds 1", /^vote-twice +durability /m, 1],
-  swarm: ["--seeds 5", /^# 5 seeds/m],
-  experiment: ["--trials 2", /^# How much randomness/m],
-  explore: ["--timeouts 1", /^No property can be broken/m],
-  try: ["--seeds 1 --seconds 1", /^nothing went wrong in 1 run/m],
-  trace: ["", /268 events of S1/],
-  incident: ["", /^The logs show no leader for 1\.9 s/m],
-  plan: ["", /^After a crash, no leader for /m],
-  catch: ["", /^caught +vote-twice /m],
-  "check-codes": ["", /\tbasics-1-crash\tvalid\t/],
-  measure: ["--brief", /a picture of the cluster[^]*scenario: each second[^]*panning[^]*scrubbing[^]*opening it[^]*removed, wasm memory/],
-  browsers: ["--brief", /^2 passed, 0 failed$/m],
-  walk: ["--seeds 1 --steps 5", /: 1 walks, \d+ steps, 0 failed/],
-  bench: ["--brief", /in an experiment +\d[^]*^ +16 +50 % +on [^]*^shipped +\d/m],
-};
+/** Each command with the options that make it brief, what it prints, and its exit status. */
+const COMMANDS = [
+  ["run log-figure-8 --why", /^passed at /m],
+  ["swarm --flaws --seeds 1 --seconds 1", /^vote-twice +durability /m, 1],
+  ["swarm --seeds 5", /^# 5 seeds/m],
+  ["experiment takeover --trials 2", /^# How much randomness/m],
+  ["explore --crashes 1 --timeouts 1", /^No property can be broken/m],
+  ["try --seeds 1 --seconds 1 -- python3 lab/adapters/raft_lab.py lab/examples/raft.py", /^nothing went wrong in 1 run/m],
+  ["adapter python", /^import json$/m],
+  ["trace tests/trace/correct-1.jsonl", /268 events of S1/],
+  ["incident crates/incident/tests/logs/etcd-3.3-link-cut/*.log", /^The logs show no leader for 1\.9 s/m],
+  ["plan --members eastus,westus,uksouth", /^After a crash, no leader for /m],
+  ["catch -", /^caught +vote-twice /m],
+  ["check-codes tests/released/codes.txt", /\tbasics-1-crash\tvalid\t/],
+  ["measure --brief", /a picture of the cluster[^]*scenario: each second[^]*panning[^]*scrubbing[^]*opening it[^]*removed, wasm memory/],
+  ["browsers --brief", /^2 passed, 0 failed$/m],
+  ["walk --seeds 1 --steps 5", /: 1 walks, \d+ steps, 0 failed/],
+  ["bench --brief", /in an experiment +\d[^]*^ +16 +50 % +on [^]*^shipped +\d/m],
+];
 
 /** Starts a command. `printed` grows while it runs. */
 function xtask(line, env = {}) {
@@ -54,19 +42,15 @@ function xtask(line, env = {}) {
   return child;
 }
 
-test("the README names every command that is tested here", () => {
-  assert.deepEqual(
-    Object.keys(BRIEFLY).filter((begin) => !NAMED.some((line) => line.startsWith(begin))),
-    [],
-  );
+test("every command in the help is run here", () => {
+  const help = String(execFileSync("cargo", ["xtask", "help"]));
+  const listed = [...help.matchAll(/^ {2}cargo xtask (\S+)/gm)].map(([, name]) => name);
+  assert.deepEqual(new Set(listed), new Set([...NOT_RUN_HERE, ...COMMANDS.map(([line]) => line.split(" ")[0])]));
 });
 
-for (const line of NAMED.filter((line) => !TESTED_ELSEWHERE.test(line))) {
+for (const [line, expected, status = 0] of COMMANDS) {
   test(`cargo xtask ${line} works`, async () => {
-    const [, how] = Object.entries(BRIEFLY).find(([begin]) => line.startsWith(begin)) ?? assert.fail("add it to BRIEFLY");
-    const [options, expected, status = 0] = how;
-    const real = Object.entries(FILES).reduce((line, [name, file]) => line.replace(name, file), line);
-    const command = xtask(real.replace(/ -- |$/, ` ${options}$&`));
+    const command = xtask(line);
     assert.equal((await once(command, "close"))[0], status, command.printed);
     assert.match(command.printed, expected);
   });

@@ -1,4 +1,13 @@
-// Write Raft: the view that the element shows instead of a playground if it has the setting `write` (docs/write.md).
+// Write Raft: the view that the element shows instead of a playground if it has the setting `write` (docs/write.md). It is
+// JavaScript because it is about JavaScript, and because none of it may add to the page's program.
+//
+// 1. sandbox.js starts a worker in frame.html, with one script (program.js): the glue code of the program, server.js, runner.js,
+//    and then the learner's file. The worker runs the page's own first file with the part `sandbox`, so the simulation and the
+//    reader for logs are downloaded once for both.
+// 2. server.js makes five guests of that file, and crates/guests runs and judges them. runner.js chooses the runs.
+// 3. explain.js words the result. It recognizes a typical mistake (exercises.js) by the call that went wrong.
+// 4. picture.js gives the run's log to an inner playground, which replays it (player/src/opening/guests.rs). A click there adds
+//    an action, and the whole run is simulated again. Runs are deterministic, so the past stays the same.
 import { button, fill, make, paragraph } from "./dom.js";
 import { style } from "./files.js";
 import { codeIn } from "./link.js";
