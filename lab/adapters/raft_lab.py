@@ -10,6 +10,7 @@ To survive a crash, it calls save(text) before it sends what depends on it, and 
 This file has four parts: time and the disk, finding your variables, reading your messages, and writing the log.
 docs/own-raft-log.md explains the last three.
 """
+
 from __future__ import annotations
 
 import collections.abc
@@ -33,9 +34,10 @@ from typing import Any, Iterator, NamedTuple
 SECOND = 1_000_000
 lines, pipe = sys.stdin, sys.stdout.buffer
 first = json.loads(lines.readline())
-now, disk = first["now"], first["disk"]
+now: int = first["now"]
+disk: str = first["disk"]
 ME, SERVERS = first["body"]["node_id"], first["body"]["node_ids"]
-inbox: list[dict] = []
+inbox: list[dict[str, Any]] = []
 # What the program has written since it last read or waited. The log's events go between these lines.
 held: list[str] = []
 
@@ -82,7 +84,9 @@ def sleep(seconds: float) -> None:
         wait((end - now) / SECOND)
 
 
-def poll(readers: list, writers: list, errors: list, timeout: float | None = None) -> tuple[list, list, list]:
+def poll(
+    readers: list[Any], writers: list[Any], errors: list[Any], timeout: float | None = None
+) -> tuple[list[Any], list[Any], list[Any]]:
     log.end_step(reads=True)
     if not inbox:
         # A program that only looks would stop the time.
@@ -135,8 +139,12 @@ VARIABLES = {
     "commitIndex": "commitindex commit commitidx committedindex commitlength",
     "me": "me id myid nodeid serverid",
 }
-# A variable with such a name can change what a field means: the log may lack its first entries, or the vote may be an old one.
-DOUBTS = {"log": "snap|included|offset|compact|^(log)?(base|first|start)(index|idx)$|^(log)?base$", "votedFor": "^(last)?voted?(in|for)?term$"}
+# A variable with such a name can change what a field means: the log may lack its first entries, or the vote may be an
+# old one.
+DOUBTS = {
+    "log": "snap|included|offset|compact|^(log)?(base|first|start)(index|idx)$|^(log)?base$",
+    "votedFor": "^(last)?voted?(in|for)?term$",
+}
 ROLES = ("follower", "candidate", "leader")
 GIVEN = dict(pair.strip().split("=", 1) for pair in os.environ.get("RAFT_LAB_FIELDS", "").split(",") if "=" in pair)
 
@@ -162,13 +170,17 @@ def members(value: Any) -> dict[str, Any]:
         return dict(value.f_locals)
     if isinstance(value, dict):
         return {name: item for name, item in value.items() if isinstance(name, str)}
-    if hasattr(value, "_asdict") and isinstance(value, tuple):
-        return value._asdict()
+    if isinstance(value, tuple) and hasattr(value, "_asdict"):
+        return dict(value._asdict())
     names = list(getattr(value, "__dict__", ()))
     if not isinstance(value, (type, types.ModuleType)):
         # Slots and defaults belong to the class. A property may do anything, so it isn't called.
         inherited = (item for kind in type(value).__mro__[:-1] for item in vars(kind).items())
-        names += [name for name, item in inherited if not hasattr(item, "__get__") or isinstance(item, types.MemberDescriptorType)]
+        names += [
+            name
+            for name, item in inherited
+            if not hasattr(item, "__get__") or isinstance(item, types.MemberDescriptorType)
+        ]
     return {name: getattr(value, name, None) for name in names if not name.startswith("__")}
 
 
@@ -198,13 +210,15 @@ class Variable(NamedTuple):
 def variables() -> list[Variable]:
     """All variables that the program can reach now, up to five steps from a module or a running function."""
     modules = {name: module for name, module in list(sys.modules.items()) if is_own(module)}
-    frames, frame = [], sys._getframe()
+    frames: list[types.FrameType] = []
+    frame: types.FrameType | None = sys._getframe()
     while frame:
         if frame.f_globals.get("__name__") in modules and frame.f_code.co_name != "<module>":
             frames.insert(0, frame)
         frame = frame.f_back
     queue = collections.deque((root, Place(root, ())) for root in [*modules.values(), *frames])
-    found, seen = [], {}
+    found: list[Variable] = []
+    seen: dict[int, Any] = {}
     while queue:
         owner, (root, path) = queue.popleft()
         for name, value in members(owner).items():
@@ -232,14 +246,18 @@ class Fields:
         every = variables()
         self.places: dict[str, Place] = {}
         # Constants such as LEADER = 2, unless a name has two meanings.
-        named = {(role_named(one.name), one.value) for one in every if is_number(one.value) and len(one.name) > 1 and one.place.path[-1].isupper()}
+        named = {
+            (role_named(one.name), one.value)
+            for one in every
+            if is_number(one.value) and len(one.name) > 1 and one.place.path[-1].isupper()
+        }
         named = {(role, number) for role, number in named if role}
         self.roles = {number: role for role, number in named}
         if not len(named) == len(self.roles) == len(set(self.roles.values())) == 3:
             self.roles = {}
         self.roles.update({int(GIVEN[role]): role for role in ROLES if GIVEN.get(role, "").isdigit()})
         self.last: tuple[Any, int, int] | None = None
-        self.digests: dict[tuple[int, int], tuple[Any, str | None]] = {}
+        self.digests: dict[tuple[int, int | None], tuple[Any, str | None]] = {}
         self.choose(every)
 
     def fits(self, field: str, value: Any) -> bool:
@@ -253,13 +271,20 @@ class Fields:
 
     def choose(self, every: list[Variable]) -> None:
         # A list in an object called `log` counts as a variable of that object's owner.
-        logs = {id(one.value): one for one in every if one.name in VARIABLES["log"].split() and not isinstance(one.value, dict)}
+        logs = {
+            id(one.value): one
+            for one in every
+            if one.name in VARIABLES["log"].split() and not isinstance(one.value, dict)
+        }
         every = [
-            one._replace(name="log" if self.fits("log", one.value) else one.name, owner=logs[id(one.owner)].owner) if id(one.owner) in logs else one
+            one._replace(name="log" if self.fits("log", one.value) else one.name, owner=logs[id(one.owner)].owner)
+            if id(one.owner) in logs
+            else one
             for one in every
         ]
         found = {
-            field: [one for one in every if one.name in names.split() and self.fits(field, one.value)] for field, names in VARIABLES.items()
+            field: [one for one in every if one.name in names.split() and self.fits(field, one.value)]
+            for field, names in VARIABLES.items()
         }
         has = collections.defaultdict(set)
         for field in found.keys() - {"me"}:
@@ -276,20 +301,45 @@ class Fields:
             return is_loaded or any(own & other and len(own) < len(other) for other in has.values())
 
         for field, names in VARIABLES.items():
-            sure = [one for one in found[field] if (company(one) > 1 or one.name == names.split()[0]) and not is_copy(one)]
+            sure = [
+                one for one in found[field] if (company(one) > 1 or one.name == names.split()[0]) and not is_copy(one)
+            ]
             if field in GIVEN:
                 self.take_given(field, every)
             elif len(sure) == 1:
                 self.places[field] = sure[0].place
             elif field not in ("me", "logStart"):
-                near = found[field] or [one for one in every if company(one) and self.fits(field, one.value) and not one.place.path[-1].isupper()]
-                ask(field, f"isn't sure which variable is {field}", [one for one in near if one.place not in self.places.values()])
-        if any(one.name in (*VARIABLES["state"].split(), plain(GIVEN.get("state", ""))) and is_number(one.value) for one in every) and not self.roles:
+                near = found[field] or [
+                    one
+                    for one in every
+                    if company(one) and self.fits(field, one.value) and not one.place.path[-1].isupper()
+                ]
+                ask(
+                    field,
+                    f"isn't sure which variable is {field}",
+                    [one for one in near if one.place not in self.places.values()],
+                )
+        if (
+            any(
+                one.name in (*VARIABLES["state"].split(), plain(GIVEN.get("state", ""))) and is_number(one.value)
+                for one in every
+            )
+            and not self.roles
+        ):
             note("If the roles are numbers, say which is which, as in --fields follower=0,candidate=1,leader=2.")
         for field, pattern in DOUBTS.items():
-            doubts = [one for one in every if re.search(pattern, one.name) and not one.place.path[-1].isupper() and not callable(one.value)]
-            if field == "log" and doubts and "logStart" not in {*self.places, *GIVEN} and self.places.pop("log", None):
-                ask("logStart", "leaves out the log, because it isn't sure which variable is the last index in the snapshot", doubts)
+            doubts = [
+                one
+                for one in every
+                if re.search(pattern, one.name) and not one.place.path[-1].isupper() and not callable(one.value)
+            ]
+            if field == "log" and doubts and "logStart" not in {*self.places, *GIVEN} and "log" in self.places:
+                del self.places["log"]
+                ask(
+                    "logStart",
+                    "leaves out the log, because it isn't sure which variable is the last index in the snapshot",
+                    doubts,
+                )
             elif field == "votedFor" and doubts and field not in GIVEN:
                 self.drop(field, f"{doubts[0].place} may say that the vote is from an earlier term")
         if "currentTerm" in self.places:
@@ -300,7 +350,11 @@ class Fields:
         path = tuple(GIVEN[field].split("."))
         for known in range(len(path), 0, -1):
             # The end of the path may not exist yet, as in snapshot.index.
-            near = [one for one in every if one.place.path[-known:] == path[:known] and (known == len(path) or one.value is None)]
+            near = [
+                one
+                for one in every
+                if one.place.path[-known:] == path[:known] and (known == len(path) or one.value is None)
+            ]
             near = [one for one in near if one.place.path == path[:known]] or near
             if len(near) == 1:
                 self.places[field] = Place(near[0].place.root, near[0].place.path + path[known:])
@@ -308,12 +362,17 @@ class Fields:
             if near:
                 return ask(field, f"finds several variables called {GIVEN[field]}", near)
         if GIVEN[field] != "none":
-            ask(field, f"finds no variable called {GIVEN[field]}", [one for one in every if self.fits(field, one.value)])
+            ask(
+                field, f"finds no variable called {GIVEN[field]}", [one for one in every if self.fits(field, one.value)]
+            )
 
     def drop(self, field: str, why: str, cure: str | None = None) -> None:
         place = self.places.pop(field, None)
         if place:
-            note(f"The adapter leaves out {field}={place}, because {why}. Use --fields {cure or field}=NAME, or the logging function.")
+            note(
+                f"The adapter leaves out {field}={place}, because {why}. "
+                f"Use --fields {cure or field}=NAME, or the logging function."
+            )
 
     def role(self, value: Any) -> str | None:
         if is_number(value):
@@ -370,7 +429,7 @@ class Fields:
             # A placeholder may appear with the first snapshot.
             if shifts and 0 not in shifts and not (shifts == [1] and old_start <= 0 < start):
                 return False
-        index = item(entries[0], "index") if entries else None
+        index: Any = item(entries[0], "index") if entries else None
         return not is_number(index) or index - start <= 1 + (start < 0)
 
 
@@ -405,7 +464,10 @@ def term_of(entry: Any) -> int | None:
 
 
 def digest(value: Any, depth: int = 0) -> str | None:
-    """A short text for the command in an entry. It has only what the client asked, because the rest may differ between servers."""
+    """A short text for the command in an entry.
+
+    It has only what the client asked, because the rest may differ between servers.
+    """
     kind, key = item(value, "type", "op", "kind"), item(value, "key")
     kind = kind.name if isinstance(kind, enum.Enum) else kind
     if isinstance(kind, str) and key is not None:
@@ -453,7 +515,7 @@ RPCS = {
 }
 
 
-def parts(body: dict, outer: dict[str, Any]) -> Iterator[dict[str, Any]]:
+def parts(body: dict[str, Any], outer: dict[str, Any]) -> Iterator[dict[str, Any]]:
     """Raft's fields in a message, and in each object inside it."""
     own = {**outer, **{MEANINGS[plain(name)]: value for name, value in body.items() if plain(name) in MEANINGS}}
     yield own
@@ -465,11 +527,16 @@ def parts(body: dict, outer: dict[str, Any]) -> Iterator[dict[str, Any]]:
 class Message:
     """A message between two servers: a request has `args`, a reply has `reply`, and both if it repeats its request."""
 
-    def __init__(self, message: dict, peer: str) -> None:
+    def __init__(self, message: dict[str, Any], peer: str) -> None:
         body = message["body"]
         self.peer, self.type = peer, str(body.get("type"))
         self.id, self.answers = body.get("msg_id"), body.get("in_reply_to")
-        self.rpc = self.args = self.reply = self.grants = self.match = None
+        self.rpc: str | None = None
+        # Each is a dictionary of Raft's fields, or None if the message lacks that part.
+        self.args: Any = None
+        self.reply: Any = None
+        self.grants: bool | None = None
+        self.match: Any = None
         found = list(parts(body, {}))
         self.term = max((part["term"] for part in found if is_number(part.get("term"))), default=None)
         self.is_about_votes = "vote" in plain(self.type) or any("voteGranted" in part for part in found)
@@ -497,17 +564,20 @@ class Message:
     def last_index(self) -> int | None:
         """The last entry that an AppendEntries covers."""
         entries = self.args.get("entries")
-        return None if entries is None else self.args["prevLogIndex"] + (entries if is_number(entries) else len(entries))
+        return (
+            None if entries is None else self.args["prevLogIndex"] + (entries if is_number(entries) else len(entries))
+        )
 
 
 def rpc_event(request: Message, reply: Message, caller: str) -> dict[str, Any]:
+    assert request.rpc, "a message with arguments has an RPC"
     result = {name: value for name, value in reply.reply.items() if value is not None}
     if reply.grants is not None and request.rpc != "InstallSnapshot":
         result["voteGranted" if request.rpc == "RequestVote" else "success"] = reply.grants
     return {"event": request.rpc, "args": {**request.args, RPCS[request.rpc][0]: caller}, "reply": result}
 
 
-def parse(line: str) -> dict:
+def parse(line: str) -> dict[str, Any]:
     try:
         value = json.loads(line)
     except ValueError:
@@ -529,7 +599,7 @@ class Log:
         self.fields: Fields | None = None
         self.state: dict[str, Any] = {}
         # The message that the program has read in this step.
-        self.taken: dict | None = None
+        self.taken: dict[str, Any] | None = None
         self.unsaved: list[str] = []
         self.requests: collections.deque[Message] = collections.deque(maxlen=2_000)
         self.has_started = self.has_saved = self.has_gap = self.is_off = False
@@ -539,14 +609,17 @@ class Log:
     def end_step(self, reads: bool) -> None:
         taken, self.taken = self.taken, None
         if not self.is_off and "threading" in sys.modules and sys.modules["threading"].active_count() > 1:
-            note("Your program has threads, which the adapter can't run in simulated time or log. Run it without the adapter.")
+            note(
+                "Your program has threads, which the adapter can't run in simulated time or log. "
+                "Run it without the adapter."
+            )
             self.is_off = True
         if not self.is_off:
             self.add_events(taken, reads)
         self.has_saved = False
         release()
 
-    def add_events(self, taken: dict | None, reads: bool) -> None:
+    def add_events(self, taken: dict[str, Any] | None, reads: bool) -> None:
         # An event comes after the write to the disk, so that a crash during the write drops both.
         sent, place = {}, 0
         for at, line in enumerate(held):
@@ -564,13 +637,17 @@ class Log:
         if is_first and reads and self.has_started:
             self.fields = Fields()
         if self.fields:
-            before, self.state = self.state, self.read_state(list(sent.values()))
+            before, self.state = self.state, self.read_state(self.fields, list(sent.values()))
             self.is_off = "currentTerm" not in self.fields.places
-            event, is_gap = ({"event": "start"}, bool(message)) if is_first else self.explain(message, list(sent.values()), before)
+            event, is_gap = (
+                ({"event": "start"}, bool(message)) if is_first else self.explain(message, list(sent.values()), before)
+            )
             # But a server that agrees is bound by that, whether it has saved or not (Figure 2).
             place = min([place, *(at for at, one in sent.items() if event and one.grants)])
             # A crash may undo what is neither saved nor sent, so such events wait.
-            is_lasting = not self.unsaved and all(before.get(name) == self.state.get(name) for name in ("currentTerm", "votedFor", "log"))
+            is_lasting = not self.unsaved and all(
+                before.get(name) == self.state.get(name) for name in ("currentTerm", "votedFor", "log")
+            )
             if (event or self.state != before) and not self.is_off:
                 self.unsaved.append(json.dumps({"server": ME, **(event or {}), **self.state}, separators=(",", ":")))
             if is_lasting or is_first or self.has_saved or sent or len(SERVERS) == 1:
@@ -580,30 +657,42 @@ class Log:
                 held.insert(0, json.dumps({"server": ME}))
         self.requests.extend(one for one in sent.values() if one.is_request())
 
-    def read_state(self, sent: list[Message]) -> dict[str, Any]:
-        state = self.fields.read()
+    def read_state(self, fields: Fields, sent: list[Message]) -> dict[str, Any]:
+        state = fields.read()
         term = state.get("currentTerm", -1)
-        if any(one.is_request() and one.args["term"] > term or one.grants is not None and (one.reply["term"] or 0) > term for one in sent):
-            self.fields.drop("currentTerm", "the server sends higher terms than this variable has")
+        if any(
+            one.is_request() and one.args["term"] > term or one.grants is not None and (one.reply["term"] or 0) > term
+            for one in sent
+        ):
+            fields.drop("currentTerm", "the server sends higher terms than this variable has")
         return state
 
-    def explain(self, message: Message | None, sent: list[Message], before: dict[str, Any]) -> tuple[dict | None, bool]:
-        """The RPC that the program has handled in this step, if that is certain, and whether the log lacks something."""
+    def explain(
+        self, message: Message | None, sent: list[Message], before: dict[str, Any]
+    ) -> tuple[dict[str, Any] | None, bool]:
+        """The RPC that the program has handled in this step, if that is certain, and whether the log has a gap."""
         replies = [one for one in sent if one.reply is not None]
         has_changed = self.state != before
         if message and message.term is not None and not message.args and message.reply is None:
             note(f"The adapter doesn't understand messages of type {message.type}, so it finds fewer mistakes.")
             return None, True
         is_asked = bool(message and message.is_request())
-        if len(replies) > is_asked or replies and (replies[0].peer != message.peer or replies[0].answers not in (None, message.id)):
-            note("The server answers requests later than it reads them, so the adapter finds fewer mistakes. The logging function finds all.")
+        is_for_other = message and any(
+            one.peer != message.peer or one.answers not in (None, message.id) for one in replies
+        )
+        if len(replies) > is_asked or is_for_other:
+            note(
+                "The server answers requests later than it reads them, so the adapter finds fewer mistakes. "
+                "The logging function finds all."
+            )
             self.is_prompt = False
         if self.is_prompt is False:
             return None, True
         if not message or not is_asked and message.reply is None:
             return None, False
         if self.has_campaigned(message, sent, before):
-            # Nothing shows whether the timeout or the message came first. The election replaces what the message has changed.
+            # Nothing shows whether the timeout or the message came first. The election replaces what the message has
+            # changed.
             return None, False
         if is_asked:
             if not replies:
@@ -626,7 +715,9 @@ class Log:
     def has_campaigned(self, message: Message, sent: list[Message], before: dict[str, Any]) -> bool:
         old, new = before.get("currentTerm", 0), self.state.get("currentTerm", 0)
         asks = any(one.is_request() and one.rpc == "RequestVote" and one.args["term"] > old for one in sent)
-        return asks or new > max(old, message.term or 0) or before.get("state") != self.state.get("state") == "candidate"
+        return (
+            asks or new > max(old, message.term or 0) or before.get("state") != self.state.get("state") == "candidate"
+        )
 
     def request_of(self, reply: Message) -> Message | None:
         """The request that a reply answers, or one that the same reply would answer."""
@@ -636,14 +727,22 @@ class Log:
         for request in reversed(self.requests):
             asked = request.args["term"]
             # Numbers of messages may repeat after a restart.
-            if request.peer != reply.peer or term and (term < asked or reply.grants and term != asked and reply.answers is None):
+            if (
+                request.peer != reply.peer
+                or term
+                and (term < asked or reply.grants and term != asked and reply.answers is None)
+            ):
                 continue
             if reply.answers is not None:
                 fits = reply.answers == request.id and (request.rpc == "RequestVote" or not reply.is_about_votes)
             elif reply.is_about_votes:
                 fits = term and request.rpc == "RequestVote"
             else:
-                fits = term and request.rpc == "AppendEntries" and (not reply.grants or reply.match is not None and reply.match == request.last_index())
+                fits = (
+                    term
+                    and request.rpc == "AppendEntries"
+                    and (not reply.grants or reply.match is not None and reply.match == request.last_index())
+                )
             if fits:
                 return request
         return None
@@ -661,9 +760,10 @@ inbox.append(first)
 random.seed(first["seed"])
 sys.stdin = Input()
 # As in Maelstrom, standard error is a log, even if a line looks like a message.
-sys.stdout, sys.stderr = (io.TextIOWrapper(raw, "utf-8", "replace", write_through=True) for raw in (Output(1, ""), Output(2, "stderr: ")))
+outputs: list[Any] = [Output(1, ""), Output(2, "stderr: ")]
+sys.stdout, sys.stderr = (io.TextIOWrapper(raw, "utf-8", "replace", write_through=True) for raw in outputs)
 time.time = time.monotonic = lambda: 1_700_000_000 + now / SECOND
-time.sleep, select.select = sleep, poll
+time.sleep, select.select = sleep, poll  # type: ignore[assignment]  # They take only the usual types of arguments.
 sys.modules["raft_lab"] = sys.modules[__name__]
 sys.argv = sys.argv[1:]
 FOLDER = sys.path[0] = os.path.dirname(os.path.abspath(sys.argv[0]))

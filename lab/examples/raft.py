@@ -1,15 +1,31 @@
 """A small Raft for `raft-lab try -- python3 raft_lab.py raft.py`: a key-value store for Maelstrom's workload lin-kv."""
+
+from __future__ import annotations
+
 import json
 import random
 import select
 import sys
 import time
+from typing import Any, Dict
 
 from raft_lab import load, save
 
+# A message, a part of one, or a log entry.
+Json = Dict[str, Any]
+
 
 class Raft:
-    def __init__(self, node_id, node_ids):
+    current_term: int
+    voted_for: str | None
+    log: list[Json]
+    values: dict[Any, Any]
+    votes: set[str]
+    next_index: dict[str, int]
+    match_index: dict[str, int]
+    heartbeat_at: float
+
+    def __init__(self, node_id: str, node_ids: list[str]) -> None:
         self.id, self.peers = node_id, [peer for peer in node_ids if peer != node_id]
         disk = json.loads(load() or '{"term": 0, "vote": null, "log": []}')
         self.current_term, self.voted_for, self.log = disk["term"], disk["vote"], disk["log"]
@@ -20,30 +36,31 @@ class Raft:
 
     # ── Figure 2: rules for servers ──
 
-    def restart_timer(self):
+    def restart_timer(self) -> None:
         self.timeout_at = time.time() + random.uniform(0.3, 0.6)
 
-    def persist(self):
+    def persist(self) -> None:
         save(json.dumps({"term": self.current_term, "vote": self.voted_for, "log": self.log}))
 
-    def observe(self, term):
+    def observe(self, term: int) -> None:
         if term > self.current_term:
             self.current_term, self.voted_for, self.state = term, None, "follower"
             self.persist()
 
-    def last(self):
+    def last(self) -> tuple[int, int]:
         return len(self.log), self.term_at(len(self.log))
 
-    def term_at(self, index):
-        return self.log[index - 1]["term"] if index > 0 else 0
+    def term_at(self, index: int) -> int:
+        term: int = self.log[index - 1]["term"] if index > 0 else 0
+        return term
 
-    def on_time(self):
+    def on_time(self) -> None:
         if self.state == "leader" and time.time() >= self.heartbeat_at:
             self.replicate()
         elif self.state != "leader" and time.time() >= self.timeout_at:
             self.start_election()
 
-    def start_election(self):
+    def start_election(self) -> None:
         self.state, self.current_term, self.voted_for = "candidate", self.current_term + 1, self.id
         self.votes = {self.id}
         self.persist()
@@ -54,14 +71,14 @@ class Raft:
             send(peer, {"type": "RequestVote", "args": args})
         self.count_votes()
 
-    def count_votes(self):
+    def count_votes(self) -> None:
         if self.state == "candidate" and 2 * len(self.votes) > len(self.peers) + 1:
             self.state = "leader"
             self.next_index = {peer: len(self.log) + 1 for peer in self.peers}
             self.match_index = {peer: 0 for peer in self.peers}
             self.replicate()
 
-    def replicate(self):
+    def replicate(self) -> None:
         self.heartbeat_at = time.time() + 0.1
         for peer in self.peers:
             previous = self.next_index[peer] - 1
@@ -76,7 +93,7 @@ class Raft:
             send(peer, {"type": "AppendEntries", "args": args})
         self.commit()
 
-    def commit(self):
+    def commit(self) -> None:
         for index in range(len(self.log), self.commit_index, -1):
             count = 1 + sum(match >= index for match in self.match_index.values())
             if self.term_at(index) == self.current_term and 2 * count > len(self.peers) + 1:
@@ -84,13 +101,13 @@ class Raft:
                 self.apply()
                 return
 
-    def apply(self):
+    def apply(self) -> None:
         while self.last_applied < self.commit_index:
             self.last_applied += 1
             request = self.log[self.last_applied - 1]["request"]
             body = request["body"]
             key, value = body["key"], self.values.get(body["key"])
-            answer = {"type": body["type"] + "_ok"}
+            answer: Json = {"type": body["type"] + "_ok"}
             if body["type"] == "write":
                 self.values[key] = body["value"]
             elif value is None:
@@ -106,7 +123,7 @@ class Raft:
 
     # ── Figure 2: RPCs ──
 
-    def request_vote(self, args):
+    def request_vote(self, args: Json) -> Json:
         self.observe(args["term"])
         up_to_date = (args["lastLogTerm"], args["lastLogIndex"]) >= self.last()[::-1]
         granted = args["term"] == self.current_term and self.voted_for in (None, args["candidateId"]) and up_to_date
@@ -116,7 +133,7 @@ class Raft:
             self.restart_timer()
         return {"term": self.current_term, "voteGranted": granted}
 
-    def append_entries(self, args):
+    def append_entries(self, args: Json) -> Json:
         self.observe(args["term"])
         if args["term"] < self.current_term:
             return {"term": self.current_term, "success": False}
@@ -135,12 +152,12 @@ class Raft:
             self.apply()
         return {"term": self.current_term, "success": True}
 
-    def on_vote(self, peer, args, result):
+    def on_vote(self, peer: str, args: Json, result: Json) -> None:
         if self.state == "candidate" and args["term"] == self.current_term and result["voteGranted"]:
             self.votes.add(peer)
             self.count_votes()
 
-    def on_appended(self, peer, args, result):
+    def on_appended(self, peer: str, args: Json, result: Json) -> None:
         if self.state != "leader" or args["term"] != self.current_term:
             return
         if result["success"]:
@@ -153,7 +170,7 @@ class Raft:
 
     # ── Messages ──
 
-    def receive(self, message):
+    def receive(self, message: Json) -> None:
         body = message["body"]
         kind, args = body["type"], body.get("args")
         if kind in ("read", "write", "cas"):
@@ -164,19 +181,19 @@ class Raft:
             self.replicate()
         elif "result" in body:
             self.observe(body["result"]["term"])
-            handle = self.on_vote if kind == "RequestVote" else self.on_appended
-            handle(message["src"], args, body["result"])
+            on_reply = self.on_vote if kind == "RequestVote" else self.on_appended
+            on_reply(message["src"], args, body["result"])
         else:
             handle = self.request_vote if kind == "RequestVote" else self.append_entries
             result = handle(args)
             send(message["src"], {"type": kind, "args": args, "result": result})
 
 
-def send(to, body):
+def send(to: str, body: Json) -> None:
     print(json.dumps({"src": raft.id, "dest": to, "body": body}), flush=True)
 
 
-def reply(request, body):
+def reply(request: Json, body: Json) -> None:
     send(request["src"], {**body, "in_reply_to": request["body"]["msg_id"]})
 
 
