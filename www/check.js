@@ -89,7 +89,7 @@ function csv(rows) {
   const cells = ([first, ...others]) => [quoted(student(first)), ...others.map((cell) => (/^\d+$/.test(cell) ? cell : quoted(student(cell))))];
   // Where numbers have a decimal comma, spreadsheets expect semicolons.
   const separator = (0.5).toLocaleString().includes(",") ? ";" : ",";
-  return "\ufeff" + rows.map((row) => cells(row).join(separator)).join("\r\n");
+  return `\ufeff${rows.map((row) => cells(row).join(separator)).join("\r\n")}`;
 }
 const quoted = (cell) => `"${cell.replaceAll('"', '""')}"`;
 

@@ -426,7 +426,10 @@ function elementClass(program, createWorker, sheet, panels, tools) {
           codeFor: async (...what) => (await program()).written_code(...what),
           tell: (type, detail) => run === this.#run && this.#tell(type, detail),
         });
-        if (run !== this.#run) return writing.stop(), this.#instead();
+        if (run !== this.#run) {
+          writing.stop();
+          return this.#instead();
+        }
         this.#writing = writing;
       } catch (error) {
         if (run === this.#run) this.#fail(error);

@@ -36,5 +36,8 @@ export function followViews(place, { now, before, reopen }) {
     if (state?.session) reopen(left.get(here) ?? state.session).catch(() => {});
   }, how);
   for (const act of ["click", "keydown", "drop"]) addEventListener(act, () => (isLed = false), how);
-  return () => (observer.disconnect(), listeners.abort());
+  return () => {
+    observer.disconnect();
+    listeners.abort();
+  };
 }

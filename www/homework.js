@@ -196,7 +196,8 @@ class Homework {
     const { number } = this;
     const state = this.#read();
     const stored = state.students.find((student) => student.number === number) ?? NOTHING;
-    const work = (this.#seen = [stored, this.#seen, more].reduce(merged));
+    const work = [stored, this.#seen, more].reduce(merged);
+    this.#seen = work;
     if (work.codes.length !== stored.codes.length || work.answers !== stored.answers) {
       this.#write({ ...state, students: [...state.students.filter((student) => student !== stored), { number, ...work }] });
     }
@@ -256,7 +257,8 @@ async function work(homework, news = "") {
   const { codes, answers } = homework.work;
   const isOver = lessons.length <= codes.length;
   const place = `Number ${number}: lesson ${codes.length + 1} of ${lessons.length}`;
-  const mine = (open = isOver ? null : { done: codes.length, earlier: answers, answers });
+  const mine = isOver ? null : { done: codes.length, earlier: answers, answers };
+  open = mine;
   show("who", false);
   show("work");
   show("next", false);

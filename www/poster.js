@@ -61,7 +61,9 @@
       last = at;
       arcs.forEach(([halves, degrees], i) => {
         const now = degrees * (1 - early.ms / wallMs(timers[i] - start)) - 180;
-        halves.forEach((half, side) => half.setAttribute("transform", `rotate(${side ? Math.min(now, 0) : Math.max(now, 0)})`));
+        halves.forEach((half, side) => {
+          half.setAttribute("transform", `rotate(${side ? Math.min(now, 0) : Math.max(now, 0)})`);
+        });
       });
       now.textContent = (Math.floor(start / 1000 + early.ms / slowness) / 1000).toFixed(3);
       end.textContent = `of ${now.textContent} s`;

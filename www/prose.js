@@ -169,7 +169,7 @@ class Kept {
   go(playground, isPlaying) {
     if (isPlaying && !this.#isEmpty) this.#going.add(playground);
     else this.#going.delete(playground);
-    this.#timer ??= this.#going.size ? setTimeout(() => this.#lookAgain(), LOOK_MS) : null;
+    if (this.#timer === null && this.#going.size) this.#timer = setTimeout(() => this.#lookAgain(), LOOK_MS);
   }
 
   #lookAgain() {

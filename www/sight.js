@@ -30,7 +30,9 @@ export function watchSight(element, sentinel, told) {
   let wasSeen = null;
   const look = () => {
     const isSeen = isInWindow && isDrawn(element);
-    if (isSeen !== wasSeen) told((wasSeen = isSeen));
+    if (isSeen === wasSeen) return;
+    wasSeen = isSeen;
+    told(isSeen);
   };
   const observer = new IntersectionObserver((entries) => {
     isInWindow = entries.at(-1).isIntersecting;

@@ -59,5 +59,5 @@ function make() {
 function manifest() {
   const text = readFileSync(join(repository, "package.json"), "utf8").replaceAll("./dist/npm/", "./");
   const { files, scripts, ...rest } = JSON.parse(text);
-  return JSON.stringify(rest, null, 2) + "\n";
+  return `${JSON.stringify(rest, null, 2)}\n`;
 }

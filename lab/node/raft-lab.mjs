@@ -39,7 +39,7 @@ function runThreads() {
   const exitFor = (signal) => process.exit(128 + constants.signals[signal]);
   const remove = (folder) => folders.delete(folder) && rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   process.on("exit", () => {
-    children.forEach((child) => child.kill("SIGKILL"));
+    for (const child of children.values()) child.kill("SIGKILL");
     folders.forEach(remove);
   });
   for (const signal of ["SIGTERM", "SIGHUP"]) process.on(signal, exitFor);
@@ -65,7 +65,10 @@ function runThreads() {
       },
       start: (number, [program, ...words], fields, hasOwnFolder) => {
         try {
-          if (hasOwnFolder) folders.add((folder ??= mkdtempSync(join(tmpdir(), "raft-lab-"))));
+          if (hasOwnFolder) {
+            folder ??= mkdtempSync(join(tmpdir(), "raft-lab-"));
+            folders.add(folder);
+          }
         } catch (error) {
           return send({ answer: explained(error) });
         }

@@ -77,14 +77,20 @@ export function installClock() {
     moving.add(animation);
     Object.defineProperty(animation, "startTime", { set: (start) => (animation.start = start) });
     const cancel = animation.cancel.bind(animation);
-    animation.cancel = () => (moving.delete(animation), cancel());
+    animation.cancel = () => {
+      moving.delete(animation);
+      cancel();
+    };
     return animation;
   };
 
   /** Resolves when everything that a frame set off is done. Unlike a timer, it is not rounded up. */
   const nextTask = () => new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => (port1.close(), resolve());
+    port1.onmessage = () => {
+      port1.close();
+      resolve();
+    };
     port2.postMessage(null);
   });
   /** The next frame of the browser. It makes none for a window that it takes for hidden. */

@@ -130,7 +130,10 @@ test("two hundred random lines get an answer, and none becomes markup", async ()
     const odd = ["<img src=x onerror=alert(1)>", "</code><script>x()</script>", "&lt;b&gt;", "\u202e\u0000\ud800", "😀", "𝒳".repeat(50), "'\"`", "S99", "#", "=", "<->", "9".repeat(30)];
     const sound = ["crash S1", "restart all", "say", "expect S1 leads", "drop any", "request set x 1", "partition S1 | S2 S3", "heal all -> all", "option pre-vote on", "until", "wait 1ms", "expect refused", "try", "add S4"];
     let seed = 7;
-    const pick = (from) => from[(seed = (seed * 48271) % 2147483647) % from.length];
+    const pick = (from) => {
+      seed = (seed * 48271) % 2147483647;
+      return from[seed % from.length];
+    };
     for (let lines = 0; lines < 200; lines += 1) {
       const parts = [pick(sound), pick(odd), pick([...sound, ...odd])].slice(0, 1 + (lines % 3));
       if (lines % 2) parts.reverse();

@@ -47,7 +47,9 @@ test("every setting is a property, even if it was set before the script loaded",
 
 test("two playgrounds on a course page clean up when removed", async () => {
   const { page, errors, close } = await open("course.html");
-  await page.evaluate(() => document.querySelectorAll("raft-playground").forEach((one) => one.play()));
+  await page.evaluate(() => {
+    for (const one of document.querySelectorAll("raft-playground")) one.play();
+  });
   await allThere(page);
   const [first, second] = await page.evaluate(() =>
     [...document.querySelectorAll("raft-playground")].map((element) => element.state),

@@ -65,7 +65,7 @@ async function hasKeys(page) {
 }
 
 /** The state of a control, which its keys would change. */
-const valueOf = (page) =>
+const controlValues = (page) =>
   look(page, (root) =>
     [...root.querySelectorAll("input, select, details")].map((one) => `${one.checked} ${one.value} ${one.open}`).join());
 
@@ -90,9 +90,9 @@ test("after a click on any control, Space plays and the arrow keys step", async 
       const one = page.locator(place.startsWith("open") ? `.panel >> ${selector}` : selector).first();
       await one.scrollIntoViewIfNeeded();
       await one.click();
-      const before = await valueOf(page);
+      const before = await controlValues(page);
       assert.ok(await hasKeys(page), selector);
-      assert.equal(await valueOf(page), before, `${selector}: the keys change nothing else`);
+      assert.equal(await controlValues(page), before, `${selector}: the keys change nothing else`);
     }
   }
   assert.deepEqual(errors, []);

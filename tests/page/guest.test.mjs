@@ -235,7 +235,10 @@ async function standsStill(page) {
     const before = element.state.now_us;
     let asked = 0;
     const original = window.requestAnimationFrame;
-    window.requestAnimationFrame = (frame) => ((asked += 1), original(frame));
+    window.requestAnimationFrame = (frame) => {
+      asked += 1;
+      return original(frame);
+    };
     for (let i = 0; i < 10; i += 1) await new Promise((resolve) => original(resolve));
     window.requestAnimationFrame = original;
     return [element.state.now_us - before, asked, element.state.playing];

@@ -25,7 +25,10 @@ export function harness() {
   /** Resolves when everything that is due now is done. Unlike a timer, it is not rounded up. */
   const tick = () => new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => (port1.close(), resolve());
+    port1.onmessage = () => {
+      port1.close();
+      resolve();
+    };
     port2.postMessage(null);
   });
 

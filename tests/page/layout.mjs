@@ -36,7 +36,7 @@ export function installRuler(least) {
   function lines() {
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     const found = [];
-    for (let node; (node = walker.nextNode()); ) {
+    for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       const element = node.parentElement;
       if (!node.data.trim() || !element || !isSeen(element) || element.closest("select")) continue;
       const style = getComputedStyle(element);
@@ -147,7 +147,10 @@ export function installRuler(least) {
     else await key("PageDown");
     if (playground.state.playing && !isOver()) await key("PageDown");
     // A long jump takes several frames.
-    for (let before; !isOver() && before !== (before = playground.state.now_us); ) await window.testClock.pass(17);
+    for (let before; !isOver() && before !== playground.state.now_us; ) {
+      before = playground.state.now_us;
+      await window.testClock.pass(17);
+    }
   }
 
   async function open(name) {

@@ -115,7 +115,9 @@ function noteFirsts() {
   window.firsts = {};
   const after = new MessageChannel();
   // A message that is sent while a frame is made arrives when it is painted.
-  after.port1.onmessage = ({ data }) => data.forEach((name) => (window.firsts[name] ??= performance.now()));
+  after.port1.onmessage = ({ data }) => {
+    for (const name of data) window.firsts[name] ??= performance.now();
+  };
   let timer;
   const look = () => {
     const element = document.querySelector("raft-playground");
@@ -251,7 +253,7 @@ async function scrub(page) {
   const what = "  scrubbing it, pointer to picture: p95";
   const tape = page.locator("[data-tape]");
   if ((await tape.count()) === 0) {
-    console.log(`${what.padEnd(64)}no tape yet`.padEnd(78) + "budget 16 ms");
+    console.log(`${what.padEnd(64)}${"no tape yet".padEnd(14)}budget 16 ms`);
     return;
   }
   await page.evaluate(() => window.harness.goOn());
@@ -308,7 +310,7 @@ async function share() {
   for (let round = 0; round < SHARED.rounds; round += 1) {
     const stranger = await browser.newContext(DESKTOP);
     const other = await stranger.newPage();
-    await other.goto(site.url + "?paused");
+    await other.goto(`${site.url}?paused`);
     await other.waitForFunction(() => document.querySelector("raft-playground").state, null, { polling: 50 });
     const cdp = await stranger.newCDPSession(other);
     await cdp.send("Performance.enable", { timeDomain: "threadTicks" });
@@ -412,7 +414,8 @@ async function visitGuests(html, count) {
  * and when all its controls work.
  */
 function noteGuests() {
-  const noted = (window.top.noted ??= { poster: [], running: [], ready: [] });
+  window.top.noted ??= { poster: [], running: [], ready: [] };
+  const { noted } = window.top;
   const known = new Map();
   const now = () => window.top.performance.now();
   const look = () => {
@@ -421,9 +424,14 @@ function noteGuests() {
       known.set(element, seen);
       // The cluster itself, or a placeholder.
       const isShown = element.shadowRoot?.querySelector("[data-server], .waiting svg, .screen");
-      if (isShown && !seen.poster) noted.poster.push((seen.poster = now()));
-      if (element.shadowRoot?.querySelector(".app[tabindex]") && !seen.running) noted.running.push((seen.running = now()));
-      if (element.state && !seen.ready) noted.ready.push((seen.ready = now()));
+      const noteOnce = (stage) => {
+        if (seen[stage]) return;
+        seen[stage] = now();
+        noted[stage].push(seen[stage]);
+      };
+      if (isShown) noteOnce("poster");
+      if (element.shadowRoot?.querySelector(".app[tabindex]")) noteOnce("running");
+      if (element.state) noteOnce("ready");
     }
     requestAnimationFrame(look);
   };

@@ -27,7 +27,8 @@ for (const [at, { solution, mistakes }] of EXERCISES.entries()) {
     await page.evaluate(takeTimes);
     named.push((await write(page, solution.replace(...change))).words.includes(plain(reply)));
     const times = await page.evaluate(() => window.times);
-    [words, pictures].forEach((all, at) => all.push(times[at]));
+    words.push(times[0]);
+    pictures.push(times[1]);
   }
   await close();
 }

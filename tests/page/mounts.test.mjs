@@ -15,7 +15,9 @@ const MOST_BYTES_EACH = 12 * 1024;
 
 test("removed playgrounds leave at most 12 KB each behind", async () => {
   const { page, close } = await open("course.html");
-  await page.evaluate(() => document.querySelectorAll("raft-playground").forEach((one) => one.remove()));
+  await page.evaluate(() => {
+    for (const one of document.querySelectorAll("raft-playground")) one.remove();
+  });
   const cdp = await page.context().newCDPSession(page);
   await cdp.send("Performance.enable");
   await comeAndGo(page, WARM_UP);

@@ -161,7 +161,7 @@ test("its command raft-lab tries a Raft in Python, and finds its mistake", async
     const { status, stdout, stderr } = spawnSync(command, words, { cwd: folder, encoding: "utf8" });
     return { status, said: stdout + stderr };
   };
-  assert.deepEqual(lab("--help").said.match(/(?<=^  )[a-z-]+(?=  )/gm), ["incident", "plan", "trace", "try", "adapter", "help"]);
+  assert.deepEqual(lab("--help").said.match(/(?<=^ {2})[a-z-]+(?= {2})/gm), ["incident", "plan", "trace", "try", "adapter", "help"]);
   assert.match(lab("--version").said, /^raft-lab \d+\.\d+\.\d+\n$/);
   assert.equal(lab("run", "log-figure-8").status, 2);
   await writeFile(join(folder, "raft_lab.py"), lab("adapter", "python").said);

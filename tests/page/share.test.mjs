@@ -134,7 +134,7 @@ test("a damaged link, or one from another version, is reported and changes nothi
     [hash.replace("#r1z.", "#r1t."), "it is damaged"],
     [hash.replace("#r1", "#r2"), "its format is 2, but this page reads format 1"],
     [text(reSigned(unpacked(hash), (body) => body.replace(/^crash .*$/m, "implode S1"))), "unknown here"],
-    [text("raft-session 1\n" + "x".repeat(1 << 20)), "it is too long"],
+    [text(`raft-session 1\n${"x".repeat(1 << 20)}`), "it is too long"],
     [bomb(), "it is too long"],
   ];
   const other = await open("index.html#r1z.abc");
@@ -344,7 +344,7 @@ test("a hundred random links and files are rejected with a message, and none bec
   const answers = new Set();
   for (const { fragment, file } of strange) {
     await look(page, (root) => {
-      root.querySelectorAll('.notice [data-control="dismiss"]').forEach((button) => button.click());
+      for (const button of root.querySelectorAll('.notice [data-control="dismiss"]')) button.click();
     });
     if (file === undefined) await page.evaluate((fragment) => (location.hash = fragment), fragment);
     else await drag(page, "drop", file);
@@ -387,7 +387,7 @@ const unpacked = (hash) => inflateRawSync(Buffer.from(hash.split(".")[1], "base6
 const packed = (text) => `#r1z.${deflateRawSync(Buffer.from(text)).toString("base64url")}`;
 const text = (text) => `#r1t.${Buffer.from(text).toString("base64url")}`;
 /** A few bytes that unpack to a hundred megabytes. */
-const bomb = () => packed("raft-session 1\n" + "x".repeat(100 << 20));
+const bomb = () => packed(`raft-session 1\n${"x".repeat(100 << 20)}`);
 
 /** A session with a changed body and a matching checksum. */
 function reSigned(session, change) {

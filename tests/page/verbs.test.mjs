@@ -170,8 +170,14 @@ test("out of sight time stops, but method calls still work", async () => {
   const frames = await page.evaluate(() => new Promise((resolve) => {
     let asked = 0;
     const original = requestAnimationFrame;
-    window.requestAnimationFrame = (...words) => ((asked += 1), original(...words));
-    setTimeout(() => ((window.requestAnimationFrame = original), resolve(asked)), 300);
+    window.requestAnimationFrame = (...words) => {
+      asked += 1;
+      return original(...words);
+    };
+    setTimeout(() => {
+      window.requestAnimationFrame = original;
+      resolve(asked);
+    }, 300);
   }));
   assert.equal(frames, 0, "no frames are requested");
   assert.equal((await state(page)).now_us, before.now_us);

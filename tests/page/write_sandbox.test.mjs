@@ -99,7 +99,9 @@ test("the frame runs nothing if it is opened with an origin", async () => {
   site.pages.set("/open.html", '<iframe src="write/frame.html"></iframe>');
   const { page, close } = await learner(browser, `${site.url}open.html`);
   const [, frame] = page.frames();
-  await frame.evaluate(() => void (window.arrived = new Promise((resolve) => addEventListener("message", resolve))));
+  await frame.evaluate(() => {
+    window.arrived = new Promise((resolve) => addEventListener("message", resolve));
+  });
   await page.evaluate(() => frames[0].postMessage({ program: "1" }, "*"));
   assert.equal(await frame.evaluate("window.arrived.then(() => typeof worker)"), "undefined");
   await close();

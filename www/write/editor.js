@@ -25,7 +25,10 @@ export function editorOf(file, { label, changed, run }) {
 
   area.value = file.find(({ isOpen }) => isOpen).text;
   draw();
-  area.addEventListener("input", () => (draw(), changed(area.value)));
+  area.addEventListener("input", () => {
+    draw();
+    changed(area.value);
+  });
   area.addEventListener("keydown", (event) => {
     if (event.isComposing) return;
     if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) run();
@@ -38,11 +41,16 @@ export function editorOf(file, { label, changed, run }) {
     focus: () => area.focus({ preventScroll: true }),
     showOpen: () => 1 < file.length && reveal(open, Math.max(0.2, (1 - open.clientHeight / element.clientHeight) / 2)),
     showLine: (number) => lines()[number - 1] && reveal(lines()[number - 1]),
-    mark: (numbers) => lines().forEach((line, at) => line.classList.toggle("wrong", numbers.includes(at + 1))),
+    mark(numbers) {
+      for (const [at, line] of lines().entries()) line.classList.toggle("wrong", numbers.includes(at + 1));
+    },
     /** Replaces the text. If it was typed, Ctrl+Z brings it back. */
     set(text, isTyped = false) {
-      if (isTyped) area.focus(), area.select();
-      if (isTyped && document.execCommand(text ? "insertText" : "delete", false, text)) return;
+      if (isTyped) {
+        area.focus();
+        area.select();
+        if (document.execCommand(text ? "insertText" : "delete", false, text)) return;
+      }
       area.value = text;
       draw();
       changed(text);

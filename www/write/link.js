@@ -15,7 +15,7 @@ export async function codeIn(fragment) {
   const bytes = Uint8Array.from(atob(packed.replaceAll("-", "+").replaceAll("_", "/")), (byte) => byte.charCodeAt(0));
   const reader = through(bytes, DecompressionStream).pipeThrough(new TextDecoderStream()).getReader();
   let text = "";
-  for (let piece; !(piece = await reader.read()).done; ) {
+  for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
     text += piece.value;
     // A few bytes can expand to very many.
     if (LONGEST_CODE < text.length) throw new Error("it is too long");

@@ -27,7 +27,8 @@ export function pictureOf({ tag, theme, programOf, play, changed }) {
   /** Without a time, it stops at the first wrong decision. */
   async function show(news, at, plays = false) {
     if (!isFilm(news?.film) || typeof news.log !== "string") return;
-    const shown = (film = { ...news.film, isOver: news.isOver });
+    const shown = { ...news.film, isOver: news.isOver };
+    film = shown;
     const playground = await programOf(element).catch(() => null);
     if (shown !== film) return;
     if (!playground) {
@@ -43,8 +44,9 @@ export function pictureOf({ tag, theme, programOf, play, changed }) {
   async function act(now, statements, plays) {
     if (!film) return;
     const at = now + 1;
-    const acts = [...film.acts.filter((act) => parseInt(act) < at), ...statements.split("\n").map((statement) => `${at} ${statement}`)];
-    const news = await play((film = { ...film, acts, end: at + AHEAD }));
+    const acts = [...film.acts.filter((act) => parseInt(act, 10) < at), ...statements.split("\n").map((statement) => `${at} ${statement}`)];
+    film = { ...film, acts, end: at + AHEAD };
+    const news = await play(film);
     await show(news, at, plays);
     changed(news);
   }

@@ -19,7 +19,7 @@ return { initSync, open_simulation }; })();`;
  */
 export function programOf([glue, ...ours], code) {
   // Each start of a server runs the file again, so its variables are new.
-  const before = `(() => { "use strict";\n${asScript(glue)}\n${ours.join("\n")}\n})()(function (me, peers, send, restartElectionTimer, console) { "use strict";\n`;
+  const before = `(() => { "use strict";\n${asScript(glue)}\n${ours.join("\n")}\nreturn (file) => { learner = file; };\n})()(function (me, peers, send, restartElectionTimer, console) { "use strict";\n`;
   const after = `
 return {
   functions: { ${FUNCTIONS.map(ifThere)} },

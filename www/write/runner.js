@@ -92,7 +92,10 @@ function serve(port, create, opened) {
   /** Lets other jobs in. */
   const pause = () => new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => (port1.close(), resolve());
+    port1.onmessage = () => {
+      port1.close();
+      resolve();
+    };
     port2.postMessage(null);
   });
 
@@ -118,7 +121,10 @@ function serve(port, create, opened) {
     };
     for (const scene of SCENES) {
       const found = inScene(scene, isStrict);
-      if (found) return tell(id, { wrong: found.wrong }), fail(found.wrong, found.film);
+      if (found) {
+        tell(id, { wrong: found.wrong });
+        return fail(found.wrong, found.film);
+      }
       tell(id, { runs: 0 });
     }
     if (!isBrief) tell(id, film({ seed: 1, acts: SCENES[0].acts, end: 2 * AFTERWARDS }, isStrict));
@@ -133,7 +139,7 @@ function serve(port, create, opened) {
         const [acts, end] = using(short, () => [short.acts().split("\n").filter(Boolean), short.end()]);
         const until = Math.min(end, wrong.at ?? end);
         // Without what happens after a harmless mistake. After a repair, clients ask as in the check.
-        const shown = wrong.headline ? acts.filter((act) => parseInt(act) <= Math.max(until, end * Number(!wrong.isHarmless))) : [...acts, ...requests(seconds * 1_000 + 1_000, seconds * 1_000 + 3_000)];
+        const shown = wrong.headline ? acts.filter((act) => parseInt(act, 10) <= Math.max(until, end * Number(!wrong.isHarmless))) : [...acts, ...requests(seconds * 1_000 + 1_000, seconds * 1_000 + 3_000)];
         return fail({ at: seconds * SECOND + 4 * SECOND, ...wrong }, { seed, acts: shown, end: (wrong.headline ? Math.max(until, end) : seconds * SECOND) + AFTERWARDS });
       }
       run.free();
@@ -158,7 +164,7 @@ function serve(port, create, opened) {
   };
 }
 
-/** The learner's file, as a function. It follows this one, and never sees the port. */
+/** The learner's file, as a function. It follows this one, and never sees the port. program.js assigns it. */
 let learner;
 addEventListener("message", (event) => {
   event.stopImmediatePropagation();
@@ -166,4 +172,3 @@ addEventListener("message", (event) => {
   initSync({ module, parts });
   serve(event.ports[0], learner, open_simulation());
 }, { once: true });
-return (file) => (learner = file);

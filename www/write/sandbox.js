@@ -44,7 +44,8 @@ export class Sandbox {
   load(code) {
     this.stop();
     const [work, control] = [new MessageChannel(), new MessageChannel()];
-    const worker = (this.#worker = { code, port: work.port1, jobs: new Map(), offset: 0, wrong: null });
+    const worker = { code, port: work.port1, jobs: new Map(), offset: 0, wrong: null };
+    this.#worker = worker;
     const fail = (wrong) => this.#fail(worker, wrong);
     work.port1.onmessage = ({ data }) => this.#hear(worker, data);
     control.port1.onmessage = ({ data: { message, line } }) => {
@@ -84,7 +85,7 @@ export class Sandbox {
     await worker?.started;
     if (!worker || worker !== this.#worker) return null;
     if (worker.wrong) return { wrong: worker.wrong };
-    const id = (this.#jobs += 1);
+    const id = ++this.#jobs;
     const last = await new Promise((end) => {
       worker.jobs.set(id, { hear, end });
       worker.port.postMessage({ id, ...job });
@@ -141,7 +142,10 @@ export class Sandbox {
       throw new Error(`The simulation could not be loaded (${message}). Check your connection, and run the code again.`);
     });
     this.#frame ??= Promise.all([this.#open(), this.#ours]).then(
-      ([frame, [, bytes]]) => (frame.contentWindow.postMessage({ bytes }, "*"), frame),
+      ([frame, [, bytes]]) => {
+        frame.contentWindow.postMessage({ bytes }, "*");
+        return frame;
+      },
       (error) => {
         this.#parent.querySelector("iframe")?.remove();
         this.#frame = null;

@@ -26,6 +26,7 @@ const shown = (value) => (typeof value === "number" ? String(value) : (JSON.stri
 const copyOf = (entries) => entries.map(({ term, command }) => ({ term, command }));
 
 /** The five servers of one run after another. */
+// biome-ignore lint/correctness/noUnusedVariables: runner.js uses it, in the same script.
 class Servers {
   /** `create` runs the learner's file, and `beforeCall` hears of each call of its functions. */
   constructor(create) {
@@ -188,7 +189,7 @@ class Server {
   serve(client, request, lines) {
     // Maelstrom's code for a request that had no effect.
     if (!this.isLeader) return this.answer(client, request.msg_id, { type: "error", code: 11 }, lines);
-    this.run("onCommand", {}, Object.freeze({ id: (this.servers.commands += 1), client, ...request }));
+    this.run("onCommand", {}, Object.freeze({ id: ++this.servers.commands, client, ...request }));
     this.finish(lines);
   }
 
@@ -233,9 +234,13 @@ class Server {
 
   /** Saves what has changed, and only then logs the event, sends the messages and applies what is committed. */
   finish(lines, event = "") {
-    const [before, now] = [this.seen, (this.seen = this.call.after = this.look())];
+    const [before, now] = [this.seen, this.look()];
+    this.seen = now;
+    this.call.after = now;
     const { state, currentTerm, votedFor, commitIndex, log, entries } = now;
-    if (this.isLeader !== (this.isLeader = state === "leader")) {
+    const wasLeader = this.isLeader;
+    this.isLeader = state === "leader";
+    if (this.isLeader !== wasLeader) {
       if (this.isLeader) this.heartbeatAt = this.now + HEARTBEAT_US;
       else this.restartElectionTimer();
     }

@@ -44,7 +44,11 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
   function list(here) {
     const link = (name) => {
       const label = `${name === WHOLE ? "" : `${name}. `}${taskOf(name).title}${isSolved(name) ? ", solved" : ""}`;
-      const onclick = (event) => event.ctrlKey || event.metaKey || event.shiftKey || (event.preventDefault(), go(name));
+      const onclick = (event) => {
+        if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+        event.preventDefault();
+        go(name);
+      };
       const properties = { href: `?write=${name}`, title: label, className: isSolved(name) ? "solved" : "", onclick };
       return make("a", { ...properties, "aria-label": label, "aria-current": name === here ? "page" : undefined }, name === WHOLE ? "★" : name);
     };
@@ -71,7 +75,10 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
 
   /** Opens what the setting or the address names. */
   async function arrive(asked) {
-    const complain = (message) => (fill(notice, paragraph(message)), tell("error", { message }));
+    const complain = (message) => {
+      fill(notice, paragraph(message));
+      tell("error", { message });
+    };
     fill(notice);
     if (asked && !NAMES.includes(asked)) complain(`write=${asked.slice(0, 20)}: choose a number from 1 to ${NAMES.length - 1}, or ${WHOLE}.`);
     const linked = await (ownsAddress && codeIn(location.hash).catch(() => void complain("The code in this link is damaged or too long. Ask for the link again.")));

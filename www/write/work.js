@@ -74,7 +74,7 @@ export function workOn(name, { store, sandbox, picture, student, linked, page, n
   }
 
   async function run() {
-    const mine = (runs += 1);
+    const mine = ++runs;
     clearTimeout(pause);
     isAgreed = true;
     runButton.textContent = "Stop";
@@ -102,7 +102,10 @@ export function workOn(name, { store, sandbox, picture, student, linked, page, n
 
   async function pass(tried, counts) {
     editor.mark([]);
-    if (linked === undefined) store.save(name, { solved: tried }), solved();
+    if (linked === undefined) {
+      store.save(name, { solved: tried });
+      solved();
+    }
     const lines = tried.split("\n").filter((line) => !/^\s*(\/\/|$)/.test(line)).length;
     const isMine = linked === undefined;
     const proud = { runs: check.runs, counts, lines, link: page && (() => linkTo(page, name, tried)), codeFor: isMine && !student && ((number) => codeFor(name, number, tried)) };
@@ -120,7 +123,10 @@ export function workOn(name, { store, sandbox, picture, student, linked, page, n
       task.figure && make("blockquote", {}, make("cite", {}, `Figure 2, ${task.source}`), " ", task.figure),
       help),
     editor.element,
-    task.solution && choicesOf(task, () => text, (text) => (editor.set(text), editor.showOpen())),
+    task.solution && choicesOf(task, () => text, (text) => {
+      editor.set(text);
+      editor.showOpen();
+    }),
     make("div", { className: "acts bar" }, runButton, make("small", { id: "keys" }, "Ctrl+Enter runs it. Tab leaves the code."), progress, watch, reset),
     result,
     spoken);
@@ -141,7 +147,10 @@ export function workOn(name, { store, sandbox, picture, student, linked, page, n
       const job = { film, isStrict: check.isStrict };
       // After Stop, there is no worker.
       const mine = runs;
-      return (await sandbox.do(job)) ?? (mine === runs && ran ? (sandbox.load(joined(ran)), sandbox.do(job)) : null);
+      const news = await sandbox.do(job);
+      if (news || mine !== runs || !ran) return news ?? null;
+      sandbox.load(joined(ran));
+      return sandbox.do(job);
     },
     changed(news) {
       if (news?.wrong && !isRunning()) report("wrong", showWrong(news.wrong, "In the run with your clicks:").headline);

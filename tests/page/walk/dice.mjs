@@ -33,6 +33,10 @@ export class Dice {
   /** One of `[weight, value]`. */
   weighted(list) {
     let left = this.#roll() * list.reduce((sum, [weight]) => sum + weight, 0);
-    return list.find(([weight]) => (left -= weight) < 0)?.[1] ?? list.at(-1)[1];
+    const chosen = list.find(([weight]) => {
+      left -= weight;
+      return left < 0;
+    });
+    return chosen?.[1] ?? list.at(-1)[1];
   }
 }

@@ -34,7 +34,7 @@ export function installWatch({ walk, seed, isBeginner }) {
   Math.random = random;
   crypto.getRandomValues = (array) => {
     const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
-    bytes.forEach((_, at) => (bytes[at] = random() * 256));
+    for (const at of bytes.keys()) bytes[at] = random() * 256;
     return array;
   };
 

@@ -7,6 +7,7 @@ class Server {
   commitIndex = 1;
   log = [{ term: 1 }, { term: 3 }];
 
+  // biome-ignore lint/correctness/noUnusedFunctionParameters: the calls that the test inserts use them.
   run(args, reply, peer) {
     // CALLS
     for (let task = 0; task < 8; task += 1) this.replicate();
