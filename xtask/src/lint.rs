@@ -1,7 +1,8 @@
 //! Checks the formatting, lints and types of JavaScript, Python and Go, and the crates that we depend on.
 //!
-//! An error in an exception (`sources::EXCEPTIONS`) never fails the check of a file that imports it. Tests are formatted
-//! and linted, but need no types.
+//! The exceptions (`sources::EXCEPTIONS`) skip the checks of formatting and types, and in Go also `go vet`. Biome lints
+//! all JavaScript. A type error in an exception never fails the check of a file that imports it. Tests are formatted and
+//! linted, but need no types.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -29,11 +30,8 @@ pub fn format(tools: &mut Toolbox) -> Result<()> {
     }
     node::ensure_packages(tools)?;
     run::pass_through(tools.command(BIOME).args(["format", "--write"]).args(sources::checked(JAVASCRIPT)?))?;
-    let files = sources::checked(PYTHON)?;
-    if !files.is_empty() {
-        python::ensure_linters(tools)?;
-        run::pass_through(tools.command("ruff").args(["format", "--no-cache"]).args(files))?;
-    }
+    python::ensure_linters(tools)?;
+    run::pass_through(tools.command("ruff").args(["format", "--no-cache"]).args(sources::all(PYTHON)?))?;
     if go::has_go(tools)? {
         run::pass_through(gofmt(tools)?.arg("-w").args(sources::checked(GO)?))
     } else {
@@ -53,7 +51,8 @@ pub fn exceptions() -> Result<Tally> {
 pub fn javascript(tools: &mut Toolbox) -> Result<Tally> {
     let mut files = sources::checked(JAVASCRIPT)?;
     let mut tally = check(tools.command(BIOME).arg("format").args(&files)).map(with_format_hint)?;
-    tally = tally + check(tools.command(BIOME).args(["lint", "--error-on-warnings"]).args(&files))?;
+    let all_files = sources::all(JAVASCRIPT)?;
+    tally = tally + check(tools.command(BIOME).args(["lint", "--error-on-warnings"]).args(all_files))?;
     files.retain(|file| !sources::is_test(file));
     let (browser, node): (Vec<_>, Vec<_>) = files.iter().partition(|file| file.starts_with("www/"));
     for (platform, files) in [("browser", browser), ("node", node)] {
@@ -62,28 +61,20 @@ pub fn javascript(tools: &mut Toolbox) -> Result<Tally> {
     Ok(tally)
 }
 
-/// Runs Ruff and mypy. They are installed only if there is a file to check.
+/// Runs Ruff and mypy on all Python files.
 pub fn python(tools: &mut Toolbox) -> Result<Tally> {
-    let mut files = sources::checked(PYTHON)?;
-    if files.is_empty() {
-        print(&format!("All Python files are in {}.", sources::EXCEPTIONS));
-        return Ok(Tally::default());
-    }
+    let mut files = sources::all(PYTHON)?;
     python::ensure_linters(tools)?;
     let ruff = |args: &[&str]| check(tools.command("ruff").args(args).arg("--no-cache").args(&files));
     let mut tally = ruff(&["format", "--check"]).map(with_format_hint)? + ruff(&["check"])?;
     files.retain(|file| !sources::is_test(file));
-    let mut untyped = sources::exceptions()?;
-    untyped.retain(|file| sources::has_extension(file, PYTHON));
-    let untyped: Vec<_> = untyped.iter().filter_map(|file| Path::new(file).file_stem()).collect();
     // Scripts in different folders may have the same module name, which one run of mypy rejects.
     for files in by_folder(&files).into_values() {
         let mut mypy = tools.command("mypy");
         mypy.args(["--strict", "--follow-imports=silent", "--cache-dir"]);
         mypy.arg(run::target_directory().join("mypy"));
-        for module in &untyped {
-            mypy.arg("--untyped-calls-exclude").arg(module);
-        }
+        // The example imports the adapter.
+        mypy.env("MYPYPATH", "lab/adapters");
         tally = tally + check(mypy.args(files))?;
     }
     Ok(tally)

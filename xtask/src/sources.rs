@@ -10,7 +10,7 @@ use std::process::Command;
 use crate::Result;
 use crate::run;
 
-/// The list of files that aren't checked.
+/// The list of files whose formatting and types aren't checked.
 pub const EXCEPTIONS: &str = "xtask/unchecked.txt";
 /// The length of that list in its first commit. It limits the list where there is no Git history. Never raise it.
 const MAX_EXCEPTIONS: usize = 118;
@@ -22,13 +22,19 @@ pub const PYTHON: &[&str] = &["py", "pyi"];
 /// The file extension of Go.
 pub const GO: &[&str] = &["go"];
 
-/// The sorted paths of all files with these extensions, without the exceptions.
-pub fn checked(extensions: &[&str]) -> Result<Vec<String>> {
+/// The sorted paths of all files with these extensions, including the exceptions.
+pub fn all(extensions: &[&str]) -> Result<Vec<String>> {
     let mut files = Vec::new();
     collect("", &mut files).map_err(|error| format!("can't list the source files: {error}."))?;
-    let exceptions = exceptions()?;
-    files.retain(|file| has_extension(file, extensions) && !exceptions.contains(file));
+    files.retain(|file| has_extension(file, extensions));
     files.sort();
+    Ok(files)
+}
+
+/// The sorted paths of all files with these extensions, without the exceptions.
+pub fn checked(extensions: &[&str]) -> Result<Vec<String>> {
+    let (mut files, exceptions) = (all(extensions)?, exceptions()?);
+    files.retain(|file| !exceptions.contains(file));
     Ok(files)
 }
 

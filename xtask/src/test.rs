@@ -138,7 +138,7 @@ const RELEASE: [TestPart; 7] = [
     TestPart {
         name: "python",
         about: "formatting, lints (Ruff) and types (mypy) of Python",
-        typical_seconds: 1,
+        typical_seconds: 5,
         needs: &[],
         run: lint::python,
     },
