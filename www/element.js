@@ -62,7 +62,7 @@ const SETTINGS = [
  * @param {string | URL} how.style the address of the style sheet
  * @param {string | URL} how.panels the address of the style sheet for what the first picture doesn't show
  * @param {string | URL} [how.tools] the address of the style sheet for the parts, unless it comes with them
- * @param {() => Worker} how.createWorker creates a helper for long work (src/app/helper.rs)
+ * @param {() => Worker} how.createWorker creates a helper for long work (src/app/worker.rs)
  * @param {string} how.name the element's name
  */
 export function define({ load, style, panels, tools, createWorker, name }) {

@@ -8,7 +8,7 @@ use sim::{ClusterAction, LinkAction, Links, ServerAction, Setting};
 use super::*;
 use crate::features::shared::classes::Extent;
 use crate::features::shared::options::Options;
-use crate::features::tests::Deed;
+use crate::features::tests::TestAction;
 use crate::features::{Command, branches, compare, evidence, files, lesson, logs, look, stage, tests, time};
 
 // ── What the page says ──
@@ -143,7 +143,7 @@ impl Found {
 
 // ── Moments ──
 
-fn act(page: &mut Page, action: impl Into<Deed>) {
+fn act(page: &mut Page, action: impl Into<TestAction>) {
     action.into().carry_out(page);
     while page.is_under_way() || page.percent_opened().is_some() {
         page.update(Command::Time(time::Command::Pass(16_000)), &mut Vec::new());
@@ -166,9 +166,9 @@ impl Dice {
 }
 
 /// Something that a visitor may do.
-fn any(dice: &mut Dice, page: &Page) -> Deed {
+fn any(dice: &mut Dice, page: &Page) -> TestAction {
     let server = dice.server(page);
-    let of_server = |action| Deed::World(sim::Action::Server(server, action));
+    let of_server = |action| TestAction::World(sim::Action::Server(server, action));
     match dice.roll(20) {
         0..=3 => of_server(ServerAction::Crash),
         4 => of_server(ServerAction::Restart),
@@ -176,9 +176,9 @@ fn any(dice: &mut Dice, page: &Page) -> Deed {
         6 => of_server([ServerAction::CrashLossy, ServerAction::WipeDisk][dice.roll(2)].clone()),
         7 => {
             let group: ServerSet = [server, dice.server(page)].into_iter().collect();
-            Deed::World(sim::Action::Cluster(ClusterAction::Partition(vec![group])))
+            TestAction::World(sim::Action::Cluster(ClusterAction::Partition(vec![group])))
         }
-        8 => Deed::World(sim::Action::Links(Links::ALL, LinkAction::Heal)),
+        8 => TestAction::World(sim::Action::Links(Links::ALL, LinkAction::Heal)),
         9 | 10 => stage::Command::Send.into(),
         11 | 12 => {
             let ([from, until], part) = ([page.beginning().at, page.run.end().at], dice.roll(8) as u64);
@@ -190,7 +190,7 @@ fn any(dice: &mut Dice, page: &Page) -> Deed {
             let branches = page.run.history().branches();
             branches::Command::GoTo(branches[dice.roll(branches.len())].id(), None).into()
         }
-        16 => Deed::World(sim::Action::Set(Setting::Flaw(Flaw::ALL[dice.roll(Flaw::ALL.len())], true))),
+        16 => TestAction::World(sim::Action::Set(Setting::Flaw(Flaw::ALL[dice.roll(Flaw::ALL.len())], true))),
         17 => look::Command::Show([Scene::Simple, Scene::Full][dice.roll(2)]).into(),
         18 => evidence::Command::ExplainLatest.into(),
         _ => {
@@ -235,7 +235,7 @@ fn crash_all(found: &mut Found) {
     page.welcome();
     for number in 1..=5 {
         let server = ServerId::new(number);
-        act(&mut page, Deed::World(sim::Action::Server(server, ServerAction::Crash)));
+        act(&mut page, TestAction::World(sim::Action::Server(server, ServerAction::Crash)));
         for scene in [Scene::Simple, Scene::Full] {
             act(&mut page, Command::Look(look::Command::Show(scene)));
             found.look(&page, &format!("{scene:?}, after {server} has crashed"));
@@ -271,8 +271,8 @@ fn take_over(found: &mut Found) {
     let mut page = opened(CORRECT);
     act(&mut page, Command::Time(time::Command::End));
     let flaw = Setting::Flaw(Flaw::CommitWithoutQuorum, true);
-    act(&mut page, Deed::World(sim::Action::Cluster(ClusterAction::FollowRaft)));
-    act(&mut page, Deed::World(sim::Action::Set(flaw)));
+    act(&mut page, TestAction::World(sim::Action::Cluster(ClusterAction::FollowRaft)));
+    act(&mut page, TestAction::World(sim::Action::Set(flaw)));
     while page.run.judges().violations().is_empty() {
         act(&mut page, Command::Stage(stage::Command::Send));
         act(&mut page, Command::Time(time::Command::NextEvent));
