@@ -30,9 +30,10 @@ impl State {
         if !has_decisions(&head) && self.open_cluster(std::slice::from_ref(part), &name, player, screen) {
             return;
         }
+        let is_read = is_short && part.bytes.len() as u64 == part.size;
         let incoming = match head {
-            Ok(file) if is_short => IncomingLog::read(vec![(part.name.clone(), file)]),
-            Err(Problem::NoEvents { fields, .. }) if is_short && !fields.is_empty() => {
+            Ok(file) if is_read => IncomingLog::read(vec![(part.name.clone(), file)]),
+            Err(Problem::NoEvents { fields, .. }) if is_read && !fields.is_empty() => {
                 return self.open_files(vec![part.clone()], player, screen);
             }
             Err(Problem::Empty | Problem::NoEvents { .. } | Problem::Damaged(_))
