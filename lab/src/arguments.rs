@@ -1,6 +1,6 @@
 //! Parses the command line. The flags of a command are the fields of `Options` in its module.
 
-use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use clap::builder::PossibleValue;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, ArgAction, Error, Subcommand};
 
@@ -103,14 +103,6 @@ fn with_conventions(arg: Arg) -> Arg {
     let id = arg.get_id().clone();
     let last_wins = !matches!(arg.get_action(), ArgAction::Append) && id != "flaw" && id != "flaws";
     arg.allow_hyphen_values(takes_value).overrides_with_all(last_wins.then_some(id))
-}
-
-/// A value parser that accepts these names, and converts one with `lookup`.
-pub(crate) fn one_of<T: Clone + Send + Sync + 'static>(
-    names: impl IntoIterator<Item = &'static str>,
-    lookup: fn(&str) -> Option<T>,
-) -> impl TypedValueParser<Value = T> {
-    PossibleValuesParser::new(names).map(move |name| lookup(&name).expect("it is one of the names"))
 }
 
 /// Adds what is valid to an error about an unknown or missing argument, unless clap has found a typo.

@@ -3,7 +3,6 @@
 use clap::Args;
 use clap_complete::Shell;
 
-use crate::arguments::{self, Command};
 use crate::terminal::Terminal;
 
 /// The end of the help text.
@@ -19,11 +18,11 @@ pub(crate) struct Options {
     shell: Shell,
 }
 
-/// Prints the script.
-pub(crate) fn run(options: &Options, terminal: &mut Terminal<'_>) {
+/// Prints the script for the commands of a parser.
+pub(crate) fn run(options: &Options, mut parser: clap::Command, terminal: &mut Terminal<'_>) {
     // The generator panics if it can't write, for example to a closed pipe.
     let mut script = Vec::new();
     let name = crate::program_name();
-    clap_complete::generate(options.shell, &mut arguments::parser::<Command>(), name, &mut script);
+    clap_complete::generate(options.shell, &mut parser, name, &mut script);
     terminal.print(String::from_utf8_lossy(&script).trim_end());
 }

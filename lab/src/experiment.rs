@@ -9,8 +9,8 @@ use scenario::{Instruction, Line, Scenario, Statement};
 use sim::{ServerAction, Setting, Setup, World};
 use trials::{Question, Survey, changes_in, cluster_of};
 
-use crate::arguments::one_of;
 use crate::terminal::{Terminal, sanitize};
+use crate::values::one_of;
 use crate::{parallel, run};
 
 /// The end of the help text, with the experiments.

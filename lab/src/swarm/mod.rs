@@ -8,8 +8,8 @@ use clap::{Args, value_parser};
 use raft::{Duration, Flaw};
 use swarm::{Hunt, Plan, TrialOutcome};
 
-use crate::arguments::one_of;
 use crate::terminal::Terminal;
+use crate::values::one_of;
 
 /// The end of the help text.
 const AFTER_HELP: &str = "\
