@@ -422,7 +422,10 @@ fn every_control_that_changes_the_world_has_a_tested_statement() {
             continue;
         }
         for id in controls.iter().map(|control| control.id) {
-            assert!(tried.contains(&id) || WITHOUT.contains(&id), "{id}");
+            assert!(
+                tried.contains(&id) || WITHOUT.contains(&id),
+                "add “{id}” to STATEMENTS, with a statement that does the same"
+            );
         }
     }
 }
