@@ -27,6 +27,7 @@ pub fn sentence(item: &Item) -> Option<Sentence> {
     if let News::Happened(event) = &item.news
         && let EventKind::Acted(action) = &event.kind
         && !item.is_of_log
+        && !item.is_scripted
     {
         match action {
             // The page also does this by itself, when a beginner gets all tools.

@@ -17,6 +17,8 @@ pub struct Feed {
     count: u64,
     /// Whether a log is being replayed.
     pub(crate) is_of_log: bool,
+    /// Whether the current step is an action of the scenario.
+    pub(crate) is_scripted: bool,
 }
 
 /// An item of the feed.
@@ -28,6 +30,8 @@ pub struct Item {
     pub news: News,
     /// Whether it comes from a log, and not from the visitor or the simulation.
     pub is_of_log: bool,
+    /// Whether it belongs to an action of the scenario, and not of the visitor.
+    pub is_scripted: bool,
 }
 
 /// The payload of a feed item.
@@ -163,7 +167,12 @@ impl Feed {
     pub(crate) fn push(&mut self, news: News, routine: bool) {
         self.count += 1;
         let list = if routine { &mut self.routine } else { &mut self.notable };
-        list.push_back(Item { number: self.count, news, is_of_log: self.is_of_log });
+        list.push_back(Item {
+            number: self.count,
+            news,
+            is_of_log: self.is_of_log,
+            is_scripted: self.is_scripted,
+        });
     }
 
     /// Drops old items. Runs before a step, so that all items of the step are available after it.

@@ -209,7 +209,9 @@ impl Observer for Watchers {
         let had_failed = self.director().failure().is_some();
         self.feed.prune();
         self.feed.is_of_log = world.is_replaying();
+        self.feed.is_scripted = false;
         if let Some(Event { kind: EventKind::Acted(action), .. }) = happened.first() {
+            self.feed.is_scripted = self.wants() == Some(action);
             self.on_action(action, Moment::of(world));
         }
         self.causes.note(happened, world);

@@ -44,6 +44,16 @@ fn results_do_not_depend_on_the_frame_rate() {
 }
 
 #[test]
+fn the_crashes_of_a_lesson_are_not_shown_as_the_visitors() {
+    let mut page = page("scenario=log-figure-8");
+    page.change(|player| player.seek(player::Place::At(Time::from_micros(5_000_000))));
+    play(&mut page, 10, 16_667);
+    let sentences: Vec<_> = page.run.feed().latest(true).filter_map(crate::text::sentence).collect();
+    assert!(sentences.iter().any(|sentence| sentence.headline.contains("crash")));
+    assert!(sentences.iter().all(|sentence| !sentence.detail.contains("You did this")));
+}
+
+#[test]
 fn only_actions_of_the_visitor_are_shown_as_theirs() {
     let mut page = page("load=250");
     page.act(sim::Action::Server(S1, sim::ServerAction::Crash));
