@@ -1,7 +1,7 @@
 //! Partitions: an island around each group of connected servers, labelled with what the group can do, and a
 //! gap between the groups.
 
-use player::servers::{available, has_quorum, sides};
+use player::servers::{available, has_quorum, membership, sides};
 use raft::Flaw;
 use sim::Status;
 
@@ -53,7 +53,10 @@ fn group(world: &World, servers: ServerSet) -> NetworkSide {
     let hosts = || world.hosts().iter().filter(move |host| servers.contains(host.id()));
     let available = available(world, servers);
     let leads = hosts().find(|host| host.status() == Status::Leader);
-    let membership = hosts().max_by_key(|host| host.term()).map(Host::membership).unwrap_or_default();
+    // A server that was just added knows no members yet.
+    let members = hosts().filter(|host| !host.membership().voters.is_empty());
+    let membership =
+        members.max_by_key(|host| host.term()).map_or_else(|| membership(world), Host::membership);
     let voters = membership.voters.union(membership.outgoing);
     let quorum = match leads {
         _ if has_quorum(world, servers) => QuorumStatus::Majority,

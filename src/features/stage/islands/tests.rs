@@ -1,3 +1,6 @@
+use experiment::Experiment;
+use raft::Time;
+
 use super::*;
 
 const MAX_SERVERS: u8 = 9;
@@ -148,4 +151,12 @@ fn the_cross_of_a_lost_message_covers_no_button() {
             }
         }
     }
+}
+
+#[test]
+fn a_side_counts_the_voters_although_a_new_server_knows_no_members_yet() {
+    let text = "servers 3\nelect S1\nrequest set x 1\nuntil C1 answered\nadd S4\npartition S1 | S2 S3 S4";
+    let mut run = Experiment::new(scenario::Scenario::parse(text).unwrap()).unwrap();
+    run.run(Time::from_micros(10_000_000), 10_000, |run| !sides(run.world()).is_empty());
+    assert_eq!(groups(run.world()).iter().map(NetworkSide::share).collect::<Vec<_>>(), ["1 of 4", "2 of 3"]);
 }
