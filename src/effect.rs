@@ -79,6 +79,8 @@ pub enum Focus {
     Panel,
     /// The possible answers to the open question.
     Answers,
+    /// The heading of the library.
+    Library,
     /// The current step of the lesson.
     Lesson,
     /// What beginners can do next; with all tools, the lesson.

@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use experiment::run;
 use scenario::{Director, Failure, Scenario, ScenarioError, Statement};
 
-/// The names of the lessons.
-const LESSONS: [&str; 123] = [
+/// The names of the lessons. Links and course pages contain them, so none may disappear.
+const LESSONS: &[&str] = &[
     "basics-1-crash",
     "basics-2-majority",
     "basics-3-leader",
@@ -261,21 +261,17 @@ fn a_lesson_decides_its_questions_and_replies_to_wrong_answers() {
     });
 }
 
-fn is_task(text: &str) -> bool {
-    text.contains("\ngoal ")
-}
-
 #[test]
 fn every_topic_has_a_task() {
     for topic in lessons::LESSONS.chunk_by(|one, next| one.topic == next.topic) {
-        assert!(topic.iter().any(|lesson| is_task(lesson.text())), "{}", topic[0].topic);
+        assert!(topic.iter().any(|lesson| lesson.is_task()), "{}", topic[0].topic);
     }
 }
 
 #[test]
 fn a_task_has_two_hints_and_a_solution_and_does_not_solve_itself() {
     // The task for beginners says what to click.
-    for lesson in lessons::LESSONS.iter().filter(|lesson| is_task(lesson.text()) && !lesson.is_basic()) {
+    for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.is_task() && !lesson.is_basic()) {
         let (name, text) = (lesson.name, lesson.text());
         let (task, _) = text.split_once("\nsolution\n").expect(name);
         assert_eq!(task.matches("\nhint ").count(), 2, "{name}");

@@ -83,9 +83,9 @@ async fn a_lesson_can_be_embedded_and_answered() {
     let answers = page.all(".quiz [data-control='answer']");
     assert_eq!(answers[1].text_content().as_deref(), Some("That x has no value"));
     answers[1].unchecked_ref::<HtmlElement>().click();
-    page.until_drawn("the answer is shown", ".asked .right").await;
+    page.until_drawn("the answer is shown", ".graded .right").await;
     let text = |selector| page.all(selector)[0].text_content().unwrap_or_default();
-    assert_eq!(text(".asked .right"), "That x is 7.");
+    assert_eq!(text(".graded .right"), "✓ That x is 7");
     assert!(text(".said-reply").contains("S1 didn't answer until another server had saved x = 7"));
     page.close().await;
 }

@@ -20,6 +20,8 @@ const MISSED: &str = " missed";
 #[derive(Default)]
 pub struct LearningProgress {
     done: Vec<Done>,
+    /// The unfinished lesson that was opened last. It isn't in the text, which a second tab would overwrite with each lesson.
+    left: Option<&'static Lesson>,
     /// The visitor's tests for broken servers.
     pub tests: TestRecord,
     /// The questions that come back.
@@ -50,9 +52,26 @@ impl LearningProgress {
         self.done.iter().any(|done| done.lesson == lesson && !done.missed)
     }
 
-    /// The first lesson that isn't finished, if there is one.
+    /// How many of these lessons were read to their end.
+    pub fn count_done(&self, lessons: &[Lesson]) -> usize {
+        lessons.iter().filter(|lesson| self.has_done(lesson)).count()
+    }
+
+    /// The lesson that was opened last, unless it is finished.
+    pub fn left(&self) -> Option<&'static Lesson> {
+        self.left.filter(|lesson| !self.has_done(lesson))
+    }
+
+    /// Records that a lesson was opened. False if that changes nothing.
+    pub fn record_opened(&mut self, lesson: &'static Lesson) -> bool {
+        !self.has_done(lesson) && self.left.replace(lesson) != Some(lesson)
+    }
+
+    /// The lesson to continue with: the one that was left, or else the next unfinished one after the latest finished one.
     pub fn next(&self) -> Option<&'static Lesson> {
-        LESSONS.iter().find(|lesson| !self.has_done(lesson))
+        let latest = self.done.last().map(|done| done.lesson);
+        let later = LESSONS.iter().skip_while(|lesson| Some(*lesson) != latest);
+        self.left.into_iter().chain(later).chain(LESSONS).find(|lesson| !self.has_done(lesson))
     }
 
     /// The lesson to ask about again: one with a wrong answer, or else the one that was read the longest
@@ -138,6 +157,16 @@ mod tests {
             LearningProgress::is_progress_file(&first.text())
                 && !LearningProgress::is_progress_file("servers 3")
         );
+    }
+
+    #[test]
+    fn the_reader_continues_with_the_lesson_that_they_left_or_after_the_one_that_they_finished() {
+        let figure_8 = Lesson::named("log-figure-8").unwrap();
+        let mut progress = LearningProgress::default();
+        assert!(progress.record_opened(figure_8) && !progress.record_opened(figure_8));
+        assert_eq!((progress.left(), progress.next()), (Some(figure_8), Some(figure_8)));
+        progress.finish(figure_8, false);
+        assert_eq!((progress.left(), progress.next()), (None, figure_8.next()));
     }
 
     #[test]

@@ -14,6 +14,9 @@ pub use command::Command;
 pub(crate) use completion_code::code;
 pub(crate) use step::{has_pager, pager};
 
+/// Begins the line of the preferences that has the unfinished lesson.
+const LEFT: &str = "lesson ";
+
 /// The state of a lesson that is presented to a class.
 #[derive(Default)]
 pub struct State {
@@ -35,9 +38,34 @@ struct Votes {
 }
 
 impl Feature for State {
-    fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
+    fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, screen: &mut Screen) {
         if let PlayerEvent::Opened(_) | PlayerEvent::Reopened(..) = event {
             *self = State { presented: self.presented, ..State::default() };
+            record_lesson(player, screen);
         }
+    }
+
+    fn tick(&mut self, _: u64, player: &mut Player, screen: &mut Screen) {
+        record_lesson(player, screen);
+    }
+
+    fn preferences(&self, player: &Player, _: &Screen, lines: &mut Vec<String>) {
+        lines.extend(player.progress.left().map(|lesson| format!("{LEFT}{}", lesson.name)));
+    }
+
+    fn restore_preference(&mut self, line: &str, player: &mut Player, _: &mut Screen) -> bool {
+        if let Some(lesson) = line.strip_prefix(LEFT).and_then(lessons::Lesson::named) {
+            player.progress.record_opened(lesson);
+        }
+        line.starts_with(LEFT)
+    }
+}
+
+/// Remembers the open lesson for *Continue*. One that a link opens is there before the page knows that it has an address.
+fn record_lesson(player: &mut Player, screen: &mut Screen) {
+    // A lesson in a course page or in homework isn't a place in our course.
+    if let Some(lesson) = player.current_lesson().filter(|_| screen.has_address && player.student().is_none())
+    {
+        screen.preferences.has_changed |= player.progress.record_opened(lesson);
     }
 }

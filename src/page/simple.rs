@@ -14,7 +14,7 @@ use crate::features::lesson::{class, code, question, task};
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
 use crate::features::stage::plain;
-use crate::features::{lesson, look, practice, server, stage, time};
+use crate::features::{lesson, look, practice, scenarios, server, stage, time};
 use crate::ui::{aloud, memo};
 
 const RAFT: &str =
@@ -234,11 +234,13 @@ fn has_long_timers(world: &World) -> bool {
 /// At the end of a lesson: what to remember, and what comes next.
 fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let known = cx.player.reading.known();
+    let credit = if cx.player.shows_solution() { "That is one way. " } else { "✓ You did it. " };
+    let credit = cx.player.is_hands_on_task().then_some(credit);
     html! {
         <>
             if !known.is_empty() && cx.player.practice().is_none() {
                 <p class="known">
-                    <small>{ cx.player.is_hands_on_task().then_some("✓ You did it. ") }{ "You now know" }</small>{ " " }{ known }
+                    <small>{ credit }{ "You now know" }</small>{ " " }{ known }
                 </p>
             }
             if let Some((_, next)) = cx.player.current_lesson().and_then(|lesson| after(cx, lesson)) {
@@ -251,11 +253,18 @@ fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
 }
 
-/// The lesson that follows, with the words on its button. After the last lesson for beginners, it is the first one that
+/// Whether the open lesson is the last one of its chapter, on a page that has the map of the course.
+fn ends_chapter(cx: &ViewContext) -> bool {
+    let is_last = |lesson: &Lesson| lesson.next().is_none_or(|next| next.topic != lesson.topic);
+    let is_reading = !cx.player.is_review() && !cx.player.is_presenting && cx.player.student().is_none();
+    cx.screen.has_address && is_reading && cx.player.current_lesson().is_some_and(is_last)
+}
+
+/// The lesson that follows, with the words on its button. After the last lesson for beginners, it is the next one that
 /// isn't finished.
 fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, &'static Lesson)> {
     let following = match lesson.next().filter(|next| next.is_basic() || !lesson.is_basic()) {
-        _ if cx.player.reviews_left() != 0 => return None,
+        _ if cx.player.reviews_left() != 0 || ends_chapter(cx) => return None,
         _ if cx.player.is_review() => ("Continue the course", cx.player.progress.next()?),
         Some(next) => ("Next lesson", next),
         None => ("More lessons", cx.player.progress.next()?),
@@ -273,6 +282,7 @@ fn onward(cx: &ViewContext, on: &Callback<Command>) -> Html {
     }
     match cx.player.current_lesson().and_then(|lesson| after(cx, lesson)) {
         Some((words, next)) => labeled_button(lesson::Command::Open(next.name), words, on),
+        None if ends_chapter(cx) => button(scenarios::Command::EndChapter, None, on),
         None if cx.screen.has_address => {
             labeled_button(look::Command::Show(Scene::Lessons), "More lessons", on)
         }

@@ -56,14 +56,17 @@ test("who listens hears each question before the answer, then the explanation, a
       const next = await question(page);
       if (next) assert.ok(heard.includes(next), `${scenario.name}: “${next}” is not in ${heard.join(" | ")}`);
       if (asked && scenario.name !== "basics-8-your-turn") {
-        const answer = heard.findIndex((words) => words.startsWith(`${asked} `));
-        assert.ok(0 <= answer && answer + 1 < heard.length, `${scenario.name}: the answer is not in ${heard.join(" | ")}`);
+        const answer = heard.findIndex((words) => /^(Right|Not quite)\. You said/.test(words));
+        assert.ok(0 <= answer, `${scenario.name}: the answer is not in ${heard.join(" | ")}`);
       }
     }
-    await tabTo(page, lesson < 8 ? /^Next lesson$/ : /^More lessons$/);
+    await tabTo(page, lesson < 8 ? /^Next lesson$/ : /^Finish the chapter$/);
     await page.keyboard.press("Enter");
     heard = await settle(page);
   }
+  await tabTo(page, /^Start: /);
+  await page.keyboard.press("Enter");
+  await settle(page);
   assert.equal((await state(page)).scenario.name, "election-first", "the first one that isn't finished");
   assert.deepEqual(errors, []);
   await close();
@@ -105,7 +108,7 @@ test("a double click counts once, so that nobody skips a question, a sentence or
     if (await question(page)) {
       await page.getByRole("button", { name: "That x is 7", exact: true }).dblclick();
       await settle(page);
-      assert.match(await look(page, (root) => root.querySelector(".turn > .told").innerText), /That x is 7\.\s+That's what you said/);
+      assert.match(await look(page, (root) => root.querySelector(".turn > .told").innerText), /✓ That x is 7[^]*Right\.\s+You said: That x is 7\./);
     }
     read.push((await state(page)).scenario.sentence);
   }
@@ -129,14 +132,14 @@ test("after a wrong answer, the visitor tries it as long as they like, and the l
   const there = await state(page);
   await button("Try it").click();
   const told = () => look(page, (root) => root.querySelector(".turn > .told").innerText);
-  assert.match(await told(), /2\.\s+You said “3”\./);
+  assert.match(await told(), /✓ 2\s+✕ 3[^]*Not quite\.\s+You said: 3\. The answer: 2\./);
   for (const server of [1, 2, 3]) await page.locator(`[data-server='${server}']`).click();
   const { now_us } = await state(page);
   await pass(page, 2_000);
   assert.equal((await state(page)).now_us, now_us, "time is left to the visitor");
   await button("Play").click();
   await shows(page, (root) => root.querySelector(".sentence").innerText.startsWith("Only two of the five servers are running."));
-  assert.match(await told(), /You said “3”\./);
+  assert.match(await told(), /You said: 3\./);
   await button("Back to the lesson").click();
   await holds(page, ({ digest }, there) => digest === there, there.digest);
   assert.deepEqual(errors, []);

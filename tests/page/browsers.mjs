@@ -86,7 +86,7 @@ const JOURNEYS = {
       await browser.until(() => !document.querySelector("raft-playground").state.playing);
     }
     await clickOn(browser, '[data-control="answer"]');
-    await browser.until((words) => document.querySelector("raft-playground").shadowRoot.textContent.includes(words), "That's what you said.");
+    await browser.until((words) => document.querySelector("raft-playground").shadowRoot.textContent.includes(words), "Right. You said");
   },
 
   async "the reason for an election is listed"(browser, site) {

@@ -46,7 +46,7 @@ test("a student answers, copies the completion code, and it is valid", async () 
   await reach(page, ".quiz input");
   await page.keyboard.type("5");
   await page.keyboard.press("Enter");
-  await shows(page, (root) => root.querySelector(".answered")?.innerText.includes("The answer: 2"));
+  await shows(page, (root) => root.querySelector(".graded .right")?.innerText === "✓ 2");
   await readOn(page);
   assert.deepEqual(await axeFindings(page), []);
   assert.match(await check(page, "4711"), /^1,4711,4711,log-three-of-five,valid,1,0,"5: Three servers have entry 5/);

@@ -104,6 +104,8 @@ for (const [how, viewport, adjust] of READERS) {
     await check(page, "play");
     await control(page, "lessons").click();
     await check(page, "lessons");
+    await control(page, "chapter").click();
+    await check(page, "a chapter");
     await page.locator('[data-lesson="basics-5-unsaved"]').click();
     await readUntil(page, ".quiz");
     await check(page, "question");
@@ -162,7 +164,7 @@ function misfits(root) {
   const all = root.querySelectorAll("button, select, input, textarea, summary, [role=button]:not([data-link], .word), [role=slider]");
   const targets = [...all].filter(isSeen).map((target) => {
     // The whole entry of a lesson can be pressed.
-    const element = target.closest("label, [data-lesson]")?.closest("label, li") ?? target;
+    const element = target.closest("label, [data-lesson], [data-control=chapter]")?.closest("label, li") ?? target;
     const name = target.dataset.control ?? target.textContent.trim().slice(0, 30);
     return { element, name, box: element.getBoundingClientRect() };
   });

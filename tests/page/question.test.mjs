@@ -48,7 +48,7 @@ async function come(options) {
   return visit;
 }
 
-const isDecided = (page) => shows(page, (root) => root.querySelector(".answered")?.innerText.includes("The answer"));
+const isDecided = (page) => shows(page, (root) => root.querySelector(".graded .right"));
 
 test("a reader answers, sees what happens, and tries it, with the keyboard alone", async () => {
   const { page, errors, close } = await come();
@@ -62,13 +62,16 @@ test("a reader answers, sees what happens, and tries it, with the keyboard alone
   await press(page, "S1");
   await isDecided(page);
   const answer = await said(page);
-  assert.match(answer, /The answer: Another server\s+You said “S1”\. Two servers are left, and they are a majority\.\s+S1 has crashed\./);
-  assert.doesNotMatch(answer, /wrong|✕/i);
+  assert.match(
+    answer,
+    /Not quite\.\s+You said: S1\. The answer: Another server\.\s+Two servers are left, and they are a majority\.\s+S1 has crashed\./,
+  );
+  assert.match(answer, /✕ S1\s+✓ Another server/);
   assert.deepEqual(await axeFindings(page), []);
 
   await press(page, "Try it");
   await holds(page, (state, now) => state.now_us === now, before.now_us);
-  assert.match(await said(page), /You said “S1”\.\s+Change something/);
+  assert.match(await said(page), /You said: S1\.\s+Change something/);
   await page.keyboard.press("2");
   await page.keyboard.press("c");
   await holds(page, (state) => state.branches.length === 2);
@@ -82,7 +85,7 @@ test("a right answer gets no reply, and several servers can be an answer", async
   const { page, errors, close } = await come();
   await press(page, "Another server");
   await isDecided(page);
-  assert.match(await said(page), /The answer: Another server\s+You said “Another server”\.\s+S\d becomes leader/);
+  assert.match(await said(page), /Right\.\s+You said: Another server\.\s+S\d becomes leader/);
   await page.keyboard.press("PageDown");
   await holds(page, (state) => state.scenario.sentence === 3);
   await page.keyboard.press("PageDown");
@@ -91,7 +94,7 @@ test("a right answer gets no reply, and several servers can be an answer", async
   await press(page, "S3");
   await press(page, "Answer");
   await isDecided(page);
-  assert.match(await said(page), /The answer: S2 and S3\s+You said “S2 and S3”\./);
+  assert.match(await said(page), /✓ S2 and S3\s+Right\./);
   assert.deepEqual(errors, []);
   await close();
 });

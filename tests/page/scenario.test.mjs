@@ -1,7 +1,7 @@
 // Scenarios: found in the library, played step by step, edited, corrected and run.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { appears, control, holds, look, pass, shows, start, state } from "./visit.mjs";
+import { appears, chooseLesson, control, holds, look, pass, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -115,7 +115,7 @@ test("edited text can be restored after opening another scenario", async () => {
   await page.locator("textarea").fill("title Mine\nservers 3\n");
   await page.keyboard.press("Escape");
   await page.locator('.side [data-control="show-library"]').click();
-  await page.locator('[data-lesson="client-retry"]').click();
+  await chooseLesson(page, "client-retry");
   // The list closes when a lesson starts.
   await page.keyboard.press("O");
   await page.locator('[data-control="bring-back"]').click();

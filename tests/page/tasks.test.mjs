@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { installRuler } from "./layout.mjs";
-import { appears, control, holds, ready, start } from "./visit.mjs";
+import { appears, axeFindings, control, holds, ready, start } from "./visit.mjs";
 
 const { open, site, stop } = await start();
 after(stop);
@@ -80,6 +80,29 @@ test("wrong answers of another day are first on the start page, until the visito
   await second.getByText("2 questions from last time").waitFor();
   await control(second, "remind-me").click();
   assert.equal(await control(await visit(), "review").count(), 0);
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("a chapter ends with how the reader did, what they have learned, and what comes next", async () => {
+  const { page, errors, close } = await open("", PHONE);
+  const done = ["snapshot-lagging-server missed", "task-snapshot", "snapshot-empty-log"].map((lesson) => `done ${lesson}\n`).join("");
+  await page.evaluate((done) => localStorage.setItem("raft-playground progress", `raft-progress 1\n${done}`), done);
+  await page.reload();
+  await ready(page);
+  await page.evaluate(installRuler, { letters: 12, target: 44 });
+  await control(page, "lessons").click();
+  await page.getByRole("button", { name: "Snapshots" }).click();
+  await page.getByText("3 of 4 lessons done, 1 left.").waitFor();
+  assert.deepEqual(await page.evaluate(() => window.ruler.faults()), []);
+  await page.locator(".resume button").click();
+  await readOn(page, control(page, "end-chapter"));
+  await control(page, "end-chapter").click();
+  await page.getByRole("heading", { name: "What you have learned" }).waitFor();
+  assert.match(await page.locator(".score").innerText(), /^You have finished this chapter, and got [23] of its 4 lessons right/);
+  assert.match(await page.locator(".resume").innerText(), /Clients, lesson 1 of/);
+  assert.equal(await page.locator(".course h2:focus").innerText(), "Snapshots");
+  assert.deepEqual(await axeFindings(page), []);
   assert.deepEqual(errors, []);
   await close();
 });

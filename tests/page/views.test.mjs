@@ -1,7 +1,7 @@
 // The ways from the start page to the other views, and back with the browser's buttons.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { axeFindings, control, holds, look, notice, openPanel, pass, shows, start, state } from "./visit.mjs";
+import { axeFindings, chooseLesson, control, holds, look, notice, openPanel, pass, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -34,7 +34,7 @@ await shows(page, (root) => root.activeElement?.matches(".audience"));
 test("Back returns from any lesson to the list, and Forward to the step", async () => {
   const { page, errors, close } = await open("", { firstVisit: true });
   await control(page, "lessons").click();
-  await page.locator('[data-lesson="log-figure-6"]').click();
+  await chooseLesson(page, "log-figure-6");
   await page.evaluate(() => document.querySelector("raft-playground").open("log-figure-8"));
   for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press("PageDown");
   const step = await page.locator("[data-sentence]").textContent();

@@ -201,6 +201,12 @@ export async function openPanel(page, name) {
   await control(page, `open-${name}`).click();
 }
 
+/** Opens a lesson in the library, which has to be open. */
+export async function chooseLesson(page, name) {
+  await page.getByRole("searchbox").fill(name);
+  await page.locator(`[data-lesson="${name}"]`).click();
+}
+
 /** A button in the part of the Share dialog that is folded at first. */
 export async function inShare(page, name) {
   const folded = page.locator("dialog details:not([open]) > summary", { hasText: "Files" });

@@ -71,18 +71,18 @@ test("with the keyboard alone, a lesson leads to the next one, and the progress 
   await press("Next lesson");
   await page.locator(".played", { hasText: "How many servers can fail?" }).waitFor();
 
-  // The next visit begins at the list, with the lesson after the finished one.
+  // The next visit has the lesson that was left on its map.
   const again = await context.newPage();
   await again.goto(site.url);
   await ready(again);
   await control(again, "lessons").click();
-  await again.locator(".done", { hasText: "What happens to x?" }).waitFor();
-  assert.match(await again.locator(".lessons .next").innerText(), /How many servers can fail\?/);
+  await again.getByText("1 of 8 done").waitFor();
+  assert.match(await again.locator(".resume").innerText(), /Where you stopped.*lesson 2 of 8\s+How many servers can fail\?\s+Continue/);
   const { name, bytes } = await saved(again, () => control(again, "save-progress").click());
   assert.equal(name, "raft-progress.txt");
   assert.match(String(bytes), /^raft-progress 1\ndone basics-1-crash missed\nreview basics-1-crash 0 \d+ 1 0 218\n$/);
   await control(again, "forget-progress").click();
-  await again.locator(".done").first().waitFor({ state: "detached" });
+  await again.getByText("1 of 8 done").waitFor({ state: "detached" });
   assert.deepEqual(errors, []);
   await close();
 });

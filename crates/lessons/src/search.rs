@@ -1,6 +1,6 @@
 //! Finds lessons by the words of people who have a question.
 
-use crate::{LESSONS, Lesson};
+use crate::{Chapter, LESSONS, Lesson};
 
 /// A question that people have asked in public.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -65,7 +65,8 @@ const STOP_WORDS: &str = "a an and are be can can't do does for from get happen 
     that the them there to what when why with";
 
 /// Pairs of stems: a word in a query, and the word that the lessons use for it.
-const SYNONYMS: [(&str, &str); 8] = [
+const SYNONYMS: [(&str, &str); 9] = [
+    ("add", "new"),
     ("die", "crash"),
     ("dead", "crash"),
     ("fail", "crash"),
@@ -76,11 +77,16 @@ const SYNONYMS: [(&str, &str); 8] = [
     ("lost", "los"),
 ];
 
-/// The lessons that contain this phrase. If there is none, those that have the most of its words, and at least half.
+/// The lessons that contain this phrase, after those whose title has all of its words in any form. If there is none, those
+/// that have the most of its words, and at least half.
 #[must_use]
 pub fn search(phrase: &str) -> Vec<&'static Lesson> {
-    let found: Vec<_> = LESSONS.iter().filter(|lesson| lesson.fits(phrase)).collect();
     let wanted = stems(phrase);
+    // One stem says too little: “§7” isn't Figure 7.
+    let is_title =
+        |lesson: &&Lesson| 1 < wanted.len() && wanted.iter().all(|word| stems(lesson.title()).contains(word));
+    let (mut found, others): (Vec<_>, Vec<&Lesson>) = LESSONS.iter().partition(is_title);
+    found.extend(others.into_iter().filter(|lesson| lesson.fits(phrase)));
     if !found.is_empty() || wanted.is_empty() {
         return found;
     }
@@ -114,7 +120,7 @@ impl Lesson {
     /// Whether it contains a phrase.
     #[must_use]
     pub fn fits(&self, words: &str) -> bool {
-        format!("{}\n{}", self.searchable(), self.topic)
+        format!("{}\n{}\n{}", self.searchable(), self.topic, self.chapter().map_or("", Chapter::about))
             .to_ascii_lowercase()
             .contains(&words.trim().to_ascii_lowercase())
     }
@@ -143,7 +149,7 @@ mod tests {
     fn the_search_finds_a_phrase() {
         assert_eq!(
             found("figure 8"),
-            ["log-figure-8", "task-figure-8", "safety-own-term", "log-figure-8-rule-off"]
+            ["log-figure-8", "log-figure-8-rule-off", "task-figure-8", "safety-own-term"]
         );
         assert_eq!(found("LEASE drift "), ["read-lease-drift"]);
         assert_eq!(
@@ -153,6 +159,13 @@ mod tests {
         assert_eq!(found(" ").len(), LESSONS.len());
         assert_eq!(found("paxos"), [""; 0]);
         assert_eq!(found("what is the price of paxos leaders"), [""; 0]);
+    }
+
+    #[test]
+    fn the_lesson_that_is_named_after_a_subject_comes_first() {
+        let first_title = |words| search(words)[0].title();
+        assert_eq!(first_title("add a server"), "A new server that votes too early");
+        assert_eq!(search("log compaction")[0].topic, "Snapshots (§7)");
     }
 
     #[test]

@@ -91,7 +91,8 @@ impl Player {
     /// Closes the list of lessons, because one starts.
     pub(crate) fn close_lesson_list(&mut self) {
         if self.scene != Scene::Full {
-            self.scene = Scene::Simple;
+            // The card of a server would hide the logs.
+            (self.scene, self.selection) = (Scene::Simple, None);
             self.skip_description();
         } else if self.is_presenting {
             self.skip_description();
@@ -152,7 +153,7 @@ impl Player {
         self.begin_full_scenario(scenario, opened);
     }
 
-    /// Shows one way to reach the goals, from where the reader's turn began.
+    /// Plays one way to reach the goals, from where the reader's turn began.
     pub fn solve(&mut self) {
         let opened = self.reading.opened.clone();
         let whole = opened.as_ref().and_then(|opened| Scenario::parse(&opened.text).ok());
@@ -163,6 +164,13 @@ impl Player {
             self.begin_full_scenario(scenario, opened);
             self.reading.answers = answers;
             self.seek(Place::Line(line));
+            // Several steps can be at this moment, and the reader has read those before the solution.
+            self.select_stop(self.stops().take_while(|stop| stop.number < line).count().saturating_sub(1));
+            if !self.is_under_way() {
+                self.next_step();
+                // A lecturer steps with the remote.
+                self.set_auto_play(!self.is_presenting);
+            }
         }
     }
 

@@ -76,7 +76,7 @@ impl Player {
             }
         }
         if !self.is_review() {
-            self.progress.finish(lesson, self.has_missed());
+            self.progress.finish(lesson, self.has_missed() || self.shows_solution());
         }
         true
     }

@@ -214,6 +214,12 @@ impl Player {
         self.is_at_task() && self.reading.text().is_some_and(has_solution)
     }
 
+    /// Whether the scenario plays its solution, so that the reader didn't reach the goals.
+    pub fn shows_solution(&self) -> bool {
+        let scenario = self.run.scenario();
+        scenario.solution() < scenario.lines.len()
+    }
+
     fn hints(&self) -> impl Iterator<Item = &Text> {
         let lines = self.run.scenario().lines.iter();
         lines.filter_map(|line| if let Statement::Hint(hint) = &line.statement { Some(hint) } else { None })

@@ -104,16 +104,15 @@ pub(crate) fn try_it(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> O
 /// back at the question.
 pub(crate) fn answered(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Html {
     html! {
-        if let Some(right) = right(quiz) {
+        if right(quiz).is_some() {
             <div class="answered">
-                <p><b>{ "The answer: " }{ words(&quiz.question, right) }</b></p>
-                { you_said(quiz) }
+                { graded(cx.player, quiz) }
                 { cx.player.reason_of_answer().map(rule) }
                 { try_it(cx, quiz, on) }
             </div>
         } else {
             <div class="answered">
-                { you_said(quiz) }
+                { graded(cx.player, quiz) }
                 if !cx.player.is_moving() {
                     <p>{ CHANGE }</p>
                 }
@@ -126,20 +125,12 @@ pub(crate) fn answered(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) ->
 /// has technical words.
 pub(crate) fn explained(player: &Player, quiz: &Quiz) -> Html {
     let (is_open, has_rules) = (quiz.stage == QuizStage::Open, !player.is_plain());
-    let answer = right_answer(quiz);
-    let said = quiz.given.filter(|_| !is_open).map(|given| words(&quiz.question, given));
+    let answer = right(quiz);
     html! {
         <>
-            <p class="asked" aria-atomic="true">
-                { quiz.question.text.as_str() }
-                if let Some(answer) = &answer {
-                    { " " }<b class="right">{ answer.trim_end_matches('.') }{ "." }</b>
-                }
-            </p>
-            if answer.is_some() && said == answer {
-                <p class="said-reply">{ "That's what you said." }</p>
-            } else if said.is_some() {
-                <div class="said-reply">{ you_said(quiz) }</div>
+            <p class="asked" aria-atomic="true">{ quiz.question.text.as_str() }</p>
+            if !is_open {
+                { graded(player, quiz) }
             }
             if has_rules && !is_open && answer.is_none() && !player.is_moving() {
                 <p class="said-reply">{ CHANGE }</p>
@@ -153,11 +144,45 @@ fn rule(reason: &Sentence) -> Html {
     html! { <p class="rule"><b>{ &reason.headline }{ "." }</b>{ " " }{ &reason.detail }{ " " }{ source(reason.source) }</p> }
 }
 
-/// The reader's answer, with the reply to it once the run has decided.
-fn you_said(quiz: &Quiz) -> Option<Html> {
-    let (said, reply) = (words(&quiz.question, quiz.given?), quiz.question.reply_to(quiz.given?));
-    let reply = right(quiz).and(reply).map_or("", |reply| reply.as_str());
-    Some(html! { <p>{ "You said “" }{ said.trim_end_matches('.') }{ "”. " }{ reply }</p> })
+/// The options with the reader's answer marked. Once the run has decided, also the right one, and the verdict with its reply.
+fn graded(player: &Player, quiz: &Quiz) -> Html {
+    let (question, given, right) = (&quiz.question, quiz.given, right(quiz));
+    let mut options = buttons(player, question);
+    // An answer may have been typed, or the cluster may have changed since the question.
+    for answer in [given, right].into_iter().flatten() {
+        if !options.contains(&answer) {
+            options.push(answer);
+        }
+    }
+    let option = |answer| {
+        let (class, mark) = match Some(answer) {
+            answer if answer == right => ("right", "✓ "),
+            answer if answer != given => ("other", ""),
+            _ if right.is_some() => ("missed", "✕ "),
+            _ => ("chosen", ""),
+        };
+        let long = (question.kind == AnswerKind::Choice).then_some("long");
+        html! { <li class={classes!(class, long)}>{ mark }{ words(question, answer) }</li> }
+    };
+    let verdict =
+        given.zip(right).map(|(given, right)| if given == right { "Right. " } else { "Not quite. " });
+    let reply =
+        given.filter(|_| right.is_some() && given != right).and_then(|given| question.reply_to(given));
+    let sentence = |start, answer| format!("{start}{}. ", words(question, answer).trim_end_matches('.'));
+    html! {
+        <>
+            // A screen reader gets the marks as sentences.
+            <ul class="graded" aria-hidden="true">{ for options.into_iter().map(option) }</ul>
+            <p class="said-reply" aria-atomic="true">
+                <b>{ verdict }</b>
+                <span class="unseen">
+                    { given.map(|given| sentence("You said: ", given)) }
+                    { right.filter(|_| given != right).map(|right| sentence("The answer: ", right)) }
+                </span>
+                { reply.map(|reply| reply.as_str()) }
+            </p>
+        </>
+    }
 }
 
 /// The answers to choose from, each with its votes, and another button after them.

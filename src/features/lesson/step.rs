@@ -144,8 +144,11 @@ fn conclusions(player: &Player) -> Vec<Conclusion> {
     }
     conclusions.extend(director.warnings().map(|warning| ('⚠', warning.message.clone(), line(warning.line))));
     conclusions.extend(director.goals().iter().map(|goal| {
-        let (symbol, words) =
-            if goal.reached { ('✓', "Goal reached") } else { ('·', "Goal not reached yet") };
+        let (symbol, words) = match goal.reached {
+            true if player.shows_solution() => ('·', "The solution has reached the goal"),
+            true => ('✓', "Goal reached"),
+            false => ('·', "Goal not reached yet"),
+        };
         (symbol, words.to_owned(), line(goal.line))
     }));
     conclusions

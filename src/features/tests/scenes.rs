@@ -138,15 +138,10 @@ fn the_solution_of_a_goal_is_played_only_if_the_reader_asks() {
     assert_eq!((crashed(&page), page.is_moving()), (0, true), "it is the reader's turn");
     click(&mut page, S2);
     update(&mut page, show_me);
-    while page.is_moving() {
+    while page.has_next_step() {
         update(&mut page, Command::Time(time::Command::Pass(100_000)));
     }
-    assert_eq!((crashed(&page), page.has_next_step()), (0, true), "as before the reader's turn");
-    update(&mut page, Command::Lesson(lesson::Command::Next));
-    while page.is_moving() {
-        update(&mut page, Command::Time(time::Command::Pass(100_000)));
-    }
-    assert_eq!(crashed(&page), 3);
+    assert_eq!(crashed(&page), 3, "the reader's own crash is undone");
 }
 
 #[test]

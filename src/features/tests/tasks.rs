@@ -66,7 +66,7 @@ fn on(page: &mut Page, server: u8, action: ServerAction) {
 
 #[test]
 fn the_turn_of_the_reader_begins_with_the_sentence_that_gives_the_task() {
-    for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.text().contains("\ngoal ")) {
+    for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.is_task()) {
         let mut page = start_page(0, "");
         update(&mut page, lesson::Command::Open(lesson.name));
         while !page.is_hands_on_task() {
@@ -76,6 +76,34 @@ fn the_turn_of_the_reader_begins_with_the_sentence_that_gives_the_task() {
         }
         assert_eq!(page.sentence(), Some(page.sentences().count() - 1), "{}", lesson.name);
     }
+}
+
+#[test]
+fn show_me_how_plays_the_solution_at_once_and_takes_no_credit_for_the_reader() {
+    for lesson in lessons::LESSONS.iter().filter(|lesson| lesson.is_task()) {
+        let mut page = start_page(0, "");
+        update(&mut page, lesson::Command::Open(lesson.name));
+        read(&mut page, right);
+        let task = page.sentence();
+        update(&mut page, lesson::Command::ShowMe);
+        assert!(page.shows_solution() && task <= page.sentence(), "{}", lesson.name);
+        for _ in 0..2_000 {
+            update(&mut page, time::Command::Pass(250_000));
+            if !page.has_next_step() {
+                break;
+            }
+        }
+        assert!(page.has_reached_goals() && !page.has_next_step(), "{}", lesson.name);
+        assert!(page.progress.has_done(lesson) && !page.progress.was_right(lesson), "{}", lesson.name);
+    }
+}
+
+#[test]
+fn a_card_that_was_open_does_not_hide_the_logs_of_the_next_question() {
+    let mut page = at_task();
+    update(&mut page, look::Command::ChooseServer(raft::ServerId::new(3)));
+    update(&mut page, practice::Command::Practice(lessons::Practice::Read));
+    assert_eq!(page.selection, None);
 }
 
 #[test]

@@ -3,18 +3,24 @@
 mod command;
 mod draft;
 pub(crate) mod library;
+mod library_page;
+mod map;
 pub(crate) mod panel;
 mod text;
 
+use lessons::Lesson;
 use scenario::ScenarioError;
 
 use crate::features::prelude::*;
 
 pub use command::Command;
+pub use library_page::LibraryPage;
 
 /// The lessons and the text in the panel.
 #[derive(Default)]
 pub struct State {
+    /// What the library shows.
+    page: LibraryPage,
     /// The search text of the lessons.
     search: String,
     /// The text as the visitor has changed it; `None` while it is unchanged.
@@ -40,6 +46,12 @@ impl Feature for State {
     fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, _: &mut Screen) {
         if let PlayerEvent::Opened(before) = event {
             self.keep_draft(before.as_deref(), player);
+            // The way back leads to the open lesson's chapter, also after *Next lesson* has left the one that was shown.
+            if let (LibraryPage::Chapter(shown), Some(open)) =
+                (&mut self.page, player.current_lesson().and_then(Lesson::chapter))
+            {
+                *shown = open;
+            }
         }
     }
 

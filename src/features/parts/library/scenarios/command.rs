@@ -1,6 +1,6 @@
 //! The lessons and the scenario text.
 
-use super::State;
+use super::{LibraryPage, State};
 use crate::control::{Control, button};
 use crate::effect::Download;
 use crate::features::look;
@@ -23,6 +23,12 @@ commands! {
         ToLine(u32) = button("to-line", "", "Go to this line").leads_to("scenario");
         /// Put the caret on the error with this index.
         ToError(usize) = button("to-error", "", "Go to this error").leads_to("scenario");
+        /// Show the map of all chapters.
+        ShowMap = button("all-chapters", "All chapters", "All chapters").always();
+        /// Show a chapter or another list of the library.
+        ShowPage(LibraryPage) = button("chapter", "", "Show the lessons of a chapter").always();
+        /// Show the library with the chapter of the open lesson.
+        EndChapter = button("end-chapter", "Finish the chapter", "See what you have learned in this chapter").always();
         /// Search the lessons.
         Search(String);
         /// Edit the text.
@@ -46,6 +52,13 @@ const TABS: &[(ScenarioTab, Control)] = &[
         button("catch", "Catch the bug", "Write a test that a broken Raft fails").leads_to("scenario"),
     ),
 ];
+
+impl State {
+    fn show(&mut self, page: LibraryPage, screen: &mut Screen) {
+        (self.page, self.search) = (page, String::new());
+        screen.focus(Focus::Library);
+    }
+}
 
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
@@ -82,6 +95,13 @@ impl CommandHandler<State> for Command {
             Command::BringBack => state.bring_back_text(player, screen),
             Command::ToLine(line) => state.go_to_line(line, player, screen),
             Command::ToError(index) => state.go_to_error(index, player, screen),
+            Command::ShowMap => state.show(LibraryPage::Map, screen),
+            Command::ShowPage(page) => state.show(page, screen),
+            Command::EndChapter => {
+                screen.then(look::Command::Show(Scene::Lessons));
+                let chapter = player.current_lesson().and_then(lessons::Lesson::chapter);
+                state.show(chapter.map_or(LibraryPage::Map, LibraryPage::Chapter), screen);
+            }
             Command::Search(words) => state.search = words,
             Command::Type(text) => state.type_text(text, player),
             Command::Write(text) => state.write(text, player, screen),
@@ -94,7 +114,7 @@ impl CommandHandler<State> for Command {
                 screen.effects.push(SideEffect::Save(Download { name, kind: "text/plain", text }));
             }
             Command::ForgetProgress => {
-                player.progress = Default::default();
+                (player.progress, screen.preferences.has_changed) = (Default::default(), true);
                 screen.effects.push(SideEffect::SaveProgress(String::new()));
             }
         }

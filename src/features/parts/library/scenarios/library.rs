@@ -1,110 +1,124 @@
-//! The list of lessons, with a search field.
+//! Draws the library: the map of the course, a chapter, other lists, and the results of a search.
 
-use lessons::{ASKED, Lesson, Practice, study};
+use lessons::{ASKED, Chapter, Lesson, Practice, study};
 
-use super::State;
+use super::{LibraryPage, State, map};
 use crate::features::prelude::*;
-use crate::features::shared::context::Slot;
 use crate::features::shared::draw::labeled_button;
-use crate::features::{lesson, opening, practice, scenarios};
+use crate::features::{lesson, practice, scenarios};
 use crate::ui::input_value;
 
-/// The list of lessons.
+/// The library, with its heading and its search field.
 pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let oninput = on.reform(|event: InputEvent| scenarios::Command::Search(input_value(event)).into());
-    let (words, progress) = (&cx.state.search, &cx.player.progress);
-    let found = lessons::search(words);
-    let count = text::count(found.len() as u64, "scenario", "scenarios");
+    let (words, page) = (cx.state.search.trim(), cx.state.page);
+    let found = (!words.is_empty()).then(|| lessons::search(words));
+    let count = found.as_ref().map(|found| text::count(found.len() as u64, "lesson", "lessons"));
+    let (title, about) = match (&count, page) {
+        (Some(count), _) => ("Search", count.clone()),
+        (None, LibraryPage::Map) => (page.title(), map::summary(&cx.player.progress)),
+        (None, page) => (page.title(), page.about().to_owned()),
+    };
     html! {
-        <div class="library">
-            <label class="search">
-                <span class="unseen">{ "Search lessons" }</span>
-                <input type="search" value={words.clone()} maxlength="120" autocomplete="off" spellcheck="false"
-                    placeholder="Search, or ask a question" {oninput} />
-            </label>
-            <p class="unseen" role="status">{ if words.is_empty() { String::new() } else { count } }</p>
-            { cx.view.slot(Slot::DueReviews, on) }
-            <div class="lessons">
-                for group in found.chunk_by(|one, other| one.topic == other.topic) {
-                    { topic(group, cx, on) }
-                }
-                if words.is_empty() {
-                    { practice(on) }
-                    { common_questions(on) }
-                    { user_study(&cx.view, on) }
-                }
-                if (progress.has_any() || progress.reviews.is_off) && words.is_empty() {
-                    { progress_controls(cx.player, on) }
-                }
-                if found.is_empty() {
-                    <p class="nothing">{ "No lesson has these words. Try other words, or fewer." }</p>
-                }
+        <div class="library course">
+            <div class="course-head">
+                <div>
+                    if page != LibraryPage::Map {
+                        { button(scenarios::Command::ShowMap, None, on) }
+                    }
+                    <h2 tabindex="-1">{ title }</h2>
+                    <p>{ about }</p>
+                </div>
+                <label class="search">
+                    <span class="unseen">{ "Search lessons" }</span>
+                    <input type="search" value={cx.state.search.clone()} maxlength="120" autocomplete="off" spellcheck="false"
+                        placeholder="Search, or ask a question" {oninput} />
+                </label>
             </div>
+            <p class="unseen" role="status">{ count }</p>
+            { match (found, page) {
+                (Some(found), _) => results(&found, cx.player, on),
+                (None, LibraryPage::Map) => map::map(&cx.view, on),
+                (None, LibraryPage::Chapter(open)) => chapter(open, cx.player, on),
+                (None, LibraryPage::Practice) => practice(on),
+                (None, LibraryPage::Questions) => common_questions(on),
+                (None, LibraryPage::Study) => user_study(cx.player, on),
+            } }
         </div>
     }
 }
 
-/// Links for visitors who already know Raft.
-fn for_experts(address: &str, on: &Callback<Command>) -> Html {
+fn results(found: &[&'static Lesson], player: &Player, on: &Callback<Command>) -> Html {
     html! {
-        <div class="also">
-            <p>{ "Do you know Raft already?" }</p>
-            { labeled_button(scenarios::Command::Show(ScenarioTab::Catch), "Catch the bug", on) }
-            { labeled_button(opening::Command::PickFile, "Open logs", on) }
-            if !address.is_empty() {
-                <a href={format!("{address}?write")}>{ "Write Raft" }</a>
-            }
-        </div>
+        if found.is_empty() {
+            <p>{ "No lesson has these words. Try other words, or fewer." }</p>
+        } else {
+            <ul class="lessons">{ for found.iter().map(|lesson| entry(lesson, true, player, on)) }</ul>
+        }
     }
 }
 
-/// Questions about new clusters.
+/// A chapter's lessons, after how the reader has done so far and what comes next.
+fn chapter(chapter: Chapter, player: &Player, on: &Callback<Command>) -> Html {
+    let progress = &player.progress;
+    let (done, all) = (progress.count_done(chapter.lessons), chapter.lessons.len());
+    let right = chapter.lessons.iter().filter(|lesson| progress.was_right(lesson)).count();
+    let score = match all - done {
+        0 => format!(
+            "You have finished this chapter, and got {right} of its {all} lessons right at the first try."
+        ),
+        _ if done == 0 => format!("{all} lessons."),
+        left => format!("{done} of {all} lessons done, {left} left."),
+    };
+    let unfinished = |chapter: Chapter| {
+        let mut lessons = progress.left().into_iter().chain(chapter.lessons);
+        lessons.find(|lesson| chapter.lessons.contains(lesson) && !progress.has_done(lesson))
+    };
+    let next = std::iter::successors(Some(chapter), |chapter| chapter.next()).find_map(unfinished);
+    html! {
+        <>
+            <p class="score">{ score }{ map::bar(chapter, progress) }</p>
+            { next.map(|lesson| map::resume(lesson, progress, on)) }
+            if done == all {
+                <h3>{ "What you have learned" }</h3>
+            }
+            <ol class="lessons numbered">{ for chapter.lessons.iter().map(|lesson| entry(lesson, false, player, on)) }</ol>
+        </>
+    }
+}
+
 fn practice(on: &Callback<Command>) -> Html {
     html! {
-        <section aria-label="Practice">
-            <h3>{ "Practice" }</h3>
-            <p>{ "Each question is about a new cluster, and they get harder." }</p>
-            <ul>
-                for practice in Practice::ALL {
-                    <li>{ labeled_button(practice::Command::Practice(practice), practice.title(), on) }</li>
-                }
-            </ul>
-        </section>
+        <ul class="lessons">
+            for practice in Practice::ALL {
+                <li>{ labeled_button(practice::Command::Practice(practice), practice.title(), on) }</li>
+            }
+        </ul>
     }
 }
 
-/// The questions that people ask in forums and bug trackers.
 fn common_questions(on: &Callback<Command>) -> Html {
     html! {
-        <section aria-label="Questions that people ask">
-            <h3>{ "Questions that people ask" }</h3>
-            <ul>
-                for asked in ASKED {
-                    <li>{ labeled_button(lesson::Command::Open(asked.lesson), asked.text, on) }</li>
-                }
-            </ul>
-        </section>
+        <ul class="lessons">
+            for asked in ASKED {
+                <li>{ labeled_button(lesson::Command::Open(asked.lesson), asked.text, on) }</li>
+            }
+        </ul>
     }
 }
 
 /// The questions of the Raft user study, and how the reader did.
-fn user_study(cx: &ViewContext, on: &Callback<Command>) -> Html {
+fn user_study(player: &Player, on: &Callback<Command>) -> Html {
     let all = study::lessons().count();
-    let progress = &cx.player.progress;
-    let is_done = study::lessons().all(|lesson| progress.has_done(lesson));
-    let right = study::lessons().filter(|lesson| progress.was_right(lesson)).count();
+    let is_done = study::lessons().all(|lesson| player.progress.has_done(lesson));
+    let right = study::lessons().filter(|lesson| player.progress.was_right(lesson)).count();
     html! {
-        <section aria-label="The Raft user study">
-            <h3>{ "The Raft user study" }</h3>
+        <>
             <p>
                 { "In 2013, 45 students answered eight questions after an hour's lecture by Raft's authors. " }
                 { format!("{all} of them are lessons here.") }
             </p>
-            <ul>
-                for lesson in study::lessons() {
-                    { entry(lesson, cx.player, on) }
-                }
-            </ul>
+            <ul class="lessons">{ for study::lessons().map(|lesson| entry(lesson, true, player, on)) }</ul>
             if is_done {
                 <p role="status">
                     { format!("Your answers were right in {right} of {all}. ") }
@@ -112,63 +126,36 @@ fn user_study(cx: &ViewContext, on: &Callback<Command>) -> Html {
                     { "They had an hour and wrote their answers in their own words, so this is only a rough comparison." }
                 </p>
             }
-        </section>
+        </>
     }
 }
 
-/// The buttons to review, save, open and reset progress.
-fn progress_controls(player: &Player, on: &Callback<Command>) -> Html {
-    let is_off = player.progress.reviews.is_off;
-    html! {
-        <div class="progress">
-            { button(practice::Command::AskAgain, None, on) }
-            { labeled_button(lesson::Command::RemindMe(is_off), if is_off { "Turn on questions from last time" } else { "Turn off questions from last time" }, on) }
-            <p>{ "Your progress stays in this browser." }</p>
-            { button(scenarios::Command::SaveProgress, None, on) }
-            { button(opening::Command::PickFile, None, on) }
-            { button(scenarios::Command::ForgetProgress, None, on) }
-        </div>
-    }
-}
-
-fn topic(group: &[&'static Lesson], cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let name = group.first().map_or("", |lesson| lesson.topic);
-    html! {
-        <section key={name} aria-label={name}>
-            <h3>{ name }</h3>
-            <ul>
-                for lesson in group.iter() {
-                    { entry(lesson, cx.player, on) }
-                }
-            </ul>
-            if cx.state.search.is_empty() && group.iter().any(|lesson| lesson.is_basic()) {
-                { for_experts(&cx.screen.address, on) }
-            }
-        </section>
-    }
-}
-
-fn entry(lesson: &'static Lesson, player: &Player, on: &Callback<Command>) -> Html {
-    let control = Command::Lesson(lesson::Command::Open(lesson.name));
-    let progress = &player.progress;
+/// A lesson in a list. Once it is finished, it says what it has taught.
+fn entry(lesson: &'static Lesson, names_chapter: bool, player: &Player, on: &Callback<Command>) -> Html {
+    let open = Command::from(lesson::Command::Open(lesson.name));
     let current = (player.lesson() == Some(lesson.name)).then_some("true");
-    let (is_done, is_next) = (progress.has_done(lesson), progress.next() == Some(lesson));
-    let class = classes!(is_done.then_some("done"), is_next.then_some("next"));
+    let (is_done, is_task) = (player.progress.has_done(lesson), lesson.is_task());
+    let about = match () {
+        () if is_done => Some(lesson.known()),
+        // What a lesson for beginners teaches would answer its question.
+        () => (!lesson.is_basic()).then(|| lesson.about().to_owned()),
+    };
     html! {
-        <li key={lesson.name} {class} aria-current={current}>
-            <button type="button" data-control={control.id()} data-lesson={lesson.name}
-                onclick={click(control, on)}>
+        <li key={lesson.name} class={classes!(is_done.then_some("done"), is_task.then_some("hands-on"))} aria-current={current}>
+            <button type="button" data-control={open.id()} data-lesson={lesson.name} onclick={click(open, on)}>
                 { lesson.title() }
                 if is_done {
                     <span class="unseen">{ " (finished)" }</span>
                 }
             </button>
-            // What a lesson for beginners teaches would answer its question.
-            if is_done || !lesson.is_basic() {
-                <p>{ lesson.about() }</p>
+            if is_task {
+                <small class="kind">{ "Task" }</small>
             }
-            if is_next {
-                <span class="go" aria-hidden="true">{ if progress.has_any() { "Continue" } else { "Start" } }</span>
+            if let Some(chapter) = lesson.chapter().filter(|_| names_chapter) {
+                <small>{ chapter.title() }</small>
+            }
+            if let Some(about) = about {
+                <p>{ about }</p>
             }
         </li>
     }
