@@ -77,7 +77,7 @@ test("with the keyboard alone, a lesson leads to the next one, and the progress 
   await ready(again);
   await control(again, "lessons").click();
   await again.getByText("1 of 8 done").waitFor();
-  assert.match(await again.locator(".resume").innerText(), /Where you stopped.*lesson 2 of 8\s+How many servers can fail\?\s+Continue/);
+  assert.match(await again.locator(".resume").innerText(), /The lesson you left.*lesson 2 of 8\s+How many servers can fail\?\s+Continue/);
   const { name, bytes } = await saved(again, () => control(again, "save-progress").click());
   assert.equal(name, "raft-progress.txt");
   assert.match(String(bytes), /^raft-progress 1\ndone basics-1-crash missed\nreview basics-1-crash 0 \d+ 1 0 218\n$/);

@@ -96,9 +96,9 @@ impl Player {
         }
     }
 
-    /// Remembers a lesson and its first answers once its last step is visible.
+    /// Remembers a lesson and its first answers once its last step is visible, and a task once its goals are reached.
     pub(crate) fn sync_progress(&mut self) {
-        if self.reading.is_finished || !self.is_over() || self.has_next_step() {
+        if self.reading.is_finished || !self.is_over() || self.has_next_step() || !self.has_reached_goals() {
             return;
         }
         self.reading.is_finished = true;

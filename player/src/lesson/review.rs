@@ -75,8 +75,8 @@ impl Player {
                     .answered(asked, self.reading.answers.to(question.line).flatten() == question.answer);
             }
         }
-        if !self.is_review() {
-            self.progress.finish(lesson, self.has_missed() || self.shows_solution());
+        if !self.is_review() && !self.shows_solution() {
+            self.progress.finish(lesson, self.has_missed());
         }
         true
     }

@@ -180,6 +180,7 @@ fn graded(player: &Player, quiz: &Quiz) -> Html {
                     { right.filter(|_| given != right).map(|right| sentence("The answer: ", right)) }
                 </span>
                 { reply.map(|reply| reply.as_str()) }
+                { (right.is_none() && player.is_moving() && !player.is_trying()).then_some("Watch what happens.") }
             </p>
         </>
     }

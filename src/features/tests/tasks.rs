@@ -94,7 +94,7 @@ fn show_me_how_plays_the_solution_at_once_and_takes_no_credit_for_the_reader() {
             }
         }
         assert!(page.has_reached_goals() && !page.has_next_step(), "{}", lesson.name);
-        assert!(page.progress.has_done(lesson) && !page.progress.was_right(lesson), "{}", lesson.name);
+        assert!(!page.progress.has_done(lesson), "{}", lesson.name);
     }
 }
 

@@ -71,14 +71,14 @@ fn chapter(chapter: Chapter, player: &Player, on: &Callback<Command>) -> Html {
         left => format!("{done} of {all} lessons done, {left} left."),
     };
     let unfinished = |chapter: Chapter| {
-        let mut lessons = progress.left().into_iter().chain(chapter.lessons);
+        let mut lessons = progress.next().into_iter().chain(chapter.lessons);
         lessons.find(|lesson| chapter.lessons.contains(lesson) && !progress.has_done(lesson))
     };
     let next = std::iter::successors(Some(chapter), |chapter| chapter.next()).find_map(unfinished);
     html! {
         <>
             <p class="score">{ score }{ map::bar(chapter, progress) }</p>
-            { next.map(|lesson| map::resume(lesson, progress, on)) }
+            { next.map(|lesson| map::resume(lesson, player, on)) }
             if done == all {
                 <h3>{ "What you have learned" }</h3>
             }

@@ -7,7 +7,7 @@ use super::LibraryPage;
 use crate::features::prelude::*;
 use crate::features::shared::context::Slot;
 use crate::features::shared::draw::labeled_button;
-use crate::features::{lesson, opening, practice, scenarios};
+use crate::features::{lesson, look, opening, practice, scenarios};
 
 /// The number of chapters, and of finished lessons.
 pub(super) fn summary(progress: &LearningProgress) -> String {
@@ -25,7 +25,7 @@ pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <>
             { cx.slot(Slot::DueReviews, on) }
-            { progress.next().map(|lesson| resume(lesson, progress, on)) }
+            { progress.next().map(|lesson| resume(lesson, cx.player, on)) }
             <ol class="chapters" aria-label="Chapters">
                 { for chapters().map(|chapter| chapter_card(chapter, progress, on)) }
             </ol>
@@ -43,9 +43,10 @@ pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
 }
 
 /// The lesson to go on with, and the main button.
-pub(super) fn resume(lesson: &'static Lesson, progress: &LearningProgress, on: &Callback<Command>) -> Html {
+pub(super) fn resume(lesson: &'static Lesson, player: &Player, on: &Callback<Command>) -> Html {
+    let progress = &player.progress;
     let (why, verb) = match () {
-        () if progress.left() == Some(lesson) => ("Where you stopped", "Continue"),
+        () if progress.left() == Some(lesson) => ("The lesson you left", "Continue"),
         () if progress.has_any() => ("Next", "Start"),
         () => ("Start here", "Start"),
     };
@@ -53,7 +54,14 @@ pub(super) fn resume(lesson: &'static Lesson, progress: &LearningProgress, on: &
         let number = chapter.lessons.iter().take_while(|other| *other != lesson).count() + 1;
         format!(" · {}, lesson {number} of {}", chapter.title(), chapter.lessons.len())
     });
-    let open = Command::from(lesson::Command::Open(lesson.name));
+    // If it is still open behind the map, the reader returns to their step.
+    let is_open =
+        player.scene == Scene::Lessons && player.current_lesson() == Some(lesson) && !player.is_free();
+    let open: Command = if is_open {
+        look::Command::Show(Scene::Simple).into()
+    } else {
+        lesson::Command::Open(lesson.name).into()
+    };
     html! {
         <div class="resume">
             <p><small>{ why }{ position }</small><b>{ lesson.title() }</b></p>
@@ -77,12 +85,12 @@ fn chapter_card(chapter: Chapter, progress: &LearningProgress, on: &Callback<Com
     }
 }
 
-/// A segment for each lesson of a chapter, filled if it is finished.
+/// A segment for each lesson of a chapter, filled if it is finished, and dark if it was left.
 pub(super) fn bar(chapter: Chapter, progress: &LearningProgress) -> Html {
     html! {
         <span class="segments" aria-hidden="true">
             for lesson in chapter.lessons {
-                <i class={progress.has_done(lesson).then_some("full")} />
+                <i class={classes!(progress.has_done(lesson).then_some("full"), (progress.left() == Some(lesson)).then_some("begun"))} />
             }
         </span>
     }
