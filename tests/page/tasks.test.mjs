@@ -56,6 +56,18 @@ test("a question in the reader's words finds its answer", async () => {
   await close();
 });
 
+test("after a search, the map is back, and leads to the step at which the reader left the lesson", async () => {
+  const { page, close } = await open("", PHONE);
+  await page.evaluate(installRuler, { letters: 12, target: 44 });
+  await find(page, "Figure 8");
+  await readOn(page, page.locator(".quiz"));
+  await control(page, "lessons").click();
+  await page.getByRole("button", { name: "Safety" }).click();
+  await page.locator('.lessons [data-lesson="log-figure-8"]').click();
+  await page.locator(".quiz").waitFor();
+  await close();
+});
+
 test("wrong answers of another day are first on the start page, until the visitor turns that off", async () => {
   const { page, context, errors, close } = await open("", PHONE);
   const missed = ["basics-1-crash", "basics-2-majority", "log-figure-8"].map((lesson) => `done ${lesson} missed\n`).join("");

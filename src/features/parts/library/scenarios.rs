@@ -46,6 +46,7 @@ impl Feature for State {
     fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, _: &mut Screen) {
         if let PlayerEvent::Opened(before) = event {
             self.keep_draft(before.as_deref(), player);
+            self.search.clear();
             // The way back leads to the open lesson's chapter, also after *Next lesson* has left the one that was shown.
             if let (LibraryPage::Chapter(shown), Some(open)) =
                 (&mut self.page, player.current_lesson().and_then(Lesson::chapter))

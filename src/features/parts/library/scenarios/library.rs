@@ -67,7 +67,6 @@ fn chapter(chapter: Chapter, player: &Player, on: &Callback<Command>) -> Html {
         0 => format!(
             "You have finished this chapter, and got {right} of its {all} lessons right at the first try."
         ),
-        _ if done == 0 => format!("{all} lessons."),
         left => format!("{done} of {all} lessons done, {left} left."),
     };
     let unfinished = |chapter: Chapter| {
@@ -132,7 +131,7 @@ fn user_study(player: &Player, on: &Callback<Command>) -> Html {
 
 /// A lesson in a list. Once it is finished, it says what it has taught.
 fn entry(lesson: &'static Lesson, names_chapter: bool, player: &Player, on: &Callback<Command>) -> Html {
-    let open = Command::from(lesson::Command::Open(lesson.name));
+    let open = map::open_or_resume(lesson, player);
     let current = (player.lesson() == Some(lesson.name)).then_some("true");
     let (is_done, is_task) = (player.progress.has_done(lesson), lesson.is_task());
     let about = match () {

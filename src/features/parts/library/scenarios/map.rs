@@ -54,20 +54,23 @@ pub(super) fn resume(lesson: &'static Lesson, player: &Player, on: &Callback<Com
         let number = chapter.lessons.iter().take_while(|other| *other != lesson).count() + 1;
         format!(" · {}, lesson {number} of {}", chapter.title(), chapter.lessons.len())
     });
-    // If it is still open behind the map, the reader returns to their step.
-    let is_open =
-        player.scene == Scene::Lessons && player.current_lesson() == Some(lesson) && !player.is_free();
-    let open: Command = if is_open {
-        look::Command::Show(Scene::Simple).into()
-    } else {
-        lesson::Command::Open(lesson.name).into()
-    };
+    let open = open_or_resume(lesson, player);
     html! {
         <div class="resume">
             <p><small>{ why }{ position }</small><b>{ lesson.title() }</b></p>
             <button type="button" data-control={open.id()} data-lesson={lesson.name}
                 aria-label={format!("{verb}: {}", lesson.title())} onclick={click(open, on)}>{ verb }</button>
         </div>
+    }
+}
+
+/// The command that leads into a lesson. If it is unfinished and still open behind the library, it returns to its step.
+pub(super) fn open_or_resume(lesson: &'static Lesson, player: &Player) -> Command {
+    let is_open = player.scene == Scene::Lessons && player.current_lesson() == Some(lesson);
+    if is_open && player.has_next_step() && !player.is_free() {
+        look::Command::Show(Scene::Simple).into()
+    } else {
+        lesson::Command::Open(lesson.name).into()
     }
 }
 
