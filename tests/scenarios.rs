@@ -263,7 +263,7 @@ fn a_lesson_decides_its_questions_and_replies_to_wrong_answers() {
 
 #[test]
 fn every_topic_has_a_task() {
-    for topic in lessons::LESSONS.chunk_by(|one, next| one.topic == next.topic) {
+    for topic in lessons::chapters().map(|chapter| chapter.lessons) {
         assert!(topic.iter().any(|lesson| lesson.is_task()), "{}", topic[0].topic);
     }
 }

@@ -1,6 +1,6 @@
 //! The benchmarks of `cargo xtask bench`: the core alone, and the simulation with its checks.
 //!
-//! The same functions run natively (`main.rs`, `bin/hour.rs`) and in wasm (`wasm.mjs`). The page is built for size, less
+//! Each benchmark runs natively (`main.rs`, `bin/hour.rs`) and in wasm (`wasm.mjs`). The page is built for size, less
 //! strictly in the crates that run for every event (`raft`, `sim`, `check`), so the wasm is also measured as it ships.
 
 mod cluster;

@@ -30,7 +30,7 @@ impl Task {
     #[must_use]
     pub fn of(experiment: &Experiment) -> Option<Task> {
         let scenario = experiment.scenario();
-        let is_shown = scenario.solution() < scenario.lines.len() || !is_replayable(experiment.moment());
+        let is_shown = scenario.has_solution() || !is_replayable(experiment.moment());
         has_goal(scenario).then_some(if is_shown { Task::Shown } else { Task::Solved })
     }
 }

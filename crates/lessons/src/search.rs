@@ -82,9 +82,11 @@ const SYNONYMS: [(&str, &str); 9] = [
 #[must_use]
 pub fn search(phrase: &str) -> Vec<&'static Lesson> {
     let wanted = stems(phrase);
-    // One stem says too little: “§7” isn't Figure 7.
-    let is_title =
-        |lesson: &&Lesson| 1 < wanted.len() && wanted.iter().all(|word| stems(lesson.title()).contains(word));
+    let is_title = |lesson: &&Lesson| {
+        let title = stems(lesson.title());
+        // One stem says too little: “§7” isn't Figure 7.
+        1 < wanted.len() && wanted.iter().all(|word| title.contains(word))
+    };
     let (mut found, others): (Vec<_>, Vec<&Lesson>) = LESSONS.iter().partition(is_title);
     found.extend(others.into_iter().filter(|lesson| lesson.fits(phrase)));
     if !found.is_empty() || wanted.is_empty() {

@@ -28,6 +28,12 @@ impl Scenario {
         let is_solution = |line: &Line| line.statement == Statement::Solution;
         self.lines.iter().position(is_solution).unwrap_or(self.lines.len())
     }
+
+    /// Whether it includes a solution. A scenario that is opened for a reader doesn't, until they ask for it.
+    #[must_use]
+    pub fn has_solution(&self) -> bool {
+        self.solution() < self.lines.len()
+    }
 }
 
 /// A statement with its line number.

@@ -9,7 +9,7 @@ use std::io::{self, BufRead, ErrorKind, Read};
 
 use clap::Args;
 use experiment::{Experiment, Item, News, Outcome};
-use lessons::{LESSONS, Lesson};
+use lessons::{Chapter, Lesson, chapters};
 use scenario::{Failure, Question, Scenario, ScenarioError, Sentence};
 
 use crate::terminal::Terminal;
@@ -38,9 +38,9 @@ unexpectedly, or a file can't be read or parsed, and 2 for an invalid command.
 /// The end of the help text, with the lessons.
 fn after_help() -> String {
     let mut help = format!("{AFTER_HELP}\nLessons:\n");
-    for topic in LESSONS.chunk_by(|a, b| a.topic == b.topic) {
-        help += &format!("\n  {}\n", topic[0].topic);
-        for lesson in topic {
+    for Chapter { lessons, .. } in chapters() {
+        help += &format!("\n  {}\n", lessons[0].topic);
+        for lesson in lessons {
             help += &format!("    {:<32} {}\n", lesson.name, lesson.title());
         }
     }

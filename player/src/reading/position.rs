@@ -216,8 +216,7 @@ impl Player {
 
     /// Whether the scenario plays its solution, so that the reader didn't reach the goals.
     pub fn shows_solution(&self) -> bool {
-        let scenario = self.run.scenario();
-        scenario.solution() < scenario.lines.len()
+        self.run.scenario().has_solution()
     }
 
     fn hints(&self) -> impl Iterator<Item = &Text> {

@@ -134,10 +134,11 @@ fn entry(lesson: &'static Lesson, names_chapter: bool, player: &Player, on: &Cal
     let open = map::open_or_resume(lesson, player);
     let current = (player.lesson() == Some(lesson.name)).then_some("true");
     let (is_done, is_task) = (player.progress.has_done(lesson), lesson.is_task());
-    let about = match () {
-        () if is_done => Some(lesson.known()),
+    let about = if is_done {
+        Some(lesson.known())
+    } else {
         // What a lesson for beginners teaches would answer its question.
-        () => (!lesson.is_basic()).then(|| lesson.about().to_owned()),
+        (!lesson.is_basic()).then(|| lesson.about().to_owned())
     };
     html! {
         <li key={lesson.name} class={classes!(is_done.then_some("done"), is_task.then_some("hands-on"))} aria-current={current}>

@@ -90,10 +90,11 @@ fn chapter_card(chapter: Chapter, progress: &LearningProgress, on: &Callback<Com
 
 /// A segment for each lesson of a chapter, filled if it is finished, and dark if it was left.
 pub(super) fn bar(chapter: Chapter, progress: &LearningProgress) -> Html {
+    let left = progress.left();
     html! {
         <span class="segments" aria-hidden="true">
             for lesson in chapter.lessons {
-                <i class={classes!(progress.has_done(lesson).then_some("full"), (progress.left() == Some(lesson)).then_some("begun"))} />
+                <i class={classes!(progress.has_done(lesson).then_some("full"), (left == Some(lesson)).then_some("begun"))} />
             }
         </span>
     }
