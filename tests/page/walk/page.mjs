@@ -210,6 +210,8 @@ export function installWatch({ walk, seed, isBeginner }) {
     /** Waits until the browser has shown what was done, and returns what is wrong; null if nothing is. */
     async look(longestMs) {
       await window.testClock.pass(1);
+      // Otherwise the next step would depend on how fast a part arrives, and a seed wouldn't decide the walk.
+      while (all(".coming").length) await new Promise((resolve) => setTimeout(resolve, 5));
       await new Promise((resolve) => {
         realFrame(resolve);
         // The browser makes no frames for a window that it takes for hidden.

@@ -140,6 +140,9 @@ class Chromium extends Visitor {
   }
 
   async resize(width, height) {
+    // A presentation fills the screen, and such a window can't be resized.
+    const { windowId } = await this.#devtools.send("Browser.getWindowForTarget");
+    await this.#devtools.send("Browser.setWindowBounds", { windowId, bounds: { windowState: "normal" } });
     await this.#page.setViewportSize({ width, height });
     return true;
   }
