@@ -77,13 +77,15 @@ pub enum Focus {
     Control(&'static str),
     /// The open panel, or its search field.
     Panel,
+    /// The open tab of the drawer.
+    Drawer,
     /// The possible answers to the open question.
     Answers,
-    /// The heading of the library.
+    /// The heading of the library, or its search field if it has nothing else.
     Library,
     /// The current step of the lesson.
     Lesson,
-    /// What beginners can do next; with all tools, the lesson.
+    /// What the visitor can do next, or the heading of a page without a cluster.
     Turn,
 }
 

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use crate::imports::circle;
 
 /// What is in `src/features` besides the features.
-const NO_FEATURES: [&str; 6] = ["locks", "page", "parts", "prelude", "shared", "tests"];
+const NO_FEATURES: [&str; 7] = ["locks", "page", "parts", "prelude", "routes", "shared", "tests"];
 
 /// The code of each part of a folder, without tests, comments and texts. Words and signs are separated by spaces.
 fn parts(folder: &str) -> BTreeMap<String, String> {

@@ -20,7 +20,7 @@ export function holdEvents(root, place) {
     if (!place.contains(event.target)) return;
     event.stopImmediatePropagation();
     // The browser would leave the page.
-    if (event.type === "submit") event.preventDefault();
+    if (event.type === "submit" || (event.type === "click" && event.target.closest("a[data-control]"))) event.preventDefault();
     if (KEPT.includes(event.type)) keep(event);
   };
   for (const type of HELD) root.addEventListener(type, hold, { capture: true, signal: over.signal });
@@ -42,7 +42,7 @@ export function holdEvents(root, place) {
     over.abort();
     for (const { event, target, value } of kept) {
       if (target && value !== undefined) target.value = value;
-      (target || place.querySelector(".app")).dispatchEvent(new event.constructor(event.type, event));
+      (target?.isConnected ? target : place.querySelector(".app")).dispatchEvent(new event.constructor(event.type, event));
       // What one event changes is visible before the next one.
       await new Promise((resolve) => setTimeout(resolve));
     }

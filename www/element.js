@@ -12,9 +12,9 @@
 //   locks apply.
 
 import { holdEvents } from "./early.js";
-import { followViews } from "./history.js";
 import { giveBack, handOnWheel, isSecondClick, keepKey, outliveTranslation } from "./manners.js";
 import { baseSheet, button, choices, element, linkLine, loading, paragraph, poster, preformatted, save, screen, without } from "./screens.js";
+import { followRoutes, pathIn } from "./site.js";
 import { watchSight, whenNear } from "./sight.js";
 
 const PANIC = "raft-playground-panic";
@@ -49,7 +49,7 @@ const ADAPTABLE = ["speed", "panels", "controls"];
 const TEXT = ':scope > script[type="text/raft"]';
 /** The settings that are also properties; `lang` exists on every element. A test compares them with the program. */
 const SETTINGS = [
-  "seed", "servers", "speed", "load", "paused", "scenario", "for", "answers", "autoplay", "present", "panels", "controls", "theme", "start",
+  "seed", "servers", "speed", "load", "paused", "scenario", "at", "for", "answers", "autoplay", "present", "panels", "controls", "theme", "start",
   "pin", "link", "write", "plan",
 ];
 
@@ -101,6 +101,10 @@ function elementClass(program, createWorker, sheet, panels, tools) {
     #stopWatching = null;
     #stopTranslating = null;
     #stopFollowing = null;
+    /** The top folder of the site, if each place has a folder in it (xtask/src/pages.rs). */
+    #folder;
+    /** The settings in the address when the playground started. The address changes with the place. */
+    #search = "";
     /** Write Raft, if that is what the element shows: see write/view.js. */
     #writing = null;
     /** The session and the settings when the element was removed from the page. */
@@ -236,6 +240,8 @@ function elementClass(program, createWorker, sheet, panels, tools) {
       // An element that is only moved keeps its playground.
       if (this.#gone) return;
       for (const name of [...SETTINGS, "loading", "page"]) takeOver(this, name);
+      this.#folder ??= this.dataset.root && new URL(this.dataset.root, location.href).href;
+      this.#readAddress();
       this.#listen();
       if (this.#isParsed) Promise.resolve(parsed()).then(() => giveBack(this));
       this.#wait();
@@ -295,7 +301,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
       for (const type of ACTS) this.#root.addEventListener(type, () => this.#keepBefore(), { signal, capture: true });
       this.#root.addEventListener(RELOAD, () => this.#reload(), { signal, capture: true });
       this.#root.addEventListener("keydown", keepKey, { signal });
-      this.#root.addEventListener("click", (event) => isSecondClick(event) && event.stopImmediatePropagation(), { signal, capture: true });
+      this.#root.addEventListener("click", (event) => isSecondClick(event) && swallow(event), { signal, capture: true });
       // Typing in here must not change a form on the host page.
       this.#root.addEventListener("input", stop, { signal });
       if (!this.#ownsAddress) {
@@ -346,6 +352,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
     /** `open` opens what was there before, or what a link leads to. */
     #start(seed, open) {
       this.#stop();
+      this.#readAddress();
       const task = new URLSearchParams(this.#query(["write"])).get("write");
       const coming = task === null ? this.#begin(seed, open) : this.#beginWriting(task);
       this.#coming = coming;
@@ -373,7 +380,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
         this.#root.adoptedStyleSheets = [baseSheet(), ...styles];
         const focused = this.#root.activeElement;
         const picture = early?.picture.isConnected ? early : null;
-        const place = this.#mount(loaded, again, seed, picture?.ms ?? 0);
+        const place = this.#mount(loaded, again, seed);
         await this.#arrived(open?.(this.#playground), place);
         await this.#drawn(run, place);
         if (run !== this.#run) return this.#instead();
@@ -389,7 +396,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
       if (run !== this.#run) return this.#instead();
       this.#isReady = true;
       this.#held = null;
-      this.#followViews();
+      this.#followRoutes();
       await held.repeat();
       const untold = this.#untold;
       this.#untold = null;
@@ -439,13 +446,31 @@ function elementClass(program, createWorker, sheet, panels, tools) {
       return this.#writing?.servers.#wake();
     }
 
-    /** Only the start page has views to go back to. */
-    #followViews() {
-      if (!this.#ownsAddress || !this.hasAttribute("welcome") || window !== parent) return;
-      this.#stopFollowing = followViews(this.#root.querySelector(".mount"), {
+    #readAddress() {
+      const query = new URLSearchParams(location.search);
+      const path = pathIn(this.#folder);
+      if (path) query.set("at", path);
+      this.#search = String(query);
+    }
+
+    /** What comes before the path of a place in a link. Only the playground's own page in a window of its own is the site. */
+    get #site() {
+      if (!this.#ownsAddress || !this.hasAttribute("welcome") || window !== parent) return undefined;
+      return this.#folder ? this.#page : `${this.#page}?at=`;
+    }
+
+    #followRoutes() {
+      if (!this.#site) return;
+      this.#stopFollowing = followRoutes(this.#root.querySelector(".app"), {
+        root: this.#folder,
         now: () => this.#playground.session(),
         before: () => this.#before?.session,
         reopen: (session) => this.#playground.reopen(session, true),
+        go: (path) => {
+          this.#keepBefore();
+          this.#playground.go(path);
+        },
+        share: () => this.#playground.share(),
       });
     }
 
@@ -484,7 +509,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
       return this.#coming;
     }
 
-    #mount(loaded, again, seed, earlyMs) {
+    #mount(loaded, again, seed) {
       const place = element("div", { className: "mount", dir: "ltr" });
       this.#show(place);
       this.#wear();
@@ -509,7 +534,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
       this.#held = holdEvents(this.#root, place);
       this.#program = loaded;
       this.#lock(query);
-      this.#playground = loaded.mount(place, query, this.#text, this.#page, this.#ownsAddress, this.#welcomes, earlyMs, tell);
+      this.#playground = loaded.mount(place, query, this.#text, this.#page, this.#ownsAddress, this.#site, this.#welcomes, tell);
       this.#stopWatching = watchSight(this, place, (isSeen) => this.#playground?.show(isSeen));
       return place;
     }
@@ -528,7 +553,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
 
     /** Whether beginners are welcomed, because nothing else was asked for. */
     get #welcomes() {
-      return this.hasAttribute("welcome") && window === parent && !(this.#ownsAddress && (location.search.length > 1 || /^#r\d/.test(location.hash)));
+      return this.hasAttribute("welcome") && window === parent && !(this.#ownsAddress && (this.#search || /^#r\d/.test(location.hash)));
     }
 
     /** Waits for the first rendering. */
@@ -578,6 +603,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
     #wear() {
       const place = this.#root.querySelector(".mount");
       if (place) place.dataset.theme = new URLSearchParams(this.#query(["theme"])).get("theme") ?? "auto";
+      if (place && this.#site) document.documentElement.style.colorScheme = place.dataset.theme.replace("auto", "");
       if (place) this.#writing?.servers.setAttribute("theme", place.dataset.theme);
     }
 
@@ -597,7 +623,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
 
     /** The page that links lead to: the author's choice, or this page if it opens links; empty if unknown. */
     get #page() {
-      const page = this.page ? element("a", { href: this.page }).href : this.#ownsAddress ? location.href : PAGE;
+      const page = this.page ? element("a", { href: this.page }).href : this.#ownsAddress ? this.#folder || location.href : PAGE;
       return page.split(/[?#]/, 1)[0];
     }
 
@@ -667,7 +693,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
 
     /** The attributes, and the settings in the address of the page, which take precedence. */
     #query(settings, seed) {
-      const query = new URLSearchParams(this.#ownsAddress ? location.search : "");
+      const query = new URLSearchParams(this.#ownsAddress ? this.#search : "");
       // The allowed origins are not a setting of the playground: see frame.js.
       query.delete("origin");
       for (const name of settings) {
@@ -813,6 +839,11 @@ function textIn(value) {
 }
 
 const stop = (event) => event.stopPropagation();
+
+function swallow(event) {
+  event.stopImmediatePropagation();
+  event.preventDefault();
+}
 
 /** Whether the element is in a form, even across shadow roots. */
 function isInForm(element) {

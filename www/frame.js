@@ -181,7 +181,7 @@ function wantedHeight(element) {
   const root = element.shadowRoot;
   const { width } = element.getBoundingClientRect();
   const bars = [...root.querySelectorAll(".top, .bottom")].reduce((sum, bar) => sum + bar.offsetHeight, 0);
-  const isPictureAlone = root.querySelector(".stage") && !root.querySelector(".side");
+  const isPictureAlone = root.querySelector(".stage") && !root.querySelector(".drawer, .logs, .way");
   const wish = isPictureAlone ? bars + Math.min(PICTURE, width * 0.75) : WHOLE;
   return Math.round(Math.min(HIGHEST, Math.max(LOWEST, wish)));
 }

@@ -66,8 +66,6 @@ async function copy(text, button) {
 
 async function choose() {
   show("choose");
-  // Only for lecturers: students would lose their link.
-  by("home").href = "./";
   const [{ lessons, review }, { NAMES, taskOf }] = await Promise.all([loadProgram(), import("./write/view.js")]);
   const all = [...lessons(), ...NAMES.flatMap((name) => ["Write Raft", WRITE + name, taskOf(name).title])];
   for (let at = 0; at < all.length; at += 3) {
@@ -139,12 +137,22 @@ async function present(settings) {
     if (!lesson) return;
     settings.set("present", number);
     history.replaceState(null, "", link(settings));
+    for (const [at, button] of [...agenda.children].entries()) button.ariaCurrent = at === number - 1 ? "step" : null;
     await playground.open(lesson.startsWith(OWN) ? await unpacked(lesson) : lesson);
   };
+  const agenda = made("nav", { className: "agenda", ariaLabel: "Lessons of this lecture" });
+  const all = (await loadProgram()).lessons();
+  for (const [at, lesson] of lessons.entries()) {
+    const title = lesson.startsWith(OWN) ? "Your own scenario" : (all[all.indexOf(lesson) + 1] ?? lesson);
+    const onclick = () => open(at + 1).then(() => playground.shadowRoot.querySelector(".app").focus());
+    const ariaCurrent = at + 1 === Number(settings.get("present")) ? "step" : null;
+    agenda.append(made("button", { type: "button", ariaCurrent, onclick }, `${at + 1}. ${title}`));
+  }
+  document.title = "Lecture · Raft Playground";
   playground.addEventListener("next", () => open(Number(settings.get("present")) + 1));
   playground.addEventListener("ready", () => playground.state.scenario ?? open(Number(settings.get("present"))), { once: true });
   document.body.className = "present";
-  document.body.replaceChildren(playground);
+  document.querySelector("main").replaceChildren(made("h1", {}, "Lecture"), agenda, playground);
 }
 
 // ── For students ──

@@ -77,6 +77,8 @@ export type RaftPlaygroundMoment =
 export interface RaftPlaygroundSettings {
   /** The name of the lesson to open, or the text of a scenario. */
   scenario: string | null;
+  /** The place of the site to open, such as `learn/` or `tools/world/`. */
+  at: string | null;
   /** A student's number, for lessons as homework. */
   for: string | null;
   /** The student's first answers before an interruption, from an `answer` event. */

@@ -34,8 +34,9 @@ try {
 function make() {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
+  const places = readFileSync(join(repository, "www/routes.txt"), "utf8").match(/^\w+/gm);
   for (const name of readdirSync(dist)) {
-    if (!LEFT_OUT.test(name)) cpSync(join(dist, name), join(folder, name), { recursive: true });
+    if (!LEFT_OUT.test(name) && !places.includes(name)) cpSync(join(dist, name), join(folder, name), { recursive: true });
   }
   // Each version of the package has its own files, and bundlers name them.
   const inner = join(folder, versionOf(folder));
@@ -43,8 +44,8 @@ function make() {
   rmSync(join(inner, "lessons"), { recursive: true });
   for (const name of readdirSync(inner)) renameSync(join(inner, name), join(folder, name));
   rmdirSync(inner);
-  for (const name of readdirSync(folder).filter((name) => /\.(js|html)$/.test(name))) {
-    writeFileSync(join(folder, name), unversioned(readFileSync(join(folder, name), "utf8")));
+  for (const name of readdirSync(folder, { recursive: true }).filter((name) => /\.(js|html)$/.test(name))) {
+    writeFileSync(join(folder, name), withoutPlaces(unversioned(readFileSync(join(folder, name), "utf8"))));
   }
   cpSync(lab, join(folder, "raft-lab"), { recursive: true });
   for (const [name, from] of Object.entries(OURS)) cpSync(join(repository, from), join(folder, name));
@@ -53,6 +54,11 @@ function make() {
   const files = readdirSync(folder, { recursive: true }).map((name) => statSync(join(folder, name))).filter((file) => file.isFile());
   const bytes = files.reduce((sum, { size }) => sum + size, 0);
   console.log(`${folder} is an npm package: ${files.length} files, ${bytes.toLocaleString("en")} bytes`);
+}
+
+/** The package has no folder for each place of the site (xtask/src/pages.rs), so its pages lead there with `?at=`. */
+function withoutPlaces(text) {
+  return text.replace(' data-root="./"', "").replace(/(\w+\/)" data-at="\1"/g, '?at=$1" data-at="$1"');
 }
 
 /** That of the repository, which npm reads when it installs from git, seen from within the package. */

@@ -42,7 +42,7 @@ export async function oneFile(dist, files, modules) {
   page = replace(page, /(?=<\/body>)/, `${rest.join("\n")}\n`);
   // The frame of the sandbox inherits the policy.
   page = replace(page, /(?<=http-equiv="Content-Security-Policy"\s+content=")[^"]*/, policy(page + text("write/frame.html")));
-  const left = page.replace(/<(script|style|template)\b[^]*?<\/\1>/g, "").match(/\b(src|href)="(?!data:|#|https:)[^"]*"/);
+  const left = page.replace(/<(script|style|template)\b[^]*?<\/\1>/g, "").match(/\b(src|href)="(?!data:|#|\?|https:)[^"]*"/);
   if (left) throw new Error(`index.html has ${left[0]}, which the single file can't include.`);
   return page;
 }

@@ -18,6 +18,7 @@ const ENTRIES = [
   "host.js",
   "files.js",
   "worker.js",
+  "header.js",
   "homework.js",
   "check.js",
   "write/view.js",

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use experiment::Experiment;
-use raft::Duration;
 use scenario::Scenario;
 use sim::Setup;
 
@@ -14,15 +13,6 @@ use crate::playback::Motion;
 use crate::reading::{OpenScenario, Reading};
 use crate::run::{fresh, start_of};
 use crate::selection::Selected;
-
-/// What the visitor returns to after a lesson.
-#[derive(Default)]
-pub(crate) struct SavedFreePlay {
-    /// The setup of free play.
-    pub(crate) setup: Option<Setup>,
-    /// How often clients will send requests automatically, once the visitor has all tools.
-    pub(crate) load_interval: Option<Duration>,
-}
 
 impl Player {
     /// Starts another run. The selected server stays selected if there is one with its number.
@@ -76,7 +66,7 @@ impl Player {
             Err(error) => return self.notify(error.to_string()),
         };
         if !self.has_scenario() {
-            self.begin.setup = Some(self.world().setup().clone());
+            self.free_setup = Some(self.world().setup().clone());
         }
         let before = self.reading.text().cloned();
         match opened {

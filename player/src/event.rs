@@ -12,8 +12,6 @@ pub enum PlayerEvent {
     RunBegan,
     /// A scenario was opened. Before, the open one had this text.
     Opened(Option<Rc<str>>),
-    /// The visitor has chosen a lesson or a question.
-    LessonChosen,
     /// A session is open. These are the lines of its view.
     Reopened(SessionSource, Vec<String>),
     /// The cursor has arrived at another moment, without playing there.

@@ -36,13 +36,6 @@ impl Player {
         }
     }
 
-    /// Plays for any length of time, to continue from the moment that a picture shows.
-    pub fn catch_up(&mut self, elapsed_us: u64) {
-        if self.is_playing() && 0 < elapsed_us {
-            self.advance_playback(elapsed_us, &mut |_| {});
-        }
-    }
-
     fn advance_playback(&mut self, elapsed_us: u64, on_step: &mut dyn FnMut(&Experiment)) {
         self.caption.tick(elapsed_us);
         self.playback.time_passes = Some(false);

@@ -18,7 +18,6 @@ use crate::Player;
 use crate::progress::ReviewItem;
 
 pub use open::parse_lesson_or_text;
-pub use scenes::ClickAction;
 
 /// The reader's state that outlives a lesson.
 #[derive(Default)]

@@ -79,12 +79,12 @@ pub use commits::Commits;
 pub use coursework::link_homework;
 pub use event::{Dropped, PlayerEvent, SessionSource, StatementResult};
 pub use host_requests::{HostRequest, StatementError, read_statement};
-pub use lesson::{ClickAction, parse_lesson_or_text};
+pub use lesson::parse_lesson_or_text;
 pub use notices::{Notice, Notices};
 pub use opening::{FileChunk, IncomingLog, OpenLog, WrongDecision, broken_guarantee, mistakes, taken_over};
 pub use playback::Speed;
 pub use progress::{LearningProgress, ReviewItem, Reviews, TestRecord};
-pub use reading::{ANSWER_FIRST, ANSWER_SEPARATOR, Prompt, Quiz, QuizStage, Reading};
+pub use reading::{ANSWER_FIRST, ANSWER_SEPARATOR, Named, Prompt, Quiz, QuizStage, Reading};
 pub use refusal::{LOCKED, Unavailable};
 pub use request::NextRequest;
 pub use run::fresh;
@@ -104,12 +104,12 @@ pub struct Player {
     start: Moment,
     /// The changes of the latest step.
     pub changed: Changed,
-    /// How much the visitor sees.
+    /// What the visitor sees.
     pub scene: Scene,
     /// Whether a class watches.
     pub is_presenting: bool,
-    /// Whether the steps of a lesson are visible. Otherwise it asks no questions.
-    pub shows_steps: bool,
+    /// What is visible of a lesson.
+    pub shows: LessonParts,
     /// The server or message that the visitor looks at.
     pub selection: Option<Selected>,
     /// The entry that the visitor looks at.
@@ -128,7 +128,8 @@ pub struct Player {
     pub reading: Reading,
     /// What the visitor has learned.
     pub progress: LearningProgress,
-    begin: begin::SavedFreePlay,
+    /// The setup of free play, which the visitor returns to after a lesson.
+    free_setup: Option<Setup>,
     branches: Option<Box<BranchComparison>>,
     lesson: lesson::Learner,
     opening: opening::LoadState,
@@ -139,6 +140,15 @@ pub struct Player {
     events: Vec<PlayerEvent>,
 }
 
+/// The parts of a lesson that a page shows.
+#[derive(Clone, Copy)]
+pub struct LessonParts {
+    /// Its steps. Without them, it asks no questions.
+    pub steps: bool,
+    /// Its description, with which it then opens instead of its first step. That may give answers away.
+    pub description: bool,
+}
+
 impl Player {
     /// A new cluster, paused shortly before its first event.
     pub fn new(setup: Setup) -> Player {
@@ -147,7 +157,7 @@ impl Player {
             start: run.moment(),
             run,
             runs: 0,
-            shows_steps: true,
+            shows: LessonParts { steps: true, description: false },
             is_presenting: false,
             selection: None,
             cell: None,
@@ -163,7 +173,7 @@ impl Player {
             spotlight: Default::default(),
             reading: Default::default(),
             progress: Default::default(),
-            begin: Default::default(),
+            free_setup: None,
             lesson: Default::default(),
             opening: Default::default(),
             host_requests: Default::default(),

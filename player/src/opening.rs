@@ -137,7 +137,6 @@ impl Player {
             Some(warning) => self.inform(&warning),
             // The sender's note says more.
             None if source.is_restore() || notices < self.notices.count() => {}
-            None if self.is_simple() => self.inform("You opened a shared moment"),
             None => self.inform(OPENED),
         }
         // A playground that returns has already started there.
@@ -181,4 +180,4 @@ fn version_warning(source: SessionSource, skipped: &[(Time, Instruction)]) -> St
 /// A longer list would fill the screen.
 const MAX_LISTED: usize = 3;
 
-const OPENED: &str = "You opened a shared moment. Press play, or go back to the start";
+const OPENED: &str = "You opened a shared moment";

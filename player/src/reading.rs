@@ -1,6 +1,7 @@
 //! The open scenario, the position in it, and the answers to its questions.
 
 mod completion;
+mod named;
 mod position;
 mod questions;
 mod text;
@@ -21,6 +22,7 @@ use crate::undo::Undo;
 
 pub use completion::ANSWER_SEPARATOR;
 pub(crate) use completion::SHOWN;
+pub use named::Named;
 pub use position::Prompt;
 pub use questions::ANSWER_FIRST;
 
@@ -54,8 +56,6 @@ pub(crate) enum Phase {
 
     /// It waits while the visitor tries a question with a cluster of their own.
     Trying(Box<SuspendedLesson>),
-    /// It is over, and the visitor plays on with its cluster.
-    FreePlay,
 }
 
 /// A scenario as it was opened.
@@ -112,11 +112,6 @@ impl Reading {
     /// The number that the reader is typing as an answer.
     pub fn typed_answer(&self) -> &str {
         &self.answers.typed
-    }
-
-    /// Whether the visitor plays freely with the lesson's cluster.
-    pub(crate) fn is_free_play(&self) -> bool {
-        matches!(self.phase, Phase::Trying(_) | Phase::FreePlay)
     }
 
     /// The text of the open scenario.

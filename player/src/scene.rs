@@ -1,6 +1,6 @@
-//! How much of the page is visible.
+//! What the page is about.
 
-/// How much of the page is visible.
+/// What the page is about.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum Scene {
     /// What Raft is for, and where to begin.
@@ -14,10 +14,8 @@ pub enum Scene {
     /// A cluster that is planned.
     Plan,
     /// A lesson, or a cluster to play with.
-    Simple,
-    /// All tools.
     #[default]
-    Full,
+    Frame,
 }
 
 /// Visitors who aren't new to Raft.
@@ -37,7 +35,7 @@ impl Audience {
 }
 
 impl Scene {
-    /// Its name in a session and in the preferences.
+    /// Its name in a session.
     pub fn name(self) -> &'static str {
         match self {
             Scene::Welcome => "welcome",
@@ -47,15 +45,13 @@ impl Scene {
             Scene::For(Audience::Lecturers) => "lecturers",
             Scene::Incident => "incident",
             Scene::Plan => "plan",
-            Scene::Simple => "simple",
-            Scene::Full => "full",
+            Scene::Frame => "simple",
         }
     }
 
     /// The one with this name.
     pub fn named(name: &str) -> Option<Scene> {
-        let others =
-            [Scene::Welcome, Scene::Lessons, Scene::Incident, Scene::Plan, Scene::Simple, Scene::Full];
+        let others = [Scene::Welcome, Scene::Lessons, Scene::Incident, Scene::Plan, Scene::Frame];
         others.into_iter().chain(Audience::ALL.map(Scene::For)).find(|scene| scene.name() == name)
     }
 

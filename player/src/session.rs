@@ -16,8 +16,6 @@ use crate::servers::all_servers;
 /// The maximum number of characters in the sender's note.
 pub const MAX_NOTE_LENGTH: usize = 200;
 
-const SIMPLE: &str = "simple";
-
 impl Player {
     /// The session as text, for links, files and reloads. `view` has the lines that the player's views add; see
     /// [`PlayerEvent::Reopened`].
@@ -39,15 +37,9 @@ impl Player {
         view.extend(self.lesson().map(|name| format!("lesson {name}")));
         view.extend(self.current_stop().map(|step| format!("step {step}")));
         view.extend(self.is_presenting.then(|| "presents".to_owned()));
-        view.extend((self.scene != Scene::Full).then(|| format!("scene {}", self.scene.name())));
+        view.extend((self.scene != Scene::Frame).then(|| format!("scene {}", self.scene.name())));
         let text = Session::of(self.lesson_run(), view)?.to_string();
         if text.len() <= Session::MAX_BYTES { Ok(text) } else { Err(SessionError::TooLong) }
-    }
-
-    /// The additional lines of a link: the sender's note, and whether the sender had no tools.
-    pub fn link_view_lines(&self, note: &str) -> Vec<String> {
-        let note = Some(note.trim()).filter(|note| !note.is_empty()).map(|note| format!("note {note}"));
-        note.into_iter().chain((self.scene == Scene::Simple).then(|| SIMPLE.to_owned())).collect()
     }
 
     /// The lesson that the text of a session names. [`Player::restore_view`] compares the run with that lesson's text.
@@ -63,9 +55,9 @@ impl Player {
     /// Restores the view from the lines of a session. Unknown lines are ignored, because the view does not change the run.
     pub fn restore_view(&mut self, lines: Vec<String>, source: SessionSource) {
         // A shared moment opens paused, so that the reader can see it. A host page names its panels itself.
-        let is_simple = source != SessionSource::Page && lines.iter().any(|line| line == SIMPLE);
+        let has_scene = source != SessionSource::Page && lines.iter().any(|line| line.starts_with("scene "));
         (self.selection, self.playback.motion) = (None, Motion::Paused);
-        self.scene = Scene::Full;
+        self.scene = Scene::Frame;
         self.is_presenting &= !source.is_restore();
         for line in &lines {
             match line.split_once(' ').unwrap_or((line, "")) {
@@ -88,7 +80,7 @@ impl Player {
                     let note: String = note.chars().take(MAX_NOTE_LENGTH).collect();
                     self.show_sender_note(format!("The sender writes: “{note}”"));
                 }
-                _ if !source.is_restore() && !is_simple => {}
+                _ if !source.is_restore() && !has_scene => {}
                 ("lesson", name) => self.recognize_lesson(name),
                 ("step", step) => self.select_stop(step.parse().unwrap_or_default()),
                 ("scene", name) => self.scene = Scene::named(name).unwrap_or_default(),

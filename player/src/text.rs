@@ -25,17 +25,11 @@ pub fn seconds(at: Time) -> String {
 pub fn sentence(item: &Item) -> Option<Sentence> {
     let mut sentence = item.sentence()?;
     if let News::Happened(event) = &item.news
-        && let EventKind::Acted(action) = &event.kind
+        && let EventKind::Acted(_) = &event.kind
         && !item.is_of_log
         && !item.is_scripted
     {
-        match action {
-            // The page also does this by itself, when a beginner gets all tools.
-            sim::Action::Set(sim::Setting::LoadInterval(Some(interval))) => {
-                sentence.headline = format!("A client now sends a request every {} ms", interval.as_millis());
-            }
-            _ => sentence.detail = ["You did this.", &sentence.detail].join(" ").trim_end().to_owned(),
-        }
+        sentence.detail = ["You did this.", &sentence.detail].join(" ").trim_end().to_owned();
     }
     Some(sentence)
 }

@@ -12,7 +12,6 @@ use crate::features::prelude::*;
 
 pub use command::Command;
 pub(crate) use completion_code::code;
-pub(crate) use step::{has_pager, pager};
 
 /// Begins the line of the preferences that has the unfinished lesson.
 const LEFT: &str = "lesson ";
@@ -45,10 +44,6 @@ impl Feature for State {
         }
     }
 
-    fn tick(&mut self, _: u64, player: &mut Player, screen: &mut Screen) {
-        record_lesson(player, screen);
-    }
-
     fn preferences(&self, player: &Player, _: &Screen, lines: &mut Vec<String>) {
         lines.extend(player.progress.left().map(|lesson| format!("{LEFT}{}", lesson.name)));
     }
@@ -61,10 +56,11 @@ impl Feature for State {
     }
 }
 
-/// Remembers the open lesson for *Continue*. One that a link opens is there before the page knows that it has an address.
+/// Remembers the open lesson for *Continue*.
 fn record_lesson(player: &mut Player, screen: &mut Screen) {
     // A lesson in a course page or in homework isn't a place in our course.
-    if let Some(lesson) = player.current_lesson().filter(|_| screen.has_address && player.student().is_none())
+    if let Some(lesson) =
+        player.current_lesson().filter(|_| screen.location.site.is_some() && player.student().is_none())
     {
         screen.preferences.has_changed |= player.progress.record_opened(lesson);
     }

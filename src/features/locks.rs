@@ -17,8 +17,10 @@ use sim::{
 };
 
 use crate::features::shared::allowed::{Allowed, locked};
+use crate::features::shared::context::ViewContext;
 use crate::features::shared::dial::WorldSetting;
 use crate::features::shared::need::Need;
+use crate::features::shared::screen::Detail;
 use crate::features::{
     Command, Part, clients, cluster, evidence, members, message, scenarios, server, stage, time, world,
 };
@@ -86,6 +88,15 @@ impl Allowed {
         let mut lines = scenario.lines.iter().filter(|_| !is_known);
         let in_lines = || lines.find_map(|line| self.first_missing(&of_statement(&line.statement)));
         self.first_missing(&of_setup(&scenario.setup, setups)).or_else(in_lines)
+    }
+}
+
+impl ViewContext<'_> {
+    /// The ids of the controls that the solution of the open task uses; `None` if the visitor is to have all of them.
+    pub(crate) fn controls_of_task(&self) -> Option<Vec<&'static str>> {
+        let solution = self.player.solution();
+        let is_limited = !solution.is_empty() && self.screen.detail(self.player) != Detail::Tools;
+        is_limited.then(|| solution.iter().flat_map(of_statement).flatten().collect())
     }
 }
 

@@ -39,9 +39,7 @@ impl Feature for State {
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "logs",
     shows: "log and state machine of each server",
-    tab: "Logs",
     control: crate::control::button("open-logs", "Logs", "Logs").help("Show the logs of all servers"),
-    is_wide: false,
     pane: Pane::new(Follows::Events, |cx, on| {
         let table = Rc::new(Table::new(&cx.for_feature(), cx.extent));
         html! { <Logs {table} entry={entry::entry(cx.player, on)} {on} /> }.into()

@@ -33,6 +33,7 @@ impl Page {
         let screen = &mut page.screen;
         (screen.panels, screen.tab, screen.allowed) =
             (options.panels, options.panels.first_tab(), options.controls.clone());
+        screen.shows_tools = options.names_panels;
         // The author sees the errors.
         if let Some(text) =
             options.text.as_ref().filter(|text| !is_open && screen.can_edit() && Scenario::is_meant(text))
@@ -41,6 +42,10 @@ impl Page {
         }
         if let Some(form) = &options.plan {
             screen.then(plan::Command::Open(form.clone()));
+        }
+        if let Some(route) = options.route.filter(|_| options.scenario.is_none()) {
+            page.welcome();
+            page.screen.then(route.command());
         }
         page.change(|_| {});
         page
@@ -66,10 +71,26 @@ impl Page {
                 (why == Unavailable::Message(ANSWER_FIRST)).then_some(SideEffect::Focus(Focus::Answers)),
             );
         } else {
+            let (is_action, events) = (is_action(&command), self.world().events());
             self.update_for_page(command, out);
+            if is_action && events < self.world().events() {
+                self.show_consequences(out);
+            }
         }
         if !is_idle {
             self.player.drop_notices(notice_count);
+        }
+    }
+
+    /// After an action of the visitor on the cluster, the menu gets out of the way. Time runs if no lesson goes on.
+    fn show_consequences(&mut self, out: &mut Vec<SideEffect>) {
+        let has_tools = self.screen.detail(self) == Detail::Tools;
+        if let Some(server) = self.selected_server().filter(|_| !has_tools) {
+            self.player.deselect();
+            out.push(SideEffect::Focus(Focus::On(Selected::Server(server))));
+        }
+        if self.is_hands_on_task() || !has_tools && self.has_scenario() && !self.has_next_step() {
+            self.change(|player| player.set_playing(true));
         }
     }
 
@@ -89,7 +110,10 @@ impl Page {
         if has_ended || self.is_holding() && self.features.loading.missing.is_empty() {
             self.release(out);
         }
-        if scene.is_list() && !self.scene.is_list() {
+        if scene != Scene::Frame
+            && self.scene == Scene::Frame
+            && self.screen.effects.iter().all(|effect| !matches!(effect, SideEffect::Focus(_)))
+        {
             // All of the page is new, so a screen reader would read nothing of it.
             self.screen.focus(Focus::Lesson);
         }
@@ -169,14 +193,10 @@ impl Page {
         }
     }
 
-    /// Chooses the scene for a visit without settings: the welcome on the first visit, and later the one used last.
+    /// Shows the start page, for a visit without settings.
     pub fn welcome(&mut self) {
-        // Free play has no place for the questions that are due.
-        let hides_reviews =
-            |scene: &Scene| *scene == Scene::Simple && !self.progress.reviews.due().is_empty();
-        let scene =
-            self.features.look.last_scene.filter(|scene| !hides_reviews(scene)).unwrap_or(Scene::Welcome);
-        self.change(|player| player.welcome(scene));
+        let setup = self.world().setup().clone();
+        self.change(|player| player.welcome(&setup));
     }
 
     /// Whether the page needs frames.
@@ -198,12 +218,12 @@ impl Page {
         self.screen.session(self)
     }
 
-    /// Where the focus goes if its element is gone: from a message that has arrived to its receiver, for beginners to what they
-    /// can do next, otherwise to the playground.
+    /// Where the focus goes if its element is gone: from a message that has arrived to its receiver, with tools to the
+    /// playground, and otherwise to what the visitor can do next.
     pub fn focus_after_loss(&self) -> Focus {
         match self.features.message.focus_next {
             Some(server) => Focus::On(Selected::Server(server)),
-            None if self.scene == Scene::Full => Focus::Root,
+            None if self.screen.detail(self) == Detail::Tools => Focus::Root,
             None => Focus::Turn,
         }
     }
@@ -216,7 +236,8 @@ impl Page {
     /// Whether a command is available at the moment.
     pub fn availability(&self, command: &Command) -> Availability {
         let control = command.control();
-        let is_hidden = control.panel.is_some_and(|panel| !self.screen.visible(self).has(panel));
+        let is_hidden =
+            control.panel.is_some_and(|panel| self.is_presenting || !self.screen.panels.has(panel));
         if is_hidden || self.screen.allowed.missing(control).is_some() {
             Availability::Hidden
         } else {
@@ -235,6 +256,11 @@ impl Page {
         };
         (command, refusal)
     }
+}
+
+/// Whether a command may act on the cluster.
+fn is_action(command: &Command) -> bool {
+    matches!(command, Command::Server(_) | Command::Stage(_) | Command::Message(_) | Command::Cluster(_))
 }
 
 /// Whether a command is sent without an action of the visitor, so that notices stay.

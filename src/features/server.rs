@@ -1,5 +1,6 @@
 //! The selected server.
 
+mod actions;
 mod card;
 mod command;
 mod followers;

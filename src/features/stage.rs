@@ -12,6 +12,7 @@ mod inputs;
 mod islands;
 mod legend;
 mod links;
+mod menu;
 mod message;
 mod pad;
 mod picture;
@@ -19,6 +20,7 @@ pub(crate) mod plain;
 mod ring;
 mod server;
 mod shape;
+pub(crate) mod state;
 mod tools;
 mod traces;
 mod traffic;
@@ -30,10 +32,11 @@ use crate::features::prelude::*;
 
 use traffic::Traffic;
 
-pub(crate) use bar::task_tools;
+pub(crate) use bar::toolbar;
 pub(crate) use beside::{beside, name_of_shown};
 pub use command::Command;
 pub(crate) use legend::symbols;
+pub(crate) use menu::beside_server;
 pub(crate) use picture::PANE;
 
 /// The state of the stage: the tool, the chosen link and the recent traffic.
@@ -44,6 +47,8 @@ pub struct State {
     /// The chosen link, with the lower number first.
     pub(super) link: Option<(ServerId, ServerId)>,
     traffic: Traffic,
+    /// The size of the picture in pixels, once the browser has measured it.
+    size: Option<(u32, u32)>,
     /// The message that the visitor dropped last, and on which branch.
     dropped: Option<(Dropped, BranchId)>,
 }
@@ -59,7 +64,7 @@ pub enum Tool {
 
 impl Feature for State {
     fn begin_run(&mut self) {
-        *self = State::default();
+        *self = State { size: self.size, ..State::default() };
     }
 
     fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, _: &mut Screen) {

@@ -11,10 +11,8 @@ pub use command::Command;
 pub(super) const PANEL: PanelEntry = PanelEntry {
     name: "why",
     shows: "events and their reasons",
-    tab: "Reasons",
-    control: crate::control::button("open-why", "Why", "What happened, and why")
+    control: crate::control::button("open-why", "Events", "What happened, and why")
         .help("Explain what happened"),
-    is_wide: false,
     pane: Pane::new(Follows::Events, |cx, on| panel::why(&cx.for_feature(), on).into())
         .unless(Player::waits_for_answer),
 };

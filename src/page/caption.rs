@@ -4,32 +4,9 @@ use player::Commits;
 use player::servers::{is_any_cut, sides};
 use sim::Status;
 
-use crate::features::lesson::step::{has_words, lesson};
 use crate::features::prelude::*;
-use crate::page::simple;
 use crate::ui::memo;
 use crate::words::{Explained, marked};
-
-/// The area above the stage: the caption or the current step of a lesson, with its announcements.
-pub(crate) fn caption(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    html! {
-        <div class="caption">
-            if cx.player.is_simple() {
-                { simple::sentence(cx) }
-            } else if has_words(cx.player) {
-                { lesson(&cx.for_feature(), on) }
-            } else {
-                { latest(cx) }
-            }
-            // For beginners, the events have too many technical words.
-            if cx.player.is_plain() {
-                { simple::spoken(cx.player) }
-            } else if !cx.player.has_guests() {
-                { spoken(cx.player) }
-            }
-        </div>
-    }
-}
 
 /// The announcements for screen readers.
 pub(crate) fn spoken(player: &Player) -> Html {
@@ -59,7 +36,7 @@ fn number(number: u64) -> String {
 }
 
 /// The latest event. If the list of events has it already, how things stand instead.
-fn latest(cx: &ViewContext) -> Html {
+pub(super) fn latest(cx: &ViewContext) -> Html {
     let (headline, detail) = match cx.player.headline() {
         // The reason stands beside the learner's code.
         _ if cx.player.has_guests() => match cx.player.mistaken_guest() {
@@ -110,7 +87,7 @@ fn committed(run: &Experiment) -> String {
 fn draw((headline, detail): &(String, String)) -> Html {
     html! {
         <Explained>
-            <p class="headline" data-caption="">{ headline }</p>
+            <div class="headline" data-caption="">{ headline }</div>
             <p class="detail">{ marked(detail) }</p>
         </Explained>
     }
@@ -134,17 +111,14 @@ fn beginning(servers: usize) -> (String, String) {
 mod tests {
     use super::*;
     use crate::features::shared::options::Options;
-    use crate::features::{Page, look, stage, time};
+    use crate::features::{Page, stage, time};
 
     #[test]
-    fn the_first_words_with_all_tools_are_about_the_cluster() {
-        let mut page = Page::new(&Options::parse("load=250").0, 198, Vec::new());
+    fn the_first_words_with_the_tools_are_about_the_cluster() {
+        let mut page = Page::new(&Options::default(), 198, Vec::new());
         page.welcome();
-        page.update(look::Command::Show(Scene::Full), &mut Vec::new());
         let text = |page: &Page| <[String; 2]>::from(status(&page.run)).join(". ");
         assert_eq!(text(&page), "S1 leads term 1. One entry is committed.");
-        let event = page.headline().expect("the load has begun");
-        assert_eq!((&*event.headline, &*event.detail), ("A client now sends a request every 250 ms", ""));
         page.act(sim::Action::Server(ServerId::new(1), sim::ServerAction::Crash));
         assert_eq!(text(&page), "There is no leader. S1 has crashed. One entry is committed.");
     }

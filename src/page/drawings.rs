@@ -10,8 +10,9 @@
 //! - Hidden panels are not rendered, which saves time in every frame.
 
 use experiment::Landmark;
+use player::Named;
 
-use super::{header, timeline, tray};
+use super::{bar, timeline, tray};
 use crate::features::prelude::*;
 use crate::features::shared::classes::Extent;
 use crate::features::shared::pane::Drawing;
@@ -47,7 +48,7 @@ impl PaneSlot {
             PaneSlot::Stage => return Some(("stage", stage::PANE)),
             PaneSlot::Logs => of(Tab::Logs),
             PaneSlot::Timeline => ("tape", timeline::PANE),
-            PaneSlot::Header => ("header", header::PANE),
+            PaneSlot::Header => ("header", bar::PANE),
             PaneSlot::Card => ("card", tray::PANE),
             PaneSlot::Panel => of(Some(cx.screen.open_panel()).filter(|tab| *tab != Tab::Logs)?),
         };
@@ -76,7 +77,8 @@ struct CachedPane {
 /// What a pane that doesn't follow the time depends on.
 #[derive(PartialEq)]
 enum PaneStamp {
-    Events(u64),
+    /// The number of events, and what the current step names.
+    Events(u64, Named),
     /// The latest action, the latest line of the scenario, and whether there is an entry.
     Actions([Option<Moment>; 2], bool),
 }
@@ -87,7 +89,7 @@ fn stamp(follows: Follows, player: &Player) -> Option<PaneStamp> {
 
     match follows {
         Follows::Time => None,
-        Follows::Events => Some(PaneStamp::Events(player.world().events())),
+        Follows::Events => Some(PaneStamp::Events(player.world().events(), player.named())),
         Follows::Actions => Some(PaneStamp::Actions(last(), player.has_entry())),
     }
 }

@@ -45,7 +45,7 @@ const OPPOSITES: [(&[&str], &[&str]); 11] = [
     (&["No client has sent a request yet."], &["asks to set", "Linearizable so far"]),
     (&["Client answers are no longer checked."], &["✓ Linearizability"]),
     (&["It can't go on alone.", "nothing new can be stored"], &[" is safe"]),
-    (&["All servers have crashed."], &["Press to crash it", ", leader,"]),
+    (&["All servers have crashed."], &[", leader,"]),
     (&["is broken"], &["will be broken at"]),
 ];
 
@@ -68,25 +68,29 @@ fn leader_in(text: &str) -> Option<&str> {
     (name == "none" || name.starts_with('S')).then_some(name)
 }
 
-/// The values of each server, and whether it runs, as beginners see them: *S3, crashed, x=7. Press to restart it*.
-fn stored(texts: &[String]) -> Vec<(&str, bool)> {
-    let labels = texts.iter().filter(|text| text.contains(". Press to "));
-    labels.map(|text| (&**text, !text.contains(", crashed"))).collect()
+/// The values of each server, and whether it runs, as beginners see them.
+fn stored(page: &Page) -> Vec<(String, bool)> {
+    let values = |host| {
+        stage::plain::values(page.world(), host, false).into_iter().map(|value| value.text + " ").collect()
+    };
+    page.world().hosts().iter().map(|host| (values(host), host.server().is_some())).collect()
 }
 
 /// Whether what beginners read about a value fits the servers that they see.
-fn fits(sentence: &str, servers: &[(&str, bool)]) -> bool {
+fn fits(sentence: &str, servers: &[(String, bool)]) -> bool {
     let has = |value: &str| servers.iter().filter(|(label, _)| label.contains(value)).count();
     let runs = || servers.iter().filter(|(_, runs)| *runs);
     if let Some(value) = between(sentence, " still have ", ".") {
         return runs().all(|(label, _)| label.contains(value));
     }
-    if let Some(value) = between(sentence, " servers have ", ".").filter(|_| sentence.starts_with("All ")) {
+    if let Some(value) = between(sentence, " servers have ", ".")
+        .filter(|value| sentence.starts_with("All ") && *value != "crashed")
+    {
         return has(value) == servers.len();
     }
     let safe =
         sentence.split_once(" is safe").map(|(before, _)| before.rsplit(' ').next().unwrap_or_default());
-    safe.is_none_or(|value| servers.len() < 2 * has(value))
+    safe.filter(|value| value.parse::<u64>().is_err()).is_none_or(|value| servers.len() < 2 * has(value))
 }
 
 /// What was found in many pictures of the page.
@@ -123,7 +127,7 @@ impl Found {
             let claims: Vec<&String> = texts.iter().filter(|text| leader_in(text).is_some()).collect();
             self.note(OPPOSITES.len(), format!("{when}, who leads? {claims:?}"));
         }
-        let servers = stored(&texts);
+        let servers = if page.has_scenario() { Vec::new() } else { stored(page) };
         if let Some(wrong) = texts.iter().find(|text| !servers.is_empty() && !fits(text, &servers)) {
             self.note(OPPOSITES.len() + 2, format!("{when}, the page says “{wrong}” of {servers:?}"));
         }
@@ -191,7 +195,7 @@ fn any(dice: &mut Dice, page: &Page) -> TestAction {
             branches::Command::GoTo(branches[dice.roll(branches.len())].id(), None).into()
         }
         16 => TestAction::World(sim::Action::Set(Setting::Flaw(Flaw::ALL[dice.roll(Flaw::ALL.len())], true))),
-        17 => look::Command::Show([Scene::Simple, Scene::Full][dice.roll(2)]).into(),
+        17 => [look::Command::HideTools, look::Command::ShowTools][dice.roll(2)].clone().into(),
         18 => evidence::Command::ExplainLatest.into(),
         _ => {
             let index = Some(raft::LogIndex(1 + dice.roll(3) as u64));
@@ -236,8 +240,8 @@ fn crash_all(found: &mut Found) {
     for number in 1..=5 {
         let server = ServerId::new(number);
         act(&mut page, TestAction::World(sim::Action::Server(server, ServerAction::Crash)));
-        for scene in [Scene::Simple, Scene::Full] {
-            act(&mut page, Command::Look(look::Command::Show(scene)));
+        for scene in [look::Command::Play, look::Command::ShowTools] {
+            act(&mut page, scene.clone());
             found.look(&page, &format!("{scene:?}, after {server} has crashed"));
         }
     }
@@ -247,7 +251,7 @@ fn crash_all(found: &mut Found) {
 fn look_into(found: &mut Found) {
     let mut page = cluster(5);
     act(&mut page, Command::Lesson(lesson::Command::Open("disk-forgotten-vote")));
-    act(&mut page, Command::Look(look::Command::Show(Scene::Full)));
+    act(&mut page, Command::Look(look::Command::ShowTools));
     while !page.is_over() {
         page.update_for_page(Command::Time(time::Command::NextEvent), &mut Vec::new());
     }
@@ -307,7 +311,7 @@ fn read_lessons(found: &mut Found) {
     for (index, (name, text)) in lessons.chain(mine.map(|text| (text, text))).enumerate() {
         let mut page = cluster(5);
         act(&mut page, Command::Lesson(lesson::Command::OpenText(text.to_owned())));
-        act(&mut page, Command::Look(look::Command::Show(Scene::Full)));
+        act(&mut page, Command::Look(look::Command::ShowTools));
         while !page.is_over() {
             page.update_for_page(Command::Time(time::Command::NextEvent), &mut Vec::new());
         }
@@ -340,7 +344,7 @@ fn no_step_of_a_lesson_is_on_the_page_before_the_reader_comes_to_it() {
     for name in ["election-first", "log-next-index", "election-higher-term"] {
         let mut page = cluster(5);
         act(&mut page, Command::Lesson(lesson::Command::Open(name)));
-        act(&mut page, Command::Look(look::Command::Show(Scene::Full)));
+        act(&mut page, Command::Look(look::Command::ShowTools));
         loop {
             let read = page.sentence().map_or(0, |index| index + 1);
             let later: Vec<String> =

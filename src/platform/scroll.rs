@@ -6,19 +6,18 @@ use web_sys::{Element, HtmlElement};
 use crate::platform::find;
 
 /// Scrolls to the first match of a selector within its parent. Unlike the browser's own `scrollIntoView`,
-/// it never scrolls the host page. True if the element is hidden by the style sheet, but the strip is not.
-pub(crate) fn show(root: &HtmlElement, selector: &str) -> bool {
+/// it never scrolls the host page.
+pub(crate) fn show(root: &HtmlElement, selector: &str) {
     let Some(found) = find::<HtmlElement>(root, selector) else {
-        return false;
+        return;
     };
     let Some(strip) = found.parent_element() else {
-        return false;
+        return;
     };
     let (ours, space) = (found.get_bounding_client_rect(), strip.get_bounding_client_rect());
     let past_end = (ours.right() - space.right()).max(0.0);
     let before_start = (space.left() - ours.left()).max(0.0);
     strip.set_scroll_left(strip.scroll_left() + (past_end - before_start) as i32);
-    found.offset_width() == 0 && strip.client_width() != 0
 }
 
 /// Scrolls a panel up or down until all matches of a selector are visible, or at least the first one.

@@ -91,16 +91,6 @@ pub(crate) fn Slider(SliderProps { entry, at, last, format, on }: &SliderProps) 
     }
 }
 
-/// An input for an exact value, without a slider.
-pub(crate) fn entry(entry: &InputView, on: &Callback<SliderInput>) -> Html {
-    html! {
-        <div class="dial" data-dial={entry.id.clone()}>
-            <label for={entry.id.clone()}>{ &entry.name }</label>
-            { exact(entry, &entry.text, on) }
-        </div>
-    }
-}
-
 fn exact(InputView { id, label, error, .. }: &InputView, text: &str, on: &Callback<SliderInput>) -> Html {
     let error_id = format!("{id}-error");
     let oninput = on.reform(|event: InputEvent| SliderInput::Typed(input_value(event)));

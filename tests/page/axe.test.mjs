@@ -1,7 +1,7 @@
 // Accessibility checks with axe.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { aLeader, axeFindings, drawn, holds, inShare, look, ONLY_COLOURS, shows, start } from "./visit.mjs";
+import { aLeader, axeFindings, drawn, holds, inShare, look, ONLY_COLOURS, openLesson, shows, start, unfoldWorld } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -24,30 +24,28 @@ const click = (page, control) =>
 
 /** The part of the page that changes when something is opened. Without a name here, it is the whole page. */
 const PART = {
-  "the logs": ".side",
-  "an event and its causes": ".side",
-  "why not": ".side",
-  "the space–time diagram, and a selected arrow": ".side",
-  "an invalid value in the World panel": ".side",
-  "the Cluster panel": ".side",
-  "the Clients panel": ".side",
-  "a follower's card, with all actions": ".columns",
+  "an event and its causes": ".drawer",
+  "why not": ".drawer",
+  "the space–time diagram, and a selected arrow": ".drawer",
+  "an invalid value in the World panel": ".drawer",
+  "the Cluster panel": ".drawer",
+  "the Clients panel": ".drawer",
+  "a follower's card, with all actions": ".frame",
   "the leader's card": ".tray",
-  "a message's card": ".columns",
-  "a selected tool": ".stage",
+  "a message's card": ".frame",
+  "a selected tool": ".main",
   "a partition": ".stage",
   "the Share dialog": "dialog",
   "the Embed dialog, with an invalid start": "dialog",
   "the help": "dialog",
-  "the console, with results and suggestions": ".side",
-  "the library, and a step of a lesson": ".columns",
-  "a scenario with a mistake": ".side",
+  "the console, with results and suggestions": ".drawer",
+  "a step of a lesson": ".frame",
+  "a scenario with a mistake": ".drawer",
 };
 
 /** Everything that can be open, with the steps that open it. */
 const OPEN = {
   "the page as it opens": async () => {},
-  "the logs": (page) => click(page, "open-logs"),
   "an event and its causes": async (page) => {
     await click(page, "open-why");
     await page.locator(".sentences [data-number], .sentences li").first().click();
@@ -65,6 +63,7 @@ const OPEN = {
   },
   "an invalid value in the World panel": async (page) => {
     await page.keyboard.press("W");
+    await unfoldWorld(page);
     await page.locator("#loss").fill("a lot");
     await page.locator("#loss").press("Enter");
     await page.locator("#loss-error").waitFor();
@@ -136,14 +135,13 @@ const OPEN = {
     await page.locator('[data-field="statement"]').fill("crash S");
     await page.locator(".console [role=option]").first().waitFor();
   },
-  "the library, and a step of a lesson": async (page) => {
-    await click(page, "play-lesson");
+  "a step of a lesson": async (page) => {
+    await openLesson(page, "log-figure-7");
     await click(page, "next-sentence");
     await page.locator(".lesson").waitFor();
   },
   "a scenario with a mistake": async (page) => {
     await page.keyboard.press("O");
-    await page.locator('.side [data-control="show-text"]').click();
     await page.locator("textarea").fill("title Mine\nserfers 3\n");
     await page.locator(".errors").waitFor();
   },

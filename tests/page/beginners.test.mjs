@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { focused, installEars } from "./ears.mjs";
-import { holds, look, newPage, pass, ready, shows, start, state } from "./visit.mjs";
+import { control, holds, look, named, newPage, onServer, pass, ready, shows, start, state } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -35,7 +35,7 @@ async function tabTo(page, name) {
 }
 
 const wayForward = (page) => page.getByRole("button", { name: "Next", exact: true });
-const question = (page) => look(page, (root) => root.querySelector(".stage:has(.quiz) .asked")?.textContent.trim());
+const question = (page) => look(page, (root) => root.querySelector(".asks .asked")?.textContent.trim());
 
 test("who listens hears each question before the answer, then the explanation, and what there is to remember", async () => {
   const { page, errors, close } = await visit("");
@@ -46,8 +46,8 @@ test("who listens hears each question before the answer, then the explanation, a
     const { scenario } = await state(page);
     assert.equal(heard.length, 1, `${scenario.name} begins with ${heard}`);
     for (let asked = await question(page); !heard.some((words) => words.includes("You now know")); asked = await question(page)) {
-      const passed = await tabTo(page, asked ? /^(That x is 7|Not in this election|0|1|2|S1|S1's client|Number)$/ : /^(Next|S\d.*crash it)$/);
-      assert.ok(passed.every((name) => !/^S\d,/.test(name) || scenario.name === "basics-8-your-turn"), `only what does something: ${passed}`);
+      const passed = await tabTo(page, asked ? /^(That x is 7|Not in this election|0|1|2|S1|S1's client|Number)$/ : /^(Next|Show me how)$/);
+      assert.ok(!passed.some((name) => /^S\d,/.test(name)), `the picture isn't in the way: ${passed}`);
       if ((await focused(page)).role === "textbox") await page.keyboard.type("2");
       await page.keyboard.press("Enter");
       heard = await settle(page);
@@ -64,16 +64,16 @@ test("who listens hears each question before the answer, then the explanation, a
     await page.keyboard.press("Enter");
     heard = await settle(page);
   }
-  await tabTo(page, /^Start: /);
+  await tabTo(page, /^Continue/);
   await page.keyboard.press("Enter");
   await settle(page);
-  assert.equal((await state(page)).scenario.name, "election-first", "the first one that isn't finished");
+  assert.equal((await state(page)).scenario.name, "basics-8-your-turn", "a task that was only watched isn't finished");
   assert.deepEqual(errors, []);
   await close();
 });
 
 for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
-  test(`Next is always at the same place, which stays empty at a question and at the end, at ${viewport.width} px`, async () => {
+  test(`the main button is always at the same place, and waits at a question, at ${viewport.width} px`, async () => {
     const { page, errors, close } = await visit("?scenario=basics-2-majority", { viewport });
     const forward = wayForward(page);
     const place = await forward.boundingBox();
@@ -83,13 +83,13 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
       await forward.click();
       await settle(page);
       if (await question(page)) {
-        assert.equal(await forward.count(), 0, "an answer is never where Next was");
+        assert.equal(await forward.getAttribute("aria-disabled"), "true");
         await page.getByRole("button", { name: "3", exact: true }).click();
         await settle(page);
       }
     }
-    assert.equal(await forward.count(), 0);
-    await page.getByRole("button", { name: "Next lesson" }).click();
+    assert.deepEqual(await named(page, "Next lesson").boundingBox(), place);
+    await named(page, "Next lesson").click();
     await holds(page, ({ scenario }) => scenario.name === "basics-3-leader");
     assert.deepEqual(await forward.boundingBox(), place, "in the next lesson, too");
     assert.deepEqual(errors, []);
@@ -112,10 +112,8 @@ test("a double click counts once, so that nobody skips a question, a sentence or
     }
     read.push((await state(page)).scenario.sentence);
   }
-  assert.deepEqual(read, [1, 2, 3, 4, 5, 5], "each sentence, and the end");
-  await page.locator('.onward [data-control="let-me-play"]').click();
-  await page.locator("[data-server='2']").dblclick();
-  await holds(page, ({ servers }) => !servers[1].running);
+  assert.deepEqual(read, [2, 3, 4, 5, 5], "each sentence, and the end");
+  assert.equal((await state(page)).scenario.name, "basics-1-crash");
   assert.deepEqual(errors, []);
   await close();
 });
@@ -133,7 +131,7 @@ test("after a wrong answer, the visitor tries it as long as they like, and the l
   await button("Try it").click();
   const told = () => look(page, (root) => root.querySelector(".turn > .told").innerText);
   assert.match(await told(), /✓ 2\s+✕ 3[^]*Not quite\.\s+You said: 3\. The answer: 2\./);
-  for (const server of [1, 2, 3]) await page.locator(`[data-server='${server}']`).click();
+  for (const server of [1, 2, 3]) await onServer(page, server, "crash");
   const { now_us } = await state(page);
   await pass(page, 2_000);
   assert.equal((await state(page)).now_us, now_us, "time is left to the visitor");
@@ -154,6 +152,7 @@ test("a link that is cut by accident doesn't end a lesson", async () => {
     else await page.keyboard.press("PageDown");
     await settle(page);
   };
+  await control(page, "all-tools").click();
   await next();
   for (const link of ["1-2", "1-3"]) await page.locator(`[data-link='${link}']`).dispatchEvent("click");
   await holds(page, ({ cut }) => cut.length === 4);
@@ -161,7 +160,7 @@ test("a link that is cut by accident doesn't end a lesson", async () => {
   for (let steps = 0; steps < 16; steps += 1) await next();
   const { cut, scenario } = await state(page);
   assert.deepEqual([cut, scenario.over, scenario.failures], [[], true, []]);
-  await page.locator(".lesson", { hasText: "You predicted 0 of 1 answers." }).waitFor();
+  await page.locator(".guide", { hasText: "You predicted 0 of 1 answers." }).waitFor();
   assert.deepEqual(errors, []);
   await close();
 });

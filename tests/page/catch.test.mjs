@@ -21,8 +21,7 @@ async function choose(page, name) {
 
 test("a visitor catches a bug with the keyboard, sees both runs, and finds the test again after a reload", async () => {
   const { page, errors, close } = await open("?seed=1&panels=all");
-  await page.getByRole("tab", { name: "Scenario" }).press("Enter");
-  await choose(page, "Catch the bug");
+  await page.getByRole("tab", { name: "Catch the bug" }).press("Enter");
   await choose(page, "The forgotten vote");
   const text = page.getByRole("textbox", { name: "Your test" });
   await text.focus();
@@ -41,8 +40,7 @@ test("a visitor catches a bug with the keyboard, sees both runs, and finds the t
   await page.locator(".catch .errors").getByText("line 3").waitFor();
 
   await page.reload();
-  await page.getByRole("tab", { name: "Scenario" }).click();
-  await choose(page, "Catch the bug");
+  await page.getByRole("tab", { name: "Catch the bug" }).click();
   await page.getByText("1 of 25 caught").waitFor();
   assert.deepEqual(errors, []);
   await close();
@@ -50,8 +48,7 @@ test("a visitor catches a bug with the keyboard, sees both runs, and finds the t
 
 test("tests for all bugs in one text make a completion code that the lecturer can check", async () => {
   const { page, errors, close } = await open("?seed=1&panels=all");
-  await page.getByRole("tab", { name: "Scenario" }).click();
-  await choose(page, "Catch the bug");
+  await page.getByRole("tab", { name: "Catch the bug" }).click();
   await choose(page, "One text for all");
   await page.getByRole("textbox", { name: "Your test" }).fill(`title Votes survive\n${TEST}`);
   await choose(page, "Check all");

@@ -1,7 +1,7 @@
 // The Clients panel: requests, answers, and whether the answers are linearizable.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { aLeader, axeFindings, chooseLesson, holds, shows, start, state } from "./visit.mjs";
+import { aLeader, axeFindings, holds, openLesson, shows, start, state } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -57,8 +57,7 @@ test("a bar describes its operation, leads to its moment, and the arrow keys mov
 
 test("a violation of linearizability is explained by the contradicting answers", async () => {
   const { page, errors, close } = await open("?seed=1&paused");
-  await page.keyboard.press("O");
-  await chooseLesson(page, "read-stale");
+  await openLesson(page, "read-stale");
   await page.keyboard.press("G");
   await page.locator(".linearizable", { hasText: "No client has sent a request yet." }).waitFor();
   await page.keyboard.press("v");

@@ -122,7 +122,7 @@ for (const [path, moments] of Object.entries(MOMENTS)) {
       await untilHolds(page, id, first);
       assert.equal(await answers(page, id), 0, "no answer is given away");
       const hasLogs = await page.locator(`#${id}`).getAttribute("panels").then((panels) => panels.includes("logs"));
-      assert.equal(await page.locator(`#${id} .side`).count(), hasLogs ? 1 : 0, "the logs are shown only if the page asks for them");
+      assert.equal(await page.locator(`#${id} .logs`).count(), hasLogs ? 1 : 0, "the logs are shown only if the page asks for them");
       for (const [words, condition, shown] of acts) {
         if (condition) assert.ok(!(await holds(page, id, condition)) || words === "remove the randomness", `before “${words}”`);
         await section(page, id).getByRole("button", { name: words, exact: true }).first().click();

@@ -67,7 +67,7 @@ test("the preview shows all choices, and each of the four formats opens the same
   const { page, errors, close } = await openDialog("?scenario=election-leader-crash&speed=1/20", 120);
   const { digest } = await state(page);
   await preview(page, isAt, digest);
-  await menu(page, "panels").selectOption({ index: 1 });
+  await menu(page, "panels").selectOption("Cluster and explanations");
   await preview(page, (element) => !element.shadowRoot.querySelector('.top') && element.shadowRoot.querySelector('[data-control=play]'));
   await check(page, "server").check();
   await menu(page, "size").selectOption({ index: 2 });
@@ -185,7 +185,7 @@ test("events of the preview do not reach the host page", async () => {
       document.addEventListener(type, () => window.told.push(type));
     }
   });
-  await menu(page, "panels").selectOption({ index: 2 });
+  await menu(page, "panels").selectOption("Cluster and playback");
   await preview(page, (element) => element.getAttribute('panels') === 'transport');
   await page.locator('.preview [data-control="next-event"]').first().click();
   await preview(page, (element) => element.state.events === 21);

@@ -82,7 +82,7 @@ test("what happened can be traced back to the event that decided it, also in the
   const before = (await state(page)).now_us;
   await control(page, "to-decision").click();
   await holds(page, ({ now_us }, before) => now_us < before, before);
-  assert.equal(await page.locator('.words [data-control="open-why"]').getAttribute("aria-pressed"), "true");
+  assert.equal(await page.locator('[data-control="open-why"]').getAttribute("aria-selected"), "true");
   assert.deepEqual(errors, []);
   await close();
 });

@@ -38,8 +38,8 @@ test("contradicting logs are reported with their line", async () => {
   await holds(page, (state) => state.scenario.over);
   const { scenario, violations } = await state(page);
   assert.deepEqual([scenario.failures, violations], [[], []]);
-  await page.locator(".said", { hasText: "⚠ S1 and S2 can't both have these logs" }).waitFor();
-  await page.locator(".said button", { hasText: "line 3" }).click();
+  await page.locator(".guide", { hasText: "⚠ S1 and S2 can't both have these logs" }).waitFor();
+  await page.locator(".guide button", { hasText: "line 3" }).click();
   await page.locator(".errors", { hasText: "line 3 S1 and S2 can't both have these logs" }).waitFor();
   assert.deepEqual(errors, []);
   await close();

@@ -1,7 +1,7 @@
 // A rule is switched off: the violation, its evidence, and the replay without the flaw, with the keyboard alone.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { aLeader, holds, look, shows, start, state } from "./visit.mjs";
+import { aLeader, holds, look, shows, start, state, unfoldWorld } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -12,7 +12,7 @@ const focused = (page) =>
 /** Switches a flaw on in the World panel, with Tab and Space. */
 async function switchOn(page, flaw) {
   await page.keyboard.press("W");
-  await page.locator(".flaws").waitFor();
+  await unfoldWorld(page);
   await page.locator(".options input").first().focus();
   for (let tabs = 0; (await focused(page)) !== flaw; tabs++) {
     assert.ok(tabs < 60, `Tab reaches ${flaw}`);
@@ -71,7 +71,7 @@ test("without a rule a guarantee is broken, its evidence is shown, and the repla
   assert.equal(await card.count(), 0);
   await page.keyboard.press("b");
   await page.locator(".compare").waitFor();
-  assert.match(await page.locator(".side .panel").innerText(), /without commit-without-quorum/);
+  assert.match(await page.locator(".drawer .panel").innerText(), /without commit-without-quorum/);
   assert.deepEqual(errors, []);
   await close();
 });
@@ -104,6 +104,7 @@ test("an option explains what it needs, or restarts the run", async () => {
   await holds(page, (state) => state.servers.some((server) => 1 < server.commit_index));
   await page.keyboard.press("Space");
   await page.keyboard.press("W");
+  await unfoldWorld(page);
   const option = (name) => page.locator(`[data-option="${name}"]`);
   assert.match(await option("lease-reads").innerText(), /needs leader-stickiness/);
   await option("lease-reads").locator("input").click({ force: true });

@@ -1,7 +1,7 @@
 // Keyboard focus: it follows what is opened and closed, and keys reach what the visitor sees.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { aLeader, control, holds, look, shows, start, state } from "./visit.mjs";
+import { aLeader, control, holds, look, shows, start, state, unfoldWorld } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -41,10 +41,6 @@ test("an open dialog keeps its keys, and closing it returns the focus to where i
   await page.locator(".help").waitFor({ state: "detached" });
 
   // Panels that are opened with a key or a menu get the focus, so that a screen reader announces them.
-  await page.keyboard.press("O");
-  await page.keyboard.type("c3");
-  assert.equal(await page.locator(".search input").inputValue(), "c3");
-  await control(page, "open-why").click();
   await page.keyboard.press("w");
   assert.equal(await focused(page), "panel");
   assert.deepEqual(errors, []);
@@ -71,7 +67,7 @@ const controlValues = (page) =>
 
 /** What can be clicked, by the panel or the server that shows it. The space–time diagram keeps the arrow keys. */
 const CLICKED = {
-  "open-world": ['[data-flaw="vote-twice"] .says', '[data-dial="loss"] [type="range"]', "summary", '[data-control="lossy"]'],
+  "open-world": ['[data-flaw="vote-twice"] .says', '[data-dial="loss"] [type="range"]', ".load summary", '[data-control="lossy"]'],
   "open-space-time": ['[data-control="strip-zoom-in"]'],
   "open-why": ['[type="checkbox"]', '[data-chip="S2"]', ".sentences li >> nth=2"],
   2: [".card summary", '.card [data-control="pause-server"]', '.card [data-control="close"]'],
@@ -87,6 +83,7 @@ test("after a click on any control, Space plays and the arrow keys step", async 
       for (const key of ["Escape", "End"]) await page.keyboard.press(key);
       if (place.length === 1) await page.keyboard.press(place);
       else if (place) await control(page, place).click();
+      if (place === "open-world") await unfoldWorld(page);
       const one = page.locator(place.startsWith("open") ? `.panel >> ${selector}` : selector).first();
       await one.scrollIntoViewIfNeeded();
       await one.click();
@@ -112,6 +109,7 @@ test("a menu that was opened with the pointer and closed without a choice leaves
 test("who reaches a switch, a slider or a menu with the keyboard can use it, and other keys still work", async () => {
   const { page, errors, close } = await open("?seed=1&paused");
   await page.keyboard.press("W");
+  await unfoldWorld(page);
   const isOn = (selector) => page.locator(selector).isChecked();
   const flaw = '[data-flaw="vote-twice"] input';
   await page.locator(flaw).focus();
@@ -186,8 +184,6 @@ test("Escape leaves a text field, and what was typed stays", async () => {
   await page.keyboard.press("Escape");
   assert.equal(await page.locator(".console [role=option]").count(), 0, "Escape does one thing at a time");
   await leaves(page.locator('[data-field="statement"]'), "sh S1");
-  await page.keyboard.press("O");
-  await leaves(page.locator(".search input"), "figure 8");
   await page.keyboard.press("2");
   const request = page.getByRole("textbox", { name: "Request" });
   await request.fill("");
@@ -196,6 +192,7 @@ test("Escape leaves a text field, and what was typed stays", async () => {
 
   // Settings take effect when they are left, so Escape restores them.
   await page.keyboard.press("W");
+  await unfoldWorld(page);
   await page.locator("#loss").click();
   await page.keyboard.type("5");
   await page.keyboard.press("Escape");
@@ -293,18 +290,6 @@ test("after choosing a speed with the pointer, Space plays and the arrow keys st
   await page.keyboard.press("ArrowRight");
   const { speed: now, events } = await state(page);
   assert.deepEqual([now, events], [chosen, 1]);
-  assert.deepEqual(errors, []);
-  await close();
-});
-
-test("the logs of a lesson leave a tab selected, and the focus on it", async () => {
-  const { page, errors, close } = await open("?scenario=election-first&panels=caption+why+logs+scenario");
-  await page.keyboard.press("O");
-  await control(page, "open-logs").focus();
-  for (const key of ["Enter", "PageDown"]) await page.keyboard.press(key);
-  await holds(page, (state) => state.scenario.sentence === 2);
-  assert.equal(await page.locator('[role="tab"][aria-selected="true"]:visible').count(), 1);
-  assert.equal(await focused(page), "open-why");
   assert.deepEqual(errors, []);
   await close();
 });

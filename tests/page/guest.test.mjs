@@ -101,7 +101,7 @@ test("it keeps working after a machine translation", async () => {
 });
 
 test("the wheel scrolls the host page until the visitor has clicked into the playground", async () => {
-  const { page, errors, close } = await openPage(`${tall(300)}${playground("seed=3 speed=1 load=250")}${tall(3000)}`);
+  const { page, errors, close } = await openPage(`${tall(300)}${playground("seed=3 speed=1 load=250 panels=all")}${tall(3000)}`);
   await allThere(page);
   await page.evaluate(async () => {
     for (let i = 0; i < 6; i += 1) await document.querySelector("raft-playground").run("wait 1s");
@@ -216,9 +216,9 @@ test("in a narrow box stepping, speed and time are available, whatever style the
   await page.emulateMedia({ forcedColors: "active", colorScheme: "dark" });
   const colours = await look(page, (root) => {
     const colour = (part, name) => getComputedStyle(root.querySelector(part))[name];
-    return [colour(".server .name", "fill"), colour(".server .name", "stroke"), colour(".msg .box", "stroke"), colour(".msg .box", "fill")];
+    return [colour(".server:not(.leader) .name", "fill"), colour(".msg .box", "stroke"), colour(".msg .box", "fill")];
   });
-  assert.deepEqual(colours, ["rgb(255, 255, 255)", "rgb(0, 0, 0)", "rgb(255, 255, 255)", "rgb(0, 0, 0)"]);
+  assert.deepEqual(colours, ["rgb(255, 255, 255)", "rgb(255, 255, 255)", "rgb(0, 0, 0)"]);
 
   const devtools = await context.newCDPSession(page);
   await devtools.send("Page.enable");

@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { after, test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { installRuler } from "./layout.mjs";
-import { ONLY_COLOURS, axeFindings, chooseFile, control, holds, notice, saved, start } from "./visit.mjs";
+import { axeFindings, chooseFile, control, holds, named, notice, ONLY_COLOURS, saved, start } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -49,7 +49,7 @@ test("I run a cluster leads to Open logs, where one file says which others to ad
   const { page, close } = await open("", { firstVisit: true });
   const [one, two, three] = filesOf("etcd-json-quorum-lost");
   await control(page, "for-operators").click();
-  await page.getByRole("button", { name: "Open logs" }).click();
+  await named(page, "Open logs").click();
   await chooseFile(page, two, () => page.getByRole("button", { name: "Open logs" }).click());
   await page.getByText("Add the logs of node-1 and node-3").waitFor();
   await chooseFile(page, [one, three], () => page.getByRole("button", { name: "Add logs" }).click());
@@ -79,7 +79,7 @@ test("a click on a failed election shows its refusals, its lines, and the cluste
 
 test("with the keyboard alone, a visitor goes through the events, watches a remedy, and comes back", async () => {
   const { page, errors, close } = await open("", { firstVisit: true });
-  const press = (name) => page.getByRole("button", { name }).press("Enter");
+  const press = (name) => page.getByRole("button", { name }).or(page.getByRole("link", { name })).press("Enter");
   for (const name of ["I run a cluster", "See an incident", "Show the next event", "Show the next event"]) await press(name);
   assert.match(await page.locator(".incident-proof p").innerText(), /^etcd-1 became leader in term 3 at 05:04:18/);
   await press("What would have prevented this?");

@@ -139,14 +139,14 @@ test("every shortcut in the help works", async () => {
 
   // What is shown.
   await press(page, ["b", "w"], "why not", () => true);
-  await shows('[data-control="open-why-not"][aria-pressed="true"]');
+  await shows('[data-control="open-why-not"][aria-selected="true"]');
   await page.keyboard.press(":");
   await shows('[data-field="statement"]:focus');
   await page.keyboard.type("?:c");
   await page.locator(".help").waitFor({ state: "detached" });
-  await page.getByRole("tab", { name: "Reasons" }).click();
+  await page.getByRole("tab", { name: "Events" }).click();
   await page.keyboard.press("G");
-  await shows('[data-control="open-clients"][aria-pressed="true"]');
+  await shows('[data-control="open-clients"][aria-selected="true"]');
   await page.keyboard.press("S");
   const span = (text) => page.locator(".strip-acts b", { hasText: text }).waitFor();
   await span("120 ms");
@@ -191,13 +191,12 @@ test("the focus is always visible, and never trapped", async () => {
   await close();
 });
 
-test("a button that becomes unavailable keeps the focus and gives the reason", async () => {
-  const { page, errors, close } = await open("course.html");
+test("a button that is unavailable can have the focus, and gives the reason", async () => {
+  const { page, errors, close } = await open("?seed=1");
   await page.locator("[data-server]").first().focus();
   await page.keyboard.press("Enter");
-  await page.locator('[data-control="crash"]').focus();
-  await page.keyboard.press("Enter");
-  await page.locator('[data-control="crash"][aria-disabled]').waitFor();
+  await page.keyboard.press("c");
+  await page.locator('.card [data-control="time-out"][aria-disabled]').focus();
   await page.keyboard.press("Enter");
   await page.getByText("S1 has crashed: restart it first").waitFor();
   await page.keyboard.press("c");

@@ -1,7 +1,7 @@
 // Runs in a page: goes through lessons step by step, and measures each screen. No time has to pass for a layout, so it
 // skips from step to step.
 
-/** Runs in the page, so it refers to nothing outside itself. `least` has the smallest letters and targets, in pixels. */
+/** Runs in the page, so it refers to nothing outside itself. `least` has the smallest letters, letters in the picture, targets and cells of the logs, in pixels. */
 export function installRuler(least) {
   const playground = document.querySelector("raft-playground");
   const root = playground.shadowRoot;
@@ -58,7 +58,7 @@ export function installRuler(least) {
     const isPressed = (target) => isSeen(target) && !target.closest(".rule") && getComputedStyle(target).pointerEvents !== "none";
     return found.filter(isPressed).map((target) => {
       // The whole entry of a list can be pressed.
-      const element = target.closest(":is(.lessons, .chapters, .audience) li") ?? target;
+      const element = target.closest(":is(.lessons, .chapters, .audience) li, .filters label") ?? target;
       const box = (element.querySelector(".halo, .hit") ?? element).getBoundingClientRect();
       return { element, box, name: nameOf(target) };
     });
@@ -75,16 +75,16 @@ export function installRuler(least) {
     return size(seen).every((length) => 4 < length) ? [{ x: (seen.left + seen.right) / 2, y: (seen.top + seen.bottom) / 2 }] : [];
   }
 
-  /** The blocks of the column with the words. A button without a surface begins where its word does. */
-  const BLOCKS = ".top.simple > :not(.grow), .audience h2, .sentence, .asked, .said-reply, .rule, .known, .state, .turn .hint, .quiz, .flawed, .logs h2, [data-control=previous-sentence]";
+  /** The blocks of the column with the words. */
+  const BLOCKS = ".guide :is(.lesson-top, .sentence, .asked, .said-reply, .known, .state, .hint, .quiz, .flawed)";
 
-  /** What is wrong with the screen, and its buttons. */
+  /** What is wrong with the screen. */
   function measure() {
     const faults = new Set();
     const [now, reachable] = [false, true].map((scrolled) => ((known) => (element) => frameOf(element, scrolled, known))(new Map()));
     const texts = lines();
     for (const { element, letters, box, name } of texts) {
-      if (letters < least.letters - 0.05) faults.add(`small letters: ${name}`);
+      if (letters < (element.closest("svg") ? (least.drawn ?? least.letters) : least.letters) - 0.05) faults.add(`small letters: ${name}`);
       const [[width, height], [wholeWidth, wholeHeight]] = [size(common(box, reachable(element))), size(box)];
       const isShortened = getComputedStyle(element.closest("td") ?? element).textOverflow === "ellipsis";
       if (!isShortened && (width < wholeWidth - 1.5 || height < wholeHeight - 1.5)) faults.add(`cut off: ${name}`);
@@ -92,9 +92,12 @@ export function installRuler(least) {
     const bodies = all(".server .body").map((element) => ({ element, box: element.getBoundingClientRect() }));
     const seen = texts.map((text) => ({ ...text, box: common(text.box, now(text.element)) }));
     const touch = (one, other) => size(common(one.box, other.box)).every((length) => 1.5 < length);
+    // A menu is in front of the cluster.
+    const isInMenu = ({ element }) => Boolean(element.closest(".popup"));
     seen.forEach((one, place) => {
-      for (const other of seen.slice(place + 1)) if (one.element !== other.element && touch(one, other)) faults.add(`text on text: ${one.name}, ${other.name}`);
-      if (!one.element.closest("svg") && bodies.some((body) => touch(one, { box: common(body.box, now(body.element)) }))) faults.add(`text on a server: ${one.name}`);
+      const others = seen.slice(place + 1).filter((other) => one.element !== other.element && isInMenu(one) === isInMenu(other));
+      for (const other of others) if (touch(one, other)) faults.add(`text on text: ${one.name}, ${other.name}`);
+      if (!one.element.closest("svg, .popup") && bodies.some((body) => touch(one, { box: common(body.box, now(body.element)) }))) faults.add(`text on a server: ${one.name}`);
     });
 
     const pressed = targets();
@@ -103,28 +106,52 @@ export function installRuler(least) {
       const wire = element.querySelector(".wire");
       const { strokeWidth, vectorEffect } = wire ? getComputedStyle(wire) : {};
       const smallest = wire ? parseFloat(strokeWidth) * (vectorEffect === "none" ? wire.getScreenCTM().a : 1) : Math.min(...size(box));
-      if (smallest < least.target - 0.1) faults.add(`small target: ${name}`);
+      if (smallest < (element.matches("td") ? (least.cell ?? least.target) : least.target) - 0.1) faults.add(`small target: ${name}`);
       const frame = now(element);
       const isInSight = ({ x, y }) => frame.left < x && x < frame.right && frame.top < y && y < frame.bottom;
-      const isOnTop = ({ x, y }) => element.contains(root.elementsFromPoint(x, y).find((hit) => !hit.closest(".msg")));
+      const isAside = (hit) => hit.closest(".msg") || (hit.closest(".popup") && element.closest("svg"));
+      const isOnTop = ({ x, y }) => element.contains(root.elementsFromPoint(x, y).find((hit) => !isAside(hit)));
       const points = pointsOf(target, frame);
       if (points.length && points.every(isInSight) && !points.some(isOnTop)) faults.add(`covered target: ${name}`);
     }
 
     const blocks = all(BLOCKS).filter((block) => isSeen(block) && block.textContent);
-    const edges = blocks.filter((block) => !block.matches(".top > *") || block === blocks[0]).map((block) => {
+    const edges = blocks.map((block) => {
       range.selectNodeContents(block);
       return { left: (block.matches(".quiz, .flawed") ? block : range).getBoundingClientRect().left, name: nameOf(block) };
     });
-    const column = edges.filter(({ left }) => left < innerWidth / 3);
-    for (const { left, name } of column) if (1.5 < Math.abs(left - column[0].left)) faults.add(`left edge: ${name}, ${column[0].name}`);
+    for (const { left, name } of edges) if (1.5 < Math.abs(left - edges[0].left)) faults.add(`left edge: ${name}, ${edges[0].name}`);
 
-    const buttons = pressed.filter(({ element }) => element.matches("button")).map((button) => ({ ...button, box: common(button.box, now(button.element)) }));
-    return { faults, buttons, touch };
+    const menu = root.querySelector(".popup")?.getBoundingClientRect();
+    for (const element of all(".server .body, .logs tbody th, .logs td.named, .whole td.cell, .forward > *")) {
+      const box = element.getBoundingClientRect();
+      const [[width, height], [wholeWidth, wholeHeight]] = [size(common(box, now(element))), size(box)];
+      if (width < wholeWidth - 2 || height < wholeHeight - 2) faults.add(`out of sight: ${nameOf(element)}`);
+      if (menu && !element.closest("svg") && touch({ box }, { box: menu })) faults.add(`under the menu: ${nameOf(element)}`);
+    }
+    // What the step names is marked in the cluster and in the logs. The end of a task says how things stand instead.
+    const said = root.querySelector(".lesson-top") && !isOver() ? root.querySelector(".sentence").textContent : "";
+    for (const [, number] of said.matchAll(/\bS(\d)\b/g)) {
+      if (all(`:is([data-server="${number}"], [data-log="${number}"]):not(.named)`).length) faults.add(`not marked: S${number}`);
+    }
+    for (const [, index] of said.matchAll(/\bentry (\d+)/gi)) {
+      const isThere = root.querySelector(`.logs td:not(.snapshot)[data-index="${index}"]`);
+      if (isThere && !root.querySelector(`td.named:is(.snapshot, [data-index="${index}"])`)) faults.add(`not marked: entry ${index}`);
+    }
+
+    return faults;
   }
 
   /** Waits until the page has drawn what was done. */
   const done = () => window.testClock.pass(1, 1);
+  /** The picture follows its size in the next frame of the browser. */
+  let measured;
+  const fitted = async () => {
+    while (measured !== place(".picture > svg")) {
+      measured = place(".picture > svg");
+      await window.testClock.draw();
+    }
+  };
   const press = async (selector) => {
     all(selector).find(isSeen)?.dispatchEvent(new MouseEvent("click", { bubbles: true, composed: true }));
     await done();
@@ -158,28 +185,26 @@ export function installRuler(least) {
     await window.testClock.pass(50);
   }
 
-  /** Where the cluster is. */
-  const place = () => JSON.stringify(root.querySelector(".picture > svg").getBoundingClientRect());
+  const place = (selector) => JSON.stringify(root.querySelector(selector).getBoundingClientRect());
 
-  /** The faults of each step of a lesson, with the card of a server and without; and the number of screens. */
+  /** The faults of each step of a lesson, with the menu of a server and without; and the number of screens. */
   async function read(name, presents) {
     const found = [];
     let [before, screens] = [null, 0];
     await open(name);
     for (let number = 1; ; number += 1) {
-      const { faults, buttons, touch } = measure();
-      for (const button of buttons) {
-        const other = before?.buttons.find((other) => other.name !== button.name && touch(button, other));
-        if (other) faults.add(`same place: ${button.name} after ${other.name}`);
-      }
-      if (presents && before && before.place !== place()) faults.add("the cluster moves");
-      before = { buttons, place: place() };
+      await fitted();
+      const [faults, places] = [measure(), { main: place(".forward"), cluster: place(".picture > svg") }];
+      if (before && before.main !== places.main) faults.add("the main button moves");
+      if (presents && before && before.cluster !== places.cluster) faults.add("the cluster moves");
+      before = places;
       found.push(...[...faults].map((fault) => `${name} ${number}: ${fault}`));
       screens += 1;
-      // In the first lessons and in a presentation, servers have no card.
-      if (!presents && !root.querySelector(".plain-picture")) {
+      // At a question, a click on a server may answer it.
+      if (!presents && (number === 1 || isOver()) && !root.querySelector(".quiz")) {
         await press(root.querySelector(".server.leader") ? ".server.leader" : ".server");
-        found.push(...[...measure().faults].map((fault) => `${name} ${number} with a card: ${fault}`));
+        await fitted();
+        found.push(...[...measure()].map((fault) => `${name} ${number} with a menu: ${fault}`));
         screens += 1;
         await key("Escape");
       }
@@ -189,5 +214,5 @@ export function installRuler(least) {
     }
   }
 
-  window.ruler = { read, open, step, isOver, faults: () => [...measure().faults] };
+  window.ruler = { read, open, step, isOver, faults: () => [...measure()] };
 }

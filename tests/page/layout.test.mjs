@@ -1,28 +1,46 @@
-// Every step of every lesson fits a phone, a laptop and a projector. layout.mjs has the rules.
+// Every step of every lesson fits a phone, a laptop, a course page and a projector. layout.mjs has the rules.
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { after, test } from "node:test";
 import { installRuler } from "./layout.mjs";
-import { control, ready, start } from "./visit.mjs";
+import { control, drawn, inHeader, ready, shows, start } from "./visit.mjs";
 
-const { open, stop } = await start();
+const { open, openPage, stop } = await start();
 after(stop);
 
 const files = (await readdir("scenarios")).filter((file) => file.endsWith(".raft"));
 /** `LESSONS=log-figure` measures only the lessons with these letters in their name. */
 const LESSONS = files.map((file) => file.slice(0, -5)).filter((name) => name.match(process.env.LESSONS ?? ""));
 
+/** At 200 % zoom, a pixel is two. */
 const SCREENS = [
-  { name: "a phone", viewport: { width: 390, height: 844 }, letters: 12, target: 44 },
+  { name: "a phone", viewport: { width: 390, height: 844 }, letters: 12, drawn: 11, target: 44 },
   { name: "a laptop", viewport: { width: 1280, height: 800 }, letters: 12, target: 24 },
+  { name: "a low laptop", viewport: { width: 1366, height: 650 }, letters: 12, target: 24 },
+  {
+    name: "a low laptop with the drawer open",
+    viewport: { width: 1366, height: 650 },
+    letters: 11,
+    drawn: 10,
+    target: 24,
+    cell: 15,
+    hasTools: true,
+  },
+  { name: "200 % zoom", viewport: { width: 640, height: 400 }, letters: 10, drawn: 7, target: 24 },
+  { name: "a course page", viewport: { width: 640, height: 420 }, letters: 11, drawn: 8, target: 24, isEmbedded: true },
+  { name: "a course page on a phone", viewport: { width: 360, height: 480 }, letters: 11, drawn: 7, target: 24, isEmbedded: true },
   { name: "a projector", viewport: { width: 1920, height: 1080 }, letters: 20, target: 24, presents: true },
-];
+].filter(({ name }) => name.match(process.env.SCREENS ?? ""));
 
-for (const { name, viewport, presents = false, ...least } of SCREENS) {
+const EMBEDDED = `<style>body { margin: 0 }</style><raft-playground scenario="basics-1-crash" style="height: 100vh"></raft-playground>`;
+
+for (const { name, viewport, presents = false, isEmbedded, hasTools, ...least } of SCREENS) {
   test(`every step of every lesson fits ${name}`, async (t) => {
-    const { page, errors, close } = await open("", { viewport, firstVisit: true });
+    const how = { viewport, firstVisit: true };
+    const { page, errors, close } = await (isEmbedded ? openPage(EMBEDDED, how) : open("learn/basics-1-crash/", how));
+    await ready(page);
     await page.evaluate(installRuler, least);
-    await control(page, "play-lesson").click();
+    if (hasTools) await control(page, "all-tools").click();
     // Otherwise it may rest on a word, whose explanation opens.
     await page.mouse.move(0, 0);
     if (presents) await page.keyboard.press("P");
@@ -30,13 +48,13 @@ for (const { name, viewport, presents = false, ...least } of SCREENS) {
     for (const lesson of LESSONS) read.push(await page.evaluate((how) => window.ruler.read(...how), [lesson, presents]));
     const found = read.flatMap(({ found }) => found);
     t.diagnostic(`${read.reduce((sum, { screens }) => sum + screens, 0)} screens, ${found.length} faults`);
-    assert.deepEqual(found.slice(0, 30), []);
+    assert.deepEqual(found.slice(0, Number(process.env.FAULTS ?? 30)), []);
     assert.deepEqual(errors, []);
     await close();
   });
 }
 
-for (const { name, viewport, presents, ...least } of SCREENS.filter(({ presents }) => !presents)) {
+for (const { name, viewport, ...least } of SCREENS.slice(0, 2)) {
   test(`the start page, the pages for audiences and the list of finished lessons fit ${name}`, async () => {
     const { page, close } = await open("", { viewport, firstVisit: true });
     const done = LESSONS.slice(0, 5)
@@ -48,7 +66,9 @@ for (const { name, viewport, presents, ...least } of SCREENS.filter(({ presents 
     await page.evaluate(installRuler, least);
     for (const view of ["for-implementers", "for-operators", "for-lecturers", "let-me-play", "lessons"]) {
       for (const next of ["welcome", view]) {
-        await control(page, next).click();
+        await (next === "lessons" ? inHeader(page, next) : control(page, next).click());
+        await shows(page, () => true);
+        await drawn(page);
         assert.deepEqual(await page.evaluate(() => window.ruler.faults()), [], next);
       }
     }

@@ -11,7 +11,7 @@ const cover = (a, b) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
-  test(`nine servers at ${viewport.width} pixels: no label covers a server or another label, nor do the tools`, async () => {
+  test(`nine servers at ${viewport.width} pixels: each name is in its own server, and nothing covers it`, async () => {
     const { page, errors, close } = await open("?seed=1&speed=1/5&servers=9&load=100", { viewport });
     await aLeader(page);
     await page.keyboard.press("Space");
@@ -23,9 +23,7 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     assert.deepEqual([names.length, bodies.length], [9, 9]);
     for (const [place, name] of names.entries()) {
       assert.ok(names.slice(0, place).every((other) => !cover(name, other)), `the name of S${place + 1}`);
-      // The corners of a circle's rectangle are not the circle.
-      const core = ({ x, y, width, height }) => ({ x: x + width / 6, y: y + height / 6, width: width / 1.5, height: height / 1.5 });
-      assert.ok(bodies.every((body) => !cover(name, core(body))), `S${place + 1} and a server`);
+      assert.deepEqual(bodies.filter((body) => cover(name, body)), [bodies[place]], `S${place + 1} is inside its server`);
       assert.ok(tools.every((tool) => !cover(name, tool)), `S${place + 1} and a tool`);
       assert.ok(0 <= name.x && name.x + name.width <= viewport.width, `S${place + 1} is in sight`);
     }

@@ -9,7 +9,7 @@ after(stop);
 /** Where everything is that can be clicked on the stage, in the card, and below. */
 const places = (page) =>
   look(page, (root) =>
-    [...root.querySelectorAll(".columns, .server .body, .tools button, .card button, .quiz button, .bottom button, [role=tab]")].map(
+    [...root.querySelectorAll(".frame, .server .body, .tools button, .card button, .quiz button, .bottom button, [role=tab]")].map(
       (one) => {
         const { x, y, width, height } = one.getBoundingClientRect();
         return [x, y, x + width, y + height].map(Math.round);

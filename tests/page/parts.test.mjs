@@ -71,7 +71,7 @@ test("the site's own page fetches the likely parts by itself, and no tool for sp
 });
 
 test("a slow part says that it is coming, and the cluster can be used meanwhile", async () => {
-  const { page, errors, close } = await embed('seed="1" speed="1"');
+  const { page, errors, close } = await embed('seed="1" speed="1" panels="all"');
   await ready(page);
   const release = await hold(page, fileOf("panels"));
   await control(page, "open-world").click();
@@ -103,7 +103,7 @@ test("the keyboard goes on in the evidence of a search, also if the cards arrive
 });
 
 test("after a failed download the visitor can try again with the keyboard, and the run stays", async () => {
-  const { page, close } = await embed('seed="1" speed="1"');
+  const { page, close } = await embed('seed="1" speed="1" panels="all"');
   await aLeader(page);
   await control(page, "pause").click();
   const { digest } = await state(page);
@@ -119,7 +119,7 @@ test("after a failed download the visitor can try again with the keyboard, and t
   await close();
 });
 
-for (const [where, visit] of Object.entries({ "its own page": () => open("?seed=1&speed=1"), "a host page": () => embed('seed="1" speed="1"') })) {
+for (const [where, visit] of Object.entries({ "its own page": () => open("?seed=1&speed=1"), "a host page": () => embed('seed="1" speed="1" panels="all"') })) {
   test(`after an update of the site, the run continues with a reload of ${where}`, async () => {
     const { page, close } = await visit();
     await aLeader(page);
@@ -221,7 +221,7 @@ test("what a new visitor does before the program has arrived takes effect afterw
   const { page, errors, close } = await newPage(browser, { firstVisit: true });
   const release = await hold(page, "**/playground_bg.wasm");
   await page.goto(site.url, { waitUntil: "commit" });
-  await page.getByRole("button", { name: "Learn Raft" }).click();
+  await page.getByRole("link", { name: "Learn Raft" }).click();
   await page.keyboard.press("?");
   release();
   await holds(page, ({ scenario }) => scenario?.name === "basics-1-crash");

@@ -1,7 +1,7 @@
 // A phone, and a page at 200 % zoom: everything important stays visible.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { aLeader, control, drawn, holds, look, start } from "./visit.mjs";
+import { aLeader, control, drawn, holds, inHeader, look, start } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -43,7 +43,7 @@ for (const viewport of WINDOWS) {
   test(`at ${size} stage, panels, timeline and playback controls are visible, and so is an open card`, async () => {
     const { page, errors, close } = await open("?seed=1&speed=1", { viewport });
     await aLeader(page);
-    const parts = [".picture", ".tabs", ".bottom"];
+    const parts = [".picture", ".tab-list", ".bottom"];
     for (const part of parts) assert.ok(await isInSight(page.locator(part)), part);
     for (const key of ["1", "m"]) {
       await page.keyboard.press(key);
@@ -102,7 +102,7 @@ for (const [how, viewport, adjust] of READERS) {
     await check(page, "first screen");
     await control(page, "let-me-play").click();
     await check(page, "play");
-    await control(page, "lessons").click();
+    await inHeader(page, "lessons");
     await check(page, "lessons");
     await control(page, "chapter").click();
     await check(page, "a chapter");
@@ -129,7 +129,7 @@ for (const [how, viewport, adjust] of READERS) {
 /** Goes on in a lesson until an element is there. */
 async function readUntil(page, selector) {
   while (!(await page.locator(selector).count())) {
-    await page.locator('[data-control="show-answer"], .turn [data-control="next-sentence"]').first().click();
+    await page.locator('[data-control="show-answer"], [data-control="next-sentence"]').first().click();
     await holds(page, ({ playing }) => !playing);
   }
 }
@@ -140,8 +140,9 @@ async function readUntil(page, selector) {
  */
 function misfits(root) {
   const found = [];
+  const isOnlyHeard = (element) => element.closest(".unseen") || element.closest(".guide")?.clientWidth === 1;
   const isSeen = (element) =>
-    element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest(".unseen, style");
+    element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !isOnlyHeard(element) && !element.closest("style");
   /** What is left of a box inside the ancestors that cut it off: all of them, or only those that can't be scrolled. */
   const rest = (element, { left, top, right, bottom }, withScrollers) => {
     for (let at = element; at; at = at.parentElement) {
@@ -161,7 +162,7 @@ function misfits(root) {
   ];
 
   // Words with an explanation are part of a text. A link between servers is as wide as its stroke.
-  const all = root.querySelectorAll("button, select, input, textarea, summary, [role=button]:not([data-link], .word), [role=slider]");
+  const all = root.querySelectorAll("a[data-control], button, select, input, textarea, summary, [role=button]:not([data-link], .word), [role=slider]");
   const targets = [...all].filter(isSeen).map((target) => {
     // The whole entry of a lesson can be pressed.
     const element = target.closest("label, [data-lesson], [data-control=chapter]")?.closest("label, li") ?? target;
@@ -182,6 +183,8 @@ function misfits(root) {
   );
   for (const { element, name, box } of texts) {
     const [width, height] = size(rest(element, box, false));
+    // The list of events has the whole of it.
+    if (element.closest(".brief .detail")) continue;
     if (width < box.width - 1.5 || height < box.height * 0.75) found.push(`“${name}” is cut off`);
   }
 
@@ -219,7 +222,7 @@ test("on a phone the main targets are 44 px high", async () => {
 test("at 400 % zoom nothing is hidden, and the page scrolls in one direction", async () => {
   const { page, errors, close } = await open("?seed=1&speed=1", { viewport: { width: 320, height: 256 } });
   await aLeader(page);
-  for (const part of [".picture", ".tabs", ".panel", ".tape", '[data-control="share"]', '[data-control="cut"]']) {
+  for (const part of [".picture", ".tab-list", ".panel", ".tape", '[data-control="share"]', '[data-control="cut"]']) {
     const found = page.locator(part).first();
     await found.scrollIntoViewIfNeeded();
     assert.ok(await found.isVisible(), part);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { installRuler } from "./layout.mjs";
-import { ONLY_COLOURS, appears, axeFindings, control, holds, saved, shows, start } from "./visit.mjs";
+import { appears, axeFindings, control, holds, ONLY_COLOURS, saved, shows, start } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -12,7 +12,7 @@ const isSharp = (page) => shows(page, (root) => root.querySelector(".compared ta
 
 test("with the keyboard alone, a visitor plans a cluster, compares it, watches the crash, and comes back", async () => {
   const { page, errors, close } = await open("", { firstVisit: true });
-  const press = (name) => page.getByRole("button", { name }).press("Enter");
+  const press = (name) => page.getByRole("button", { name }).or(page.getByRole("link", { name })).press("Enter");
   for (const name of ["I run a cluster", "Plan a cluster"]) await press(name);
   await says(page, "After a crash, no leader for");
   await page.getByLabel("Or paste what ping printed").fill("rtt min/avg/max/mdev = 149.1/150.0/152.0/0.4 ms");
@@ -23,6 +23,8 @@ test("with the keyboard alone, a visitor plans a cluster, compares it, watches t
   await says(page, "Any 2 of the 5 members may fail");
   await press("Watch the crash");
   await holds(page, ({ servers }) => servers.length === 5);
+  assert.equal(await page.locator(".fault, .link.faulty").count(), 0, "distance is no fault");
+  assert.equal(await page.locator(".server .notes").count(), 5, "each server has its region");
   await press("Your plan");
   await says(page, "Any 2 of the 5 members may fail");
   assert.deepEqual(errors, []);
@@ -38,7 +40,7 @@ test("a link has a plan, a reload keeps a change, and the picture has the figure
   await close();
 
   const again = await open("", { firstVisit: true });
-  for (const name of ["I run a cluster", "Plan a cluster"]) await again.page.getByRole("button", { name }).click();
+  for (const name of ["I run a cluster", "Plan a cluster"]) await again.page.getByRole("link", { name }).click();
   await again.page.getByLabel("Region of a member").first().selectOption("Japan East");
   await again.page.reload();
   await says(again.page, "3 members in Japan East");

@@ -70,7 +70,7 @@ test("the policy allows only its own two inline scripts, no style attribute, no 
   };
   const sandbox = digest("write/frame.html", /(?<=<script>)[^]*(?=<\/script>)/);
   assert.equal(directives["script-src"], `'self' ${digest("poster.js")} ${sandbox} 'wasm-unsafe-eval'`, "index.html has the current hash");
-  assert.equal(directives["style-src"], `'self' ${digest("page.css")}`, "index.html has the current hash");
+  assert.equal(directives["style-src"], `'self' ${digest("page.css")} ${digest("header.css")}`, "index.html has the current hash");
   const allowed = new Set(Object.values(directives).flatMap((sources) => sources.split(" ")));
   const others = [...allowed].filter((source) => !source.startsWith("'sha256-"));
   assert.deepEqual(others.sort(), ["'none'", "'self'", "'wasm-unsafe-eval'", "blob:", "data:"]);
@@ -110,7 +110,7 @@ test("a whole visit breaks no rule of the policy, and contacts no other server",
 
   for (const panel of ["why", "why-not", "figure-2", "world", "cluster", "scenario", "clients"]) {
     await openPanel(page, panel);
-    await shows(page, (root, name) => root.querySelector(`.side[data-tab="open-${name}"]`), panel);
+    await shows(page, (root, name) => root.querySelector(`[data-control="open-${name}"][aria-selected="true"]`), panel);
   }
   await page.locator(".history").waitFor();
 

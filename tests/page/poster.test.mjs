@@ -13,7 +13,7 @@ after(() => stop?.());
 
 /** Opens a page whose program does not load until it is released. */
 async function openHeld(path = "", options = {}) {
-  const { page, errors, close } = await newPage(browser, { realTime: true, ...options });
+  const { page, errors, close } = await newPage(browser, { realTime: true, firstVisit: true, ...options });
   const release = await hold(page, "**/*.wasm");
   await page.goto(site.url + path, { waitUntil: "commit" });
   return { page, errors, release, close };
@@ -77,16 +77,12 @@ for (const [name, options] of [
   ["1280 pixels, light", {}],
   ["1280 pixels, dark", { colorScheme: "dark" }],
   ["390 pixels", { viewport: { width: 390, height: 844 } }],
-  ["1280 pixels, on a first visit", { firstVisit: true, reducedMotion: "reduce" }],
-  ["390 pixels, on a first visit", { firstVisit: true, reducedMotion: "reduce", viewport: { width: 390, height: 844 } }],
-  ["1280 pixels, less motion", { reducedMotion: "reduce" }],
 ]) {
   test(`the program renders the same picture as the first one, at ${name}`, async () => {
-    const { page, close } = await newPage(browser, options);
+    const { page, close } = await newPage(browser, { firstVisit: true, reducedMotion: "reduce", ...options });
     const [releaseScripts, releaseProgram] = [await hold(page, "**/*.js"), await hold(page, "**/*.wasm")];
     await page.goto(site.url, { waitUntil: "commit" });
     await page.locator("[data-server='5']").waitFor();
-    assert.equal(await page.locator(".deadline").count(), options.firstVisit ? 0 : 5, "a timer for each server");
     const first = await drawing(page);
 
     releaseScripts();
@@ -106,7 +102,7 @@ for (const [name, options] of [
 }
 
 test("every frame has a picture, from the first one to the running cluster", async () => {
-  const { page, close } = await newPage(browser, { realTime: true });
+  const { page, close } = await newPage(browser, { realTime: true, firstVisit: true });
   await page.addInitScript(() => {
     const look = () => {
       const element = document.querySelector("raft-playground");
@@ -123,38 +119,14 @@ test("every frame has a picture, from the first one to the running cluster", asy
   await close();
 });
 
-test("time passes in the first picture, and the program continues from there", async () => {
-  const { page, release, close } = await openHeld();
-  const now = page.locator("[data-show='now'] b");
-  const shown = async () => Number(await now.innerText());
-  const begun = await shown();
-  await page.waitForFunction(([now, begun]) => Number(now.innerText) >= begun + 0.01, [await now.elementHandle(), begun]);
-  const [seed, arcs] = await look(page, (root) => [
-    root.querySelector("[data-show='seed']").innerText,
-    [...root.querySelectorAll(".deadline")].map((arc) => arc.querySelector("svg > g").getAttribute("transform")),
-  ]);
-  assert.ok(arcs.length === 5 && arcs.every((left) => left === "rotate(0)"), arcs.join());
-  const before = await shown();
-  release();
-  await ready(page);
-  const { now_us: time, seed: run } = await page.evaluate(() => document.querySelector("raft-playground").state);
-  assert.ok(time / 1e6 >= before, `${time} µs after ${before} s`);
-  assert.equal(String(run), seed);
-  await close();
-});
-
-test("actions from before the program has loaded take effect once it has", async () => {
+test("actions from before the program has loaded take effect once it has, and no other page is loaded", async () => {
   const { page, errors, release, close } = await openHeld();
-  await page.locator("[data-control='open-space-time']").click();
-  await page.locator("[data-menu='speed']").selectOption("1/100×");
-  await page.locator("[data-control='pause']").click();
+  await page.evaluate(() => (window.isSame = true));
+  await page.getByRole("link", { name: "Let me play" }).click();
   await page.locator("body").press("2");
-  await page.locator("[data-control='pause']").focus();
   release();
   await page.locator(".card").getByText("S2").first().waitFor();
-  const { playing, speed } = await page.evaluate(() => document.querySelector("raft-playground").state);
-  assert.deepEqual([playing, speed], [false, "1/100"]);
-  assert.equal(await page.locator("[role='tab'][data-control='open-space-time']").getAttribute("aria-selected"), "true");
+  assert.deepEqual([page.url(), await page.evaluate(() => window.isSame)], [`${site.url}playground/`, true]);
   assert.deepEqual(errors, []);
   await close();
 });
@@ -170,7 +142,7 @@ test("with settings in the address, there is no picture until the program has lo
 });
 
 test("the page loads each byte once", async () => {
-  const { page, close } = await newPage(browser, { realTime: true });
+  const { page, close } = await newPage(browser, { realTime: true, firstVisit: true });
   const asked = [];
   page.on("request", (request) => asked.push(unversioned(new URL(request.url()).pathname)));
   await page.goto(site.url);
@@ -195,7 +167,7 @@ test("a page with embedded playgrounds needs no first picture", async () => {
 });
 
 test("if the program cannot be loaded, a message replaces the picture", async () => {
-  const { page, close } = await newPage(browser, { realTime: true });
+  const { page, close } = await newPage(browser, { realTime: true, firstVisit: true });
   await page.route("**/*.wasm", (route) => route.abort());
   await page.goto(site.url);
   await page.getByText("could not be loaded").waitFor();
@@ -204,7 +176,7 @@ test("if the program cannot be loaded, a message replaces the picture", async ()
 });
 
 test("if modules are not supported, the page says so after a while", async () => {
-  const { page, close } = await newPage(browser, { realTime: true });
+  const { page, close } = await newPage(browser, { realTime: true, firstVisit: true });
   await page.route("**/*.js", (route) => route.abort());
   await page.goto(site.url);
   await page.getByText("The playground did not start").waitFor({ timeout: 10_000 });

@@ -155,6 +155,7 @@ test("in a form it changes no field and submits nothing", async () => {
   await until(page, () => document.querySelector("b").textContent !== "x");
   await page.getByRole("button", { name: "crash", exact: true }).first().click();
   await note(page).waitFor();
+  await page.locator('[data-control="all-tools"]').click();
   await page.locator('[data-menu="speed"]').selectOption({ label: "1/10×" });
   await until(page, () => document.getElementById("one").state.speed === "1/10");
   assert.deepEqual(await page.evaluate(() => heard), []);

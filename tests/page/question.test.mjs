@@ -23,7 +23,7 @@ ask Which servers are running?
 decide which servers is running
 `;
 
-const said = (page) => look(page, (root) => root.querySelector(".said").innerText);
+const said = (page) => look(page, (root) => root.querySelector(".guide").innerText);
 const focused = (page) => look(page, (root) => root.activeElement?.textContent.trim());
 
 /** Presses Tab until the button with this text has the focus, and presses it. */

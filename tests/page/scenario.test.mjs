@@ -27,7 +27,8 @@ const sentenceIs = (page, place) =>
 
 test("a scenario is stepped through, edited, corrected and run, with the keyboard alone", async () => {
   const { page, errors, close } = await open("?seed=1&speed=1&load=250");
-  await page.keyboard.press("O");
+  await page.locator(".run summary").press("Enter");
+  await control(page, "show-library").press("Enter");
   await tabTo(page, "INPUT");
   await page.keyboard.type("log partition");
   await shows(page, (root) => root.querySelectorAll("[data-lesson]").length === 1);
@@ -58,15 +59,13 @@ test("a scenario is stepped through, edited, corrected and run, with the keyboar
     await holds(page, (state) => !state.playing);
   }
   assert.deepEqual((await scenario(page)).failures, []);
-  await page.locator(".said", { hasText: "You predicted 0 of 1 answers" }).waitFor();
+  await page.locator(".guide", { hasText: "You predicted 0 of 1 answers" }).waitFor();
   const end = (await state(page)).digest;
   await page.keyboard.press("PageUp");
   await holds(page, ({ scenario }) => scenario.sentence < scenario.sentences || !scenario.over);
 
   // Edit it: a mistake is reported in place, the text does not run, and nothing is lost.
   await page.keyboard.press("O");
-  await tabTo(page, "show-text", "Shift+Tab");
-  await page.keyboard.press("Enter");
   await tabTo(page, "TEXTAREA");
   const text = page.locator("textarea");
   const before = await text.inputValue();
@@ -111,12 +110,11 @@ test("edited text can be restored after opening another scenario", async () => {
   const { page, errors, close } = await open("?scenario=election-first");
   assert.equal((await scenario(page)).name, "election-first");
   await page.keyboard.press("O");
-  await page.locator('.side [data-control="show-text"]').click();
   await page.locator("textarea").fill("title Mine\nservers 3\n");
   await page.keyboard.press("Escape");
-  await page.locator('.side [data-control="show-library"]').click();
+  await page.locator(".run summary").click();
+  await control(page, "show-library").click();
   await chooseLesson(page, "client-retry");
-  // The list closes when a lesson starts.
   await page.keyboard.press("O");
   await page.locator('[data-control="bring-back"]').click();
   assert.equal(await page.locator("textarea").inputValue(), "title Mine\nservers 3\n");
@@ -160,7 +158,7 @@ test("an unknown scenario is reported with the closest name", async () => {
 });
 
 test("on a phone Back and Next are in reach of the thumb, and the stage stays large", async () => {
-  const { page, errors, close } = await open("?scenario=election-first", { viewport: { width: 390, height: 844 } });
+  const { page, errors, close } = await open("?scenario=election-first", { viewport: { width: 390, height: 844 }, firstVisit: true });
   const next = page.locator('[data-control="next-sentence"]:visible');
   assert.equal(await next.count(), 1);
   const box = await next.boundingBox();
@@ -169,7 +167,7 @@ test("on a phone Back and Next are in reach of the thumb, and the stage stays la
   await sentenceIs(page, 2);
   const picture = await page.locator(".picture").first().boundingBox();
   const said = await page.locator(".lesson").boundingBox();
-  assert.ok(said.y + said.height <= picture.y, "the sentence covers no server");
+  assert.ok(picture.y + picture.height <= said.y, "the sentence covers no server");
   assert.ok(190 <= picture.height, `the picture is ${picture.height} px high`);
   const [width, room] = await look(page, (root) => {
     const app = root.querySelector(".app");

@@ -102,7 +102,7 @@ test("another lesson never changes a score: not the next one in the playground, 
   await launch("basics-1-crash", "the only record");
   const first = await play(lesson, "That x is 7");
   await sco.getByRole("status").filter({ hasText: "Your result is stored." }).waitFor();
-  await lesson.getByRole("button", { name: "Next lesson" }).click();
+  await lesson.getByRole("link", { name: "Next lesson" }).click();
   await lesson.locator(".completion").waitFor({ state: "detached" });
   const second = await play(lesson, "1");
   await sco.getByRole("status").filter({ hasText: "To get a score, open this lesson from the list" }).waitFor();

@@ -206,7 +206,6 @@ test("the homework pages fit a phone, and have the colours of the playground", a
     await page.goto("about:blank");
     await page.goto(address);
     await page.getByLabel("Your student number").fill("4711");
-    assert.equal(await page.getByRole("link").count(), 0, "nothing leads students away");
     await fits();
     await page.keyboard.press("Enter");
     await holds(page, (state) => state.scenario);

@@ -7,7 +7,7 @@ const { open, openPage, stop } = await start();
 after(stop);
 
 const MOMENT = "seed=1&start=400ms";
-const PARTS = { header: ".top", caption: ".caption", card: ".tray", transport: ".transport", tape: ".tape", logs: ".logs", panel: ".panel", tabs: ".tabs" };
+const PARTS = { header: ".top", caption: ".caption", transport: ".transport", tape: ".tape", logs: ".logs", panel: ".panel", tabs: ".tab-list" };
 
 /** The visible parts of the page. */
 const shown = (page) =>
@@ -39,7 +39,7 @@ test("only the named panels are visible, and the first one is open", async () =>
   await check("clients", ["panel"]);
   await check("space-time+why", ["panel", "tabs"], "open-space-time");
   await check("-header+-tape", all.filter((part) => !["header", "tape"].includes(part)), "open-why");
-  await check("logs+clients+transport", ["transport", "logs", "panel", "tabs"], "open-logs");
+  await check("logs+clients+transport", ["transport", "logs", "panel"]);
 });
 
 test("no shortcut and no button opens a hidden panel", async () => {
@@ -146,7 +146,7 @@ async function framed(query, width, height) {
 
 test("in a small frame the stage gets the space, with play, step and speed", async () => {
   for (const query of [MOMENT, "scenario=log-replication"]) {
-    const { page, errors, close } = await framed(query, 320, 240);
+    const { page, errors, close } = await framed(`${query}&panels=all`, 320, 240);
     for (const [width, height] of SIZES) {
       await page.page().locator("iframe").evaluate((frame, size) => ([frame.width, frame.height] = size), [width, height]);
       await until(page, ([width, height]) => innerWidth === width && innerHeight === height, [width, height]);
@@ -165,11 +165,11 @@ test("in a small frame the stage gets the space, with play, step and speed", asy
           overflows: document.documentElement.scrollWidth > innerWidth,
         };
       });
-      assert.ok(seen.picture > height * 0.55, `${size}: the picture is ${seen.picture} high`);
+      // If there is room for the text of a lesson, it gets its share.
+      assert.ok(seen.picture > height * (height === 400 && query !== MOMENT ? 0.4 : 0.55), `${size}: the picture is ${seen.picture} high`);
       assert.ok(!seen.overflows, size);
       const names = seen.buttons.map(({ name }) => name);
-      const expected = height === 400 && query !== MOMENT ? ["play", "previous-sentence", "next-sentence"] : ["previous-event", "play", "next-event", "speed"];
-      assert.deepEqual(names, expected, size);
+      assert.deepEqual(names, ["previous-event", "play", "next-event", "speed"], size);
       for (const { name, left, right, top, bottom, width: w, height: h } of seen.buttons) {
         assert.ok(w >= 24 && h >= 24, `${size}: ${name} can be hit`);
         assert.ok(left >= 0 && right <= width && top >= 0 && bottom <= height, `${size}: ${name} is in sight`);

@@ -133,5 +133,5 @@ test("after a panic it starts again with fresh memory", async () => {
 test("its policy only allows its own content", async () => {
   const html = await readFile(join(DIST, NAME), "utf8");
   const policy = html.match(/Content-Security-Policy"\s+content="([^"]+)"/)[1];
-  assert.match(policy, /^default-src 'none'; script-src ('sha256-[\w+/]+=*' )+'wasm-unsafe-eval'; style-src 'sha256-[\w+/]+=*'; connect-src data:;/);
+  assert.match(policy, /^default-src 'none'; script-src ('sha256-[\w+/]+=*' )+'wasm-unsafe-eval'; style-src( 'sha256-[\w+/]+=*')+; connect-src data:;/);
 });

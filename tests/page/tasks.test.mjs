@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { installRuler } from "./layout.mjs";
-import { appears, axeFindings, control, holds, ready, start } from "./visit.mjs";
+import { appears, axeFindings, control, holds, inHeader, named, ready, start } from "./visit.mjs";
 
 const { open, site, stop } = await start();
 after(stop);
@@ -11,7 +11,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, firstVisit: true };
 
 /** Searches the lessons, and opens the first one that is found. */
 async function find(page, words) {
-  await control(page, "lessons").click();
+  await inHeader(page, "lessons");
   await page.getByRole("searchbox").fill(words);
   await page.locator("[data-lesson]").first().click();
 }
@@ -30,10 +30,12 @@ test("a reader breaks the rule of a task, starts over, takes the hints and solve
   const onCard = async (server, action) => {
     await page.keyboard.press(server);
     await control(page, action).click();
-    await page.keyboard.press("Escape");
   };
-  await onCard("1", "crash");
-  await appears(page, page.getByText("The task doesn't allow that."));
+  // The menu has only what the task needs, but keys do the rest.
+  await page.keyboard.press("1");
+  assert.equal(await control(page, "crash").count(), 0);
+  await page.keyboard.press("c");
+  await appears(page, page.getByText("That breaks a rule of the task"));
   await control(page, "start-over").click();
   for (const hint of ["Only a candidate can become the leader", "Select S3 and press Time out"]) {
     await appears(page, control(page, "task-hint"));
@@ -42,7 +44,6 @@ test("a reader breaks the rule of a task, starts over, takes the hints and solve
     assert.deepEqual(await page.evaluate(() => window.ruler.faults()), []);
   }
   await onCard("3", "time-out");
-  await control(page, "play").click();
   await holds(page, ({ servers }) => servers[2].role === "leader");
   await appears(page, page.getByText("You did it."));
   assert.deepEqual(errors, []);
@@ -61,8 +62,8 @@ test("after a search, the map is back, and leads to the step at which the reader
   await page.evaluate(installRuler, { letters: 12, target: 44 });
   await find(page, "Figure 8");
   await readOn(page, page.locator(".quiz"));
-  await control(page, "lessons").click();
-  await page.getByRole("button", { name: "Safety" }).click();
+  await inHeader(page, "lessons");
+  await named(page, "Safety").click();
   await page.locator('.lessons [data-lesson="log-figure-8"]').click();
   await page.locator(".quiz").waitFor();
   await close();
@@ -103,13 +104,13 @@ test("a chapter ends with how the reader did, what they have learned, and what c
   await page.reload();
   await ready(page);
   await page.evaluate(installRuler, { letters: 12, target: 44 });
-  await control(page, "lessons").click();
-  await page.getByRole("button", { name: "Snapshots" }).click();
+  await inHeader(page, "lessons");
+  await named(page, "Snapshots").click();
   await page.getByText("3 of 4 lessons done, 1 left.").waitFor();
   assert.deepEqual(await page.evaluate(() => window.ruler.faults()), []);
-  await page.locator(".resume button").click();
-  await readOn(page, control(page, "end-chapter"));
-  await control(page, "end-chapter").click();
+  await page.locator(".resume a").click();
+  await readOn(page, named(page, "Finish the chapter"));
+  await named(page, "Finish the chapter").click();
   await page.getByRole("heading", { name: "What you have learned" }).waitFor();
   assert.match(await page.locator(".score").innerText(), /^You have finished this chapter, and got [23] of its 4 lessons right/);
   assert.match(await page.locator(".resume").innerText(), /Clients, lesson 1 of/);

@@ -28,13 +28,13 @@ export async function start(how) {
 
 /**
  * A new empty page. Time in its playgrounds passes only while a test waits in `until` or `pass`, unless `realTime` is
- * set. `errors` collects the errors of the page. The visitor has chosen all tools before, unless it is their `firstVisit`.
+ * set. `errors` collects the errors of the page. The tools are open and the site's header is gone, unless it is a `firstVisit`.
  */
 export async function newPage(browser, { realTime = false, firstVisit = false, ...options } = {}) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, ...options });
   context.setDefaultTimeout(LIMIT_MS);
   if (!realTime) await context.addInitScript(installClock);
-  if (!firstVisit) await context.addInitScript(chooseAllTools);
+  if (!firstVisit) await context.addInitScript(showAllTools);
   const page = await context.newPage();
   if (SLOWDOWN > 1) {
     devtools.set(page, await context.newCDPSession(page));
@@ -57,11 +57,16 @@ export async function newPage(browser, { realTime = false, firstVisit = false, .
   return { page, context, errors, close: () => context.close() };
 }
 
-/** In the page, which may have no storage. */
-function chooseAllTools() {
-  try {
-    localStorage["raft-playground habits"] ??= "scene full";
-  } catch {}
+/** In the page: makes its playground one that has all tools and all of the window, as a host page can. */
+function showAllTools() {
+  new MutationObserver((_, observer) => {
+    const playground = document.querySelector("raft-playground[welcome]");
+    if (!playground) return;
+    observer.disconnect();
+    document.getElementById("site").remove();
+    playground.removeAttribute("welcome");
+    if (!location.search.includes("scenario=basics-")) playground.setAttribute("panels", "all");
+  }).observe(document, { childList: true, subtree: true });
 }
 
 /** Opens a page of dist/ and waits for its playground. */
@@ -192,13 +197,34 @@ export const shows = (page, condition, argument) =>
 /** The first button or field of a control. */
 export const control = (page, name) => page.locator(`[data-control="${name}"]`).first();
 
-/** The tab of each panel that isn't the first one in it. */
-const TABS = { "why-not": "why", "figure-2": "why", clients: "space-time", compare: "space-time", cluster: "world", experiments: "scenario" };
+/** The button or link with this name. */
+export const named = (page, name) => page.getByRole("button", { name, exact: true }).or(page.getByRole("link", { name, exact: true }));
+
+/** Does something to a server, with its menu or its card. */
+export async function onServer(page, number, name) {
+  await page.locator(`[data-server="${number}"]`).click();
+  await page.locator(`.card [data-control="${name}"]`).click();
+}
 
 /** Opens a panel with the pointer. */
-export async function openPanel(page, name) {
-  if (name in TABS) await control(page, `open-${TABS[name]}`).click();
-  await control(page, `open-${name}`).click();
+export const openPanel = (page, name) => control(page, `open-${name}`).click();
+
+/** Opens all folded sections of the World panel, which has to be open. */
+export async function unfoldWorld(page) {
+  await page.locator(".world").waitFor();
+  await page.locator(".fold").evaluateAll((folds) => {
+    for (const fold of folds) fold.open = true;
+  });
+}
+
+/** Opens a lesson as a host page does. */
+export const openLesson = (page, name) => page.evaluate((name) => document.querySelector("raft-playground").open(name), name);
+
+/** Follows a link of the site's header, which is in a menu on a phone. */
+export async function inHeader(page, name) {
+  const menu = page.locator("#site > button");
+  if (await menu.isVisible()) await menu.click();
+  await page.locator(`#site [data-control="${name}"]`).click();
 }
 
 /** Opens a lesson in the library, which has to be open. */

@@ -1,7 +1,7 @@
 // The first visit: a cluster, one sentence, and two buttons. Everything else appears when there is a use for it.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { axeFindings, control, holds, newPage, pass, ready, saved, shows, start } from "./visit.mjs";
+import { axeFindings, control, holds, named, newPage, onServer, pass, ready, saved, shows, start } from "./visit.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -10,7 +10,7 @@ async function firstVisit(options = {}) {
   const visit = await newPage(browser, { firstVisit: true, ...options });
   await visit.page.goto(site.url);
   await ready(visit.page);
-  const button = (name) => visit.page.getByRole("button", { name, exact: true });
+  const button = (name) => named(visit.page, name);
   return { ...visit, button };
 }
 
@@ -37,19 +37,21 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
   });
 }
 
-test("tools appear when there is a use for them, and a click on a server crashes it", async () => {
+test("tools appear when there is a use for them, and a click on a server opens its menu", async () => {
   const { page, errors, button, close } = await firstVisit();
   await button("Let me play").click();
-  await page.locator("[data-server='4']").click();
+  await onServer(page, 4, "crash");
   await page.locator(".sentence", { hasText: "S4 has crashed. The other four still have x=7." }).waitFor();
-  await button("Set x to 8").click();
+  await button("Send a request").click();
   await holds(page, ({ servers }) => servers.filter(({ log }) => log.length > 1).length === 4);
-  await button("Restart S4").click();
+  await onServer(page, 4, "restart");
   await holds(page, ({ servers }) => servers.every(({ running, log }) => running && log.length > 1));
-  assert.equal(await page.locator(".side, .tape").count(), 0);
-  await button("All tools").click();
+  assert.equal(await page.locator(".drawer, .tape").count(), 0);
+  await button("Show tools").click();
   await page.locator(".tape").waitFor();
-  await page.locator(".side").waitFor();
+  await page.locator(".drawer").waitFor();
+  await button("Hide tools").click();
+  assert.equal(await page.locator(".drawer, .tape").count(), 0);
   assert.deepEqual(errors, []);
   await close();
 });
@@ -87,21 +89,22 @@ test("with the keyboard alone, a lesson leads to the next one, and the progress 
   await close();
 });
 
-test("an address that asks for something leads there, and so does the next visit", async () => {
-  const { page, close } = await firstVisit();
-  await page.goto(`${site.url}?servers=3`);
-  await ready(page);
-  assert.equal(await page.locator(".tape").count(), 1);
-  await page.goto(site.url);
-  await ready(page);
-  await control(page, "all-tools").click();
-  await page.locator(".tape").waitFor();
-  await page.goto("about:blank");
-  await page.goto(site.url);
-  await ready(page);
-  assert.equal(await page.locator(".tape").count(), 1);
-  await close();
-});
+for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 844 }]) {
+  test(`two clicks time out a server, and two send a request, at ${viewport.width} px`, async () => {
+    for (const [name, happened] of [
+      ["Time out S2", ({ leader }) => leader === 2],
+      ["Send a request", ({ servers }) => servers.every(({ log }) => log.length === 2)],
+    ]) {
+      const { page, button, close } = await firstVisit({ viewport });
+      await button("Let me play").click();
+      const box = await button(name).boundingBox();
+      assert.ok(box.y + box.height <= viewport.height, `${name} is in sight`);
+      await button(name).click();
+      await holds(page, happened);
+      await close();
+    }
+  });
+}
 
 test("on a small projector, letters are as large on the wall as on a large one, and a remote goes through a lesson", async () => {
   const { page, close } = await newPage(browser, { viewport: { width: 1024, height: 768 } });
@@ -114,7 +117,7 @@ test("on a small projector, letters are as large on the wall as on a large one, 
   }
   const small = await page.evaluate(() => {
     const root = document.querySelector("raft-playground").shadowRoot;
-    const texts = document.createTreeWalker(root.querySelector(".columns"), NodeFilter.SHOW_TEXT);
+    const texts = document.createTreeWalker(root.querySelector(".frame"), NodeFilter.SHOW_TEXT);
     const found = [];
     while (texts.nextNode()) {
       const { parentElement: element, data } = texts.currentNode;

@@ -44,7 +44,7 @@ test("the pointer opens an explanation and can move onto it", async () => {
 });
 
 test("on a phone an explanation stays in the window and covers no server", async () => {
-  const { page, close } = await open("?scenario=election-one-vote", PHONE);
+  const { page, close } = await open("?scenario=election-one-vote", { ...PHONE, firstVisit: true });
   await page.locator(".sentence .word").first().waitFor();
   for (const word of await page.locator(".sentence .word").all()) {
     await word.tap();

@@ -1,7 +1,7 @@
 // The World panel: timing, network, disks, clocks, load and presets.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { aLeader, holds, look, shows, start, state } from "./visit.mjs";
+import { aLeader, holds, look, shows, start, state, unfoldWorld } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -13,7 +13,7 @@ async function world(query = "?seed=3&speed=1&load=0", options = {}) {
   await aLeader(page);
   await page.keyboard.press("Space");
   await page.keyboard.press("W");
-  await page.locator(".world").waitFor();
+  await unfoldWorld(page);
   const control = (name) => page.locator(`.world [data-control="${name}"]`);
   const field = (id) => page.locator(`.world #${id}`);
   const slider = (id) => page.locator(`.world #${id}-slider`);
@@ -213,7 +213,7 @@ test("clocks, disks and the load can be set", async () => {
   await slider("load").focus();
   await page.keyboard.press("Home");
   await fieldIs("load", "off");
-  await page.locator(".world summary").click();
+  await page.getByText("More: clients, snapshots, messages").click();
   await setTo(field("max-batch"), "1");
   await fieldIs("max-batch", "1");
   await setTo(field("compact-after"), "0");

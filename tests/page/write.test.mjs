@@ -13,18 +13,17 @@ after(stop);
 const open = (path, options) => learner(browser, site.url + path, options);
 const solution = (number) => EXERCISES[number - 1].solution;
 
-test("it is two clicks from the start page, loads nothing before, and opens at what goes wrong", async () => {
+test("it is one click from the start page, loads nothing before, and opens at what goes wrong", async () => {
   const { page, context, errors, close } = await open("", { firstVisit: true });
   const asked = [];
   context.on("request", (request) => asked.push(request.url()));
   await page.reload();
   await holds(page, () => true);
-  await page.getByText("I've written Raft").click();
   assert.deepEqual(asked.filter((address) => address.includes("/write/")), []);
   await page.getByRole("link", { name: "Write Raft" }).click();
   const { exercise, message } = await result(page);
   assert.equal(exercise, "1");
-  await page.locator(".columns[data-wrong]").waitFor();
+  await page.locator(".frame[data-wrong]").waitFor();
   assert.equal(await page.locator(".headline").textContent(), message);
   assert.deepEqual(await axeFindings(page), []);
   assert.deepEqual(errors, []);
@@ -156,7 +155,7 @@ test("it works under our policy as a header and from a disk, and says why if a p
 
 test("an exercise can be homework, and check.html runs the code again", async () => {
   const { page, errors, close } = await open("homework.html");
-  await page.getByText("Write Raft", { exact: true }).click();
+  await page.locator("main").getByText("Write Raft", { exact: true }).click();
   await page.getByLabel("The consistency check").last().check();
   await page.locator("#make").click();
   await page.goto(await page.locator("#made a").first().getAttribute("href"));

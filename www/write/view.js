@@ -8,6 +8,7 @@
 // 3. explain.js words the result. It recognizes a typical mistake (exercises.js) by the call that went wrong.
 // 4. picture.js gives the run's log to an inner playground, which replays it (player/src/opening/guests.rs). A click there adds
 //    an action, and the whole run is simulated again. Runs are deterministic, so the past stays the same.
+import { markSection, shareAddress } from "../site.js";
 import { button, fill, make, paragraph } from "./dom.js";
 import { style } from "./files.js";
 import { codeIn } from "./link.js";
@@ -61,6 +62,7 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
     const next = ownsAddress && following && button(`Next: ${taskOf(following).title}`, () => go(following), { className: "main" });
     work = workOn(name, { store, sandbox, picture, student, linked, page, next, tell, codeFor, solved: () => list(name) });
     list(name);
+    if (ownsAddress) document.title = `${taskOf(name).title} · Write Raft · Raft Playground`;
     fill(left, work.element);
     work.begin();
   }
@@ -85,12 +87,16 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
     open(NAMES.includes(asked) ? asked : (NAMES.find((name) => !isSolved(name)) ?? WHOLE), linked === false ? undefined : linked);
   }
 
-  const header = make("header", {}, make("a", { href: location.pathname, className: "home" }, "Raft Playground"), make("b", {}, "Write Raft"), nav);
+  const header = make("header", {}, make("b", {}, "Write Raft"), nav, make("a", { href: `${page}?at=test/`, className: "elsewhere" }, "Test your own Raft"));
   const right = make("div", { className: "right" }, make("p", {}, "Your five servers appear here when your code runs."), picture.element);
   const main = make("div", { className: "halves" }, left, right);
   place.append(make("div", { className: "writing", role: "group", "aria-label": "Write Raft", lang: "en" }, ownsAddress && header, notice, main));
   const listening = new AbortController();
   if (ownsAddress) addEventListener("popstate", () => arrive(new URLSearchParams(location.search).get("write")), { signal: listening.signal });
+  if (ownsAddress) {
+    markSection("write");
+    shareAddress(listening.signal);
+  }
   await arrive(asked);
 
   return {

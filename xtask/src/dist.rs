@@ -6,6 +6,7 @@
 //!    JavaScript for the first file.
 //! 3. `xtask/pack.mjs` bundles each script with esbuild, so that a host page requests the program one round trip earlier.
 //!    It also writes the single file.
+//! 4. [`pages`] writes a page for each place of the site.
 //!
 //! The address of each file of the program has the version in it: a part fits only its own first file, and a 404 tells
 //! the page that the site was updated.
@@ -19,11 +20,15 @@ use crate::lab;
 use crate::lessons;
 use crate::needs;
 use crate::node;
+use crate::pages;
 use crate::run;
 use crate::setup::{self, Toolbox, WASM};
 
 /// Where the release build goes.
 pub const FOLDER: &str = "dist";
+
+/// Tells trunk's hook that the page will be packed.
+pub const PACKED: &str = "RAFT_PLAYGROUND_PACKED";
 
 const SPLIT: [&str; 2] = ["--features", "split"];
 
@@ -109,12 +114,13 @@ fn build_for(tools: &mut Toolbox, url: Option<&str>) -> Result<()> {
     needs::install_missing(tools, &needs::TO_BUILD)?;
     node::ensure_packages(tools)?;
     let build = ["build", "--release", "--offline=true", "--skip-version-check", "--dist", FOLDER];
-    run::pass_through(tools.command("trunk").args(build).args(SPLIT))?;
+    run::pass_through(tools.command("trunk").env(PACKED, "1").args(build).args(SPLIT))?;
     if let Some(url) = url {
         run::pass_through(tools.command("node").args(["xtask/address.mjs", FOLDER, url]))?;
     }
     split(tools)?;
-    run::pass_through(tools.command("node").args(["xtask/pack.mjs", FOLDER]).arg(parts()))
+    run::pass_through(tools.command("node").args(["xtask/pack.mjs", FOLDER]).arg(parts()))?;
+    pages::add_places(FOLDER.as_ref())
 }
 
 /// Splits the page's program into the first file and the parts.

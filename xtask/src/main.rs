@@ -20,6 +20,7 @@ mod lessons;
 mod lint;
 mod needs;
 mod node;
+mod pages;
 mod python;
 mod run;
 mod serve;
@@ -127,7 +128,7 @@ fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
         }
         ["bench"] => exit_code(bench::bench(&Toolbox::new(), false)),
         ["bench", "--brief"] => exit_code(bench::bench(&Toolbox::new(), true)),
-        ["allow-reload"] => exit_code(serve::allow_reload()),
+        ["after-build"] => exit_code(after_build()),
         ["announce", port, parent] => exit_code(serve::announce(port, parent)),
         ["help" | "--help" | "-h"] => {
             print(&usage());
@@ -156,6 +157,15 @@ fn usage() -> String {
 /// Builds the page for release, unless `BUILT_PAGE` names one.
 fn ensure_page(tools: &mut Toolbox) -> Result<()> {
     if env::var_os(test::BUILT_PAGE).is_some() { Ok(()) } else { dist::build(tools) }
+}
+
+/// Trunk runs this after each build. `dist` adds the places itself, when the page is packed.
+fn after_build() -> Result<()> {
+    let folder =
+        env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from).ok_or("only trunk runs `after-build`.")?;
+    serve::allow_reload(&folder)?;
+    pages::add_headers(&folder)?;
+    if env::var_os(dist::PACKED).is_some() { Ok(()) } else { pages::add_places(&folder) }
 }
 
 /// Measures the built page in a browser.

@@ -92,12 +92,12 @@ pub fn serve(options: &Options) -> Result<ExitCode> {
 }
 
 /// Removes the page's security policy from the built page if it is served by us, because it blocks the script that reloads
-/// the page. Trunk runs this after each build.
-pub fn allow_reload() -> Result<()> {
-    let Some(folder) = env::var_os(SERVED).and(env::var_os("TRUNK_STAGING_DIR")) else {
+/// the page.
+pub fn allow_reload(folder: &Path) -> Result<()> {
+    if env::var_os(SERVED).is_none() {
         return Ok(());
-    };
-    let file = Path::new(&folder).join("index.html");
+    }
+    let file = folder.join("index.html");
     let cannot = |error: io::Error| format!("can't change {}: {error}.", file.display());
     let page = fs::read_to_string(&file).map_err(cannot)?;
     fs::write(&file, without_policy(&page)?).map_err(cannot)

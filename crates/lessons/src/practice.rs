@@ -58,6 +58,12 @@ impl Practice {
     /// The highest level.
     pub const HARDEST: u64 = 4;
 
+    /// Its name in an address.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        ["win", "safe", "commit", "value", "read", "retry", "membership", "snapshot", "disk"][self as usize]
+    }
+
     /// The title of its questions.
     #[must_use]
     pub fn title(self) -> &'static str {

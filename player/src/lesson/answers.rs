@@ -60,7 +60,7 @@ impl Player {
             return;
         };
         let line = quiz.question.line;
-        if self.is_plain() {
+        if self.is_for_beginners() {
             self.begin_trial(quiz);
         } else if let Some(moment) = self.asked_at(line) {
             let index = self.stops().position(|stop| stop.number == line);

@@ -6,7 +6,6 @@ use scenario::{QuizQuestion, Scenario, ScenarioErrors};
 use sim::Setup;
 
 use crate::coursework::coursework;
-use crate::event::PlayerEvent;
 use crate::reading::{ANSWER_SEPARATOR, OpenScenario, SHOWN};
 use crate::run::fresh;
 use crate::scene::Scene;
@@ -34,7 +33,7 @@ impl Player {
     pub fn open_named(&mut self, name: &str) {
         if let Some(lesson) = Lesson::named(name) {
             self.open_lesson(lesson);
-            self.close_lesson_list();
+            self.enter_frame(!self.shows.description);
         }
     }
 
@@ -65,7 +64,8 @@ impl Player {
         } else if let Err(errors) = self.begin_text(text) {
             self.report_invalid_scenario(&text::first_error(&errors));
         }
-        self.close_lesson_list();
+        // The host page may drive its own scenario from the beginning.
+        self.enter_frame(false);
     }
 
     /// Opens a variant of a lesson or of a lecturer's own scenario, which `opened` names: a student's, or another one.
@@ -88,21 +88,16 @@ impl Player {
         self.reading.answers.given = given.collect();
     }
 
-    /// Closes the list of lessons, because one starts.
-    pub(crate) fn close_lesson_list(&mut self) {
-        if self.scene != Scene::Full {
-            // The card of a server would hide the logs.
-            (self.scene, self.selection) = (Scene::Simple, None);
+    /// Shows the scenario that was just opened, at its first step if `skips_description`. A class always starts there.
+    pub(crate) fn enter_frame(&mut self, skips_description: bool) {
+        (self.scene, self.selection) = (Scene::Frame, None);
+        if skips_description || self.is_presenting {
             self.skip_description();
-        } else if self.is_presenting {
-            self.skip_description();
-        } else {
-            self.events.push(PlayerEvent::LessonChosen);
         }
     }
 
-    /// Beginners and a class start with the first sentence, because the description gives answers away.
-    fn skip_description(&mut self) {
+    /// Goes to the first step, unless one is shown.
+    pub fn skip_description(&mut self) {
         if self.has_scenario() && self.sentence().is_none() {
             self.jump_to_next_step(false);
         }
@@ -179,9 +174,8 @@ impl Player {
         if !self.has_scenario() {
             return;
         }
-        let setup = self.begin.setup.take().unwrap_or_default();
+        let setup = self.free_setup.take().unwrap_or_default();
         self.begin(fresh(setup));
-        self.begin_load();
     }
 
     /// Returns to the current step, in a run without the visitor's changes.

@@ -7,7 +7,6 @@ use scenario::Scenario;
 use crate::Player;
 use crate::progress::ReviewItem;
 use crate::reading::OpenScenario;
-use crate::scene::Scene;
 
 impl Player {
     /// Asks a new question.
@@ -30,10 +29,6 @@ impl Player {
         let opened =
             OpenScenario { text: text.into(), practice: Some(practice), reviewed, ..OpenScenario::default() };
         self.begin_scenario(scenario, Some(opened));
-        self.close_lesson_list();
-        // Without the other tools, the list does this.
-        if self.scene == Scene::Full {
-            self.jump_to_next_step(false);
-        }
+        self.enter_frame(true);
     }
 }

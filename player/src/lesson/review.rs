@@ -57,7 +57,7 @@ impl Player {
             OpenScenario { name: Some(lesson.name), reviewed, ..OpenScenario::default() },
         );
         self.reading.answers.given = skipped;
-        self.close_lesson_list();
+        self.enter_frame(true);
     }
 
     /// Records the first answers of the lesson or the practice question that is over. False if it is neither.

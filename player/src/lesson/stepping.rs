@@ -74,17 +74,6 @@ impl Player {
         }
     }
 
-    /// Starts or ends free play with the cluster of a lesson that is over.
-    pub(crate) fn set_free_play(&mut self, is_on: bool) {
-        let phase = &mut self.reading.phase;
-        if let Phase::FreePlay = phase {
-            *phase = Phase::Manual;
-        }
-        if is_on && self.has_scenario() && !self.has_next_step() {
-            self.reading.phase = Phase::FreePlay;
-        }
-    }
-
     /// The run has reached a step or the end.
     pub(crate) fn on_step_reached(&mut self) {
         self.playback.reset_reading_time();
@@ -128,7 +117,8 @@ impl Player {
 
     /// Auto-play stops at the end, and the visitor can experiment with the cluster.
     fn stop_at_end_or_sentence(&mut self) {
-        self.set_playing(self.is_hands_on_task());
+        // A host page with panels of its own has its own way to go on.
+        self.set_playing(self.is_hands_on_task() && !self.shows.description);
         if self.reading.is_auto_playing() {
             self.reading.phase = Phase::Manual;
         }

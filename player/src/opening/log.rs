@@ -274,7 +274,7 @@ impl Player {
     fn show_run(&mut self, log: Rc<OpenLog>, index: usize, experiment: Experiment) {
         let wrong = first_failure(&experiment);
         self.reopen(experiment);
-        self.scene = Scene::Full;
+        self.scene = Scene::Frame;
         self.opening =
             LoadState { log: Some((log, index)), run_number: self.runs, ..std::mem::take(&mut self.opening) };
         self.go(wrong.map_or(Destination::Beginning, Destination::Moment));

@@ -3,7 +3,7 @@
 use experiment::{Experiment, Item, News};
 use lessons::Lesson;
 use raft::LogIndex;
-use scenario::{Instruction, Line, Statement, Text};
+use scenario::{Instruction, Line, Scenario, Statement, Text};
 use sim::{Moment, ServerAction};
 
 use super::Phase;
@@ -83,7 +83,7 @@ impl Player {
     /// caption has no current step.
     pub fn is_current_or_unread(&self, item: &Item) -> bool {
         let is_later = |line: &Line| self.current_line().is_none_or(|here| here.number <= line.number);
-        self.shows_steps
+        self.shows.steps
             && matches!(&item.news, News::Line(moment, line) if *moment == self.run.moment() && is_later(line))
     }
 
@@ -92,7 +92,7 @@ impl Player {
         0 < self.stops_here()
     }
 
-    /// What beginners read above the cluster: the lesson, or what happens between its steps.
+    /// What the reader reads: the lesson, or what happens between its steps.
     pub fn prompt(&self) -> Prompt {
         let has_just_begun =
             self.is_playing() && self.playback.waited_us < MIN_VISIBLE_US && !self.is_at_decision();
@@ -144,17 +144,7 @@ impl Player {
 
     /// Whether the visitor plays with the cluster, and no lesson leads.
     pub fn is_free(&self) -> bool {
-        !self.has_scenario() || self.reading.is_free_play()
-    }
-
-    /// Whether there is only a sentence, the cluster, and what to do next. A class sees every lesson like this.
-    pub fn is_simple(&self) -> bool {
-        self.scene != Scene::Full || self.is_presenting && self.has_scenario()
-    }
-
-    /// Whether the cluster and the logs have the room of all other panels.
-    pub fn is_large(&self) -> bool {
-        self.scene != Scene::Full || self.is_presenting || self.has_guests()
+        !self.has_scenario() || self.is_trying()
     }
 
     /// Whether the run is that of a learner's servers.
@@ -181,26 +171,16 @@ impl Player {
             || self.run.scenario().lines.iter().any(adds)
     }
 
-    /// Whether the open scenario is a lesson about the log, or at least every third step speaks of entries or logs.
-    pub fn is_about_logs(&self) -> bool {
-        let speaks = |text: &Text| ["entr", " log"].iter().any(|word| text.as_str().contains(word));
-        let (all, some) =
-            (self.sentences().count(), self.sentences().filter(|(_, text)| speaks(text)).count());
-        0 < some && all <= 3 * some || self.lesson().is_some_and(|name| name.starts_with("log-"))
-    }
-
-    /// Whether the stage shows values instead of terms and roles, because no lesson has explained those yet.
-    pub fn is_plain(&self) -> bool {
-        let lesson = self.current_lesson();
-        self.scene != Scene::Full && (!self.has_scenario() || lesson.is_some_and(Lesson::is_basic))
+    /// Whether the visitor may be new to Raft: no lesson has explained terms and logs yet.
+    pub fn is_for_beginners(&self) -> bool {
+        self.scene == Scene::Welcome
+            || self.is_trying()
+            || self.current_lesson().is_some_and(Lesson::is_basic)
     }
 
     /// Whether a lesson has ended with a goal that the reader reaches by hand.
     pub fn is_hands_on_task(&self) -> bool {
-        self.is_simple()
-            && self.is_over()
-            && !self.has_more_to_read()
-            && !self.run.director().goals().is_empty()
+        self.is_over() && !self.has_more_to_read() && !self.run.director().goals().is_empty()
     }
 
     /// Whether all goals of the lesson are reached.
@@ -217,6 +197,18 @@ impl Player {
     /// Whether the scenario plays its solution, so that the reader didn't reach the goals.
     pub fn shows_solution(&self) -> bool {
         self.run.scenario().has_solution()
+    }
+
+    /// The statements that solve the open task; none if there is no such task.
+    pub fn solution(&self) -> Vec<Statement> {
+        let whole = self
+            .reading
+            .text()
+            .filter(|_| self.is_hands_on_task())
+            .and_then(|text| Scenario::parse(text).ok());
+        whole.map_or_else(Vec::new, |mut whole| {
+            whole.lines.split_off(whole.solution()).into_iter().map(|line| line.statement).collect()
+        })
     }
 
     fn hints(&self) -> impl Iterator<Item = &Text> {

@@ -58,12 +58,12 @@ impl Player {
     /// Whether beginners don't read the answer here, because it was decided before the cluster has shown anything. They
     /// read it with the next step.
     pub(crate) fn withholds_answer(&self) -> bool {
-        self.is_plain() && self.current_line().is_some_and(|line| self.is_decided_at_once(line))
+        self.is_for_beginners() && self.current_line().is_some_and(|line| self.is_decided_at_once(line))
     }
 
     /// The question whose answer beginners read with this step.
     fn question_before(&self, step: usize) -> Option<QuizQuestion> {
-        let before = self.stops().nth(step.checked_sub(1)?).filter(|_| self.is_plain())?;
+        let before = self.stops().nth(step.checked_sub(1)?).filter(|_| self.is_for_beginners())?;
         let question = self.run.director().question_of(before.number)?;
         self.is_decided_at_once(before).then_some(question)
     }
@@ -158,7 +158,7 @@ impl Player {
 
     /// Whether a line asks a question that is to be answered. On a page without the caption, nothing is asked.
     fn is_asked(&self, line: &Line) -> bool {
-        self.shows_steps
+        self.shows.steps
             && matches!(line.statement, Statement::Quiz(QuizLine::Ask(_)))
             && self.reading.answers.to(line.number).is_none()
     }

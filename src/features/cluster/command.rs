@@ -15,7 +15,7 @@ commands! {
         /// Start a run with a random seed.
         NewSeed = button("new-seed", "Random run", "Random run").help("Start a new run with a random seed");
         /// Start again with this many servers.
-        Resize(u8) = button("servers", "", "Start again with 3, 5 or 7 servers");
+        Resize(u8) = button("servers", "", "Start again with 1 to 9 servers");
         /// Make the election timers expire one after the other.
         SpreadTimers = button("spread", "Stagger", "Stagger the election timers")
             .help("Make the election timers expire one after the other, which avoids a split vote (§5.2)");

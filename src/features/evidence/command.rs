@@ -67,6 +67,9 @@ impl CommandHandler<State> for Command {
     }
 
     fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
+        // The evidence is a card in the drawer.
+        screen.shows_tools |=
+            matches!(self, Command::ExplainLatest | Command::Broken(_) | Command::BrokenLater(_));
         match self {
             Command::ExplainLatest => show_evidence(player.broken_at(None), player, screen),
             Command::Broken(index) => show_evidence(player.broken_at(Some(index)), player, screen),

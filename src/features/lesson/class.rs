@@ -179,7 +179,13 @@ mod tests {
             Command::Sessions(sessions::Command::OpenText(SessionSource::Reload, Ok(session.clone()))),
         );
         let shown = |page: &Page| {
-            (page.is_presenting, page.lesson(), page.is_plain(), page.sentence(), waits_for_class(page))
+            (
+                page.is_presenting,
+                page.lesson(),
+                page.is_for_beginners(),
+                page.sentence(),
+                waits_for_class(page),
+            )
         };
         assert_eq!(shown(&again), shown(&first));
         let mut other = open("");

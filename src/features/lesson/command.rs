@@ -9,6 +9,8 @@ use crate::features::prelude::*;
 
 commands! {
     "scenario", "Lessons" {
+        /// A visit has begun, perhaps with a lesson.
+        Arrive = IDLE;
         /// Close the lesson and return to the setup from before.
         Leave = button("free-play", "Close lesson", "Close the lesson")
             .help("Close the lesson and return to free play");
@@ -115,6 +117,13 @@ impl CommandHandler<State> for Command {
                 let code = player.completion_code().map(|(_, code)| code.to_owned());
                 screen.effects.extend(code.map(SideEffect::Copy));
             }
+            Command::Arrive => super::record_lesson(player, screen),
+            // The lesson has waited behind the list.
+            Command::Open(name)
+                if player.scene.is_list() && player.lesson() == Some(name) && player.has_next_step() =>
+            {
+                player.scene = Scene::Frame;
+            }
             Command::Open(name) => player.open_named(name),
             Command::OpenText(text) => player.open_host_text(&text),
             Command::Next if player.is_presenting => state.next_for_class(player, screen),
@@ -134,7 +143,7 @@ impl CommandHandler<State> for Command {
                 player.progress.reviews.is_off = !is_on;
                 screen.save_progress(player);
                 if !is_on {
-                    player.inform("Questions won't come back. You can turn them on again under Lessons");
+                    player.inform("Questions won't come back. You can turn them on again under Learn");
                 }
             }
             Command::Hint => player.show_hint(),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lessons::Lesson;
 use player::{Quiz, QuizStage};
-use scenario::{AnswerKind, Decision, Measure, Quantity, QuizAnswer, QuizQuestion, Sentence};
+use scenario::{AnswerKind, Decision, Measure, Quantity, QuizAnswer, QuizQuestion};
 use sim::Operation;
 
 use crate::features::lesson;
@@ -100,48 +100,32 @@ pub(crate) fn try_it(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> O
     right(quiz).map(|_| cx.button(lesson::Command::TryIt, on))
 }
 
-/// What the reader has said, and what the run has decided. Until it has, the cluster shows what happens, or the reader is
-/// back at the question.
-pub(crate) fn answered(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> Html {
-    html! {
-        if right(quiz).is_some() {
-            <div class="answered">
-                { graded(cx.player, quiz) }
-                { cx.player.reason_of_answer().map(rule) }
-                { try_it(cx, quiz, on) }
-            </div>
-        } else {
-            <div class="answered">
-                { graded(cx.player, quiz) }
-                if !cx.player.is_moving() {
-                    <p>{ CHANGE }</p>
-                }
-            </div>
-        }
-    }
-}
-
-/// The question with the reader's answer and the right one, below the cluster. Beginners don't see the rule, because it
-/// has technical words.
+/// The question with the reader's answer and the right one.
 pub(crate) fn explained(player: &Player, quiz: &Quiz) -> Html {
-    let (is_open, has_rules) = (quiz.stage == QuizStage::Open, !player.is_plain());
-    let answer = right(quiz);
     html! {
         <>
             <p class="asked" aria-atomic="true">{ quiz.question.text.as_str() }</p>
-            if !is_open {
+            if quiz.stage != QuizStage::Open {
                 { graded(player, quiz) }
             }
-            if has_rules && !is_open && answer.is_none() && !player.is_moving() {
+            if quiz.stage == QuizStage::Answered && !player.is_for_beginners() && !player.is_moving() {
                 <p class="said-reply">{ CHANGE }</p>
             }
-            { player.reason_of_answer().filter(|_| has_rules && answer.is_some()).map(rule) }
         </>
     }
 }
 
-fn rule(reason: &Sentence) -> Html {
-    html! { <p class="rule"><b>{ &reason.headline }{ "." }</b>{ " " }{ &reason.detail }{ " " }{ source(reason.source) }</p> }
+/// The rule that has decided the question.
+pub(crate) fn rule(player: &Player, quiz: &Quiz) -> Option<Html> {
+    let reason = right(quiz).and(player.reason_of_answer())?;
+    Some(
+        html! { <p class="rule"><b>{ &reason.headline }{ "." }</b>{ " " }{ &reason.detail }{ " " }{ source(reason.source) }</p> },
+    )
+}
+
+/// The class of options that are sentences, so that each gets a line of its own.
+fn is_long(question: &QuizQuestion) -> Option<&'static str> {
+    (question.kind == AnswerKind::Choice).then_some("long")
 }
 
 /// The options with the reader's answer marked. Once the run has decided, also the right one, and the verdict with its reply.
@@ -161,8 +145,7 @@ fn graded(player: &Player, quiz: &Quiz) -> Html {
             _ if right.is_some() => ("missed", "✕ "),
             _ => ("chosen", ""),
         };
-        let long = (question.kind == AnswerKind::Choice).then_some("long");
-        html! { <li class={classes!(class, long)}>{ mark }{ words(question, answer) }</li> }
+        html! { <li {class}>{ mark }{ words(question, answer) }</li> }
     };
     let verdict =
         given.zip(right).map(|(given, right)| if given == right { "Right. " } else { "Not quite. " });
@@ -172,7 +155,7 @@ fn graded(player: &Player, quiz: &Quiz) -> Html {
     html! {
         <>
             // A screen reader gets the marks as sentences.
-            <ul class="graded" aria-hidden="true">{ for options.into_iter().map(option) }</ul>
+            <ul class={classes!("graded", is_long(question))} aria-hidden="true">{ for options.into_iter().map(option) }</ul>
             <p class="said-reply" aria-atomic="true">
                 <b>{ verdict }</b>
                 <span class="unseen">
@@ -199,7 +182,7 @@ pub(super) fn answers(
     let (chosen, type_answer) = (player.reading.chosen_servers(), on.reform(|text| TypeAnswer(text).into()));
     let count = |(_, votes): &(String, u32)| html! { <>{ " " }<b class="count">{ votes }</b></> };
     html! {
-        <div class="quiz" role="group" aria-label="Your answer" tabindex="-1">
+        <div class={classes!("quiz", is_long(question))} role="group" aria-label="Your answer" tabindex="-1">
             if is_typed(question, &buttons) {
                 { field("Number", player.reading.typed_answer(), None, EnterAnswer, missing, type_answer, on) }
             }

@@ -1,14 +1,12 @@
-//! The current step of the lesson, above the stage.
+//! The current step of the lesson, and how the lesson has ended.
 
 use check::Verdict;
-use player::{QuizStage, Verbosity, broken};
+use player::{Verbosity, broken};
 use scenario::{Statement, flaw_does};
 
-use super::{State, class, code, question, task};
 use crate::features::prelude::*;
-use crate::features::shared::draw::{choice, labeled_button};
-use crate::features::{lesson, practice, scenarios};
-use crate::ui::memo;
+use crate::features::shared::draw::choice;
+use crate::features::{lesson, scenarios};
 use crate::words::{Explained, marked};
 
 /// What to do if the lesson can't go on.
@@ -25,58 +23,9 @@ pub(crate) fn has_words(player: &Player) -> bool {
     player.has_scenario() && (says || !player.is_over() || !conclusions(player).is_empty())
 }
 
-/// The current step, with the buttons.
-pub(crate) fn lesson(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    let quiz = cx.player.quiz();
-    let is_open = quiz.as_ref().is_some_and(|quiz| quiz.stage == QuizStage::Open);
-    let is_over = cx.view.checked(lesson::Command::Next).1.is_some() && !is_open;
-    let is_last = !cx.player.has_next_step() || cx.player.has_diverged();
-    let conclusions = if is_last { conclusions(cx.player) } else { Vec::new() };
-    let here = cx.player.sentence().map_or(0, |index| index + 1);
-    let practice = cx.player.practice().filter(|_| is_last && cx.player.is_over());
-    html! {
-        <div class={classes!("lesson", (!is_over).then_some("going"))} role="group" aria-label="Lesson" tabindex="-1">
-            <p class="lesson-top">
-                { dots(here, cx.player.sentences().count(), |number| number < here) }
-            </p>
-            { steps(&cx.view, on) }
-            <div class="said" aria-live={live(cx.player)}>
-                { memo(sentence, StepText {
-                    text: said(cx.player, 0),
-                    is_past: cx.player.sentence().is_some() && !cx.player.is_at_step() && !cx.player.is_hands_on_task(),
-                    is_announced: is_announced(cx.player),
-                }) }
-                { flaws(&cx.view) }
-                if let Some(quiz) = quiz.as_ref().filter(|_| !is_open) {
-                    { question::answered(&cx.view, quiz, on) }
-                    { class::votes(cx) }
-                }
-                if cx.player.has_diverged() {
-                    <p>{ OFF_COURSE }</p>
-                }
-                for conclusion in &conclusions {
-                    { draw_conclusion(&cx.view, conclusion, on) }
-                }
-                { task::hint(cx.player) }
-                if is_last && cx.player.has_open_task() {
-                    { task::help(&cx.view, on) }
-                    { labeled_button(lesson::Command::ShowMe, "Show me how", on) }
-                }
-                if is_last && cx.player.is_over() && cx.player.reviews_left() != 0 {
-                    { cx.view.button(practice::Command::Review, on) }
-                } else if let Some(practice) = practice {
-                    { labeled_button(practice::Command::Practice(practice), "Next question", on) }
-                }
-            </div>
-            { code(&cx.view, on) }
-            if let Some(quiz) = quiz.as_ref().filter(|_| is_open) {
-                { class::answers(cx, &quiz.question, on) }
-            }
-            if conclusions.is_empty() && quiz.is_none() && !cx.screen.lists_events(cx.player) {
-                <p class="detail">{ cx.player.headline().map_or_else(String::new, |sentence| sentence.headline.clone()) }</p>
-            }
-        </div>
-    }
+/// Whether a scenario leads from step to step.
+pub(crate) fn is_led(player: &Player) -> bool {
+    has_words(player) && !player.is_free()
 }
 
 /// The value of `aria-live`: whether a screen reader announces changes.
@@ -95,18 +44,8 @@ pub(crate) fn flaws(cx: &ViewContext) -> Html {
 }
 
 /// Whether the sentence was already announced as the result of the visitor's step.
-fn is_announced(player: &Player) -> bool {
+pub(crate) fn is_announced(player: &Player) -> bool {
     player.caption.spoken() == said(player, 0)
-}
-
-/// A second copy of the lesson's buttons, in reach of the thumb. The style sheet shows one of the two.
-pub(crate) fn pager(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    if cx.player.has_scenario() { steps(cx, on) } else { Html::default() }
-}
-
-/// Whether the lesson's buttons replace the step buttons on narrow screens.
-pub(crate) fn has_pager(cx: &ViewContext) -> bool {
-    cx.player.has_scenario() && !cx.is_locked(lesson::Command::Next)
 }
 
 /// The text of the current step, or of an earlier one.
@@ -120,7 +59,9 @@ pub(crate) fn said(player: &Player, steps_ago: usize) -> String {
 fn intro(player: &Player) -> String {
     match player.reading.about() {
         // The description gives answers away.
-        _ if player.is_simple() => player.scenario_title().unwrap_or_default().to_owned(),
+        _ if player.is_presenting || player.current_lesson().is_some() && !player.shows.description => {
+            player.scenario_title().unwrap_or_default().to_owned()
+        }
         "" if player.is_over() => "The scenario has ended.".to_owned(),
         "" => "This scenario has no description.".to_owned(),
         about => about.to_owned(),
@@ -173,54 +114,55 @@ fn success(violations: &[Verdict]) -> String {
 #[derive(PartialEq)]
 pub(crate) struct StepText {
     pub(crate) text: String,
-    /// Whether the picture has moved on.
-    pub(crate) is_past: bool,
     pub(crate) is_announced: bool,
 }
 
 /// The sentence of the step. A screen reader reads all of it, even if a part has not changed.
-pub(crate) fn sentence(StepText { text, is_past, is_announced }: &StepText) -> Html {
+pub(crate) fn sentence(StepText { text, is_announced }: &StepText) -> Html {
     html! {
         <Explained>
-            <p class={classes!("sentence", is_past.then_some("past"))} data-sentence="" aria-atomic="true"
+            <p class="sentence" data-sentence="" aria-atomic="true"
                 aria-live={is_announced.then_some("off")}>{ marked(text) }</p>
         </Explained>
     }
 }
 
-/// With more steps than this, there are no dots.
-const MAX_DOTS: usize = 12;
-
-/// A progress indicator: `count` dots and a text such as *2 of 5*. `here` counts from 1.
-pub(crate) fn dots(here: usize, count: usize, is_past: impl Fn(usize) -> bool) -> Html {
-    let class = |number| match () {
-        () if number == here => "here",
-        () if is_past(number) => "past",
-        () => "",
+/// A segment for each step, a dot for the end, and a text such as *Step 2 of 7*. With the tools, also the switch for auto-play.
+pub(crate) fn position(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let (here, count) = (cx.player.sentence().map_or(0, |index| index + 1), cx.player.sentences().count());
+    let is_on = cx.player.reading.is_auto_playing();
+    let auto_play = if is_on { lesson::Command::StopAutoPlay } else { lesson::Command::StartAutoPlay };
+    let is_at_end = here != 0 && !cx.player.has_next_step() && cx.player.has_reached_goals();
+    let label = match here {
+        0 => text::count(count as u64, "step", "steps"),
+        _ if is_at_end => "The end".to_owned(),
+        _ => format!("Step {here} of {count}"),
     };
     html! {
-        if count != 0 {
-            if count <= MAX_DOTS {
+        <div class="lesson-top">
+            if count != 0 {
+                <small>{ label }</small>
                 <span class="dots" aria-hidden="true">
                     for number in 1..=count {
-                        <i class={class(number)} />
+                        <i class={(number <= here).then_some("past")} />
                     }
+                    <i class={classes!("goal", is_at_end.then_some("past"))} />
                 </span>
             }
-            <small>{ format!("{here} of {count}") }</small>
-        }
+            if cx.screen.detail(cx.player) == Detail::Tools {
+                { choice(auto_play, is_on, on) }
+            }
+        </div>
     }
 }
 
-fn steps(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let is_on = cx.player.reading.is_auto_playing();
-    let auto_play = if is_on { lesson::Command::StopAutoPlay } else { lesson::Command::StartAutoPlay };
-    html! {
-        <div class="lesson-steps" role="group" aria-label="Steps">
-            { cx.buttons([lesson::Command::Back, lesson::Command::Next], on) }
-            { choice(auto_play, is_on, on) }
-        </div>
-    }
+/// How the scenario has ended. Our lessons say that themselves, so their readers only get it with the tools.
+pub(crate) fn results(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let is_last = !cx.player.has_next_step() || cx.player.has_diverged();
+    let is_ours = cx.player.current_lesson().is_some() || cx.player.practice().is_some();
+    let is_wanted = is_last && (!is_ours || cx.screen.detail(cx.player) == Detail::Tools);
+    let conclusions = if is_wanted { conclusions(cx.player) } else { Vec::new() };
+    conclusions.iter().map(|conclusion| draw_conclusion(cx, conclusion, on)).collect()
 }
 
 fn draw_conclusion(cx: &ViewContext, (symbol, words, line): &Conclusion, on: &Callback<Command>) -> Html {

@@ -5,7 +5,11 @@ use crate::features::shared::draw::labeled_button;
 use crate::features::{catch, lesson};
 
 /// The message for a reader who has done what a `never` line forbids.
-pub(crate) const BROKE_RULE: &str = "The task doesn't allow that. Start over, and try another way.";
+pub(crate) fn broken_rule(player: &Player) -> String {
+    let what =
+        player.run.director().failure().map_or_else(String::new, |failure| format!(" ({})", failure.message));
+    format!("That breaks a rule of the task{what}. Start over, and try another way.")
+}
 
 /// The latest hint that the reader has asked for.
 pub(crate) fn hint(player: &Player) -> Html {
@@ -18,20 +22,26 @@ pub(crate) fn hint(player: &Player) -> Html {
 
 /// The buttons that help with an open task.
 pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    cx.visible_buttons([lesson::Command::Hint, lesson::Command::StartOver], on)
+    html! {
+        <div class="task">
+            { cx.visible_buttons([lesson::Command::Hint, lesson::Command::StartOver], on) }
+            if cx.player.has_open_task() {
+                { labeled_button(lesson::Command::ShowMe, "Show me how", on) }
+            }
+        </div>
+    }
 }
 
 /// Where the reader can go on with what a lesson has shown: a test for its bug, or the exercise for its rule.
 pub(crate) fn related(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
-    let lesson = cx
-        .player
-        .current_lesson()
-        .filter(|_| cx.screen.has_address && cx.player.student().is_none() && !cx.player.is_presenting)?;
+    let lesson = cx.player.current_lesson().filter(|_| {
+        cx.screen.location.site.is_some() && cx.player.student().is_none() && !cx.player.is_presenting
+    })?;
     if let Some(flaw) = lesson.flaw() {
         let catch = catch::Command::Open(flaw);
         return (!cx.is_locked(catch.clone()))
             .then(|| labeled_button(catch, "Catch this bug with a test", on));
     }
-    let address = format!("{}?write={}", cx.screen.address, lesson.exercise()?);
+    let address = format!("{}?write={}", cx.screen.location.address, lesson.exercise()?);
     Some(html! { <a href={address}>{ "Write this rule yourself" }</a> })
 }

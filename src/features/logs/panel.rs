@@ -73,7 +73,7 @@ pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
     html! {
         <div role="group" class="logs" aria-label="Logs">
             <div class="heading">
-                <h2>{ "Logs" }</h2>
+                <h2>{ "Logs" }<small>{ " The number is the entry's term." }</small></h2>
                 if table.view.from.is_some() {
                     { button(logs::Command::End, None, on) }
                 }
@@ -93,7 +93,7 @@ fn legend() -> Html {
         <ul class="legend">
             <li>{ words::entry_symbol(true) }</li>
             <li>{ words::entry_symbol(false) }</li>
-            <li><i class="swatch unsynced" />{ "not on disk" }</li>
+            <li class="leaders"><i class="swatch unsynced" />{ "not on disk" }</li>
             <li class="leaders"><i class="tick next" />{ "next to send" }</li>
             <li class="leaders"><i class="tick match" />{ "matching" }</li>
         </ul>
@@ -126,13 +126,15 @@ fn grid(table: &Rc<Table>, scroller: NodeRef, scrolled: Callback<()>, on: &Callb
     let chosen = table.chosen.filter(|cell| is_visible(*cell)).map(|_| CHOSEN_ID);
     let columns = table.view.capacity + u64::from(1 < first);
     // The style sheet leaves out what has no room.
-    let crowding = [(4 < columns, "several"), (6 < columns, "many"), (5 < table.rows.len(), "tall")];
+    let has_state =
+        table.rows.iter().any(|row| row.machine.as_ref().is_some_and(|values| !values.is_empty()));
+    let crowding = [(4 < columns, "several"), (6 < columns, "many"), (!has_state, "stateless")];
     let class = match table.is_whole {
         true => classes!("whole", crowding.map(|(is, class)| is.then_some(class)).to_vec()),
         false => classes!(table.scrolls().then_some("scrolls")),
     };
-    let grid = html! {
-        <table {class} role="grid" tabindex="0" aria-label="Logs of all servers" aria-activedescendant={chosen}
+    html! {
+        <table {class} ~style={style(format!("--columns:{columns};--rows:{}", table.rows.len()))} role="grid" tabindex="0" aria-label="Logs of all servers" aria-activedescendant={chosen}
             aria-colcount={(last + 2).to_string()} {onkeydown} {onclick}>
             { indexes(&table.columns) }
             <tbody>
@@ -141,11 +143,6 @@ fn grid(table: &Rc<Table>, scroller: NodeRef, scrolled: Callback<()>, on: &Callb
                 }
             </tbody>
         </table>
-    };
-    if table.is_whole {
-        html! { <div ~style={style(format!("--columns:{columns}"))}>{ grid }</div> }
-    } else {
-        grid
     }
 }
 
@@ -189,14 +186,14 @@ fn log_row((row, columns): &(Rc<Row>, Columns)) -> Html {
     let chosen = row.chosen.is_some_and(|cell| cell.index.is_none());
     let is_next = row.progress.is_some_and(|marks| marks.next == last + 1);
     html! {
-        <tr class={classes!(row.status.name(), row.is_selected.then_some("selected"))} data-log={row.server.number().to_string()}>
+        <tr class={classes!(row.status.name(), row.is_selected.then_some("selected"), row.is_named.then_some("named"))} data-log={row.server.number().to_string()}>
             <th scope="row">{ row.server }{ " " }{ text::sign(row.status) }</th>
             if 1 < start {
                 <td class="cell snapshot base">{ (row.base + 1 == start).then(|| snapshot_label(row, 1)) }</td>
             }
             { spacer(first - start) }
             if first <= covered {
-                <td class="cell snapshot" colspan={(covered + 1 - first).to_string()} data-index={covered.to_string()}
+                <td class={classes!("cell", "snapshot", row.named.iter().any(|index| *index <= covered).then_some("named"))} colspan={(covered + 1 - first).to_string()} data-index={covered.to_string()}
                     id={row.chosen.is_some_and(|cell| cell.index.is_some_and(|at| at.0 <= covered)).then_some(CHOSEN_ID)}>
                     { snapshot_label(row, covered + 1 - first) }
                 </td>
@@ -225,6 +222,7 @@ fn cell(row: &Row, first: u64, index: u64) -> Html {
         is("next", row.progress.is_some_and(|marks| marks.next == index)),
         is("match", row.progress.is_some_and(|marks| marks.matched == index)),
         is("chosen", chosen),
+        is("named", row.named.contains(&index)),
     ];
     let id = is(CHOSEN_ID, chosen);
     let Some(cell) = row.cell(first, index) else {

@@ -53,6 +53,9 @@ pub(crate) struct Row {
     pub(crate) machine: Option<String>,
     /// What the leader knows about this log, unless this is the leader.
     pub(crate) progress: Option<FollowerProgress>,
+    /// Whether the current step names its server, and which of its entries.
+    pub(crate) is_named: bool,
+    pub(crate) named: Vec<u64>,
     /// Whether its server is selected.
     pub(crate) is_selected: bool,
     /// The selected cell, if it is in this row.
@@ -91,6 +94,9 @@ const OVERSCAN: u64 = 6;
 /// The maximum number of columns that a phone can show together.
 const MAX_WHOLE_COLUMNS: u64 = 14;
 
+/// So that empty logs look like logs.
+const MIN_COLUMNS: u64 = 3;
+
 impl Table {
     /// The current logs.
     pub(crate) fn new(cx: &FeatureContext<State>, extent: Extent) -> Table {
@@ -98,23 +104,36 @@ impl Table {
         let hosts = || world.hosts().iter().map(Host::log);
         let start = hosts().map(|log| log.base_index().0).min().unwrap_or(0) + 1;
         let end = hosts().map(|log| log.last_index().0).max().unwrap_or(0);
-        let is_whole = cx.player.is_large() && end < start + MAX_WHOLE_COLUMNS;
-        let view = if is_whole { LogView { from: None, capacity: end.max(start) + 1 - start } } else { view };
-        // Among the panels, the table starts with empty columns, so that it does not grow from nothing.
+        let is_whole =
+            (cx.player.has_scenario() || cx.player.has_guests()) && end < start + MAX_WHOLE_COLUMNS;
+        let view = if is_whole {
+            LogView { from: None, capacity: end.max(start + MIN_COLUMNS - 1) + 1 - start }
+        } else {
+            view
+        };
+        // In free play, the table starts with empty columns, so that it does not grow from nothing.
         let last = end.max(start + view.capacity - 1);
         let from = view.from.unwrap_or(last + 1 - view.capacity).clamp(start, last);
         let overscan = if extent == Extent::Whole { OVERSCAN } else { 0 };
         let first = from.saturating_sub(overscan).max(start);
         let until = (from + view.capacity + overscan).min(last);
         let hides_commits = cx.player.hides_commits();
+        let named = cx.player.named();
         let row = |host: &Host| Row {
             server: host.id(),
             status: host.status(),
             base: host.log().base_index().0,
             base_term: host.log().term_at(host.log().base_index()).map_or(0, |term| term.0),
             cells: cells(cx.player, host, first..=until),
-            machine: host.server().filter(|_| !hides_commits).map(|_| text::machine(host)),
+            machine: host.server().filter(|_| !hides_commits).map(|_| machine(host)),
             progress: progress(world, host.id()),
+            is_named: named.servers.contains(host.id()),
+            named: named
+                .entries
+                .iter()
+                .filter(|(holders, _)| holders.contains(host.id()))
+                .map(|(_, index)| *index)
+                .collect(),
             is_selected: cx.player.selected_server() == Some(host.id()),
             chosen: cx.player.cell.filter(|cell| cell.server == host.id()),
         };
@@ -184,9 +203,18 @@ fn label(command: &Command) -> String {
     match command {
         Command::Configure(membership) if membership.is_joint() => "⚙ joint".to_owned(),
         Command::Configure(_) => "⚙ new".to_owned(),
-        Command::Unknown => String::new(),
+        // The command of a given entry means nothing.
+        command if *command == Command::Unknown || World::is_filler(command) => String::new(),
         command => text::assignment(command),
     }
+}
+
+/// The values of a state machine, without those that only the entries of a given log have set: `i1`, `i2` and so on.
+fn machine(host: &Host) -> String {
+    let is_filler = |pair: &str| {
+        pair.strip_prefix('i').is_some_and(|rest| rest.starts_with(|digit: char| digit.is_ascii_digit()))
+    };
+    text::machine(host).split(' ').filter(|pair| !is_filler(pair)).collect::<Vec<_>>().join(" ")
 }
 
 fn progress(world: &World, server: ServerId) -> Option<FollowerProgress> {

@@ -1,6 +1,7 @@
 //! What the page shows.
 
-use player::{Audience, ClickAction, Spotlight};
+use player::{Audience, QuizStage, Spotlight};
+use scenario::{AnswerKind, QuizAnswer};
 use sim::MessageId;
 
 use super::State;
@@ -29,10 +30,23 @@ commands! {
         EndPresenting = button("present", "", "End the presentation").icon(icon::CLOSE).keys(&["P"]);
         /// Cancel a long jump through time, or else close what is open: the help, or else the card.
         Close = button("close", "", "Close").icon(icon::CLOSE).keys(&["Escape"]).always();
-        /// Show more or less of the page.
+        /// Show another scene.
         Show(Scene) => SCENES;
+        /// Show a page of the library.
+        Browse(LibraryPage) = button("chapter", "", "Show a list of lessons").always();
+        /// Show a cluster without a lesson.
+        Play = button("let-me-play", "Let me play", "Play with the cluster").always();
+        /// Show a cluster without a lesson, and a panel.
+        PlayWith(Tab) = button("play-with", "", "Play with the cluster and a tool").always();
+        /// Open the drawer with the tools.
+        ShowTools = button("all-tools", "Show tools", "Show the tools")
+            .help("Show the events, the timeline, the settings and all other tools").always();
+        /// Close the drawer.
+        HideTools = button("all-tools", "Hide tools", "Hide the tools").always();
         /// Open a server's card.
         Select(ServerId) = one_of(&["choose-server"]);
+        /// Open a server's card by keyboard. The focus follows if the card is a menu.
+        OpenMenu(ServerId) = one_of(&["choose-server"]);
         /// Open a message's card.
         SelectMessage(MessageId) = one_of(&["next-message", "previous-message"]);
         /// Show a panel with its key, which also moves the focus there.
@@ -81,8 +95,7 @@ const SCENES: &[(Scene, Control)] = &[
         button("incident", "Your logs", "See an incident in the logs of your cluster").always(),
     ),
     (Scene::Plan, button("plan", "Your plan", "Plan a cluster").always()),
-    (Scene::Simple, button("let-me-play", "Let me play", "Play with the cluster").always()),
-    (Scene::Full, button("all-tools", "All tools", "Show all tools").always()),
+    (Scene::Frame, button("back-to-cluster", "Back", "Go back to the cluster").always()),
 ];
 
 impl CommandHandler<State> for Command {
@@ -104,7 +117,9 @@ impl CommandHandler<State> for Command {
 
     fn needs(&self, cx: &FeatureContext<State>) -> Vec<Need> {
         match *self {
-            Command::Open(tab) | Command::OpenByKey(tab) => cx.screen.needs_for(tab),
+            Command::Open(tab) | Command::OpenByKey(tab) | Command::PlayWith(tab) => cx.screen.needs_for(tab),
+            Command::ShowTools => cx.screen.needs_for(cx.screen.open_panel()),
+            Command::Browse(_) => vec![Need::Part(Part::Library)],
             Command::Show(scene) => Vec::from_iter(LazyFeature::of_scene(scene).map(LazyFeature::need)),
             Command::EnterCard => Vec::from_iter(LazyFeature::of_card(cx.player).map(LazyFeature::need)),
             _ => Vec::new(),
@@ -113,14 +128,12 @@ impl CommandHandler<State> for Command {
 
     fn redirect(&self, cx: &FeatureContext<State>) -> Option<crate::features::Command> {
         let on_stage = match *self {
-            Command::Select(server) | Command::ChooseServer(server) if cx.player.is_plain() => {
-                return match cx.player.click_action(server)? {
-                    ClickAction::Answer(answer) => Some(lesson::Command::Answer(answer).into()),
-                    ClickAction::Choose => Some(lesson::Command::ChooseAnswer(server).into()),
-                    ClickAction::Act(_) => None,
-                };
+            Command::Select(server) | Command::ChooseServer(server) | Command::OpenMenu(server) => {
+                match answer_with(server, &cx.view) {
+                    Some(answer) => return Some(answer.into()),
+                    None => stage::Command::Pick(server),
+                }
             }
-            Command::Select(server) | Command::ChooseServer(server) => stage::Command::Pick(server),
             Command::Close if cx.view.availability(loading::Command::Cancel) == Availability::Enabled => {
                 return Some(loading::Command::Cancel.into());
             }
@@ -130,14 +143,21 @@ impl CommandHandler<State> for Command {
         (cx.view.availability(on_stage.clone()) == Availability::Enabled).then(|| on_stage.into())
     }
 
-    fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
+    fn run(self, _: &mut State, player: &mut Player, screen: &mut Screen) {
         let has_card = screen.visible(player).shows(Panel::Card);
         match self {
-            Command::Select(server) | Command::ChooseServer(server) if player.is_plain() => {
-                player.click_server(server)
+            Command::SelectMessage(_) if screen.detail(player) == Detail::Values => {}
+            Command::Select(server) | Command::ChooseServer(server) if player.scene == Scene::Welcome => {
+                player.play_freely();
+                screen.then(Command::ChooseServer(server));
             }
-            Command::SelectMessage(_) if player.is_plain() => {}
             Command::Select(server) => player.select(Selected::Server(server), has_card),
+            Command::OpenMenu(server) => {
+                screen.then(Command::Select(server));
+                if has_card && screen.detail(player) != Detail::Tools {
+                    screen.focus(Focus::Card);
+                }
+            }
             Command::SelectMessage(message) => player.select(Selected::Message(message), has_card),
             Command::ChooseServer(server) => {
                 screen.focus(Focus::On(Selected::Server(server)));
@@ -155,13 +175,11 @@ impl CommandHandler<State> for Command {
             Command::EnterCard => screen.focus(Focus::Card),
             Command::Close => close(player, screen),
             Command::Open(tab) => {
-                if player.scene != Scene::Full {
-                    screen.then(Command::Show(Scene::Full));
-                }
+                (player.scene, screen.tools.scenario_tab) = (Scene::Frame, ScenarioTab::Text);
                 screen.open_tab(tab);
             }
             Command::OpenByKey(tab) => {
-                screen.open_tab(tab);
+                screen.then(Command::Open(tab));
                 screen.focus(Focus::Panel);
             }
             Command::Present | Command::EndPresenting => {
@@ -170,14 +188,50 @@ impl CommandHandler<State> for Command {
             }
             Command::Show(scene) => {
                 player.show_scene(scene);
+                // What comes next starts without the tools, too.
+                screen.shows_tools &= player.shows.description || scene == Scene::Frame;
                 match scene {
-                    Scene::For(_) | Scene::Incident | Scene::Plan => screen.focus(Focus::Turn),
-                    _ => (state.last_scene, screen.preferences.has_changed) = (Some(scene), true),
+                    Scene::Lessons => screen.focus(Focus::Library),
+                    Scene::Frame => {}
+                    _ => screen.focus(Focus::Turn),
                 }
+            }
+            Command::Browse(page) => {
+                screen.tools.library = page;
+                screen.then(Command::Show(Scene::Lessons));
+            }
+            Command::Play => {
+                player.play_freely();
+                screen.shows_tools = player.shows.description;
+            }
+            Command::PlayWith(tab) => {
+                player.play_freely();
+                screen.then(Command::OpenByKey(tab));
+            }
+            Command::ShowTools => {
+                screen.shows_tools = true;
+                screen.focus(Focus::Drawer);
+            }
+            Command::HideTools => {
+                screen.shows_tools = false;
+                player.deselect();
             }
             Command::Adapt(name, settings) => apply_setting(&name, *settings, player, screen),
             Command::ReduceMotion(reduce) => screen.reduced_motion = reduce,
         }
+    }
+}
+
+/// What a click on a server means at a question about servers. With tools, it opens the server's card.
+fn answer_with(server: ServerId, cx: &ViewContext) -> Option<lesson::Command> {
+    let is_asked =
+        |quiz: &player::Quiz| quiz.stage == QuizStage::Open && cx.screen.detail(cx.player) != Detail::Tools;
+    match cx.player.quiz().filter(is_asked)?.question.kind {
+        AnswerKind::Server => {
+            Some(lesson::Command::Answer(QuizAnswer::Servers(ServerSet::from_iter([server]))))
+        }
+        AnswerKind::Servers => Some(lesson::Command::ChooseAnswer(server)),
+        _ => None,
     }
 }
 
@@ -191,9 +245,9 @@ fn apply_setting(
     match name {
         "speed" => player.set_speed(options.speed),
         "panels" => {
-            (screen.panels, screen.tab, player.scene) =
-                (options.panels, options.panels.first_tab(), Scene::Full);
-            options.panels.fit(player);
+            (screen.panels, screen.tab) = (options.panels, options.panels.first_tab());
+            (screen.shows_tools, player.scene) = (options.names_panels, Scene::Frame);
+            options.adapt(player);
         }
         _ => screen.allowed = options.controls,
     }

@@ -581,9 +581,9 @@ fn the_latest_changes_are_highlighted_until_playback_starts() {
 }
 
 #[test]
-fn a_shared_lesson_opens_without_the_list_of_lessons() {
+fn a_shared_lesson_opens_without_its_text() {
     let mut sent = page("scenario=election-first");
-    update(&mut sent, Command::Scenarios(scenarios::Command::Show(ScenarioTab::Library)));
+    update(&mut sent, Command::Scenarios(scenarios::Command::Show(ScenarioTab::Text)));
     let text = sent.session().expect("it can be told");
     for (source, expected) in [(SessionSource::Link, Tab::Why), (SessionSource::Reload, Tab::Scenario)] {
         let mut other = page("");

@@ -51,11 +51,12 @@ impl Page {
     /// Returns the command if it can run now, and otherwise keeps it for later. Commands that change the view keep their order.
     /// All others never wait, so the cluster can be used meanwhile.
     pub(super) fn hold_if_needed(&mut self, command: Command, sender: Sender) -> Option<Command> {
+        use look::Command::{Browse, Open, OpenByKey, Play, PlayWith, Show};
         self.instantiate_parts();
         let needs = command.needs(self);
         let opens = matches!(
             command,
-            Command::Look(look::Command::Open(_) | look::Command::OpenByKey(_) | look::Command::Show(_))
+            Command::Look(Open(_) | OpenByKey(_) | Show(_) | Browse(_) | Play | PlayWith(_))
         );
         let (loading, is_ordered) = (&mut self.features.loading, opens || !needs.is_empty());
         let is_answer = matches!(command, Command::Loading(_) | Command::Look(look::Command::Close));

@@ -74,10 +74,8 @@ pub enum Job {
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "experiments",
     shows: "measurements in many runs, and a search for violations",
-    tab: "Scenario",
     control: crate::control::button("open-experiments", "Experiments", "Experiments")
         .help("Measure something in many runs, or search for a violation")
         .keys(&["T"]),
-    is_wide: true,
     pane: Pane::lazy(Follows::Events, LazyFeature::Experiments),
 };

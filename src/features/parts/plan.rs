@@ -57,7 +57,14 @@ impl Feature for State {
     }
 
     fn sync(&mut self, player: &Player, screen: &mut Screen) {
-        screen.tools.plays_plan = self.report.is_some() && player.scenario_title() == Some(planner::TITLE);
+        let played = self
+            .forecast
+            .as_ref()
+            .filter(|_| player.scenario_title() == Some(planner::TITLE))
+            .map(Forecast::blueprint);
+        screen.tools.sites = played.map_or_else(Vec::new, |plan| {
+            plan.members.iter().map(|site| plan.sites[*site].clone()).collect()
+        });
         self.is_shown = player.scene == Scene::Plan;
         if self.is_shown && self.forecast.is_none() && self.error.is_none() {
             self.set(self.form.clone());

@@ -31,8 +31,8 @@ commands! {
             .help("Transfer leadership to it (thesis 3.10)").keys(&["h"]);
         /// Apply the value that was typed for a setting of the selected server.
         Set(ServerSetting) => VALUES;
-        /// Restart this server.
-        RestartOne(ServerId) = button("restart", "Restart", "Restart");
+        /// Make the election timer of this server expire.
+        TimeOutOne(ServerId) = button("time-out", "Time out", "Trigger an election timeout");
         /// Type a value.
         Type(ServerSetting, String);
         /// Edit the request.
@@ -141,7 +141,7 @@ impl Command {
         };
         match self {
             Command::Do(action) => Ok(sim::Action::Server(server()?, action.clone())),
-            Command::RestartOne(server) => Ok(sim::Action::Server(*server, ServerAction::Restart)),
+            Command::TimeOutOne(server) => Ok(sim::Action::Server(*server, ServerAction::TimeOut)),
             Command::CutOff => on_links(LinkAction::Cut),
             Command::Reconnect => on_links(LinkAction::Heal),
             Command::Request => player.request.ask(player.selected_server()),

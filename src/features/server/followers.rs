@@ -13,7 +13,7 @@ pub(super) fn table(leader: &Leader, local: Time) -> Html {
                     <th scope="col"><span class="unseen">{ "Follower" }</span></th>
                     <th scope="col" title="How the leader sends to it: a probe to find where the logs differ, a stream of \
                          entries, or a snapshot">
-                        { "pace" }
+                        { "its log" }
                     </th>
                     <th scope="col" title="nextIndex: the next entry to send">{ "next" }</th>
                     <th scope="col" title="matchIndex: the highest entry that is known to match">{ "match" }</th>
@@ -32,9 +32,9 @@ pub(super) fn table(leader: &Leader, local: Time) -> Html {
 
 fn row(server: ServerId, progress: &Progress, local: Time) -> Html {
     let (pace, in_flight) = match &progress.pace {
-        Pace::Probe { awaiting } => ("probe", u32::from(awaiting.is_some()).to_string()),
-        Pace::Replicate { in_flight } => ("replicate", in_flight.len().to_string()),
-        Pace::Snapshot { index, offset, .. } => ("snapshot", format!("to {index}, has {offset} B")),
+        Pace::Probe { awaiting } => ("unknown", u32::from(awaiting.is_some()).to_string()),
+        Pace::Replicate { in_flight } => ("matches", in_flight.len().to_string()),
+        Pace::Snapshot { index, offset, .. } => ("too old", format!("to {index}, has {offset} B")),
     };
     html! {
         <tr>

@@ -13,7 +13,7 @@ pub(crate) fn card(
     term: Term,
     actions: Html,
     more: Html,
-    details: Html,
+    details: Option<Html>,
     close: Html,
 ) -> Html {
     html! {
@@ -24,7 +24,9 @@ pub(crate) fn card(
                 { close }
             </div>
             { more }
-            <div class="holds" tabindex="0" role="group" aria-label="Details">{ details }</div>
+            if let Some(details) = details {
+                <div class="holds" tabindex="0" role="group" aria-label="Details">{ details }</div>
+            }
         </div>
     }
 }

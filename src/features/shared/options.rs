@@ -11,7 +11,8 @@ use sim::Setup;
 use crate::features::Part;
 use crate::features::shared::allowed::Allowed;
 use crate::features::shared::need::Need;
-use crate::features::shared::panels::Panels;
+use crate::features::shared::panels::{Panel, Panels};
+use crate::features::shared::route::Route;
 use crate::link::SessionLink;
 use crate::text::{only_in_docs, short, unknown};
 
@@ -20,6 +21,8 @@ use crate::text::{only_in_docs, short, unknown};
 pub struct Options {
     /// The lesson to open.
     pub scenario: Option<&'static Lesson>,
+    /// The place of the site to open.
+    pub route: Option<Route>,
     /// The number of the student who does lessons as homework.
     pub student: Option<Number>,
     /// The student's first answers in this lesson so far, as in the event `answer`.
@@ -48,6 +51,8 @@ pub struct Options {
     pub load: Option<Duration>,
     /// The visible panels.
     pub panels: Panels,
+    /// Whether the host page has named them, so that the tools are there from the start.
+    pub names_panels: bool,
     /// The controls that visitors may use.
     pub controls: Allowed,
     /// The theme.
@@ -58,6 +63,8 @@ impl Default for Options {
     fn default() -> Options {
         Options {
             plan: None,
+            route: None,
+            names_panels: false,
             scenario: None,
             student: None,
             answers: None,
@@ -128,12 +135,22 @@ impl Attribute {
 type ValueError = Option<String>;
 
 /// All settings, in the order of the reference.
-pub const ATTRIBUTES: [Attribute; 19] = [
+pub const ATTRIBUTES: [Attribute; 20] = [
     attribute("scenario", "name", "free play")
         .allowed("the name of a lesson")
-        .help("The lesson to open. A lesson for beginners shows only the cluster and its text, unless you name panels. \
+        .help("The lesson to open. It begins at its first step, without the tools, unless you name panels. \
              The attribute also takes the text of a scenario.")
         .read(|options, value| set(&mut options.scenario, read_scenario(value).map(Some))),
+    attribute("at", "path", "none")
+        .allowed("the address of a place of the site, such as learn/ or tools/world/")
+        .help("The place to open. It is for a copy of the page that has no folders, such as the single file.")
+        .read(|options, value| {
+            options.route = Some(Route::parse(value).ok_or(None)?);
+            if let Some(Route::Lesson(lesson)) = options.route {
+                options.scenario = options.scenario.or(Some(lesson));
+            }
+            Ok(())
+        }),
     attribute("for", "text", "none")
         .allowed("a number or a user name: letters, digits and - . _ @")
         .help("A student's number. Each lesson opens as this student's own variant, and ends with a completion code. `seed` \
@@ -201,10 +218,14 @@ pub const ATTRIBUTES: [Attribute; 19] = [
         .allowed("an interval from 100ms to 60s, or 0 for no requests")
         .help("The interval between automatic requests in free play.")
         .read(|options, value| set(&mut options.load, read_load(value).ok_or(None))),
-    attribute("panels", "names", "all")
+    attribute("panels", "names", "all, behind Show tools")
         .allowed("all, none, or names of panels, each with a - before it to hide it")
-        .help("The visible panels. The first one in the list is open.")
-        .read(|options, value| set_list(&mut options.panels, Panels::read(value))),
+        .help("The visible panels, which are then there from the start. The first one in the list is open.")
+        .read(|options, value| {
+            let result = set_list(&mut options.panels, Panels::read(value));
+            options.names_panels = !value.is_empty() && result.is_ok() || options.panels != Panels::default();
+            result
+        }),
     attribute("controls", "names", "all")
         .allowed("all, none, or ids and groups of controls, each with a - before it to lock it")
         .help("The controls that visitors may use. Locked controls are not shown and cannot be used in any \
@@ -242,7 +263,8 @@ impl Options {
     /// The downloads that [`Options::player`] needs.
     pub(crate) fn needs(&self) -> Vec<Need> {
         let scenario = self.text.as_deref().map_or(self.scenario.map(Need::Lesson), Need::of_scenario);
-        scenario.into_iter().chain(self.student.as_ref().map(|_| Need::Part(Part::Students))).collect()
+        let students = self.student.as_ref().map(|_| Need::Part(Part::Students));
+        [scenario, students, self.route.and_then(Route::need)].into_iter().flatten().collect()
     }
 
     /// A player with the run that these settings open, and a notice for each error. False if `text` can't be opened.
@@ -259,12 +281,11 @@ impl Options {
         player.set_playing(self.autoplay.unwrap_or(true));
         player.is_presenting = self.present;
         player.enroll(self.student.clone(), self.answers.clone());
-        self.panels.fit(&mut player);
+        self.adapt(&mut player);
         let is_open = self.text.as_ref().is_none_or(|text| player.open_name_or_text(text));
         if let (None, Some(lesson)) = (&self.text, self.scenario) {
             player.open_lesson(lesson);
         }
-        self.panels.fit(&mut player);
         if let Some(seed) = self.seed.filter(|_| player.has_scenario() && player.student().is_none()) {
             player.start(seed);
         }
@@ -276,7 +297,18 @@ impl Options {
         } else {
             player.start_at(start)
         }
+        let has_moment =
+            self.start.is_some() || self.pin.is_some() || self.link.is_some() || player.is_playing();
+        if player.current_lesson().is_some() && !has_moment && !self.names_panels {
+            player.skip_description();
+        }
         (player, is_open)
+    }
+
+    /// Adapts a player to the panels.
+    pub(crate) fn adapt(&self, player: &mut Player) {
+        player.shows =
+            player::LessonParts { steps: self.panels.shows(Panel::Caption), description: self.names_panels };
     }
 
     /// Parses a query such as `seed=42&servers=5&speed=1/50&load=250ms&paused`.
@@ -470,7 +502,7 @@ mod tests {
         check(
             "utm_source=x",
             &[
-                "“utm_source” is not a setting. Use one of scenario, for, answers, write, plan, link, start, pin, autoplay, \
+                "“utm_source” is not a setting. Use one of scenario, at, for, answers, write, plan, link, start, pin, autoplay, \
                 paused, present, speed, seed, servers, load, panels, controls, theme, lang",
             ],
         );
@@ -536,7 +568,7 @@ mod tests {
         assert_eq!(of("speed").default, Speed::default().to_string());
         assert_eq!(of("seed").allowed, format!("a whole number from 0 to {}", u64::MAX));
         assert_eq!(of("servers").allowed, format!("1 to {}", Setup::MAX_SERVERS));
-        for name in ["speed", "servers", "load", "panels", "controls", "theme", "lang", "paused"] {
+        for name in ["speed", "servers", "load", "controls", "theme", "lang", "paused"] {
             let query = format!("{name}={}", of(name).default);
             assert_eq!(Options::parse(&query), (Options::default(), Vec::new()), "{query}");
         }

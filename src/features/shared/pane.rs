@@ -108,11 +108,7 @@ pub(crate) struct PanelEntry {
     pub(crate) name: &'static str,
     /// What it shows, for the reference and the Embed dialog.
     pub(crate) shows: &'static str,
-    /// The tab that it shares with other panels.
-    pub(crate) tab: &'static str,
     /// Its button.
     pub(crate) control: Control,
-    /// Whether it needs the space of the logs.
-    pub(crate) is_wide: bool,
     pub(crate) pane: Pane,
 }

@@ -1,8 +1,5 @@
 //! The visible panels around the stage. The stage itself is always visible.
 
-use lessons::Lesson;
-use player::{Player, Scene};
-
 use super::lists;
 use crate::features::Tab;
 
@@ -11,11 +8,11 @@ use crate::features::Tab;
 pub enum Panel {
     /// Title, guarantees, sharing and help.
     Header,
-    /// The caption above the stage.
+    /// The card with the step of a lesson, or with what has happened.
     Caption,
     /// The card of the selection.
     Card,
-    /// One of the panels beside the stage.
+    /// The logs, or a panel in the drawer.
     Tab(Tab),
     /// Play, pause, steps and speed.
     Transport,
@@ -26,10 +23,8 @@ pub enum Panel {
 /// The tabs of the Scenario panel.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum ScenarioTab {
-    /// The lessons.
-    #[default]
-    Library,
     /// The text.
+    #[default]
     Text,
     /// Tests that a broken Raft fails.
     Catch,
@@ -82,15 +77,6 @@ impl Panels {
         all
     };
 
-    /// Adapts a player to the visible panels. A lesson for beginners opens in the simple scene, unless the host page
-    /// names panels.
-    pub(crate) fn fit(self, player: &mut Player) {
-        player.shows_steps = self.shows(Panel::Caption);
-        if self == Panels::default() && player.current_lesson().is_some_and(Lesson::is_basic) {
-            player.scene = Scene::Simple;
-        }
-    }
-
     /// Parses `all`, `none`, the names of visible panels, or the names of hidden ones, each with a `-`.
     ///
     /// # Errors
@@ -141,8 +127,8 @@ impl Panels {
         first.unwrap_or_else(|| self.default_tab(|tab| tab != Tab::Compare))
     }
 
-    /// The panel below the logs until the visitor opens another one; the logs if there is none.
-    pub fn below_logs(self) -> Tab {
+    /// The panel in the drawer until the visitor opens another one; the logs if there is none.
+    pub fn first_in_drawer(self) -> Tab {
         self.default_tab(|tab| tab != Tab::Logs && tab != Tab::Compare)
     }
 
@@ -186,8 +172,8 @@ mod tests {
     }
 
     #[test]
-    fn the_default_panel_is_open_below_the_logs_if_it_is_visible() {
-        let check = |text, expected| assert_eq!(Panels::read(text).0.below_logs(), expected, "{text}");
+    fn the_default_panel_is_open_in_the_drawer_if_it_is_visible() {
+        let check = |text, expected| assert_eq!(Panels::read(text).0.first_in_drawer(), expected, "{text}");
         check("all", Tab::Why);
         check("logs clients", Tab::Clients);
         check("logs", Tab::Logs);

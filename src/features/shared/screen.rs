@@ -9,9 +9,11 @@ use trials::Chance;
 
 use super::allowed::Allowed;
 use super::filter::Filter;
+use super::library_page::LibraryPage;
 use super::need::Need;
 use super::pace::SteadyPace;
 use super::panels::{Panel, Panels, ScenarioTab};
+use super::route::Route;
 use crate::effect::{Focus, SideEffect};
 use crate::features::{Command, Part, Tab};
 
@@ -20,14 +22,14 @@ use crate::features::{Command, Part, Tab};
 pub struct Screen {
     /// The panels that the host page shows.
     pub panels: Panels,
-    /// The open panel beside the stage.
+    /// Whether the drawer with the tools is open.
+    pub shows_tools: bool,
+    /// The open panel in the drawer.
     pub tab: Tab,
     /// The controls that are not locked.
     pub allowed: Allowed,
-    /// The address of the page that links lead to.
-    pub address: String,
-    /// Whether the playground may change the address of its page.
-    pub has_address: bool,
+    /// Where the playground is.
+    pub location: Location,
     /// Whether messages jump instead of moving smoothly.
     pub reduced_motion: bool,
     /// Whether full screen was requested, which needs a key or a click.
@@ -53,17 +55,44 @@ pub struct Screen {
     pub(in crate::features) next: VecDeque<Command>,
 }
 
+/// Where the playground is, for links.
+#[derive(Default)]
+pub struct Location {
+    /// The address of the page that links lead to.
+    pub address: String,
+    /// Whether the playground may change the address of its page.
+    pub has_address: bool,
+    /// What comes before the path of a [`Route`] in a link, if the playground is the site itself, below the site's header.
+    pub site: Option<String>,
+}
+
+/// How much the frame shows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Detail {
+    /// The values that servers have stored, without terms and logs, because no lesson has explained those yet.
+    Values,
+    /// Servers with their terms, and the logs.
+    Logs,
+    /// Also the drawer, the timeline and the playback.
+    Tools,
+}
+
+/// The line of a session whose drawer is closed. Other scenes have no drawer, and lines of their own.
+pub(crate) const WITHOUT_TOOLS: &str = "scene simple";
+
 /// The state that lazy features publish for the rest of the page, which can't call their code.
 #[derive(Default)]
 pub(crate) struct ToolFacts {
+    /// The open page of the library.
+    pub(crate) library: LibraryPage,
     /// Whether nothing may say what is wrong with the servers, because the visitor wants to find out.
     pub(crate) keeps_secret: bool,
     /// Whether the stage shows a test on broken and on correct servers.
     pub(crate) shows_both_runs: bool,
     /// The open tab of the Scenario panel.
     pub(crate) scenario_tab: ScenarioTab,
-    /// Whether the run is one of a plan, which the visitor can go back to.
-    pub(crate) plays_plan: bool,
+    /// The region of each server if the run is one of a plan, which the visitor can go back to. Otherwise it is empty.
+    pub(crate) sites: Vec<String>,
     /// Whether there are logs of a cluster to go back to.
     pub(crate) has_incident: bool,
     /// The time that the space–time diagram shows, while it is open.
@@ -113,9 +142,16 @@ impl Screen {
 
     pub(in crate::features) fn on_event(&mut self, event: &PlayerEvent, player: &Player) {
         match event {
-            PlayerEvent::RunBegan => (self.filter.rule, self.dialog, self.is_unpacking) = (None, None, false),
-            PlayerEvent::LessonChosen if self.tab == Tab::Scenario => self.tab = self.panels.first_tab(),
-            PlayerEvent::Reopened(source, view) => self.restore_view(view, source.is_restore()),
+            PlayerEvent::RunBegan => {
+                (self.filter.rule, self.dialog, self.is_unpacking) = (None, None, false);
+                // A log has no steps, so only the timeline moves through it.
+                self.shows_tools |= player.shows_trace();
+            }
+            PlayerEvent::Reopened(source, view) => {
+                self.restore_view(view, source.is_restore());
+                // A host page that names panels gets them.
+                self.shows_tools |= player.shows.description && !source.is_restore();
+            }
             PlayerEvent::Answered(request, answer) => {
                 self.effects.push(SideEffect::Answer(*request, answer.clone()))
             }
@@ -133,20 +169,50 @@ impl Screen {
 
     // ── Panels ──
 
-    /// The panels that are visible now.
-    pub fn visible(&self, player: &Player) -> Panels {
-        let logs = Panel::Tab(Tab::Logs);
-        match player.scene {
-            _ if player.is_presenting && !player.is_plain() => self.panels.only(&[Panel::Caption, logs]),
-            Scene::Full => self.panels,
-            Scene::Simple if !player.is_plain() => self.panels.only(&[Panel::Caption, Panel::Card, logs]),
-            _ => self.panels.only(&[Panel::Caption]),
+    /// How much the frame shows. A class sees no tools.
+    pub fn detail(&self, player: &Player) -> Detail {
+        if self.shows_tools && player.scene == Scene::Frame && !player.is_presenting {
+            Detail::Tools
+        } else if player.is_for_beginners() {
+            Detail::Values
+        } else {
+            Detail::Logs
         }
     }
 
-    /// The open panel below the logs. On narrow screens it may be the logs.
+    /// The panels that are visible now.
+    pub fn visible(&self, player: &Player) -> Panels {
+        let all = [Panel::Caption, Panel::Header, Panel::Card, Panel::Tab(Tab::Logs)];
+        self.panels.only(match self.detail(player) {
+            Detail::Tools => return self.panels,
+            _ if player.scene != Scene::Frame => &all[..1],
+            Detail::Values => &all[..3],
+            Detail::Logs => &all,
+        })
+    }
+
+    /// Where the visitor is.
+    pub fn route(&self, player: &Player) -> Route {
+        let tool = (self.detail(player) == Detail::Tools).then(|| self.open_panel());
+        match (player.scene, player.practice(), player.current_lesson(), tool) {
+            (Scene::Lessons, ..) => Route::Library(self.tools.library),
+            (scene, ..) if scene != Scene::Frame => Route::Scene(scene),
+            (_, Some(practice), ..) => Route::Practice(practice),
+            (_, _, Some(lesson), _) => Route::Lesson(lesson),
+            (.., None | Some(Tab::Logs)) => Route::Playground,
+            (.., Some(Tab::Scenario)) if self.tools.scenario_tab == ScenarioTab::Catch => Route::Catch,
+            (.., Some(tab)) => Route::Tool(tab),
+        }
+    }
+
+    /// The address of a place, for a link.
+    pub(crate) fn href(&self, route: Route) -> String {
+        self.location.site.clone().unwrap_or_else(|| format!("{}?at=", self.location.address)) + &route.path()
+    }
+
+    /// The open panel in the drawer; the logs if the host page shows no other.
     pub fn open_panel(&self) -> Tab {
-        if self.tab == Tab::Logs { self.panels.below_logs() } else { self.tab }
+        if self.tab == Tab::Logs { self.panels.first_in_drawer() } else { self.tab }
     }
 
     /// The parts that draw a panel.
@@ -162,21 +228,21 @@ impl Screen {
 
     /// Whether the visitor reads the latest event in the list, so that the caption doesn't repeat it.
     pub(crate) fn lists_events(&self, player: &Player) -> bool {
-        self.tab == Tab::Why && self.visible(player).shows(Panel::Tab(Tab::Why))
+        self.is_open(Tab::Why) && self.visible(player).shows(Panel::Tab(Tab::Why))
     }
 
-    /// Opens a panel beside the stage, unless it is hidden.
+    /// Opens the drawer with a panel, unless that is hidden.
     pub(crate) fn open_tab(&mut self, tab: Tab) {
         if self.panels.shows(Panel::Tab(tab)) {
-            self.tab = tab;
+            (self.tab, self.shows_tools) = (tab, true);
         }
     }
 
     /// Opens a panel from elsewhere than its tab, and focuses it so that a screen reader announces it.
     pub(crate) fn enter_tab(&mut self, tab: Tab) {
-        let before = self.open_panel();
+        let before = (self.open_panel(), self.shows_tools);
         self.open_tab(tab);
-        if self.open_panel() != before {
+        if (self.open_panel(), self.shows_tools) != before {
             self.focus(Focus::Panel);
         }
     }
@@ -227,9 +293,15 @@ impl Screen {
         self.session_with(self.view(player), player)
     }
 
-    /// The lines of a session for the open panel and the speed.
+    /// The lines of a session for the drawer, the library and the speed.
     pub(crate) fn view(&self, player: &Player) -> Vec<String> {
-        vec![format!("tab {}", self.tab.name()), format!("speed {}", player.speed())]
+        let mut view = vec![format!("tab {}", self.tab.name()), format!("speed {}", player.speed())];
+        match self.route(player) {
+            route @ (Route::Library(_) | Route::Catch) => view.push(format!("at {}", route.path())),
+            _ if player.scene == Scene::Frame && !self.shows_tools => view.push(WITHOUT_TOOLS.to_owned()),
+            _ => {}
+        }
+        view
     }
 
     /// The session as text, with these lines for the state of the view.
@@ -245,10 +317,16 @@ impl Screen {
     fn restore_view(&mut self, view: &[String], is_restore: bool) {
         self.filter.routine = view.iter().any(|line| line.split(' ').next() == Some("routine"));
         for name in view.iter().filter_map(|line| line.strip_prefix("tab ")) {
-            // A shared moment opens with its explanation, not with the list of lessons.
+            // A shared moment opens with its explanation, not with its text.
             let is_for_all = |tab: &Tab| *tab != Tab::Compare && (is_restore || *tab != Tab::Scenario);
             let tab = Tab::ALL.iter().copied().find(|tab| tab.name() == name).filter(is_for_all);
             self.open_tab(tab.unwrap_or(self.panels.first_tab()));
+        }
+        self.shows_tools = !view.iter().any(|line| line.starts_with("scene "));
+        match view.iter().find_map(|line| Route::parse(line.strip_prefix("at ")?)) {
+            Some(Route::Library(page)) => self.tools.library = page,
+            Some(Route::Catch) => self.tools.scenario_tab = ScenarioTab::Catch,
+            _ => {}
         }
     }
 }

@@ -4,10 +4,11 @@ use super::{State, Tool};
 use crate::features::prelude::*;
 use crate::features::shared::availability::CheckedCommand;
 use crate::features::{look, stage};
+use crate::ui::memo;
 
 /// The toolbar.
 #[derive(Clone, PartialEq)]
-pub(crate) struct Bar {
+struct Bar {
     /// The buttons, with the reason if one is not available.
     buttons: Vec<CheckedCommand>,
     /// How to use the selected tool.
@@ -15,32 +16,36 @@ pub(crate) struct Bar {
     /// The directions of the chosen link, from the lower number to the higher one and back, and whether each is cut.
     link: Option<[(ServerId, ServerId, bool); 2]>,
     /// The number of the visitor's requests that are queued.
-    pub(super) waiting: usize,
-    /// Whether it is shown beside the task of a lesson instead of on the stage.
-    pub(super) is_with_task: bool,
+    waiting: usize,
 }
 
-/// The current toolbar.
-pub(crate) fn bar(cx: &FeatureContext<State>) -> Bar {
+/// The toolbar. In a task it has only the tools that the task needs.
+pub(crate) fn toolbar(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     use stage::Command::{CancelTool, Choose, Cut, HealAll, Part, Send};
-    let all = [Send, Cut, Choose, Part, CancelTool, HealAll];
+    let task = cx.view.controls_of_task();
+    let needs = |command: stage::Command| task.as_ref().is_none_or(|ids| ids.contains(&command.control().id));
+    let (cuts, parts) = (needs(Cut), needs(Part));
+    let tools = [
+        (Send, task.is_none()),
+        (Cut, cuts),
+        (Choose, parts),
+        (Part, true),
+        (CancelTool, true),
+        (HealAll, cuts || parts || needs(HealAll)),
+    ];
+    let all = tools.into_iter().filter_map(|(command, is_wanted)| is_wanted.then_some(command));
     let world = cx.player.world();
     let client = world.clients().iter().find(|client| client.id() == cx.player.request.client);
     let link = cx.state.link.filter(|(_, high)| world.host(*high).is_some());
-    Bar {
-        buttons: all.into_iter().filter_map(|command| cx.view.checked_if_visible(command)).collect(),
+    let bar = Bar {
+        buttons: all.filter_map(|command| cx.view.checked_if_visible(command)).collect(),
         hint: cx.state.tool.map(hint),
         waiting: client.map_or(0, sim::Client::waiting),
-        is_with_task: cx.player.is_hands_on_task(),
         link: link.map(|(low, high)| {
             [(low, high), (high, low)].map(|(from, to)| (from, to, world.link(from, to).cut))
         }),
-    }
-}
-
-/// The toolbar beside the task of a lesson.
-pub(crate) fn task_tools(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    tools(&(bar(cx), on.clone()))
+    };
+    if bar.buttons.is_empty() { Html::default() } else { memo(draw, (bar, on.clone())) }
 }
 
 fn hint(tool: Tool) -> String {
@@ -54,10 +59,9 @@ fn hint(tool: Tool) -> String {
     }
 }
 
-/// The toolbar.
-pub(super) fn tools((bar, on): &(Bar, Callback<Command>)) -> Html {
+fn draw((bar, on): &(Bar, Callback<Command>)) -> Html {
     html! {
-        <div class={classes!("tools", bar.hint.is_some().then_some("hinted"), bar.link.is_some().then_some("linked"))}>
+        <div class={"tools"}>
             <div class="tool-row" role="group" aria-label="Tools">
                 { for bar.buttons.iter().map(|(command, refusal)| button(command, *refusal, on)) }
                 if bar.waiting != 0 {

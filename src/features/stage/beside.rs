@@ -26,6 +26,7 @@ pub(crate) fn beside(cx: &ViewContext, on: &Callback<Command>) -> Html {
         // The other branch may have ended earlier.
         pace: cx.screen.pace.filter(|_| now == cx.player.world().now()),
         reduced_motion: cx.screen.reduced_motion,
+        size: cx.for_feature::<super::State>().state.size,
         ..StageInputs::at(cx.player)
     };
     let end = (now < cx.player.world().now()).then(|| format!(" at its end ({} s)", text::seconds(now)));
@@ -56,7 +57,7 @@ fn Beside(BesideProps { view, name, on }: &BesideProps) -> Html {
     html! {
         <div class="beside" role="group" aria-label={format!("Cluster on branch {name}")}>
             <p class="branch-name">{ name }</p>
-            { memo(picture, (view.clone(), None, on)) }
+            { memo(picture, (view.clone(), false, on)) }
         </div>
     }
 }

@@ -3,7 +3,7 @@
 use experiment::{Asked, End, Operations};
 use sim::{Answer, Operation};
 
-use super::ring::{Ring, translate};
+use super::ring::{BODY, Ring, translate};
 use crate::features::prelude::*;
 use crate::ui::point::{Vector, px};
 
@@ -58,11 +58,11 @@ fn position(ring: Ring, server: ServerId) -> Vector {
     let at = ring.position(server);
     let [left, _, width, _] = ring.view_box();
     let edge = left + width - HALF.x;
-    let beside = at.x + ring.side(server) * (ring.body + 14.0 + HALF.x);
+    let beside = at.x + ring.side(server) * (BODY + 14.0 + HALF.x);
     if beside.abs() <= edge {
         return Vector { x: beside, y: at.y };
     }
     let away = if ring.label_above(server) { 1.0 } else { -1.0 };
     // The panic message of `clamp` would add the code that prints floats to the first file.
-    Vector { x: at.x.max(-edge).min(edge), y: at.y + away * (ring.body + 14.0 + HALF.y) }
+    Vector { x: at.x.max(-edge).min(edge), y: at.y + away * (BODY + 14.0 + HALF.y) }
 }

@@ -38,6 +38,8 @@ commands! {
         Rejoin(ServerSet) = one_of(&["heal-all"]);
         /// Use the tool on a server.
         Pick(ServerId);
+        /// The picture has this width and height, in pixels.
+        Resize(u32, u32) = IDLE;
         /// Cancel the tool and deselect the link.
         Clear;
     }
@@ -79,6 +81,7 @@ impl CommandHandler<State> for Command {
             Command::Send => player.send(player.selected_server()),
             Command::Choose => state.tool = Some(Tool::Part(ServerSet::EMPTY)),
             Command::Cut => state.tool = Some(Tool::Cut(None)),
+            Command::Resize(width, height) => state.size = Some((width, height)),
             Command::CancelTool => state.tool = None,
             Command::Clear => (state.tool, state.link) = (None, None),
             Command::Pick(server) => state.use_tool(server, player),

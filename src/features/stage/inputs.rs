@@ -33,6 +33,14 @@ pub(crate) struct StageInputs<'a> {
     pub(crate) changed: Option<&'a Changed>,
     /// Whether beginners see the servers.
     pub(crate) is_plain: bool,
+    /// Whether a click on a link cuts it. On a lesson's picture, that would mostly be a slip.
+    pub(crate) has_links: bool,
+    /// The servers that the current step names.
+    pub(crate) named: ServerSet,
+    /// The region of each server, in a run of a plan.
+    pub(crate) sites: &'a [String],
+    /// The size of the picture in pixels, once the browser has measured it.
+    pub(crate) size: Option<(u32, u32)>,
 }
 
 impl<'a> StageInputs<'a> {
@@ -50,7 +58,11 @@ impl<'a> StageInputs<'a> {
             dropped: None,
             traffic: None,
             changed: None,
-            is_plain: player.is_plain(),
+            is_plain: false,
+            has_links: false,
+            named: ServerSet::EMPTY,
+            sites: &[],
+            size: None,
         }
     }
 
@@ -58,6 +70,7 @@ impl<'a> StageInputs<'a> {
     pub(crate) fn of(cx: &FeatureContext<'a, State>) -> StageInputs<'a> {
         let (state, player, screen) = (cx.state, cx.player, cx.screen);
         let is_fast = player.is_playing() && (!player.speed().is_readable() || player.is_fast_forwarding());
+        let is_plain = screen.detail(player) == Detail::Values;
         StageInputs {
             pace: screen.pace,
             reduced_motion: screen.reduced_motion,
@@ -66,6 +79,12 @@ impl<'a> StageInputs<'a> {
             dropped: state.dropped(&player.run),
             traffic: is_fast.then_some(&state.traffic),
             changed: Some(&player.changed),
+            is_plain,
+            has_links: screen.detail(player) == Detail::Tools || state.tool.is_some() || state.link.is_some(),
+            named: if is_plain { super::state::named(player) } else { player.named().servers },
+            sites: &screen.tools.sites,
+            // The start page must look like the first picture.
+            size: state.size.filter(|_| player.scene != Scene::Welcome),
             ..StageInputs::at(player)
         }
     }

@@ -6,7 +6,7 @@ use raft::Flaw;
 use sim::Status;
 
 use super::inputs::press_handlers;
-use super::ring::{Ring, Trajectory, translate};
+use super::ring::{BODY, Ring, Trajectory, are_apart, covers, translate};
 use crate::features::prelude::*;
 use crate::features::stage;
 use crate::ui::point::{ORIGIN, Vector, px};
@@ -127,9 +127,6 @@ const SHORE: f64 = 20.0;
 const PATH: f64 = 12.0;
 /// Messages fly up to this far from the line between two servers.
 const LANE: f64 = 30.0;
-/// The space around a server for the arc of its timer.
-const ARC: f64 = 10.0;
-
 pub(super) fn island(ring: Ring, group: ServerSet, groups: &[NetworkSide]) -> Island {
     let discs: Vec<Vector> = group.iter().map(|server| ring.position(server)).collect();
     let has_area = 2 < discs.len();
@@ -148,8 +145,8 @@ pub(super) fn island(ring: Ring, group: ServerSet, groups: &[NetworkSide]) -> Is
 fn half_width(ring: Ring, from: Vector, to: Vector, group: ServerSet) -> f64 {
     let others = ring.servers.difference(group);
     let space =
-        others.iter().map(|other| ring.position(other).distance_to_line(from, to) - ring.body - SHORE - 4.0);
-    space.fold(ring.body + SHORE, f64::min).max(5.0)
+        others.iter().map(|other| ring.position(other).distance_to_line(from, to) - BODY - SHORE - 4.0);
+    space.fold(BODY + SHORE, f64::min).max(5.0)
 }
 
 /// Whether the islands of two groups would cross.
@@ -160,25 +157,22 @@ fn cross(ring: Ring, one: ServerSet, other: ServerSet) -> bool {
     2 < sides.iter().zip(next).filter(|(side, next)| side != next).count()
 }
 
-/// Half the width and height of a label. A large one has a single line.
-fn name_size(ring: Ring) -> Vector {
-    if ring.is_large { Vector { x: 33.0, y: 10.0 } } else { Vector { x: 48.0, y: 14.0 } }
-}
-
-/// Half the width and height of a button.
-fn button_size(ring: Ring) -> Vector {
-    if ring.is_large { Vector { x: 46.0, y: 21.0 } } else { Vector { x: 31.0, y: 14.0 } }
-}
+/// Half the width and height of a label, and of a button.
+const NAME: Vector = Vector { x: 50.0, y: 19.0 };
+const LONG_NAME: Vector = Vector { x: 68.0, ..NAME };
+const BUTTON: Vector = Vector { x: 46.0, y: 21.0 };
 
 /// The positions of the labels: next to their islands and outside the ring, where no messages fly. If there is no room,
 /// first a label may touch its island or a client, and then it may stand inside the ring.
 pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
-    let (half, mut names) = (name_size(ring), Vec::new());
-    for NetworkSide { servers, .. } in groups {
+    let (mut names, mut taken) = (Vec::new(), buttons(ring, groups));
+    for NetworkSide { servers, quorum, .. } in groups {
+        let half = if let QuorumStatus::LeaderWithoutMajority(_) = quorum { LONG_NAME } else { NAME };
         let share = 1.0 / f64::from(servers.len());
         let middle = servers.iter().fold(ORIGIN, |sum, server| sum.plus(ring.position(server), share));
-        let is_free =
-            |at| is_clear(ring, at, half) && names.iter().all(|other| are_apart(at, *other, half, half));
+        let is_free = |at| {
+            is_clear(ring, at, half) && taken.iter().all(|(other, size)| are_apart(at, *other, half, *size))
+        };
         let away = |at: Vector, servers: ServerSet| {
             servers.iter().map(|id| ring.position(id).distance(at)).fold(f64::MAX, f64::min)
         };
@@ -191,6 +185,7 @@ pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
         let criteria: [&dyn Fn(Vector) -> bool; 3] = [&is_best, &is_good, &is_free];
         let found = criteria.into_iter().find_map(|accepts| nearest(ring, middle, half, accepts));
         names.push(found.unwrap_or(middle));
+        taken.push((found.unwrap_or(middle), half));
     }
     names
 }
@@ -208,7 +203,7 @@ fn is_outside(ring: Ring, groups: &[NetworkSide], at: Vector, half: Vector) -> b
     };
     let is_land =
         |one, other| groups.iter().any(|group| group.servers.contains(one) && group.servers.contains(other));
-    let space = |one, other| if is_land(one, other) { ring.body + SHORE + 3.0 } else { LANE };
+    let space = |one, other| if is_land(one, other) { BODY + SHORE + 3.0 } else { LANE };
 
     edges().any(|(one, other)| {
         at.minus(ring.position(one)).dot(ring.position(other).minus(ring.position(one)).turned()) < 0.0
@@ -244,22 +239,14 @@ fn nearest(ring: Ring, to: Vector, half: Vector, is_free: impl Fn(Vector) -> boo
 /// Whether a rectangle of this size covers no server and no label.
 fn is_clear(ring: Ring, at: Vector, half: Vector) -> bool {
     ring.servers.iter().all(|server| {
-        let away = ring.position(server).minus(at);
-        let beyond = Vector { x: (away.x.abs() - half.x).max(0.0), y: (away.y.abs() - half.y).max(0.0) };
         let (label, label_half) = ring.label(server);
-        ring.body + ARC <= beyond.distance(ORIGIN) && are_apart(at, label, half, label_half)
+        !covers(at, half, ring.position(server)) && are_apart(at, label, half, label_half)
     })
-}
-
-/// Whether two rectangles of these sizes do not overlap.
-fn are_apart(one: Vector, other: Vector, half: Vector, other_half: Vector) -> bool {
-    let away = one.minus(other);
-    half.x + other_half.x <= away.x.abs() || half.y + other_half.y <= away.y.abs()
 }
 
 /// The buttons between the islands: the center of each, and half its size.
 pub(super) fn buttons(ring: Ring, groups: &[NetworkSide]) -> Vec<(Vector, Vector)> {
-    gaps(ring, groups).into_iter().map(|gap| (gap.heal, button_size(ring))).collect()
+    gaps(ring, groups).into_iter().map(|gap| (gap.heal, BUTTON)).collect()
 }
 
 /// The position on a path that is closest to this part of it, in thousandths, and where an ✕ covers no
@@ -300,7 +287,7 @@ fn gap_around(ring: Ring, group: ServerSet, taken: &[Vector]) -> Option<Gap> {
     let (before, after) = (position(first + size - 1), position(last + 1));
     let middle = (first..=last).fold(ORIGIN, |sum, member| sum.plus(position(member), 1.0)).unit();
     // How far the islands on both sides extend towards the center.
-    let shore = ring.body + SHORE;
+    let shore = BODY + SHORE;
     let own = if first == last { shore } else { half_width(ring, position(first), position(last), group) };
     let others = ring.servers.difference(group);
     let theirs = if before == after { shore } else { half_width(ring, before, after, others) };
@@ -316,7 +303,7 @@ fn gap_around(ring: Ring, group: ServerSet, taken: &[Vector]) -> Option<Gap> {
     let end = if size == 2 { ORIGIN.plus(start, -1.0) } else { end };
     let control = ORIGIN.plus(bend, 2.0).plus(near, -0.5).plus(far, -0.5);
     let path = format!("M{start}L{near}Q{control} {far}L{end}");
-    let half = button_size(ring);
+    let half = BUTTON;
     let is_free =
         |at| is_clear(ring, at, half) && taken.iter().all(|other| are_apart(at, *other, half, half));
     Some(Gap { group, path, heal: nearest(ring, bend, half, is_free).unwrap_or(bend) })
@@ -329,24 +316,24 @@ pub(super) fn draw_islands((groups, seen, ring): &(Vec<NetworkSide>, Labels, Rin
     html! {
         <g>
             for group in groups.iter() {
-                { draw(group, *seen, &island(*ring, group.servers, groups), *ring) }
+                { draw(group, *seen, &island(*ring, group.servers, groups)) }
             }
         </g>
     }
 }
 
-fn draw(group: &NetworkSide, seen: Labels, island: &Island, ring: Ring) -> Html {
+fn draw(group: &NetworkSide, seen: Labels, island: &Island) -> Html {
     let class = if group.quorum == QuorumStatus::Majority { "island decides" } else { "island" };
     html! {
         <g {class} role="img" aria-label={group.label(seen)} data-group={text::servers(group.servers)}>
-            { ground("shore", island, ring, 1.5) }
-            { ground("ground", island, ring, 0.0) }
+            { ground("shore", island, 1.5) }
+            { ground("ground", island, 0.0) }
         </g>
     }
 }
 
 /// The shape of an island, enlarged by `more`. Drawing it twice, first a little larger, gives an outline.
-fn ground(class: &'static str, island: &Island, ring: Ring, more: f64) -> Html {
+fn ground(class: &'static str, island: &Island, more: f64) -> Html {
     let corners: Vec<String> = island.discs.iter().map(Vector::to_string).collect();
     html! {
         <g {class}>
@@ -358,7 +345,7 @@ fn ground(class: &'static str, island: &Island, ring: Ring, more: f64) -> Html {
                     stroke-width={px(2.0 * (band.half_width + more))} />
             }
             for at in island.discs.iter() {
-                <circle cx={px(at.x)} cy={px(at.y)} r={px(ring.body + SHORE + more)} />
+                <circle cx={px(at.x)} cy={px(at.y)} r={px(BODY + SHORE + more)} />
             }
         </g>
     }
@@ -372,9 +359,9 @@ pub(super) fn draw_gaps(
         <g>
             for (group, name) in groups.iter().zip(names(*ring, groups)) {
                 <text class="island-name" aria-hidden="true" transform={translate(name)}>
-                    <tspan class="share" x="0" y={if ring.is_large { "6" } else { "-3" }}>{ group.share() }</tspan>
-                    if !ring.is_large {
-                        <tspan x="0" y="11">{ group.quorum() }</tspan>
+                    <tspan class="share" x="0" y={if *is_plain { "6" } else { "-3" }}>{ group.share() }</tspan>
+                    if !is_plain {
+                        <tspan x="0" y="16">{ group.quorum() }</tspan>
                     }
                 </text>
             }

@@ -8,7 +8,7 @@ use sim::{ServerAction, Setup, Status};
 use super::arc::{Left, arc, timeout};
 use super::inputs::StageInputs;
 use super::message::draw_message;
-use super::ring::Ring;
+use super::ring::{BODY, Ring};
 use super::server::draw_server;
 use super::{message, server, shape};
 use crate::features::prelude::*;
@@ -18,7 +18,7 @@ use crate::ui::point::{ORIGIN, px};
 type Symbol = (&'static str, fn(&Player) -> Option<Html>);
 
 const SYMBOLS: [Symbol; 8] = [
-    ("Leader. The number and the color are its term.", |player| draw_host(player, Status::Leader)),
+    ("Leader. The color stands for its term.", |player| draw_host(player, Status::Leader)),
     ("Follower. The arc shows how long it will still wait for a leader.", |player| {
         player.world().leader().and_then(|_| draw_host(player, Status::Follower))
     }),
@@ -69,7 +69,7 @@ fn follower_to_crash(player: &Player) -> Option<ServerId> {
     find(Status::Follower).filter(|_| find(Status::Leader).is_some() && find(Status::Crashed).is_none())
 }
 
-/// The first server with this status, without its name. A candidate needs a vote besides its own.
+/// The first server with this status. A candidate needs a vote besides its own.
 fn draw_host(player: &Player, status: Status) -> Option<Html> {
     let has_votes = |host: &Host| match host.server().map(raft::Server::role) {
         Some(Role::Candidate(candidate)) => 1 < candidate.granted().len(),
@@ -80,8 +80,8 @@ fn draw_host(player: &Player, status: Status) -> Option<Html> {
     let ring = Ring::new([host.id()].into_iter().collect());
     let view = server::view(host, ring, StageInputs::at(player));
     let part = timeout(world, host).map(|left| Left::Part(left.part()));
-    let timer = part.map(|left| arc("deadline", ORIGIN, ring.body + 7.0, left, 0));
-    Some(drawing(ring.body + 10.0, html! { <>{ draw_server(&(view, Callback::noop())) }{ timer }</> }))
+    let timer = part.map(|left| arc("deadline", ORIGIN, BODY + 7.0, left, 0));
+    Some(drawing(BODY + 10.0, html! { <>{ draw_server(&(view, Callback::noop())) }{ timer }</> }))
 }
 
 /// The first message in flight with a shape of this class.

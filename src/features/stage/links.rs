@@ -16,12 +16,12 @@ use crate::ui::point::{Vector, px};
 #[derive(Clone, PartialEq, Default, Debug)]
 pub(super) struct LinksView {
     pub(super) links: Vec<LinkView>,
-    /// The faults that all links share.
+    /// A note on the faults that most links share.
     pub(super) everywhere: String,
     /// Whether the links can have the focus.
     reachable: bool,
     /// Whether beginners see them, who don't use them.
-    is_plain: bool,
+    are_buttons: bool,
 }
 
 /// The link between two servers.
@@ -53,7 +53,7 @@ pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView
     let world = inputs.run.world();
     let side = |host: &Host| groups.iter().position(|group| group.servers.contains(host.id()));
     let link = |(a, b): (&Host, &Host)| LinkView {
-        directions: [way(world, a, b), way(world, b, a)],
+        directions: [way(inputs, a, b), way(inputs, b, a)],
         crosses_partition: side(a) != side(b),
         runs: a.status() != Status::Crashed && b.status() != Status::Crashed,
         chosen: inputs.link == Some((a.id(), b.id())),
@@ -61,21 +61,31 @@ pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView
     let hosts = world.hosts();
     let pairs = hosts.iter().enumerate().flat_map(|(i, a)| hosts[i + 1..].iter().map(move |b| (a, b)));
     let mut links: Vec<LinkView> = pairs.map(link).collect();
-    let mut everywhere = String::new();
-    let all = || links.iter().flat_map(|link| &link.directions);
-    if let Some(first) = all().next()
-        && 2 < all().count()
-        && all().all(|way| way.faults == first.faults)
-    {
-        everywhere.clone_from(&first.faults);
-        links.iter_mut().flat_map(|link| &mut link.directions).for_each(|way| way.faults.clear());
-    }
-    LinksView { links, everywhere, reachable: inputs.cuts(), is_plain: inputs.is_plain }
+    let everywhere = take_shared_faults(&mut links).unwrap_or_default();
+    LinksView { links, everywhere, reachable: inputs.cuts(), are_buttons: inputs.has_links }
 }
 
-fn way(world: &World, from: &Host, to: &Host) -> DirectionView {
+/// If every link has faults, removes those that most of them share, and says them once.
+fn take_shared_faults(links: &mut [LinkView]) -> Option<String> {
+    let faults = || links.iter().flat_map(|link| &link.directions).map(|way| &way.faults);
+    let (all, count) = (faults().count(), |one: &String| faults().filter(|other| *other == one).count());
+    if all <= 2 || faults().any(String::is_empty) {
+        return None;
+    }
+    let shared = faults().find(|one| all < 2 * count(one))?.clone();
+    let note = format!("{} links: {shared}", if count(&shared) == all { "All" } else { "Other" });
+    for way in links.iter_mut().flat_map(|link| &mut link.directions).filter(|way| way.faults == shared) {
+        way.faults.clear();
+    }
+    Some(note)
+}
+
+fn way(inputs: StageInputs<'_>, from: &Host, to: &Host) -> DirectionView {
+    let world = inputs.run.world();
     let link = world.link(from.id(), to.id());
-    let faults = dial::faults(link, world.setup().latency);
+    // The distance between two regions is no fault.
+    let usual = link.latency.filter(|_| !inputs.sites.is_empty()).unwrap_or(world.setup().latency);
+    let faults = dial::faults(link, usual);
     DirectionView { from: from.id(), to: to.id(), cut: link.cut, faults, snapshot: snapshot(from, to) }
 }
 
@@ -123,7 +133,7 @@ impl LinkView {
 /// The line between two servers. A click cuts or heals the link.
 pub(super) fn draw_links((view, ring, on): &(LinksView, Ring, Callback<Command>)) -> Html {
     html! {
-        <g role={(!view.is_plain).then_some("group")} aria-label={(!view.is_plain).then_some("Links")}>
+        <g role={view.are_buttons.then_some("group")} aria-label={view.are_buttons.then_some("Links")}>
             for link in view.links.iter() {
                 { draw(link, *ring, view, on) }
             }
@@ -139,7 +149,7 @@ fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -
     let line = |class: &'static str| {
         html! { <line {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} /> }
     };
-    if view.is_plain {
+    if !view.are_buttons {
         // Only a cut is worth mentioning.
         let is_cut = link.directions.iter().any(|way| way.cut);
         return html! {
@@ -173,6 +183,7 @@ pub(super) fn draw_faults((view, ring): &(LinksView, Ring)) -> Html {
 fn faults(LinkView { directions, crosses_partition, .. }: &LinkView, ring: Ring) -> Html {
     let [forward, back] = directions;
     let along = |way: &DirectionView, part| ring.position(way.from).towards(ring.position(way.to), part);
+    let has_one_label = forward.faults.is_empty() || back.faults.is_empty();
     html! {
         <>
             if !crosses_partition && forward.cut && back.cut {
@@ -184,7 +195,7 @@ fn faults(LinkView { directions, crosses_partition, .. }: &LinkView, ring: Ring)
                 { words("fault", along(forward, FAR), &forward.faults) }
             } else {
                 for way in directions.iter().filter(|way| !way.faults.is_empty()) {
-                    { words("fault", along(way, 0.3), &format!("→{} {}", way.to, way.faults)) }
+                    { words("fault", along(way, if has_one_label { 0.5 } else { 0.3 }), &format!("→{} {}", way.to, way.faults)) }
                 }
             }
             for way in directions.iter() {

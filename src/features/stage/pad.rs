@@ -113,6 +113,7 @@ fn intersect((a, b): (Vector, Vector), (c, d): (Vector, Vector)) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::features::stage::ring::BODY;
     use crate::ui::point::ORIGIN;
 
     fn ring(servers: u8) -> Ring {
@@ -140,7 +141,7 @@ mod tests {
         for servers in 2..=9 {
             let ring = ring(servers);
             for server in ring.servers.iter() {
-                let (middle, r) = (ring.position(server), ring.body + 20.0);
+                let (middle, r) = (ring.position(server), BODY + 20.0);
                 let corners = [(1.0, 1.0), (-1.0, 1.0), (-1.0, -1.0), (1.0, -1.0), (1.0, 0.6)];
                 let corners = corners.map(|(x, y)| middle.plus(Vector { x, y }, r));
                 let alone = [server].into_iter().collect();

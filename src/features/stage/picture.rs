@@ -4,21 +4,20 @@ use player::servers::all_servers;
 use sim::{Flight, MessageId};
 
 use super::arc::{Left, Remaining, arc, timeout};
-use super::bar::{Bar, bar, tools};
 use super::clients::draw_clients;
 use super::inputs::{LOST_AFTER, StageInputs, progress};
 use super::islands::{Labels, NetworkSide};
 use super::links::LinksView;
 use super::message::{MessageView, draw_message};
 use super::pad::Pad;
-use super::ring::{Ring, Trajectory, translate};
+use super::ring::{BODY, Ring, Trajectory, translate};
 use super::server::ServerView;
 use super::traces::LossView;
 use super::{islands, links, message, plain, server, shape, traces};
 use crate::features::prelude::*;
 use crate::features::shared::pane::{Backdrop, Drawing};
 use crate::ui::point::{Vector, px};
-use crate::ui::{Movement, keyed, memo, moving};
+use crate::ui::{Movement, keyed, memo, moving, use_size};
 
 /// The parts of the stage that only change when something happens.
 #[derive(Clone, PartialEq)]
@@ -56,16 +55,18 @@ pub(crate) struct PictureView {
     clients: Html,
 }
 
-/// The layout for what else is on the page.
-fn ring(inputs: StageInputs<'_>) -> Ring {
+/// The layout for the size of the picture.
+pub(super) fn ring(inputs: StageInputs<'_>) -> Ring {
     let world = inputs.run.world();
     let ring = Ring::new(all_servers(world));
-    match inputs.player.is_large() {
-        true if inputs.is_plain => ring.large(),
-        true => ring.flat(),
-        false if world.hosts().iter().any(|host| !server::notes(host, world).is_empty()) => ring.with_notes(),
-        false => ring,
-    }
+    // A lease comes and goes, and the servers must not move each time.
+    let has_labels = inputs.is_plain
+        || world.setup().config.lease_reads
+        || world.hosts().iter().any(|host| !server::remarks(host, inputs).is_empty());
+    let ring = if has_labels { ring.with_labels() } else { ring };
+    // Beginners see clients between the servers, which need the room.
+    let readable = if inputs.is_plain { 0.55 } else { 0.8 };
+    inputs.size.map_or(ring, |(width, height)| ring.fitted(width.into(), height.into(), readable))
 }
 
 /// The current background.
@@ -153,6 +154,10 @@ fn messages(ring: Ring, inputs: StageInputs<'_>) -> Vec<(MessageView, Placement)
     let is_selected = |id| inputs.selection == Some(Selected::Message(id));
     let is_still = |id, flight: &Flight| flight.held.is_some() || flight.waits || is_selected(id);
     let is_shown = |(id, flight): &(MessageId, &Flight)| inputs.traffic.is_none() || is_still(*id, flight);
+    // A beginner's first picture has no messages: they are left from setting the lesson up, and nothing has explained them.
+    if inputs.is_plain && inputs.player.sentence() == Some(0) && inputs.player.is_at_step() {
+        return Vec::new();
+    }
     let row = |flight: &Flight| (flight.waits, flight.packet.from(), flight.packet.to());
     let mut views: Vec<(MessageView, Placement)> = Vec::new();
     for (id, flight) in inputs.run.world().flights().filter(is_shown) {
@@ -171,27 +176,27 @@ fn messages(ring: Ring, inputs: StageInputs<'_>) -> Vec<(MessageView, Placement)
     views
 }
 
-/// The stage, with its toolbar if it has one. This function renders what moves in every frame; the other parts are only
+/// The stage. The picture of another branch is not the main one. This function renders what moves in every frame; the other parts are only
 /// rendered when something happens to them.
-pub(super) fn picture((view, bar, on): &(PictureView, Option<Bar>, Callback<Command>)) -> Html {
+pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command>)) -> Html {
     let background = &view.background;
     let ring = background.ring;
-    let is_main = bar.is_some();
+    let is_main = *is_main;
     let view_box = ring.view_box().map(|number| px(number).to_string()).join(" ");
     let arcs = |class, all: &[(ServerId, Left)], r| {
         let arcs = all.iter().map(|&(id, left)| arc(class, ring.position(id), r, left, id.number()));
         html! { <g>{ for arcs }</g> }
     };
     html! {
-        <div class={classes!("picture", background.cuts.then_some("cutting"), background.is_plain.then_some("plain-picture"), ring.is_large.then_some("large"))}>
+        <div class={classes!("picture", background.cuts.then_some("cutting"), background.is_plain.then_some("plain-picture"))}>
             if !background.links.everywhere.is_empty() {
-                <p class="everywhere">{ format!("All links: {}", background.links.everywhere) }</p>
+                <p class="everywhere">{ background.links.everywhere.clone() }</p>
             }
             <svg viewBox={view_box} role="group" aria-label="Cluster" aria-owns={is_main.then_some(LINKS)}>
                 { memo(below, (background.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
-                { arcs("deadline", &view.timers, ring.body + 7.0) }
-                { arcs("lease", &view.leases, ring.body - 6.0) }
+                { arcs("deadline", &view.timers, BODY + 7.0) }
+                { arcs("lease", &view.leases, BODY - 3.0) }
                 { memo(above, (background.clone(), on.clone())) }
                 { view.chain.clone() }
                 <g>{ for view.losses.iter().map(traces::loss) }</g>
@@ -202,11 +207,24 @@ pub(super) fn picture((view, bar, on): &(PictureView, Option<Bar>, Callback<Comm
                 </g>
                 { view.clients.clone() }
             </svg>
-            if let Some(bar) = bar.as_ref().filter(|bar| !bar.is_with_task) {
-                { memo(tools, (bar.clone(), on.clone())) }
+            if is_main {
+                <Ruler on={on.clone()} />
             }
         </div>
     }
+}
+
+#[derive(PartialEq, Properties)]
+struct RulerProps {
+    on: Callback<Command>,
+}
+
+/// Reports the size of the picture.
+#[component]
+fn Ruler(RulerProps { on }: &RulerProps) -> Html {
+    let (node, on) = (use_node_ref(), on.clone());
+    use_size(&node, move |width, height| on.emit(super::Command::Resize(width, height).into()));
+    html! { <div class="ruler" ref={node} /> }
 }
 
 /// The element with the links. They are drawn below the servers, but read after them.
@@ -257,31 +275,28 @@ fn above((background, on): &(Rc<Background>, Callback<Command>)) -> Html {
 /// The picture of the cluster, on a background that only changes with an event or a lease.
 pub(crate) const PANE: Pane = Pane::new(Follows::Events, |cx, _| {
     let background = background(StageInputs::of(&cx.for_feature()));
-    Drawing::Moving(Box::new(StageBackdrop { background, of: depends_on(cx.player.world()) }))
+    Drawing::Moving(Box::new(StageBackdrop { background, of: depends_on(cx.player) }))
 });
 
 struct StageBackdrop {
     background: Rc<Background>,
-    of: (u64, ServerSet),
+    of: (u64, ServerSet, ServerSet),
 }
 
-/// The number of events, and the leaders with a valid lease.
-fn depends_on(world: &World) -> (u64, ServerSet) {
+/// The number of events, the leaders with a valid lease, and the servers that the step names.
+fn depends_on(player: &Player) -> (u64, ServerSet, ServerSet) {
+    let world = player.world();
     let holders = world.hosts().iter().filter(|host| server::lease(world, host).is_some());
-    (world.events(), holders.map(Host::id).collect())
+    (world.events(), holders.map(Host::id).collect(), super::state::named(player))
 }
 
 impl Backdrop for StageBackdrop {
     fn fits(&self, cx: &ViewContext) -> bool {
-        self.of == depends_on(cx.player.world())
+        self.of == depends_on(cx.player)
     }
 
     fn show(&self, cx: &ViewContext, on: &Callback<Command>) -> Html {
-        let cx = cx.for_feature();
-        let has_task = cx.player.is_hands_on_task() && !cx.player.is_plain();
-        let bar =
-            ((cx.player.scene == Scene::Full || has_task) && !cx.player.is_presenting).then(|| bar(&cx));
-        memo(picture, (view(self.background.clone(), StageInputs::of(&cx)), bar, on.clone()))
+        memo(picture, (view(self.background.clone(), StageInputs::of(&cx.for_feature())), true, on.clone()))
     }
 }
 

@@ -1,12 +1,11 @@
 //! A server as beginners see it: who leads, and which values it has stored. Terms, votes and roles appear in the lessons
 //! that explain them.
 
-use player::ClickAction;
 use raft::{Command, Entry, Term};
-use sim::{Key, Operation, ServerAction, Status};
+use sim::{Key, Operation, Status};
 
 use super::arc::{Remaining, timeout};
-use super::ring::Ring;
+use super::ring::{BODY, Ring};
 use crate::features::prelude::*;
 use crate::features::shared::classes::{committed_class, term_class};
 use crate::ui::point::px;
@@ -66,7 +65,7 @@ pub(super) fn timers(world: &World) -> impl Iterator<Item = (&Host, Remaining)> 
 }
 
 /// A description of the server for screen readers.
-pub(super) fn label(host: &Host, values: &[StoredValue], click_action: Option<&ClickAction>) -> String {
+pub(super) fn label(host: &Host, values: &[StoredValue]) -> String {
     let role = match host.status() {
         Status::Leader => ", leader",
         Status::Candidate => ", asks for votes",
@@ -79,13 +78,7 @@ pub(super) fn label(host: &Host, values: &[StoredValue], click_action: Option<&C
     };
     let stored: Vec<String> = values.iter().map(describe).collect();
     let stored = if stored.is_empty() { "nothing stored".to_owned() } else { stored.join(", ") };
-    let act = match click_action {
-        None => "",
-        Some(ClickAction::Answer(_) | ClickAction::Choose) => ". Press to choose it",
-        Some(ClickAction::Act(ServerAction::Restart)) => ". Press to restart it",
-        Some(ClickAction::Act(_)) => ". Press to crash it",
-    };
-    format!("{}{role}, {stored}{act}", host.id())
+    format!("{}{role}, {stored}", host.id())
 }
 
 /// What a question can depend on and only the picture shows, in words: the arcs, and the values that aren't safe yet.
@@ -111,14 +104,14 @@ fn shown(values: &[StoredValue]) -> Vec<&StoredValue> {
     safe.or(earlier.last()).into_iter().chain([latest]).collect()
 }
 
-/// The name of the server, in its disc below a symbol if it has one, and its latest values above or below it.
-pub(super) fn name(server: ServerId, has_symbol: bool, values: &[StoredValue], ring: Ring) -> Html {
+/// The latest values of a server, above or below it.
+pub(super) fn cells(server: ServerId, values: &[StoredValue], ring: Ring) -> Html {
     const CHAR_WIDTH: f64 = 12.6;
     const GAP: f64 = 5.0;
     let shown = shown(values);
     let width = |text: &str| text.chars().count() as f64 * CHAR_WIDTH + 10.0;
     let all = shown.iter().map(|value| width(&value.text) + GAP).sum::<f64>() - GAP;
-    let y = if ring.label_above(server) { -ring.body - 35.0 } else { ring.body + 35.0 };
+    let y = if ring.label_above(server) { -BODY - 31.0 } else { BODY + 31.0 };
     let mut left = ring.shift_of(server, (all / 10.8) as usize) - all / 2.0;
     let cell = |value: &StoredValue| {
         let (at, width) = (left, width(&value.text));
@@ -130,8 +123,7 @@ pub(super) fn name(server: ServerId, has_symbol: bool, values: &[StoredValue], r
             </g>
         }
     };
-    let cells: Html = shown.into_iter().map(cell).collect();
-    html! { <g><text class="name" y={if has_symbol { "25" } else { "6" }}>{ server.to_string() }</text><g class="values">{ cells }</g></g> }
+    html! { <g class="values">{ for shown.into_iter().map(cell) }</g> }
 }
 
 #[cfg(test)]
@@ -144,7 +136,7 @@ mod tests {
     fn a_write_that_is_tried_again_stands_once_beside_the_safe_value() {
         let mut page = Page::new(&Options::default(), 198, Vec::new());
         page.welcome();
-        page.update(look::Command::Show(Scene::Simple), &mut Vec::new());
+        page.update(look::Command::Play, &mut Vec::new());
         page.update(stage::Command::Split([1, 2].map(ServerId::new).into_iter().collect()), &mut Vec::new());
         page.update(stage::Command::Send, &mut Vec::new());
         let leader = |page: &Page| page.world().hosts()[0].clone();

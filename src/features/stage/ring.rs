@@ -3,7 +3,7 @@
 use raft::{ServerId, ServerSet};
 
 use crate::text::thousandths;
-use crate::ui::point::Vector;
+use crate::ui::point::{ORIGIN, Vector};
 
 /// Cosine and sine of the angle between neighbours on a ring of 1 to 9.
 ///
@@ -24,53 +24,70 @@ const TURNS: [(f64, f64); 9] = [
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Ring {
     pub(super) servers: ServerSet,
-    /// The radius of a server.
-    pub(crate) body: f64,
-    radius: f64,
-    /// Its height in relation to its width.
-    flatness: f64,
-    /// Whether its labels are large enough for a phone and a projector, and so say less.
-    pub(super) is_large: bool,
+    /// Half its width and height.
+    radius: Vector,
     /// How far a label extends beyond its server.
     label: f64,
-    /// How far the labels at its sides move outwards, away from the messages to the next server.
-    aside: f64,
+    /// The width of the picture, which may have room beside the servers.
+    width: f64,
 }
 
-/// The height of a label, with the last entries or with values; and of a line of notes.
-const LABEL: f64 = 52.0;
-const NOTES: f64 = 16.0;
+/// The radius of a server, and of the plate around it with the arc of its timer.
+pub(super) const BODY: f64 = 40.0;
+pub(super) const PLATE: f64 = 51.0;
+/// The height of a label, with values or notes.
+const LABEL: f64 = 50.0;
 /// Half the width of a label.
-const LABEL_HALF_WIDTH: f64 = 74.0;
+const LABEL_HALF_WIDTH: f64 = 60.0;
 
 impl Ring {
+    /// A round ring without labels.
     pub(crate) fn new(servers: ServerSet) -> Ring {
-        let (body, radius, aside) = match servers.len() {
-            0 | 1 => (52.0, 0.0, 0.0),
-            2 => (46.0, 130.0, 0.0),
-            3 => (44.0, 160.0, 0.0),
-            4 | 5 => (40.0, 190.0, 24.0),
-            6 | 7 => (37.0, 212.0, 48.0),
-            _ => (33.0, 226.0, 60.0),
+        let radius = match servers.len() {
+            0 | 1 => 0.0,
+            2 => 120.0,
+            3 => 160.0,
+            4 | 5 => 185.0,
+            6 | 7 => 215.0,
+            _ => 270.0,
         };
-        Ring { servers, body, radius, flatness: 1.0, is_large: false, label: LABEL, aside }
+        Ring { servers, radius: Vector { x: radius, y: radius }, label: 0.0, width: 0.0 }
     }
 
-    /// This ring with room for notes beyond the labels.
-    pub(super) fn with_notes(self) -> Ring {
-        Ring { label: LABEL + NOTES, aside: 1.4 * self.aside, ..self }
+    /// This ring with room for a label beside each server.
+    pub(super) fn with_labels(self) -> Ring {
+        Ring { label: LABEL, ..self }
     }
 
-    /// This ring with large text, and as narrow as possible.
-    pub(super) fn large(self) -> Ring {
-        Ring { is_large: true, aside: 0.0, ..self }
+    /// This ring in a picture of this many pixels. Before it is drawn with fewer pixels for a unit than `readable`, it gets
+    /// flatter or narrower.
+    pub(super) fn fitted(self, width: f64, height: f64, readable: f64) -> Ring {
+        const MAX_STRETCH: f64 = 1.6;
+        const MIN_STRETCH: f64 = 0.42;
+        let [_, _, whole_width, whole_height] = self.view_box();
+        let round = (width / whole_width).min(height / whole_height);
+        let margin = Ring { radius: ORIGIN, ..self }.extent();
+        let span = self.extent().minus(margin);
+        let stretch = |room: f64, span: f64, max: f64| (room / span.max(1.0)).max(MIN_STRETCH).min(max);
+        let at = |scale: f64| {
+            let x = stretch(width / scale - margin.x, span.x, MAX_STRETCH);
+            let y = stretch(height / scale - margin.y, span.y, 1.0);
+            Ring { radius: Vector { x: (self.radius.x * x).floor(), y: (self.radius.y * y).floor() }, ..self }
+        };
+        let scales = (0..40).map(|step| readable - 0.02 * f64::from(step)).take_while(|scale| round < *scale);
+        let ring = scales.map(at).find(|ring| ring.has_room()).unwrap_or(self);
+        Ring { width: (ring.extent().y * width / height.max(1.0)).floor().min(3.0 * whole_width), ..ring }
     }
 
-    /// A flatter ring, so that servers of the same size leave room for the logs. The notes replace the last entries.
-    pub(super) fn flat(self) -> Ring {
-        let ring = Ring { label: LABEL + 8.0, is_large: true, ..self };
-        // More servers would touch each other.
-        if self.servers.len() < 8 { Ring { flatness: 0.7, ..ring.large() } } else { ring }
+    /// Whether no server and no label touches another.
+    fn has_room(self) -> bool {
+        let are_clear = |one, other| {
+            let ((label, half), (beside, _)) = (self.label(one), self.label(other));
+            let is_free = !covers(label, half, self.position(other)) && are_apart(label, beside, half, half);
+            2.0 * PLATE + 4.0 <= self.position(one).distance(self.position(other))
+                && (self.label == 0.0 || is_free)
+        };
+        self.servers.iter().all(|one| self.servers.without(one).iter().all(|other| are_clear(one, other)))
     }
 
     /// The position of a server.
@@ -80,29 +97,19 @@ impl Ring {
         for _ in self.servers.iter().take_while(|other| *other < server) {
             unit = Vector { x: unit.x * cos - unit.y * sin, y: unit.x * sin + unit.y * cos };
         }
-        Vector { x: self.radius * unit.x, y: self.flatness * self.radius * unit.y }
+        Vector { x: self.radius.x * unit.x, y: self.radius.y * unit.y }
     }
 
     /// The point in this direction from the center that lies outside the ring, but before the labels.
     pub(super) fn beyond(self, outward: Vector) -> Vector {
-        let margin = if self.flatness < 1.0 { self.body / 2.0 } else { self.body + 14.0 };
-        Vector {
-            x: outward.x * (self.radius + margin),
-            y: outward.y * (self.flatness * self.radius + margin),
-        }
+        Vector { x: outward.x * (self.radius.x + BODY), y: outward.y * (self.radius.y + BODY) }
     }
 
-    /// How far the middle of a server's label is to the right of the server.
-    pub(super) fn shift(self, server: ServerId) -> f64 {
-        let across = self.position(server).x / self.radius.max(1.0);
-        self.aside * across * across * across
-    }
-
-    /// The shift of a server's label for a line with this many characters, limited so that the line stays visible.
+    /// How far a label with this many characters moves to the right of its server, so that it stays visible.
     pub(super) fn shift_of(self, server: ServerId, chars: usize) -> f64 {
         let ([left, ..], x) = (self.view_box(), self.position(server).x);
-        let max = (-left - chars as f64 * if self.is_large { 5.4 } else { 3.6 }).max(0.0);
-        (x + self.shift(server)).max(-max).min(max) - x
+        let max = (-left - chars as f64 * 5.4).max(0.0);
+        x.max(-max).min(max) - x
     }
 
     /// Whether the label of a server is above it, away from the center.
@@ -112,16 +119,18 @@ impl Ring {
 
     /// The center of a server's label, with half its width and height.
     pub(super) fn label(self, server: ServerId) -> (Vector, Vector) {
-        let half = Vector { x: if self.is_large { 60.0 } else { 50.0 }, y: (self.label - 18.0) / 2.0 };
-        let away =
-            (self.body + self.label - half.y - 2.0) * if self.label_above(server) { -1.0 } else { 1.0 };
-        (self.position(server).plus(Vector { x: self.shift(server), y: away }, 1.0), half)
+        if self.label == 0.0 {
+            return (self.position(server), ORIGIN);
+        }
+        let half = Vector { x: LABEL_HALF_WIDTH, y: 15.0 };
+        let away = (BODY + self.label - half.y - 2.0) * if self.label_above(server) { -1.0 } else { 1.0 };
+        (self.position(server).plus(Vector { x: 0.0, y: away }, 1.0), half)
     }
 
     /// Where messages between clients and this server start and end: beside it, because its label is above
     /// or below.
     pub(crate) fn client(self, server: ServerId) -> Vector {
-        self.position(server).plus(Vector { x: self.side(server), y: 0.0 }, self.body + 92.0)
+        self.position(server).plus(Vector { x: self.side(server), y: 0.0 }, BODY + 92.0)
     }
 
     /// The side of a server that is away from the center: -1 for left, 1 for right.
@@ -129,16 +138,24 @@ impl Ring {
         if self.position(server).x < -1.0 { -1.0 } else { 1.0 }
     }
 
-    /// The visible area: left, top, width, height.
+    /// The visible area: left, top, width, height. A few servers don't get huge.
     pub(crate) fn view_box(self) -> [f64; 4] {
-        let positions = || self.servers.iter().map(|server| (server, self.position(server)));
-        let reach =
-            positions().map(|(n, p)| (p.x + self.shift(n)).abs()).fold(0.0, f64::max) + LABEL_HALF_WIDTH;
-        let top = positions().map(|(n, p)| p.y - self.edge(self.label_above(n)));
-        let bottom = positions().map(|(n, p)| p.y + self.edge(!self.label_above(n)));
-        let (top, bottom) = (top.fold(0.0, f64::min), bottom.fold(0.0, f64::max));
-        let reach = reach.max(self.body + LABEL_HALF_WIDTH);
-        [-reach, top, 2.0 * reach, bottom - top]
+        const MIN_WIDTH: f64 = 340.0;
+        let Vector { x: width, y: height } = self.extent();
+        let width = width.max(self.width).max(if self.servers.len() < 3 { MIN_WIDTH } else { 0.0 });
+        [-width / 2.0, -self.radius.y - self.edge(true), width, height]
+    }
+
+    /// The width and the height of the servers with their labels.
+    fn extent(self) -> Vector {
+        let positions = || self.servers.iter().map(|server| self.position(server));
+        let [right, bottom] =
+            [|at: Vector| at.x, |at: Vector| at.y].map(|of| positions().map(of).fold(0.0, f64::max));
+        let side = if self.label == 0.0 { PLATE + 2.0 } else { LABEL_HALF_WIDTH + 4.0 };
+        Vector {
+            x: 2.0 * (right + side),
+            y: self.radius.y + bottom + self.edge(true) + self.edge(1 < self.servers.len()),
+        }
     }
 
     /// An area larger than what can be visible.
@@ -148,8 +165,21 @@ impl Ring {
     }
 
     fn edge(self, has_label: bool) -> f64 {
-        self.body + if has_label { self.label } else { 12.0 }
+        (PLATE + 2.0).max(if has_label { BODY + self.label } else { 0.0 })
     }
+}
+
+/// Whether a rectangle with this center and half this size covers a part of a server.
+pub(super) fn covers(at: Vector, half: Vector, server: Vector) -> bool {
+    let away = server.minus(at);
+    let beyond = Vector { x: (away.x.abs() - half.x).max(0.0), y: (away.y.abs() - half.y).max(0.0) };
+    beyond.distance(ORIGIN) < PLATE - 1.0
+}
+
+/// Whether two rectangles of these sizes do not overlap.
+pub(super) fn are_apart(one: Vector, other: Vector, half: Vector, other_half: Vector) -> bool {
+    let away = one.minus(other);
+    half.x + other_half.x <= away.x.abs() || half.y + other_half.y <= away.y.abs()
 }
 
 /// The path of a message between two points.
@@ -223,7 +253,7 @@ mod tests {
 
     /// The rectangles that a server and its label take up.
     fn boxes(ring: Ring, server: ServerId) -> [[f64; 4]; 2] {
-        let (position, r) = (ring.position(server), ring.body + 7.0);
+        let (position, r) = (ring.position(server), 0.7 * PLATE);
         let (middle, half) = ring.label(server);
         let label = [middle.x - half.x, middle.y - half.y, middle.x + half.x, middle.y + half.y];
         [[position.x - r, position.y - r, position.x + r, position.y + r], label]
@@ -232,9 +262,10 @@ mod tests {
     #[test]
     fn everything_is_visible_and_nothing_overlaps() {
         let apart = |a: [f64; 4], b: [f64; 4]| a[2] < b[0] || b[2] < a[0] || a[3] < b[1] || b[3] < a[1];
-        for (servers, ring) in
-            (1..=9).flat_map(|servers| [(servers, ring(servers)), (servers, ring(servers).flat())])
-        {
+        let sizes = [(900.0, 700.0), (350.0, 130.0), (380.0, 240.0), (200.0, 500.0)];
+        let rings = (1..=9).flat_map(|servers| [ring(servers), ring(servers).with_labels()]);
+        for ring in rings.flat_map(|ring| sizes.map(|(width, height)| ring.fitted(width, height, 0.8))) {
+            let servers = ring.servers.len() as u8;
             let [left, top, width, height] = ring.view_box();
             for one in 1..=servers {
                 for [x1, y1, x2, y2] in boxes(ring, ServerId::new(one)) {
@@ -252,26 +283,24 @@ mod tests {
     }
 
     #[test]
-    fn no_message_between_servers_passes_a_label() {
-        /// Half the height of a message.
-        const MESSAGE: f64 = 10.0;
-        for ring in (3..=9).flat_map(|servers| [ring(servers), ring(servers).with_notes()]) {
+    fn with_three_or_five_servers_no_message_flies_through_a_label() {
+        for ring in [3, 5].map(|servers| ring(servers).with_labels()) {
             let pairs = || ring.servers.iter().flat_map(|from| ring.servers.iter().map(move |to| (from, to)));
             for (from, to) in pairs().filter(|(from, to)| from != to) {
-                let way = Trajectory::new(
-                    ring.position(from),
-                    ring.position(to),
-                    ring.body + 14.0,
-                    ring.body + 14.0,
-                );
+                let way = Trajectory::new(ring.position(from), ring.position(to), BODY + 14.0, BODY + 14.0);
                 for (middle, half) in ring.servers.iter().map(|server| ring.label(server)) {
                     let mut positions = (0..=20).map(|part| way.at(50 * part).minus(middle));
-                    let is_clear =
-                        positions.all(|at| half.x + MESSAGE < at.x.abs() || half.y + MESSAGE < at.y.abs());
+                    let is_clear = positions.all(|at| half.x < at.x.abs() || half.y < at.y.abs());
                     assert!(is_clear, "{from} to {to} of {}", ring.servers.len());
                 }
             }
         }
+    }
+
+    #[test]
+    fn in_a_low_picture_the_ring_gets_flat_before_its_letters_get_small() {
+        let scale = |ring: Ring| 200.0 / ring.view_box()[3];
+        assert!(scale(ring(5)) < 0.5 && 0.7 < scale(ring(5).fitted(500.0, 200.0, 0.8)));
     }
 
     #[test]

@@ -5,7 +5,7 @@ use raft::{AppendEntries, AppendOutcome, Body, InstallOutcome};
 use sim::{Answer, Endpoint, Packet};
 use yew::prelude::*;
 
-use super::ring::{Ring, Trajectory};
+use super::ring::{BODY, Ring, Trajectory};
 use crate::features::shared::classes::term_class;
 use crate::text;
 use crate::ui::point::{ORIGIN, Vector, px};
@@ -124,8 +124,8 @@ pub(super) fn way(packet: &Packet, ring: Ring) -> Trajectory {
 
 /// The path between two ends, for something of this width.
 pub(super) fn between(from: Endpoint, to: Endpoint, ring: Ring, half: f64) -> Trajectory {
-    let margin = ring.body + 14.0;
-    let beside = ring.body + 10.0 + half;
+    let margin = BODY + 11.0;
+    let beside = BODY + 10.0 + half;
     match (from, to) {
         (Endpoint::Server(from), Endpoint::Server(to)) => {
             Trajectory::new(ring.position(from), ring.position(to), margin, margin)

@@ -8,7 +8,11 @@ const S1: raft::ServerId = raft::ServerId::new(1);
 
 /// A page whose caption is of the highest weight: the visitor has just crashed S1.
 fn crashed() -> Page {
-    let mut page = Page::new(&Options { autoplay: Some(false), ..Options::default() }, 1, Vec::new());
+    let mut page = Page::new(
+        &Options { autoplay: Some(false), names_panels: true, ..Options::default() },
+        1,
+        Vec::new(),
+    );
     for action in
         [Command::Look(look::Command::Select(S1)), Command::Server(server::Command::Do(ServerAction::Crash))]
     {
@@ -63,7 +67,7 @@ fn in_figure_8_the_election_is_announced_and_not_the_dropped_messages() {
 
 #[test]
 fn every_single_step_is_announced() {
-    let mut page = Page::new(&Options::default(), 1, Vec::new());
+    let mut page = Page::new(&Options { names_panels: true, ..Options::default() }, 1, Vec::new());
     page.update(Command::Lesson(lesson::Command::Open("clock-slow-leader")), &mut Vec::new());
     for step in 0..50 {
         let before = page.caption.announcement_count();

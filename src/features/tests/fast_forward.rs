@@ -10,7 +10,7 @@ fn seconds(lesson: &'static str) -> Vec<u64> {
         let next = page.next_without_answer();
         update(&mut page, next);
         let mut frames = 0;
-        while page.is_moving() {
+        while page.is_moving() && !page.is_hands_on_task() {
             update(&mut page, Command::Time(time::Command::Pass(16_667)));
             frames += 1;
         }

@@ -19,7 +19,7 @@ fn act(page: &mut Page, action: impl Into<Command>) {
 
 #[test]
 fn a_lesson_opens_at_its_beginning_and_can_be_closed() {
-    let mut page = page("servers=4&load=250");
+    let mut page = page("servers=4&load=250&panels=all");
     act(&mut page, lesson::Command::Open("log-figure-7"));
     assert_eq!(page.scenario_title(), Some("Repairing logs that differ (Figure 7)"));
     assert_eq!((page.world().hosts().len(), page.world().now()), (7, raft::Time::ZERO));
@@ -596,7 +596,7 @@ fn another_seed_is_not_homework() {
 /// A lesson for beginners, as it opens for them.
 fn lesson(name: &str) -> Page {
     let page = page(&format!("scenario={name}&speed=1"));
-    assert_eq!(page.scene, Scene::Simple);
+    assert_eq!(page.screen.detail(&page), Detail::Values);
     page
 }
 
@@ -700,7 +700,7 @@ fn beginners_try_a_question_with_a_cluster_of_their_own() {
 fn a_trial_is_over_with_its_lesson() {
     let ways: [fn(&mut Page); 4] = [
         |page| page.update(Command::Cluster(cluster::Command::StartAgain), &mut Vec::new()),
-        |page| page.update(Command::Look(look::Command::Show(Scene::Full)), &mut Vec::new()),
+        |page| page.update(Command::Look(look::Command::Show(Scene::Lessons)), &mut Vec::new()),
         |page| act(page, lesson::Command::Open("basics-2-majority")),
         |page| act(page, lesson::Command::Back),
     ];

@@ -59,10 +59,7 @@ fn an_opened_session_shows_the_same_moment_and_panel() {
         (sent.screen.tab, sent.selection, sent.speed())
     );
     assert!(!other.is_playing() && !other.is_moving());
-    assert_eq!(
-        other.notices.list().last().map(|notice| &*notice.text),
-        Some("You opened a shared moment. Press play, or go back to the start")
-    );
+    assert_eq!(other.notices.list().last().map(|notice| &*notice.text), Some("You opened a shared moment"));
     assert_eq!(other.session().expect("it can be told"), text);
 }
 
@@ -172,7 +169,7 @@ fn open_file(page: &mut Page, name: &str, bytes: &[u8]) -> Vec<SideEffect> {
 fn a_scenario_with_errors_opens_in_the_editor_with_all_of_them() {
     let text = "title Mine\nserfers 3\nelect S1\ncrahs S1\nsay Done.\nuntil a leeder\n";
     for (name, scene) in
-        [("mine.raft", Scene::Full), ("notes.txt", Scene::Simple), ("pasted text", Scene::Welcome)]
+        [("mine.raft", Scene::Frame), ("notes.txt", Scene::Lessons), ("pasted text", Scene::Welcome)]
     {
         let mut page = page("");
         page.scene = scene;
@@ -181,7 +178,7 @@ fn a_scenario_with_errors_opens_in_the_editor_with_all_of_them() {
         let lines: Vec<u32> =
             page.state::<scenarios::State>().errors().iter().map(|error| error.line).collect();
         assert_eq!((&*page.state::<scenarios::State>().text(&page), lines), (text, vec![2, 4, 6]), "{name}");
-        assert!(page.screen.is_open(Tab::Scenario) && page.scene == Scene::Full, "{name}");
+        assert!(page.screen.is_open(Tab::Scenario) && page.screen.detail(&page) == Detail::Tools, "{name}");
         assert!(
             matches!(out.last(), Some(SideEffect::Focus(Focus::Text { line: 2, .. }))),
             "{name}: {out:?}"
@@ -296,7 +293,7 @@ fn shared(sent: &mut Page, note: &str, source: SessionSource) -> Page {
     let session =
         sent.state::<share::State>().session.clone().and_then(Result::ok).expect("it can be shared");
     update(sent, share::Command::Close);
-    let mut got = page("");
+    let mut got = crate::features::tests::visit("");
     open(&mut got, source, &session);
     got
 }
@@ -347,14 +344,13 @@ fn a_question_about_what_does_not_exist_is_left_out() {
 }
 
 #[test]
-fn a_link_from_a_lesson_opens_the_same_step_without_tools_unless_a_host_page_embeds_it() {
+fn a_link_from_a_lesson_opens_the_same_step_without_tools() {
     let mut sent = page("scenario=basics-1-crash");
     while !sent.waits_for_answer() {
         update(&mut sent, lesson::Command::Next);
     }
     let got = shared(&mut sent, "", SessionSource::Link);
-    assert_eq!((got.scene, got.lesson(), got.waits_for_answer()), (Scene::Simple, sent.lesson(), true));
-    assert_eq!(shared(&mut sent, "", SessionSource::Page).scene, Scene::Full);
+    assert_eq!((got.screen.shows_tools, got.lesson(), got.waits_for_answer()), (false, sent.lesson(), true));
 }
 
 #[test]

@@ -1,15 +1,20 @@
 use super::*;
-use crate::features::tests::{page, update};
-use crate::features::{cluster, lesson, look, time, world};
+use crate::features::tests::{texts, update, visit};
+use crate::features::{cluster, lesson, look, server, share, stage, time};
 
 const S2: ServerId = ServerId::new(2);
 
-fn show(page: &mut Page, scene: Scene) -> Vec<SideEffect> {
-    update(page, Command::Look(look::Command::Show(scene)))
-}
-
 fn click(page: &mut Page, server: ServerId) {
     update(page, Command::Look(look::Command::Select(server)));
+}
+
+fn crash(page: &mut Page, server: ServerId) {
+    click(page, server);
+    update(page, server::Command::Do(sim::ServerAction::Crash));
+}
+
+fn route(page: &Page) -> Route {
+    page.screen.route(page)
 }
 
 fn open(page: &mut Page, lesson: &'static str) {
@@ -17,7 +22,7 @@ fn open(page: &mut Page, lesson: &'static str) {
 }
 
 fn first_visit() -> Page {
-    let mut page = page("load=250");
+    let mut page = visit("load=250");
     page.welcome();
     page
 }
@@ -30,79 +35,107 @@ fn the_first_visit_shows_a_value_on_all_servers_and_heartbeats() {
     for host in page.world().hosts() {
         assert_eq!(host.key_value().iter().map(|(_, value)| value).collect::<Vec<_>>(), [7]);
     }
-    click(&mut page, S2);
-    assert!(page.world().server(S2).is_some(), "nothing else happens before the visitor wants to play");
     update(&mut page, Command::Look(look::Command::ReduceMotion(true)));
     assert!(!page.is_moving(), "the first view only moves for those who like it");
 }
 
 #[test]
-fn a_click_crashes_and_restarts_a_server_while_beginners_play() {
+fn a_click_on_a_server_of_the_start_page_opens_its_menu_and_an_action_closes_it() {
     let mut page = first_visit();
-    show(&mut page, Scene::Simple);
-    assert!(page.is_moving());
     click(&mut page, S2);
-    assert!(page.world().server(S2).is_none());
-    click(&mut page, S2);
-    assert!(page.world().server(S2).is_some() && page.selection.is_none());
+    assert_eq!((route(&page), page.selected_server()), (Route::Playground, Some(S2)));
+    update(&mut page, server::Command::Do(sim::ServerAction::Crash));
+    assert!(page.world().server(S2).is_none() && page.selection.is_none() && page.is_moving());
 }
 
 #[test]
-fn the_next_visit_begins_where_the_last_one_ended() {
-    let mut first = first_visit();
-    for (scene, moves) in [(Scene::Simple, true), (Scene::Lessons, false), (Scene::Full, true)] {
-        let out = show(&mut first, scene);
-        let Some(SideEffect::SavePreferences(preferences)) = out.first() else { panic!("{out:?}") };
-        let mut next = page("");
-        next.restore_preferences(preferences);
-        next.welcome();
-        assert_eq!((next.scene, next.is_moving()), (scene, moves));
-    }
-}
-
-#[test]
-fn clients_send_requests_with_all_tools_on_the_first_visit_as_on_later_ones() {
-    let interval = |page: &Page| page.world().setup().load_interval;
-    let later = page("load=250");
-    assert!(interval(&later).is_some());
-    let mut at_once = first_visit();
-    show(&mut at_once, Scene::Full);
-    let mut after_playing = first_visit();
-    show(&mut after_playing, Scene::Simple);
-    click(&mut after_playing, S2);
-    assert_eq!(interval(&after_playing), None, "beginners send each request themselves");
-    show(&mut after_playing, Scene::Full);
-    let mut after_a_lesson = first_visit();
-    open(&mut after_a_lesson, "basics-1-crash");
-    show(&mut after_a_lesson, Scene::Full);
-    update(&mut after_a_lesson, Command::Lesson(lesson::Command::Leave));
-    for page in [&at_once, &after_playing, &after_a_lesson] {
-        assert_eq!((interval(page), page.can_undo()), (interval(&later), page.world().server(S2).is_none()));
-    }
-    // They stay off after the visitor has stopped them.
-    update(&mut at_once, Command::World(world::Command::LoadOff));
-    show(&mut at_once, Scene::Simple);
-    show(&mut at_once, Scene::Full);
-    assert_eq!(interval(&at_once), None);
-}
-
-#[test]
-fn beginners_open_panels_only_with_all_tools() {
+fn the_playground_has_no_client_but_the_visitor_even_with_the_tools() {
     let mut page = first_visit();
-    let world = Command::Look(look::Command::Open(Tab::World));
-    for scene in [Scene::Welcome, Scene::Lessons, Scene::Simple] {
-        show(&mut page, scene);
-        assert_eq!((page.availability(&world), page.key("W")), (Availability::Hidden, None), "{scene:?}");
+    open(&mut page, "log-figure-8");
+    for command in [look::Command::Play, look::Command::ShowTools] {
+        update(&mut page, command);
+        assert_eq!((page.world().hosts().len(), page.world().setup().load_interval), (5, None));
     }
-    show(&mut page, Scene::Full);
-    assert_eq!(page.availability(&world), Availability::Enabled);
+}
+
+#[test]
+fn the_drawer_opens_and_closes_without_losing_the_place_in_a_lesson() {
+    let mut page = visit("scenario=basics-1-crash");
+    while !page.waits_for_answer() {
+        update(&mut page, lesson::Command::Next);
+    }
+    let place = |page: &Page| (page.run.moment(), page.sentence(), page.waits_for_answer(), route(page));
+    let before = place(&page);
+    for (command, detail) in
+        [(page.key("W").unwrap(), Detail::Tools), (look::Command::HideTools.into(), Detail::Values)]
+    {
+        update(&mut page, command);
+        assert_eq!((place(&page), page.screen.detail(&page)), (before, detail));
+    }
+}
+
+#[test]
+fn every_place_has_an_address_of_its_own_that_leads_there() {
+    for place in Route::all().into_iter().filter(|place| *place != Route::Help) {
+        assert_eq!(Route::parse(&place.path()), Some(place));
+        assert_eq!(route(&visit(&format!("at={}", place.path()))), place);
+        let mut page = first_visit();
+        update(&mut page, place.command());
+        assert_eq!(route(&page), place);
+    }
+}
+
+#[test]
+fn a_lesson_opens_at_its_first_step_without_tools_unless_the_host_page_names_panels() {
+    let opens = |query| {
+        let page = visit(query);
+        (page.sentence(), page.screen.detail(&page))
+    };
+    assert_eq!(opens("scenario=log-figure-8"), (Some(0), Detail::Logs));
+    assert_eq!(opens("scenario=log-figure-8&panels=all"), (None, Detail::Tools));
+}
+
+#[test]
+fn share_offers_the_short_address_until_the_visitor_changes_the_run() {
+    for path in ["learn/log-figure-8/", "playground/"] {
+        let mut page = visit(&format!("at={path}"));
+        page.screen.location.site = Some("https://raft.example/".to_owned());
+        let copied = |page: &mut Page| {
+            update(page, share::Command::Open);
+            update(page, share::Command::Packed("https://raft.example/#r1.long".to_owned()));
+            let effects = update(page, share::Command::CopyLink);
+            update(page, share::Command::Close);
+            effects
+        };
+        assert_eq!(copied(&mut page), [SideEffect::Copy(format!("https://raft.example/{path}"))]);
+        update(&mut page, stage::Command::Send);
+        assert_eq!(copied(&mut page), [SideEffect::Copy("https://raft.example/#r1.long".to_owned())]);
+    }
+}
+
+#[test]
+fn a_task_shows_only_the_actions_that_it_needs_and_an_action_lets_time_run() {
+    let mut page = visit("scenario=task-snapshot");
+    while !page.is_hands_on_task() {
+        update(&mut page, lesson::Command::Next);
+    }
+    update(&mut page, time::Command::Pause);
+    let host = page.world().host(S2).unwrap();
+    let menu = texts(server::server_card(&page.view_context().for_feature(), host, &Callback::noop()));
+    let has = |label| menu.iter().any(|text| text == label);
+    assert_eq!(
+        ["Crash", "Compact", "Request", "Time out", "More"].map(has),
+        [true, true, true, false, false]
+    );
+    crash(&mut page, S2);
+    assert!(page.is_playing());
 }
 
 #[test]
 fn a_click_on_a_server_answers_a_question_about_servers() {
     let mut page = first_visit();
     open(&mut page, "basics-3-leader");
-    assert_eq!(page.scene, Scene::Simple);
+    assert_eq!(page.scene, Scene::Frame);
     while !page.waits_for_answer() {
         update(&mut page, Command::Lesson(lesson::Command::Next));
         update(&mut page, Command::Time(time::Command::Pass(100_000)));
@@ -115,9 +148,14 @@ fn a_click_on_a_server_answers_a_question_about_servers() {
 fn lessons_beyond_the_basics_show_terms_and_logs() {
     let mut page = first_visit();
     open(&mut page, "basics-1-crash");
-    assert!(page.is_plain() && !page.screen.visible(&page).shows(Panel::Tab(Tab::Logs)));
+    assert!(
+        page.screen.detail(&page) == Detail::Values
+            && !page.screen.visible(&page).shows(Panel::Tab(Tab::Logs))
+    );
     open(&mut page, "log-figure-8");
-    assert!(!page.is_plain() && page.screen.visible(&page).shows(Panel::Tab(Tab::Logs)));
+    assert!(
+        page.screen.detail(&page) == Detail::Logs && page.screen.visible(&page).shows(Panel::Tab(Tab::Logs))
+    );
     assert!(!page.screen.visible(&page).shows(Panel::Tab(Tab::World)));
 }
 
@@ -136,7 +174,7 @@ fn the_solution_of_a_goal_is_played_only_if_the_reader_asks() {
         update(&mut page, Command::Time(time::Command::Pass(100_000)));
     }
     assert_eq!((crashed(&page), page.is_moving()), (0, true), "it is the reader's turn");
-    click(&mut page, S2);
+    crash(&mut page, S2);
     update(&mut page, show_me);
     while page.has_next_step() {
         update(&mut page, Command::Time(time::Command::Pass(100_000)));
@@ -145,7 +183,7 @@ fn the_solution_of_a_goal_is_played_only_if_the_reader_asks() {
 }
 
 #[test]
-fn in_the_readers_turn_a_click_on_the_leader_lets_time_pass() {
+fn in_the_readers_turn_a_crash_of_the_leader_lets_time_pass() {
     let mut page = first_visit();
     open(&mut page, "basics-8-your-turn");
     while !page.is_hands_on_task() {
@@ -155,7 +193,7 @@ fn in_the_readers_turn_a_click_on_the_leader_lets_time_pass() {
     }
     update(&mut page, time::Command::Pause);
     let leader = page.world().leader().expect("the lesson has elected one");
-    click(&mut page, leader);
+    crash(&mut page, leader);
     for _ in 0..300 {
         update(&mut page, time::Command::Pass(100_000));
     }
@@ -163,23 +201,10 @@ fn in_the_readers_turn_a_click_on_the_leader_lets_time_pass() {
 }
 
 #[test]
-fn the_hint_leaves_after_the_first_action_with_all_tools() {
-    let mut page = first_visit();
-    show(&mut page, Scene::Simple);
-    click(&mut page, S2);
-    show(&mut page, Scene::Full);
-    assert!(!page.features.look.has_acted, "here a click does something else");
-    click(&mut page, S2);
-    update(&mut page, look::Command::Close);
-    assert!(page.features.look.has_acted);
-}
-
-#[test]
 fn a_cluster_of_another_size_keeps_the_seed_and_the_load() {
-    let mut page = first_visit();
-    show(&mut page, Scene::Full);
-    update(&mut page, cluster::Command::Resize(7));
+    let mut page = visit("load=250");
+    update(&mut page, cluster::Command::Resize(9));
     let setup = page.world().setup();
-    assert_eq!((page.world().hosts().len(), setup.seed), (7, first_visit().seed()));
+    assert_eq!((page.world().hosts().len(), setup.seed), (9, first_visit().seed()));
     assert_eq!(setup.load_interval, Some(Duration::from_millis(250)));
 }

@@ -1,4 +1,4 @@
-use player::Scene;
+use crate::features::shared::route::Route;
 use scenario::QuizAnswer;
 use sim::{Action, ServerAction};
 
@@ -186,7 +186,7 @@ fn a_wrong_answer_in_practice_brings_another_question_of_its_kind() {
 #[test]
 fn a_lesson_about_a_bug_leads_to_its_level() {
     let mut page = start_page(0, "");
-    update(&mut page, look::Command::Show(Scene::Simple));
+    update(&mut page, look::Command::Play);
     update(&mut page, crate::features::catch::Command::Open(raft::Flaw::VoteTwice));
-    assert_eq!(page.scene, Scene::Full);
+    assert_eq!(page.screen.route(&page), Route::Catch);
 }

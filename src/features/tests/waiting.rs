@@ -164,10 +164,13 @@ fn the_preferences_of_a_part_survive_a_visit_without_it() {
 
     let mut page = first_file("");
     page.restore_preferences(&plan);
-    let expected = Some(format!("scene simple\n{plan}"));
-    assert_eq!(remembered(update(&mut page, look::Command::Show(Scene::Simple))), expected);
+    let saved = |page: &mut Page| {
+        page.screen.preferences.has_changed = true;
+        remembered(update(page, look::Command::Play))
+    };
+    assert_eq!(saved(&mut page), Some(plan.clone()));
     end(&mut page, Part::Plan, Ok(()));
-    assert_eq!(remembered(update(&mut page, look::Command::Show(Scene::Simple))), expected);
+    assert_eq!(saved(&mut page), Some(plan));
 }
 
 #[test]

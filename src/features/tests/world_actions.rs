@@ -23,7 +23,7 @@ struct Situation(Page);
 
 impl Situation {
     fn new(servers: u8) -> Situation {
-        Situation(Page::new(&Options { servers, ..Options::default() }, 1, Vec::new()))
+        Situation(Page::new(&Options { servers, names_panels: true, ..Options::default() }, 1, Vec::new()))
     }
 
     /// A cluster with a leader that has committed an entry of its term.

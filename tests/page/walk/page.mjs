@@ -2,9 +2,9 @@
 
 /**
  * Runs in the page before its own scripts, so it refers to nothing outside itself. Each walk has another number, and begins
- * with a first visit, or with one after all tools were chosen.
+ * with a first visit.
  */
-export function installWatch({ walk, seed, isBeginner }) {
+export function installWatch({ walk, seed }) {
   const BEAT_MS = 50;
   /** Attributes whose values name a thing; the others change with every run, such as the number of a message. */
   const NAMES = ["data-control", "data-server", "data-lesson", "data-flaw", "data-field", "data-dial", "data-menu", "data-option", "data-do"];
@@ -21,7 +21,6 @@ export function installWatch({ walk, seed, isBeginner }) {
     localStorage.clear();
     sessionStorage.clear();
     sessionStorage.walk = walk;
-    if (!isBeginner) localStorage["raft-playground habits"] = "scene full";
   }
 
   let state = seed;

@@ -7,19 +7,24 @@ import { installWatch } from "./page.mjs";
 /** A host page; its address has the settings of the playground. */
 const GUEST = "guest.html";
 
+/** The pages that a reload can come from, because the address follows the visitor. */
+const PLACES = ["", ...(await readFile("www/routes.txt", "utf8")).match(/^\S+/gm)].map((path) => `${path}index.html`);
+
 let walks = 0;
 
 /** Serves a page with our own script in it, and returns its address. */
 export async function pages(site, path, how) {
   const [file, query = ""] = path.split("#")[0].split("?");
   const name = file || "index.html";
-  const html = name === GUEST ? guest(new URLSearchParams(query)) : await readFile(DIST + name, "utf8");
   // A new name each time, or a browser could take the script of an earlier walk from its cache.
   walks += 1;
   const script = `walk-${walks}.js`;
   site.pages.set(`/${script}`, `(${installClock})();(${installWatch})(${JSON.stringify({ ...how, walk: walks })});`);
-  const root = "../".repeat(name.split("/").length - 1);
-  site.pages.set(`/${name}`, html.replace("<head>", `<head><script src="${root}${script}"></script>`));
+  for (const served of [name, ...PLACES]) {
+    const html = served === GUEST ? guest(new URLSearchParams(query)) : await readFile(DIST + served, "utf8");
+    const page = how.isBeginner ? html : html.replace(" welcome ", ' welcome panels="all" ');
+    site.pages.set(`/${served}`, page.replace("<head>", `<head><script src="/${script}"></script>`));
+  }
   return site.url + path;
 }
 

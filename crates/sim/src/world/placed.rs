@@ -15,6 +15,14 @@ pub(super) const MAX_PLACED: usize = 1_000;
 /// The client named in the entries of a given log. It has no session.
 const PLACER: ClientId = ClientId(0);
 
+impl crate::World {
+    /// Whether a command only fills an entry of a given log, so that nobody has asked for it.
+    #[must_use]
+    pub fn is_filler(command: &Command) -> bool {
+        matches!(command, Command::Client(command) if command.client == PLACER && command.session.is_none())
+    }
+}
+
 /// A disk that contains a given state. `usual` is the configuration if the state has none. With sessions,
 /// commands without one have no effect, so the snapshot leaves them out.
 pub(super) fn placed(state: &PlacedState, usual: Membership, sessions: bool) -> Recovered {

@@ -51,7 +51,7 @@ fn message_card(cx: &ViewContext, id: MessageId, flight: &Flight, on: &Callback<
         term,
         buttons,
         Html::default(),
-        details,
+        Some(details),
         button(look::Command::Close, None, on),
     )
 }

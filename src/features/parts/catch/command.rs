@@ -48,7 +48,7 @@ impl CommandHandler<State> for Command {
         match self {
             Command::Open(flaw) => {
                 state.open_level(flaw, player, screen);
-                if player.scene != Scene::Full {
+                if screen.route(player) != Route::Catch {
                     screen.then(scenarios::Command::Show(ScenarioTab::Catch));
                 }
             }

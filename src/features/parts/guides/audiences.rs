@@ -4,7 +4,7 @@ use player::Audience;
 
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
-use crate::features::{Command as AnyCommand, incidents, lesson, look, opening, scenarios};
+use crate::features::{Command as AnyCommand, incidents, opening};
 
 /// The pages for audiences. They have no state: the scene decides which one is shown.
 #[derive(Default)]
@@ -23,6 +23,8 @@ type AudienceEntry = (&'static str, &'static str, Target);
 
 /// Where an entry leads.
 enum Target {
+    /// To a place of the site.
+    Place(Route),
     /// To a command of the playground.
     Runs(AnyCommand),
     /// To another page of the same site.
@@ -33,7 +35,7 @@ enum Target {
     Terminal(&'static str),
 }
 
-use Target::{Link, Runs, Terminal, WriteRaft};
+use Target::{Link, Place, Runs, Terminal, WriteRaft};
 
 /// `docs/teaching.md` has the minutes for each part.
 const LECTURE: &str = "homework.html#present=1&do=basics-1-crash&do=basics-2-majority&do=election-first&do=election-one-vote\
@@ -43,11 +45,11 @@ const SHORT_LECTURE: &str = "homework.html#present=1&do=basics-1-crash&do=basics
     &do=basics-5-unsaved&do=basics-6-split";
 
 fn lesson(name: &'static str) -> Target {
-    Runs(lesson::Command::Open(name).into())
+    Place(lessons::Lesson::named(name).map_or(Route::Playground, Route::Lesson))
 }
 
 fn panel(tab: Tab) -> Target {
-    Runs(look::Command::Open(tab).into())
+    Place(Route::Tool(tab))
 }
 
 /// The headline of a page, and its sections.
@@ -58,12 +60,12 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<AudienceEnt
             ("Test your code", vec![
                 ("Open logs", "See the first decision that Raft doesn't allow, and the rule that it breaks. The file never leaves this computer.",
                     Runs(opening::Command::PickFile.into())),
-                ("Run it under faults", "In a terminal, raft-lab runs your program with crashes, partitions and slow disks, and shortens the run that fails. It has adapters for Go, Python, JavaScript, Java and Rust.",
-                    Terminal("raft-lab try --help")),
+                ("Run it under faults", "In a terminal, raft-lab runs your program with crashes, partitions and slow disks, and shortens the run that fails. It has adapters for Go, Python, JavaScript, Java and Rust. To get it, run this in a clone of the project:",
+                    Terminal("cargo install --path lab")),
             ]),
             ("Test yourself", vec![
                 ("Write Raft", "Write Figure 2 here, beside your own five servers, and see their first wrong decision at once.", WriteRaft),
-                ("Catch the bug", "Write a test that correct Raft passes, and a broken one fails.", Runs(scenarios::Command::Show(ScenarioTab::Catch).into())),
+                ("Catch the bug", "Write a test that correct Raft passes, and a broken one fails.", Place(Route::Catch)),
                 ("What goes wrong", "Lessons that each break one rule. Start by making two leaders in one term.", lesson("bug-your-turn")),
                 ("Watch Figure 2", "Each rule of the paper lights up when a server follows it.", panel(Tab::FigureTwo)),
             ]),
@@ -71,12 +73,12 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<AudienceEnt
         Audience::Operators => ("See what has happened to your cluster, and what can.", [
             ("With your own cluster", vec![
                 ("Open logs", "Why did it lose its leader? See it in the ordinary logs of etcd, Consul, Nomad, Vault or TiKV. They never leave this computer.",
-                    Runs(look::Command::Show(Scene::Incident).into())),
+                    Place(Route::Scene(Scene::Incident))),
                 ("See an incident", "An example from a real etcd cluster: 13.6 s without a leader.", Runs(incidents::Command::Example.into())),
-                ("Plan a cluster", "Choose regions and a disk. See how slow a write is, how long a crashed leader is missing, and which settings fit.",
-                    Runs(look::Command::Show(Scene::Plan).into())),
-                ("Set up a cluster", "Enter your latencies and timeouts, switch on pre-vote, and then break something.", panel(Tab::World)),
-                ("Measure it", "Find out in many runs how long a crashed leader is missing.", panel(Tab::Experiments)),
+                ("Plan a cluster", "Choose regions and a disk, and get a report: how slow a write is, how long a crashed leader is missing, and which settings fit.",
+                    Place(Route::Scene(Scene::Plan))),
+                ("Break it by hand", "In the playground: enter your latencies and timeouts, and crash one server after another.", panel(Tab::World)),
+                ("Compare two settings", "Charts from many runs, such as elections with and without Pre-Vote.", panel(Tab::Experiments)),
             ]),
             ("Two minutes each", vec![
                 ("How long without a leader?", "What the election timeout means for your clients.", lesson("clock-without-leader")),
@@ -92,7 +94,7 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<AudienceEnt
             ("In a lecture", vec![
                 ("A plan for 90 minutes", "Twelve questions, from majorities to Figure 8. A presentation remote is all you need.", Link(LECTURE)),
                 ("A plan for 30 minutes", "Five questions for a class that has never heard of consensus.", Link(SHORT_LECTURE)),
-                ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", Runs(look::Command::Show(Scene::Lessons).into())),
+                ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", Place(Route::Library(LibraryPage::Map))),
             ]),
             ("In a course", vec![
                 ("Write Raft", "Twelve exercises in the page, with nothing to install. You can set them as homework.", WriteRaft),
@@ -116,7 +118,7 @@ fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html
                 for (title, entries) in sections {
                     <section>
                         <h3>{ title }</h3>
-                        <ul>{ for entries.into_iter().map(|one| entry(one, &cx.screen.address, on)) }</ul>
+                        <ul>{ for entries.into_iter().map(|one| entry(one, cx, on)) }</ul>
                     </section>
                 }
             </div>
@@ -124,9 +126,11 @@ fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html
     }
 }
 
-fn entry((name, about, target): AudienceEntry, address: &str, on: &Callback<AnyCommand>) -> Html {
+fn entry((name, about, target): AudienceEntry, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html {
+    let address = &cx.screen.location.address;
     let folder = &address[..address.rfind('/').map_or(0, |last| last + 1)];
     let (name, more) = match target {
+        Place(route) => (cx.link(route, name, on), None),
         Runs(command) => (labeled_button(command, name, on), None),
         // The playground in a single file has no other pages.
         Link(_) if folder.starts_with("file:") => (
@@ -149,7 +153,7 @@ mod tests {
         let sections = Audience::ALL.into_iter().flat_map(|audience| content(audience).1);
         for (name, _, target) in sections.flat_map(|(_, entries)| entries) {
             let lessons = match target {
-                Runs(AnyCommand::Lesson(lesson::Command::Open(lesson))) => vec![lesson],
+                Place(Route::Playground) => panic!("{name} leads to no lesson"),
                 Link(page) => {
                     let file = format!("www/{}", page.split('#').next().unwrap_or_default());
                     assert!(std::path::Path::new(&file).exists(), "{name}");

@@ -3,24 +3,21 @@
 mod command;
 mod draft;
 pub(crate) mod library;
-mod library_page;
 mod map;
 pub(crate) mod panel;
 mod text;
 
-use lessons::Lesson;
 use scenario::ScenarioError;
 
 use crate::features::prelude::*;
 
 pub use command::Command;
-pub use library_page::LibraryPage;
 
 /// The lessons and the text in the panel.
 #[derive(Default)]
 pub struct State {
-    /// What the library shows.
-    page: LibraryPage,
+    /// The page on which the visitor has searched.
+    searched: Option<LibraryPage>,
     /// The search text of the lessons.
     search: String,
     /// The text as the visitor has changed it; `None` while it is unchanged.
@@ -46,13 +43,15 @@ impl Feature for State {
     fn on_event(&mut self, event: &PlayerEvent, player: &mut Player, _: &mut Screen) {
         if let PlayerEvent::Opened(before) = event {
             self.keep_draft(before.as_deref(), player);
+        }
+    }
+
+    fn sync(&mut self, player: &Player, screen: &mut Screen) {
+        let here = (player.scene == Scene::Lessons).then_some(screen.tools.library);
+        // *Back* from a result returns to the page of the search, with the other results.
+        let has_left_for_result = here.is_none() && self.searched == Some(LibraryPage::Search);
+        if self.searched != here && !has_left_for_result {
             self.search.clear();
-            // The way back leads to the open lesson's chapter, also after *Next lesson* has left the one that was shown.
-            if let (LibraryPage::Chapter(shown), Some(open)) =
-                (&mut self.page, player.current_lesson().and_then(Lesson::chapter))
-            {
-                *shown = open;
-            }
         }
     }
 
@@ -67,11 +66,9 @@ impl Feature for State {
 
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "scenario",
-    shows: "lessons, scenario text and console",
-    tab: "Scenario",
-    control: crate::control::button("open-scenario", "Scenario", "Lessons and scenarios")
-        .help("Open a lesson, edit its text, or use the console")
+    shows: "scenario text, console, and Catch the bug",
+    control: crate::control::button("open-scenario", "Text and console", "Scenario text and console")
+        .help("Edit the text of the scenario, or type statements")
         .keys(&["O"]),
-    is_wide: true,
     pane: Pane::lazy(Follows::Actions, LazyFeature::Scenarios),
 };

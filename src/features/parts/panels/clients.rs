@@ -40,10 +40,8 @@ impl Feature for State {
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "clients",
     shows: "requests and answers of the clients",
-    tab: "History",
     control: crate::control::button("open-clients", "Clients", "Requests and answers")
         .help("Show requests and answers of the clients")
         .keys(&["G"]),
-    is_wide: true,
     pane: Pane::lazy(Follows::Time, LazyFeature::Clients).unless(Player::hides_commits),
 };

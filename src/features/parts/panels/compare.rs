@@ -13,10 +13,8 @@ pub use command::Command;
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "compare",
     shows: "two branches side by side",
-    tab: "History",
-    control: crate::control::button("open-compare", "Compare", "Branch comparison")
+    control: crate::control::button("open-compare", "Branches", "Branch comparison")
         .help("Compare two branches"),
-    is_wide: false,
     pane: Pane::lazy(Follows::Time, LazyFeature::Compare).unless(Player::waits_for_answer),
 };
 

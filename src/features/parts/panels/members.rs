@@ -42,9 +42,7 @@ impl State {
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "cluster",
     shows: "members and election timers",
-    tab: "Setup",
-    control: crate::control::button("open-cluster", "Cluster", "Members and timers")
+    control: crate::control::button("open-cluster", "Members", "Members and timers")
         .help("Manage members and timers"),
-    is_wide: false,
     pane: Pane::lazy(Follows::Events, LazyFeature::Members).unless(Player::hides_commits),
 };

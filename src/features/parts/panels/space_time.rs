@@ -16,11 +16,9 @@ pub use state::{Pixel, State};
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "space-time",
     shows: "messages between servers, with time from left to right",
-    tab: "History",
-    control: crate::control::button("open-space-time", "Space–time", "Space–time diagram")
+    control: crate::control::button("open-space-time", "Messages", "Messages in a space–time diagram")
         .help("Show messages between servers over time")
         .keys(&["S"]),
-    is_wide: false,
     pane: Pane::lazy(Follows::Time, LazyFeature::SpaceTime).unless(Player::waits_for_answer),
 };
 

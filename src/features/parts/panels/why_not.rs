@@ -21,10 +21,8 @@ impl Feature for State {
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "why-not",
     shows: "reasons why something has not happened",
-    tab: "Reasons",
     control: crate::control::button("open-why-not", "Why not?", "Why not?")
         .help("Explain why something has not happened")
         .keys(&["w"]),
-    is_wide: false,
     pane: Pane::lazy(Follows::Events, LazyFeature::WhyNot).unless(Player::waits_for_answer),
 };

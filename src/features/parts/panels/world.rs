@@ -10,8 +10,10 @@ mod preset;
 mod slider;
 mod timing;
 
+use sim::SettingKind;
+
 use crate::features::prelude::*;
-use crate::features::shared::dial::LinkSelection;
+use crate::features::shared::dial::{LinkSelection, WorldSetting};
 use crate::features::shared::typed::Typed;
 
 pub use command::Command;
@@ -24,6 +26,8 @@ pub struct State {
     /// The disk that the setting applies to; `None` for all disks.
     disk: Option<ServerId>,
     typed: Typed,
+    /// Whether a flaw was on in this run, so that its section stays open when it is switched off.
+    has_seen_flaws: bool,
 }
 
 impl Feature for State {
@@ -33,6 +37,10 @@ impl Feature for State {
 
     fn begin_run(&mut self) {
         *self = State::default();
+    }
+
+    fn sync(&mut self, player: &Player, _: &mut Screen) {
+        self.has_seen_flaws |= !player.world().setup().flaws().is_empty();
     }
 
     fn on_event(&mut self, event: &PlayerEvent, _: &mut Player, _: &mut Screen) {
@@ -45,31 +53,37 @@ impl Feature for State {
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "world",
     shows: "network, disks, clocks, and the options and flaws of Raft",
-    tab: "Setup",
     control: crate::control::button("open-world", "World", "Network, options and flaws")
         .help("Change the network, Raft's options and its flaws")
         .keys(&["W"]),
-    is_wide: true,
     pane: Pane::lazy(Follows::Actions, LazyFeature::World),
 };
 
-/// The panel, with two columns on wide screens. The most useful sections come first.
+/// The panel: the presets and the five settings that people change most. All else is folded.
 fn panel(cx: &FeatureContext<State>, on: &Callback<crate::features::Command>) -> Html {
+    let all = LinkSelection::All;
+    let common = [
+        (WorldSetting::Of(SettingKind::ElectionTimeout), ["election-timeout", "election timeout", ""]),
+        (WorldSetting::Of(SettingKind::HeartbeatInterval), ["heartbeat", "heartbeat", ""]),
+        (WorldSetting::Latency(all), ["each-way", "message latency", "all links"]),
+        (WorldSetting::Loss(all), ["all-loss", "lost messages", "all links"]),
+        (WorldSetting::Of(SettingKind::LoadInterval), ["load", "a request every", "automatic requests"]),
+    ];
+    let sections = [
+        ("Timing", axis::timing(cx, on), false),
+        ("Single links", network::network(cx, on), false),
+        ("Disks, clocks and clients", machines::machines(cx, on), false),
+        ("Raft's options", options::options(&cx.view, on), false),
+        // The stamp of a modified Raft leads to its switch.
+        ("Deliberate bugs", flaws::flaws(&cx.view, on), cx.state.has_seen_flaws),
+    ];
     html! {
         <div role="group" class="world" aria-label="World" tabindex="0">
-            <h2 class="unseen">{ "World" }</h2>
             { preset::presets(cx.player, on) }
-            { axis::timing(cx, on) }
-            <div class="world-columns">
-                <div class="world-left">
-                    { network::network(cx, on) }
-                    { machines::machines(cx, on) }
-                </div>
-                <div class="world-right">
-                    { options::options(&cx.view, on) }
-                    { flaws::flaws(&cx.view, on) }
-                </div>
-            </div>
+            <section class="common">{ for common.map(|(setting, words)| slider::slider(cx, setting, words, on)) }</section>
+            for (title, section, open) in sections {
+                <details class="fold" {open}><summary>{ title }</summary>{ section }</details>
+            }
         </div>
     }
 }

@@ -32,7 +32,7 @@ impl CommandHandler<State> for Command {
         let state = cx.state;
         match self {
             Command::Adopt => Availability::visible_if(state.other.is_some()),
-            Command::CopyLink if cx.screen.address.is_empty() => Availability::Hidden,
+            Command::CopyLink if cx.screen.location.address.is_empty() => Availability::Hidden,
             Command::CopyLink | Command::Save => Availability::disabled_if(
                 state.error.is_some() || state.report.is_none(),
                 "Correct the plan first",
@@ -88,8 +88,11 @@ impl CommandHandler<State> for Command {
                 );
             }
             Command::CopyLink => {
-                let link =
-                    format!("{}?{}", screen.address, query([("plan", &*state.form.line())].into_iter()));
+                let link = format!(
+                    "{}?{}",
+                    screen.location.address,
+                    query([("plan", &*state.form.line())].into_iter())
+                );
                 screen.effects.push(SideEffect::Copy(link));
             }
             Command::Save => {

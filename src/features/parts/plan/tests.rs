@@ -8,7 +8,7 @@ fn page(query: &str) -> Page {
     let (options, notices) = Options::parse(query);
     assert_eq!(notices, [""; 0]);
     let mut page = Page::new(&options, 1, notices);
-    page.screen.address = "https://raft.example/".to_owned();
+    page.screen.location.address = "https://raft.example/".to_owned();
     page
 }
 

@@ -4,6 +4,8 @@ mod command;
 pub(crate) mod dialog;
 
 use experiment::SessionError;
+use scenario::Scenario;
+use sim::Setup;
 
 use crate::features::prelude::*;
 
@@ -21,6 +23,8 @@ pub struct State {
     pub(in crate::features) session: Option<Result<String, SessionError>>,
     /// `None` until the link is ready.
     link: Option<String>,
+    /// The address of the place, if that opens the same: the visitor hasn't changed the run.
+    place: Option<String>,
     /// The sender's line to the reader.
     note: String,
     /// The session that the browser is packing. It gets one at a time, so that the links come back in order.
@@ -39,10 +43,36 @@ impl Feature for State {
     }
 }
 
+/// The short address for what the visitor sees, unless they have changed the run.
+fn place(player: &Player, screen: &Screen) -> Option<String> {
+    let route = screen.route(player);
+    let (setup, branches) = (player.world().setup(), player.run.history().branches());
+    let actions =
+        branches.iter().flat_map(|branch| branch.actions()).filter(|timed| !timed.was_wanted).count();
+    let is_same = match route {
+        Route::Scene(_) | Route::Library(_) => true,
+        Route::Lesson(lesson) => {
+            let has_own_seed = Scenario::parse(lesson.text()).is_ok_and(|own| own.setup.seed == setup.seed);
+            actions == 0 && has_own_seed && player.student().is_none()
+        }
+        // The question is a random one.
+        Route::Practice(_) => false,
+        // The cluster of the start page has got one request.
+        _ => {
+            actions == 1
+                && !player.has_scenario()
+                && !player.can_undo()
+                && setup.servers == Setup::default().servers
+        }
+    };
+    (is_same && screen.location.site.is_some()).then(|| screen.href(route))
+}
+
 impl State {
     /// Takes the session with the note, and asks for its link.
     fn pack(&mut self, player: &Player, screen: &mut Screen) {
-        let view = [screen.view(player), player.link_view_lines(&self.note)].concat();
+        let (mut view, note) = (screen.view(player), self.note.trim());
+        view.extend((!note.is_empty()).then(|| format!("note {note}")));
         let session = screen.session_with(view, player);
         if self.packing.is_none() {
             self.packing = session.clone().ok();
@@ -53,6 +83,6 @@ impl State {
 
     /// The link, if it is short enough to be sent.
     fn short_link(&self) -> Option<&str> {
-        self.link.as_deref().filter(|link| link.len() <= MAX_LINK_LENGTH)
+        self.place.as_deref().or(self.link.as_deref()).filter(|link| link.len() <= MAX_LINK_LENGTH)
     }
 }

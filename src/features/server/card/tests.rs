@@ -1,4 +1,7 @@
+use sim::ServerAction;
+
 use super::*;
+use crate::features::server;
 use crate::features::tests::{page, texts, update};
 
 #[test]

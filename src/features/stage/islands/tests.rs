@@ -11,7 +11,7 @@ const fn groups_of(servers: u8) -> usize {
 }
 
 fn ring(servers: u8) -> Ring {
-    Ring::new(ServerSet::first(servers))
+    Ring::new(ServerSet::first(servers)).fitted(700.0, 500.0, 0.8)
 }
 
 fn group(servers: ServerSet) -> NetworkSide {
@@ -64,14 +64,14 @@ fn an_island_contains_its_servers_and_touches_no_other() {
                         |band: &Bridge| position.distance_to_line(band.from, band.to) - band.half_width;
                     let near = island.bands.iter().map(shore).fold(f64::MAX, f64::min);
                     // The band touches neither the server nor the arc around it.
-                    assert!(ring.body + 10.0 < near, "{other} of {servers}: {near} from {:?}", own.servers);
+                    assert!(BODY + 10.0 < near, "{other} of {servers}: {near} from {:?}", own.servers);
                     assert!(
                         !island.filled || !is_inside(&island.discs, position),
                         "{other} in {:?}",
                         own.servers
                     );
                     let apart = positions.iter().map(|own| own.distance(position)).fold(f64::MAX, f64::min);
-                    assert!(2.0 * (ring.body + SHORE) < apart, "{other} of {servers}");
+                    assert!(2.0 * (BODY + SHORE) < apart, "{other} of {servers}");
                 }
             }
         }
@@ -84,7 +84,7 @@ fn every_island_has_a_label_that_covers_nothing() {
     for servers in 2..=MAX_SERVERS {
         let ring = ring(servers);
         for groups in partitions(servers, groups_of(servers)) {
-            let (names, half) = (names(ring, &groups), name_size(ring));
+            let (names, half) = (names(ring, &groups), NAME);
             assert_eq!(names.len(), groups.len());
             for (index, name) in names.iter().enumerate() {
                 assert!(is_clear(ring, *name, half), "{servers}: {groups:?}");
@@ -97,14 +97,10 @@ fn every_island_has_a_label_that_covers_nothing() {
 
 #[test]
 fn with_up_to_seven_servers_no_message_passes_the_label_of_a_side() {
-    for ring in (3..=7).flat_map(|servers| [ring(servers), ring(servers).large(), ring(servers).flat()]) {
+    for ring in (3..=7).map(|servers| ring(servers).with_labels()) {
         for groups in partitions(ring.servers.len() as u8, 2) {
             for name in names(ring, &groups) {
-                assert!(
-                    is_outside(ring, &[], name, name_size(ring)),
-                    "{groups:?} at {name}, {:?}",
-                    ring.view_box()
-                );
+                assert!(is_outside(ring, &[], name, NAME), "{groups:?} at {name}, {:?}", ring.view_box());
             }
         }
     }
@@ -119,14 +115,8 @@ fn a_partition_can_be_healed_at_its_gap_unless_the_islands_cross() {
             let across = cross(ring, groups[0].servers, groups[1].servers);
             assert_eq!(gaps.len(), usize::from(!across), "{servers}: {groups:?}");
             for gap in gaps {
-                assert!(
-                    is_clear(ring, gap.heal, button_size(ring)),
-                    "{servers}: {groups:?} at {:?}",
-                    gap.heal
-                );
-                let clear = names(ring, &groups)
-                    .iter()
-                    .all(|name| are_apart(*name, gap.heal, name_size(ring), button_size(ring)));
+                assert!(is_clear(ring, gap.heal, BUTTON), "{servers}: {groups:?} at {:?}", gap.heal);
+                let clear = names(ring, &groups).iter().all(|name| are_apart(*name, gap.heal, NAME, BUTTON));
                 assert!(clear, "{servers}: {groups:?}");
             }
         }
@@ -141,7 +131,7 @@ fn the_cross_of_a_lost_message_covers_no_button() {
         for (from, to) in groups[0].servers.iter().flat_map(|a| groups[1].servers.iter().map(move |b| (a, b)))
         {
             for (from, to) in [(from, to), (to, from)] {
-                let margin = ring.body + 14.0;
+                let margin = BODY + 14.0;
                 let way = Trajectory::new(ring.position(from), ring.position(to), margin, margin);
                 let at = clear_of(&labels, way, 420);
                 let covers = |(label, half): &(Vector, Vector)| {

@@ -168,51 +168,21 @@ fn a_link_shows_its_cuts_and_faults() {
     assert_eq!(label, "Link S1–S2: cut from S2 to S1; S1 to S2: 20 % lost");
     assert_eq!(view(&page).background.groups, [], "they reach each other by way of S3");
     act(&mut page, sim::Links::ALL, loss(25));
-    assert_eq!(view(&page).background.links.everywhere, "2.5 % lost");
+    assert_eq!(view(&page).background.links.everywhere, "All links: 2.5 % lost");
+    act(&mut page, links(1, 2), loss(200));
+    let links = view(&page).background.links.clone();
+    assert_eq!(links.everywhere, "Other links: 2.5 % lost");
+    assert_eq!(links.links[0].label(), "Link S1–S2: cut from S2 to S1; S1 to S2: 20 % lost");
 }
 
 #[test]
 fn queued_requests_are_counted_next_to_the_button() {
     let mut page = page("paused");
-    assert!(bar(&page.view_context().for_feature()).waiting == 0);
     for _ in 0..15 {
         update(&mut page, Command::Stage(stage::Command::Send));
     }
-    assert_eq!(bar(&page.view_context().for_feature()).waiting, 14);
-}
-
-/// The servers that react to a click.
-fn buttons(page: &Page) -> usize {
-    view(page).background.servers.iter().filter(|server| server.is_button).count()
-}
-
-#[test]
-fn servers_are_buttons_only_while_they_do_something() {
-    let go_on = |page: &mut Page| {
-        let next = page.next_without_answer();
-        update(page, next.into());
-        while page.is_moving() && !page.is_hands_on_task() {
-            update(page, Command::Time(time::Command::Pass(100_000)));
-        }
-    };
-    let mut first = page("");
-    first.welcome();
-    assert_eq!(buttons(&first), 0);
-    let mut lesson = page("scenario=basics-3-leader");
-    assert_eq!(buttons(&lesson), 0);
-    while !lesson.waits_for_answer() {
-        go_on(&mut lesson);
-    }
-    assert_eq!(buttons(&lesson), 5, "a click answers");
-    go_on(&mut lesson);
-    assert_eq!(buttons(&lesson), 0);
-    let mut goal = page("scenario=basics-8-your-turn");
-    while goal.has_next_step() {
-        assert_eq!(buttons(&goal), 0);
-        go_on(&mut goal);
-    }
-    assert_eq!(buttons(&goal), 7, "a click crashes a server");
-    assert_eq!(buttons(&page("scenario=log-replication")), 3, "a click opens a card");
+    let toolbar = stage::toolbar(&page.view_context().for_feature(), &Callback::noop());
+    assert!(crate::features::tests::texts(toolbar).contains(&"14 queued".to_owned()));
 }
 
 #[test]

@@ -3,7 +3,11 @@ use crate::features::shared::options::Options;
 use crate::features::{Page, cluster, look, stage, time};
 
 fn page(servers: u8) -> Page {
-    Page::new(&Options { servers, autoplay: Some(false), ..Options::default() }, 1, Vec::new())
+    Page::new(
+        &Options { servers, names_panels: true, autoplay: Some(false), ..Options::default() },
+        1,
+        Vec::new(),
+    )
 }
 
 fn id(number: u8) -> ServerId {

@@ -1,6 +1,6 @@
 //! The lessons and the scenario text.
 
-use super::{LibraryPage, State};
+use super::State;
 use crate::control::{Control, button};
 use crate::effect::Download;
 use crate::features::look;
@@ -23,12 +23,8 @@ commands! {
         ToLine(u32) = button("to-line", "", "Go to this line").leads_to("scenario");
         /// Put the caret on the error with this index.
         ToError(usize) = button("to-error", "", "Go to this error").leads_to("scenario");
-        /// Show the map of all chapters.
-        ShowMap = button("all-chapters", "All chapters", "All chapters").always();
-        /// Show a chapter or another list of the library.
-        ShowPage(LibraryPage) = button("chapter", "", "Show the lessons of a chapter").always();
-        /// Show the library with the chapter of the open lesson.
-        EndChapter = button("end-chapter", "Finish the chapter", "See what you have learned in this chapter").always();
+        /// Show the map of the lessons.
+        ShowMap = button("show-library", "Lessons", "Show all lessons").leads_to("scenario");
         /// Search the lessons.
         Search(String);
         /// Edit the text.
@@ -45,20 +41,12 @@ commands! {
 }
 
 const TABS: &[(ScenarioTab, Control)] = &[
-    (ScenarioTab::Library, button("show-library", "Lessons", "Show all lessons").leads_to("scenario")),
     (ScenarioTab::Text, button("show-text", "Text", "Show the scenario text").leads_to("scenario")),
     (
         ScenarioTab::Catch,
         button("catch", "Catch the bug", "Write a test that a broken Raft fails").leads_to("scenario"),
     ),
 ];
-
-impl State {
-    fn show(&mut self, page: LibraryPage, screen: &mut Screen) {
-        (self.page, self.search) = (page, String::new());
-        screen.focus(Focus::Library);
-    }
-}
 
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
@@ -83,10 +71,7 @@ impl CommandHandler<State> for Command {
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Show(tab) => {
-                if player.scene != Scene::Full {
-                    screen.then(look::Command::Show(Scene::Full));
-                }
-                screen.tools.scenario_tab = tab;
+                (player.scene, screen.tools.scenario_tab) = (Scene::Frame, tab);
                 screen.enter_tab(Tab::Scenario);
             }
             Command::Run => state.run_text(player, screen),
@@ -95,18 +80,12 @@ impl CommandHandler<State> for Command {
             Command::BringBack => state.bring_back_text(player, screen),
             Command::ToLine(line) => state.go_to_line(line, player, screen),
             Command::ToError(index) => state.go_to_error(index, player, screen),
-            Command::ShowMap => state.show(LibraryPage::Map, screen),
-            Command::ShowPage(page) => state.show(page, screen),
-            Command::EndChapter => {
-                screen.then(look::Command::Show(Scene::Lessons));
-                let chapter = player.current_lesson().and_then(lessons::Lesson::chapter);
-                state.show(chapter.map_or(LibraryPage::Map, LibraryPage::Chapter), screen);
-            }
-            Command::Search(words) => state.search = words,
+            Command::ShowMap => screen.then(look::Command::Browse(LibraryPage::Map)),
+            Command::Search(words) => (state.search, state.searched) = (words, Some(screen.tools.library)),
             Command::Type(text) => state.type_text(text, player),
             Command::Write(text) => state.write(text, player, screen),
             Command::Correct(text) => {
-                (player.scene, player.is_presenting) = (Scene::Full, false);
+                (player.scene, player.is_presenting) = (Scene::Frame, false);
                 state.write(text, player, screen);
             }
             Command::SaveProgress => {

@@ -49,7 +49,7 @@ impl State {
             (self.edited, self.errors) = (None, Vec::new());
         } else if played.is_some() && played != Some(before.unwrap_or(INITIAL_TEXT)) && self.keep() {
             self.errors.clear();
-            player.inform("Your text is kept. Choose Restore in the Scenario panel to get it back");
+            player.inform("Your text is kept. Choose Restore under Text and console to get it back");
         }
     }
 

@@ -2,16 +2,15 @@
 
 use lessons::{ASKED, Chapter, Lesson, Practice, study};
 
-use super::{LibraryPage, State, map};
+use super::{State, map};
 use crate::features::prelude::*;
-use crate::features::shared::draw::labeled_button;
-use crate::features::{lesson, practice, scenarios};
+use crate::features::scenarios;
 use crate::ui::input_value;
 
 /// The library, with its heading and its search field.
 pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let oninput = on.reform(|event: InputEvent| scenarios::Command::Search(input_value(event)).into());
-    let (words, page) = (cx.state.search.trim(), cx.state.page);
+    let (words, page) = (cx.state.search.trim(), cx.screen.tools.library);
     let found = (!words.is_empty()).then(|| lessons::search(words));
     let count = found.as_ref().map(|found| text::count(found.len() as u64, "lesson", "lessons"));
     let (title, about) = match (&count, page) {
@@ -20,11 +19,11 @@ pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
         (None, page) => (page.title(), page.about().to_owned()),
     };
     html! {
-        <div class="library course">
+        <div class={classes!("library", "course", (page == LibraryPage::Search).then_some("searching"))}>
             <div class="course-head">
                 <div>
                     if page != LibraryPage::Map {
-                        { button(scenarios::Command::ShowMap, None, on) }
+                        { cx.view.link(Route::Library(LibraryPage::Map), "All chapters", on) }
                     }
                     <h2 tabindex="-1">{ title }</h2>
                     <p>{ about }</p>
@@ -37,30 +36,31 @@ pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
             </div>
             <p class="unseen" role="status">{ count }</p>
             { match (found, page) {
-                (Some(found), _) => results(&found, cx.player, on),
+                (Some(found), _) => results(&found, &cx.view, on),
                 (None, LibraryPage::Map) => map::map(&cx.view, on),
-                (None, LibraryPage::Chapter(open)) => chapter(open, cx.player, on),
-                (None, LibraryPage::Practice) => practice(on),
-                (None, LibraryPage::Questions) => common_questions(on),
-                (None, LibraryPage::Study) => user_study(cx.player, on),
+                (None, LibraryPage::Chapter(open)) => chapter(open, &cx.view, on),
+                (None, LibraryPage::Practice) => practice(&cx.view, on),
+                (None, LibraryPage::Questions) => common_questions(&cx.view, on),
+                (None, LibraryPage::Study) => user_study(&cx.view, on),
+                (None, LibraryPage::Search) => Html::default(),
             } }
         </div>
     }
 }
 
-fn results(found: &[&'static Lesson], player: &Player, on: &Callback<Command>) -> Html {
+fn results(found: &[&'static Lesson], cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         if found.is_empty() {
             <p>{ "No lesson has these words. Try other words, or fewer." }</p>
         } else {
-            <ul class="lessons">{ for found.iter().map(|lesson| entry(lesson, true, player, on)) }</ul>
+            <ul class="lessons">{ for found.iter().map(|lesson| entry(lesson, true, cx, on)) }</ul>
         }
     }
 }
 
 /// A chapter's lessons, after how the reader has done so far and what comes next.
-fn chapter(chapter: Chapter, player: &Player, on: &Callback<Command>) -> Html {
-    let progress = &player.progress;
+fn chapter(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let progress = &cx.player.progress;
     let (done, all) = (progress.count_done(chapter.lessons), chapter.lessons.len());
     let right = chapter.lessons.iter().filter(|lesson| progress.was_right(lesson)).count();
     let score = match all - done {
@@ -77,47 +77,47 @@ fn chapter(chapter: Chapter, player: &Player, on: &Callback<Command>) -> Html {
     html! {
         <>
             <p class="score">{ score }{ map::bar(chapter, progress) }</p>
-            { next.map(|lesson| map::resume(lesson, player, on)) }
+            { next.map(|lesson| map::resume(lesson, cx, on)) }
             if done == all {
                 <h3>{ "What you have learned" }</h3>
             }
-            <ol class="lessons numbered">{ for chapter.lessons.iter().map(|lesson| entry(lesson, false, player, on)) }</ol>
+            <ol class="lessons numbered">{ for chapter.lessons.iter().map(|lesson| entry(lesson, false, cx, on)) }</ol>
         </>
     }
 }
 
-fn practice(on: &Callback<Command>) -> Html {
+fn practice(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <ul class="lessons">
             for practice in Practice::ALL {
-                <li>{ labeled_button(practice::Command::Practice(practice), practice.title(), on) }</li>
+                <li>{ cx.link(Route::Practice(practice), practice.title(), on) }</li>
             }
         </ul>
     }
 }
 
-fn common_questions(on: &Callback<Command>) -> Html {
+fn common_questions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <ul class="lessons">
             for asked in ASKED {
-                <li>{ labeled_button(lesson::Command::Open(asked.lesson), asked.text, on) }</li>
+                <li>{ Lesson::named(asked.lesson).map(|lesson| cx.link(Route::Lesson(lesson), asked.text, on)) }</li>
             }
         </ul>
     }
 }
 
 /// The questions of the Raft user study, and how the reader did.
-fn user_study(player: &Player, on: &Callback<Command>) -> Html {
+fn user_study(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let all = study::lessons().count();
-    let is_done = study::lessons().all(|lesson| player.progress.has_done(lesson));
-    let right = study::lessons().filter(|lesson| player.progress.was_right(lesson)).count();
+    let is_done = study::lessons().all(|lesson| cx.player.progress.has_done(lesson));
+    let right = study::lessons().filter(|lesson| cx.player.progress.was_right(lesson)).count();
     html! {
         <>
             <p>
                 { "In 2013, 45 students answered eight questions after an hour's lecture by Raft's authors. " }
                 { format!("{all} of them are lessons here.") }
             </p>
-            <ul class="lessons">{ for study::lessons().map(|lesson| entry(lesson, true, player, on)) }</ul>
+            <ul class="lessons">{ for study::lessons().map(|lesson| entry(lesson, true, cx, on)) }</ul>
             if is_done {
                 <p role="status">
                     { format!("Your answers were right in {right} of {all}. ") }
@@ -130,8 +130,8 @@ fn user_study(player: &Player, on: &Callback<Command>) -> Html {
 }
 
 /// A lesson in a list. Once it is finished, it says what it has taught.
-fn entry(lesson: &'static Lesson, names_chapter: bool, player: &Player, on: &Callback<Command>) -> Html {
-    let open = map::open_or_resume(lesson, player);
+fn entry(lesson: &'static Lesson, names_chapter: bool, cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let player = cx.player;
     let current = (player.lesson() == Some(lesson.name)).then_some("true");
     let (is_done, is_task) = (player.progress.has_done(lesson), lesson.is_task());
     let about = if is_done {
@@ -142,12 +142,7 @@ fn entry(lesson: &'static Lesson, names_chapter: bool, player: &Player, on: &Cal
     };
     html! {
         <li key={lesson.name} class={classes!(is_done.then_some("done"), is_task.then_some("hands-on"))} aria-current={current}>
-            <button type="button" data-control={open.id()} data-lesson={lesson.name} onclick={click(open, on)}>
-                { lesson.title() }
-                if is_done {
-                    <span class="unseen">{ " (finished)" }</span>
-                }
-            </button>
+            { cx.link(Route::Lesson(lesson), html! { <>{ lesson.title() }<span class="unseen">{ is_done.then_some(" (finished)") }</span></> }, on) }
             if is_task {
                 <small class="kind">{ "Task" }</small>
             }

@@ -1,13 +1,12 @@
 //! The map of the course: where to continue, and a card for each chapter.
 
 use lessons::{Chapter, LESSONS, Lesson, chapters};
-use player::LearningProgress;
+use player::{Audience, LearningProgress};
 
-use super::LibraryPage;
 use crate::features::prelude::*;
 use crate::features::shared::context::Slot;
 use crate::features::shared::draw::labeled_button;
-use crate::features::{lesson, look, opening, practice, scenarios};
+use crate::features::{lesson, opening, practice, scenarios};
 
 /// The number of chapters, and of finished lessons.
 pub(super) fn summary(progress: &LearningProgress) -> String {
@@ -25,16 +24,16 @@ pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <>
             { cx.slot(Slot::DueReviews, on) }
-            { progress.next().map(|lesson| resume(lesson, cx.player, on)) }
+            { progress.next().map(|lesson| resume(lesson, cx, on)) }
             <ol class="chapters" aria-label="Chapters">
-                { for chapters().map(|chapter| chapter_card(chapter, progress, on)) }
+                { for chapters().map(|chapter| chapter_card(chapter, cx, on)) }
             </ol>
             <ul class="chapters others" aria-label="More ways to learn">
                 for page in others {
-                    <li>{ page_button(page, on) }<p>{ page.about() }</p></li>
+                    <li>{ page_link(page, cx, on) }<p>{ page.about() }</p></li>
                 }
             </ul>
-            { for_experts(&cx.screen.address, on) }
+            { for_experts(cx, on) }
             if progress.has_any() || progress.reviews.is_off {
                 { progress_controls(progress, on) }
             }
@@ -43,8 +42,8 @@ pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
 }
 
 /// The lesson to go on with, and the main button.
-pub(super) fn resume(lesson: &'static Lesson, player: &Player, on: &Callback<Command>) -> Html {
-    let progress = &player.progress;
+pub(super) fn resume(lesson: &'static Lesson, cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let progress = &cx.player.progress;
     let (why, verb) = match () {
         () if progress.left() == Some(lesson) => ("The lesson you left", "Continue"),
         () if progress.has_any() => ("Next", "Start"),
@@ -54,33 +53,23 @@ pub(super) fn resume(lesson: &'static Lesson, player: &Player, on: &Callback<Com
         let number = chapter.lessons.iter().take_while(|other| *other != lesson).count() + 1;
         format!(" · {}, lesson {number} of {}", chapter.title(), chapter.lessons.len())
     });
-    let open = open_or_resume(lesson, player);
+    let words = html! { <>{ verb }<span class="unseen">{ ": " }{ lesson.title() }</span></> };
     html! {
         <div class="resume">
             <p><small>{ why }{ position }</small><b>{ lesson.title() }</b></p>
-            <button type="button" data-control={open.id()} data-lesson={lesson.name}
-                aria-label={format!("{verb}: {}", lesson.title())} onclick={click(open, on)}>{ verb }</button>
+            { cx.link(Route::Lesson(lesson), words, on) }
         </div>
     }
 }
 
-/// The command that leads into a lesson. If it is unfinished and still open behind the library, it returns to its step.
-pub(super) fn open_or_resume(lesson: &'static Lesson, player: &Player) -> Command {
-    let is_open = player.scene == Scene::Lessons && player.current_lesson() == Some(lesson);
-    if is_open && player.has_next_step() && !player.is_free() {
-        look::Command::Show(Scene::Simple).into()
-    } else {
-        lesson::Command::Open(lesson.name).into()
-    }
-}
-
-fn chapter_card(chapter: Chapter, progress: &LearningProgress, on: &Callback<Command>) -> Html {
+fn chapter_card(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let progress = &cx.player.progress;
     let (done, all) = (progress.count_done(chapter.lessons), chapter.lessons.len());
     let count = if done == 0 { format!("{all} lessons") } else { format!("{done} of {all} done") };
     html! {
         <li class={(done == all).then_some("done")}>
             <small>{ format!("Chapter {}", chapter.number) }{ chapter.sections().map(|sections| format!(" · {sections}")) }</small>
-            { page_button(LibraryPage::Chapter(chapter), on) }
+            { page_link(LibraryPage::Chapter(chapter), cx, on) }
             <p>{ chapter.about() }</p>
             <small class="tally">{ count }</small>
             { bar(chapter, progress) }
@@ -100,20 +89,17 @@ pub(super) fn bar(chapter: Chapter, progress: &LearningProgress) -> Html {
     }
 }
 
-fn page_button(page: LibraryPage, on: &Callback<Command>) -> Html {
-    labeled_button(scenarios::Command::ShowPage(page), page.title(), on)
+fn page_link(page: LibraryPage, cx: &ViewContext, on: &Callback<Command>) -> Html {
+    cx.link(Route::Library(page), page.title(), on)
 }
 
 /// Links for visitors who already know Raft.
-fn for_experts(address: &str, on: &Callback<Command>) -> Html {
+fn for_experts(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <div class="also">
             <p>{ "Do you know Raft already?" }</p>
-            { labeled_button(scenarios::Command::Show(ScenarioTab::Catch), "Catch the bug", on) }
-            { labeled_button(opening::Command::PickFile, "Open logs", on) }
-            if !address.is_empty() {
-                <a href={format!("{address}?write")}>{ "Write Raft" }</a>
-            }
+            { cx.link(Route::Catch, "Catch the bug", on) }
+            { cx.link(Route::Scene(Scene::For(Audience::Implementers)), "Test your own Raft", on) }
         </div>
     }
 }

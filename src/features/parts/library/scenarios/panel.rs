@@ -1,6 +1,6 @@
-//! The Scenario panel: lessons, text and console.
+//! The Scenario panel: the text or *Catch the bug*, and the console.
 
-use super::{State, library, text};
+use super::{State, text};
 use crate::features::prelude::*;
 use crate::features::scenarios;
 use crate::features::shared::context::Slot;
@@ -10,7 +10,6 @@ pub(crate) fn scenario(cx: &FeatureContext<State>, on: &Callback<Command>) -> Ht
     let chosen = cx.screen.tools.scenario_tab;
     html! {
         <div class="scenario">
-            <h2 class="unseen">{ "Lessons and scenarios" }</h2>
             if cx.state.kept.is_some() {
                 <p class="kept">
                     { "Your earlier text is kept." }
@@ -18,7 +17,6 @@ pub(crate) fn scenario(cx: &FeatureContext<State>, on: &Callback<Command>) -> Ht
                 </p>
             }
             { match chosen {
-                ScenarioTab::Library => html! { <div key="library">{ library::library(cx, on) }</div> },
                 ScenarioTab::Text => html! { <div key="text">{ text::text(cx, on) }</div> },
                 ScenarioTab::Catch => html! { <div key="catch">{ cx.view.slot(Slot::Catch, on) }</div> },
             } }

@@ -5,7 +5,6 @@ use sim::SettingUnit;
 use web_sys::Element;
 
 use super::State;
-use super::slider::field;
 use super::timing::{Handle, Timing, TimingVerdict};
 use crate::features::prelude::*;
 use crate::features::shared::dial::{LinkSelection, WorldSetting, decades};
@@ -13,18 +12,13 @@ use crate::features::shared::quantity::{Value, write};
 use crate::features::world;
 use crate::text::thousandths;
 
-/// The Timing section: durations on one axis with the verdict of §5.6, and an input for each value.
+/// The Timing section: durations on one axis with the verdict of §5.6.
 pub(super) fn timing(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let timing = Timing::of(cx.player.world());
     let moved = on.reform(move |(handle, to)| set(timing.moved(handle, to), handle));
     html! {
         <section class="timing">
             <Axis {timing} on={moved} />
-            <div class="exactly">
-                { field(cx, WorldSetting::Latency(LinkSelection::All), ["each-way", "message latency", "all links"], on) }
-                { field(cx, WorldSetting::Of(HeartbeatInterval), ["heartbeat", "heartbeat", ""], on) }
-                { field(cx, WorldSetting::Of(ElectionTimeout), ["election-timeout", "election timeout", ""], on) }
-            </div>
         </section>
     }
 }

@@ -51,7 +51,6 @@ pub(super) fn machines(cx: &FeatureContext<State>, on: &Callback<Command>) -> Ht
                     <h3>{ "Automatic requests" }</h3>
                     { button(turn_load, None, on) }
                 </div>
-                { slider(cx, WorldSetting::Of(LoadInterval), ["load", "interval", "automatic requests"], on) }
                 <details>
                     <summary>{ "More: clients, snapshots, messages" }</summary>
                     for (kind, words) in MORE {

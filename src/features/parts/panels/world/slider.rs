@@ -1,10 +1,10 @@
-//! A setting with a slider and an input, or only an input.
+//! A setting with a slider and an input.
 
 use super::State;
 use crate::features::prelude::*;
 use crate::features::shared::dial::{SettingValue, WorldSetting};
 use crate::features::world;
-use crate::ui::{self, InputView, Slider, SliderInput};
+use crate::ui::{InputView, Slider, SliderInput};
 
 /// A slider and an input, with an id, a name, and what the setting applies to. The accessible name includes that: *loss, all
 /// links*.
@@ -20,16 +20,6 @@ pub(super) fn slider(
         <Slider key={labels[0]} entry={entry(cx, setting, labels)} at={setting.stop(reading)}
             last={setting.stops().len() - 1} {format} on={on_input(setting, reading, on)} />
     }
-}
-
-/// An input for a setting, without a slider.
-pub(super) fn field(
-    cx: &FeatureContext<State>,
-    setting: WorldSetting,
-    labels: [&str; 3],
-    on: &Callback<Command>,
-) -> Html {
-    ui::entry(&entry(cx, setting, labels), &on_input(setting, setting.read(cx.player.world()), on))
 }
 
 fn entry(cx: &FeatureContext<State>, setting: WorldSetting, [id, name, of]: [&str; 3]) -> InputView {

@@ -2,7 +2,7 @@
 
 use super::settings::{EmbedSettings, StartChoice};
 use super::snippet::Form;
-use super::start::MAX_URL_LENGTH;
+use super::start::{MAX_URL_LENGTH, is_unchanged_lesson};
 use super::{DIALOG, State};
 use crate::control::{Control, button};
 use crate::features::prelude::*;
@@ -48,7 +48,12 @@ impl CommandHandler<State> for Command {
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
         match self {
             Command::Open => {
-                (state.settings.start, state.settings.speed) = (StartChoice::Here, player.speed());
+                state.settings.speed = player.speed();
+                state.settings.has_tools =
+                    screen.shows_tools || state.settings.panels.len() < super::settings::PANELS.len();
+                let is_whole_lesson = !state.settings.has_tools && is_unchanged_lesson(player);
+                state.settings.start =
+                    if is_whole_lesson { StartChoice::Beginning } else { StartChoice::Here };
                 state.find_start(player, screen);
                 screen.open_dialog(DIALOG, player);
             }

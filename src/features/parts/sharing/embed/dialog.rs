@@ -39,11 +39,11 @@ pub(crate) fn embed(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
                 <div class="result">
                     <p class="error" role="alert">{ cx.state.embed_error().unwrap_or_default() }</p>
                     if let Some(snippet) = &snippet {
-                        { preview(snippet) }
                         <h3>{ "Copy into your page" }</h3>
-                        { local_only_warning("These snippets work", &cx.screen.address) }
+                        { local_only_warning("These snippets work", &cx.screen.location.address) }
                         for form in Form::ALL {
                             { snippet_with_button(snippet, form, &cx.view, on) }
+                            { (form == Form::Frame).then(|| preview(snippet)) }
                         }
                     }
                 </div>
@@ -101,8 +101,13 @@ fn size(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
 
 fn panels(settings: &EmbedSettings, on: &Callback<Command>) -> Html {
     let presets = PRESETS.into_iter().chain([("Custom", &*settings.panels)]);
-    let presets =
-        presets.map(|(name, panels)| (name, EmbedSettings { panels: panels.to_vec(), ..settings.clone() }));
+    let with = |panels: &[&'static str], has_tools| EmbedSettings {
+        panels: panels.to_vec(),
+        has_tools,
+        ..settings.clone()
+    };
+    let frame = ("Text, cluster and logs; tools on request", with(&PANELS, false));
+    let presets = [frame].into_iter().chain(presets.map(|(name, panels)| (name, with(panels, true))));
     html! {
         <fieldset>
             <legend>{ "Panels" }</legend>
@@ -246,7 +251,10 @@ fn preview(snippet: &Snippet) -> Html {
 fn snippet_with_button(snippet: &Snippet, form: Form, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let control = embed::Command::Copy(form);
     let (name, help) = match form {
-        Form::Tag => ("Tag", "for pages that allow scripts. Text on the page can control the playground"),
+        Form::Tag => (
+            "Tag",
+            "for pages that allow scripts, whose text can then control it. On another site, it needs this server to allow CORS",
+        ),
         Form::Frame => ("Frame", "for pages that allow frames, but no scripts"),
         Form::Link => ("Link", "for pages that allow neither"),
         Form::Markdown => ("Markdown", "a link with its title"),
@@ -255,7 +263,7 @@ fn snippet_with_button(snippet: &Snippet, form: Form, cx: &ViewContext, on: &Cal
     html! {
         <div class="snippet">
             <label><span>{ name }<small>{ ": " }{ help }</small></span>
-                <textarea readonly=true rows="3" spellcheck="false" data-snippet={control.control().id}
+                <textarea readonly=true rows="2" spellcheck="false" data-snippet={control.control().id}
                     value={snippet.write(form)} onfocus={select} />
             </label>
             { cx.button(control, on) }

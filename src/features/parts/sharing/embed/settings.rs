@@ -12,6 +12,8 @@ use crate::features::shared::panels::Panels;
 pub struct EmbedSettings {
     /// The visible panels, in the order of the table.
     pub panels: Vec<&'static str>,
+    /// Whether they are there from the start. Otherwise *Show tools* opens them.
+    pub has_tools: bool,
     /// The locked groups and controls.
     pub locked: Vec<&'static str>,
     /// The starting moment.
@@ -73,6 +75,7 @@ impl Default for EmbedSettings {
     fn default() -> EmbedSettings {
         EmbedSettings {
             panels: PANELS.into(),
+            has_tools: false,
             locked: Vec::new(),
             start: StartChoice::Here,
             autoplay: false,
@@ -99,6 +102,7 @@ impl EmbedSettings {
     pub fn show(&mut self, name: &'static str, is_shown: bool) {
         let is_wanted = |known: &&str| if *known == name { is_shown } else { self.panels.contains(known) };
         self.panels = PANELS.into_iter().filter(is_wanted).collect();
+        self.has_tools = true;
     }
 
     /// Locks or unlocks a group or a control.
@@ -110,7 +114,8 @@ impl EmbedSettings {
     /// The attributes for these settings, except the starting moment.
     pub(crate) fn attributes(&self, tab: Tab) -> Vec<AttributeValue> {
         let panels = if self.panels.len() == PANELS.len() {
-            (tab != Tab::default()).then(|| format!("all {}", tab.name()))
+            let open = if tab == Tab::default() { "" } else { tab.name() };
+            self.has_tools.then(|| format!("all {open}").trim_end().to_owned())
         } else if self.panels.is_empty() {
             Some("none".to_owned())
         } else {

@@ -10,6 +10,7 @@ use super::snippet::{AttributeValue, Reproduction, Snippet};
 use super::{State, snippet};
 use crate::features::prelude::*;
 use crate::features::shared::options::Options;
+use crate::features::shared::screen::WITHOUT_TOOLS;
 
 /// The progress of the search for the starting moment.
 pub(super) enum StartSearch {
@@ -69,9 +70,14 @@ impl State {
         // The embedded playground has nothing to compare at first.
         let tab = Some(screen.tab).filter(|tab| *tab != Tab::Compare).unwrap_or_default();
         let mut settings = self.settings.attributes(tab);
-        settings.push(("pin", pin.clone()));
+        // Without a moment, a lesson opens at its first step, as it does on the site.
+        let is_lesson =
+            matches!(reproduction, Reproduction::Settings(settings) if settings[0].0 == "scenario");
+        if !is_lesson || self.settings.has_tools || self.settings.start != StartChoice::Beginning {
+            settings.push(("pin", pin.clone()));
+        }
         Some(Snippet {
-            page: screen.address.clone(),
+            page: screen.location.address.clone(),
             title: title.clone(),
             settings,
             reproduction: reproduction.clone(),
@@ -146,7 +152,7 @@ fn describe_start(reproduction: Reproduction, player: &Player, screen: &mut Scre
     }
     let start = StartingMoment { pin: Pin::of(player.world()).to_string(), reproduction, title };
     // The settings of the embedded playground decide its panel and its speed.
-    match (&start.reproduction, screen.session_with(Vec::new(), player)) {
+    match (&start.reproduction, screen.session_with(vec![WITHOUT_TOOLS.to_owned()], player)) {
         (Reproduction::Settings(_), _) => StartSearch::Found(start),
         (_, Ok(session)) => {
             screen.effects.push(SideEffect::Pack(session));
@@ -154,6 +160,11 @@ fn describe_start(reproduction: Reproduction, player: &Player, screen: &mut Scre
         }
         (_, Err(error)) => StartSearch::Failed(error.to_string()),
     }
+}
+
+/// Whether the name of a lesson reproduces this run.
+pub(super) fn is_unchanged_lesson(player: &Player) -> bool {
+    player.lesson().is_some() && matches!(reproduction_of(player), Reproduction::Settings(_))
 }
 
 /// The shortest way to reproduce this run.

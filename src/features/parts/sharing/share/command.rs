@@ -13,6 +13,8 @@ commands! {
         Open = button("share", "Share", "Share this moment, save it, or open a file").icon(icon::SHARE).keys(&["s"]);
         /// Close the dialog.
         Close = button("close-share", "", "Close").icon(icon::CLOSE).always();
+        /// Share the current moment instead of the short address.
+        Moment = button("share-moment", "Link to this moment", "Link to this moment instead").always();
         /// Type a line for the reader.
         Note(String);
         /// Copy the link to the clipboard.
@@ -34,7 +36,12 @@ commands! {
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         match self {
-            Command::ReplaceAddress if !cx.screen.has_address => Availability::Hidden,
+            Command::Moment => {
+                Availability::visible_if(cx.state.place.is_some() && cx.player.scene == Scene::Frame)
+            }
+            Command::ReplaceAddress if !cx.screen.location.has_address || cx.state.place.is_some() => {
+                Availability::Hidden
+            }
             Command::CopyLink | Command::ReplaceAddress => {
                 Availability::disabled_if(cx.state.short_link().is_none(), TOO_LONG)
             }
@@ -55,9 +62,13 @@ impl CommandHandler<State> for Command {
         let link = state.short_link().map(str::to_owned);
         match self {
             Command::Open => {
-                *state = State::default();
+                *state = State { place: super::place(player, screen), ..State::default() };
                 state.pack(player, screen);
                 screen.open_dialog(DIALOG, player);
+            }
+            Command::Moment => {
+                state.place = None;
+                screen.focus(Focus::Control("copy-link"));
             }
             Command::Note(note) => {
                 state.note = note.replace(char::is_control, " ");

@@ -15,33 +15,36 @@ const NO_PAGE: &str = "This page has no link, because its author has not set pag
 
 /// The dialog, while it is open.
 pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
-    use share::Command::{Close, CopyLink, ReplaceAddress, SaveFile, SavePng, SaveSvg};
+    use share::Command::{Close, CopyLink, Moment, ReplaceAddress, SaveFile, SavePng, SaveSvg};
     let Some(session) = &cx.state.session else { return Html::default() };
     // The browser closes the dialog on Escape, so the model is told.
     let onclose = on.reform(|_: Event| Close.into());
     let notice = cx.screen.notice_in_dialog(cx.player).map(|notice| notice.text.clone());
     let oninput = on.reform(|event: InputEvent| share::Command::Note(input_value(event)).into());
     let is_useless = |link: &String| MAX_LINK_LENGTH < link.len() || link.starts_with('#');
+    let has_cluster = !cx.player.scene.is_list();
     let has_no_link =
         session.is_err() || cx.state.link.as_ref().is_some_and(is_useless) || cx.view.is_locked(CopyLink);
     html! {
         <dialog class="share" aria-labelledby="share-title" {onclose}>
-            <div class="card-top"><h2 id="share-title">{ "Share this moment" }</h2>{ button(Close, None, on) }</div>
-            { link(session, cx.state.link.as_deref().unwrap_or_default()) }
-            if session.is_ok() {
+            <div class="card-top"><h2 id="share-title">{ if cx.state.place.is_some() { "Share" } else { "Share this moment" } }</h2>{ button(Close, None, on) }</div>
+            { link(session, cx.state) }
+            if session.is_ok() && cx.state.place.is_none() {
                 <label>
                     <span>{ "A line for the reader " }<small>{ "(optional)" }</small></span>
                     <input class="words-for-reader" value={cx.state.note.clone()} maxlength={MAX_NOTE_LENGTH.to_string()} autocomplete="off" {oninput} />
                 </label>
             }
-            <p class="row">{ cx.view.visible_buttons([CopyLink], on) }</p>
+            <p class="row">{ cx.view.visible_buttons([CopyLink, Moment], on) }{ cx.view.visible_buttons([embed::Command::Open].into_iter().filter(|_| has_cluster), on) }</p>
             <details open={has_no_link}>
-                <summary>{ "Files, pictures and embedding" }</summary>
+                <summary>{ "Files and pictures" }</summary>
                 <div>
                     <p class="row">{ cx.view.visible_buttons([Command::from(SaveFile), opening::Command::PickFile.into(), ReplaceAddress.into()], on) }</p>
                     <p>{ "A file has room for any session. You can also open the logs of a cluster or of your own Raft, which never leave this computer." }</p>
-                    <p class="row">{ cx.view.visible_buttons([SaveSvg, SavePng], on) }{ cx.view.visible_buttons([embed::Command::Open], on) }</p>
-                    <p>{ "Save a picture of the cluster, or embed this moment in your own page." }</p>
+                    if has_cluster {
+                        <p class="row">{ cx.view.visible_buttons([SaveSvg, SavePng], on) }</p>
+                        <p>{ "Save a picture of the cluster." }</p>
+                    }
                 </div>
             </details>
             <p class="told" role="status">{ notice }</p>
@@ -50,7 +53,8 @@ pub(crate) fn share(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html 
 }
 
 /// The link, or why there is none.
-fn link(session: &Result<String, SessionError>, link: &str) -> Html {
+fn link(session: &Result<String, SessionError>, state: &State) -> Html {
+    let link = state.place.as_deref().or(state.link.as_deref()).unwrap_or_default();
     let characters = |count: usize| text::count(count as u64, "character", "characters");
     let length = characters(link.len());
     let problem = match session {
@@ -66,8 +70,10 @@ fn link(session: &Result<String, SessionError>, link: &str) -> Html {
         return html! { <p class="error" role="alert">{ problem }</p> };
     }
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
-    let summary =
-        (!link.is_empty()).then(|| format!("{length}. The link opens this moment with its history."));
+    let summary = match state.place {
+        Some(_) => Some("The link opens this page from its beginning.".to_owned()),
+        None => (!link.is_empty()).then(|| format!("{length}. The link opens this moment with its history.")),
+    };
     html! {
         <>
             <label>

@@ -2,7 +2,7 @@ use super::*;
 use crate::features::embed::settings::{EmbedSettings, PANELS};
 use crate::features::embed::snippet::Form;
 use crate::features::shared::options::Theme;
-use crate::features::tests::{page, update};
+use crate::features::tests::{update, visit as page};
 use crate::features::{Command, Page, embed, notices, share, time};
 
 const S1: raft::ServerId = raft::ServerId::new(1);
@@ -84,6 +84,10 @@ fn a_lesson_is_embedded_by_its_name_and_moment() {
     step_to_a_time(&mut page, 40);
     let out = embed(&mut page, embed::Command::Open);
     assert_eq!(out, [SideEffect::Focus(Focus::Dialog)], "no link is needed");
+    arrive(&mut page);
+    let whole = page.state::<embed::State>().snippet(&page.screen).expect("it is there");
+    assert_eq!(names(&whole), ["scenario", "autoplay", "speed"], "at first, it is the whole lesson");
+    assert_eq!(change_settings(&mut page, |settings| settings.start = StartChoice::Here), []);
     let snippet = page.state::<embed::State>().snippet(&page.screen).expect("all is known at once");
     assert_eq!(names(&snippet), ["scenario", "start", "autoplay", "speed", "pin"]);
     assert_eq!(opened(&snippet), page.world().digest());
@@ -108,7 +112,7 @@ fn manual_actions_are_embedded_as_a_link() {
     page.act(sim::Action::Server(S1, sim::ServerAction::Crash));
     let out = embed(&mut page, embed::Command::Open);
     assert_eq!(page.state::<embed::State>().snippet(&page.screen), None, "the link is still being made");
-    assert_eq!(Ok(pack(&mut page, &out)), page.screen.session_with(Vec::new(), &page));
+    assert_eq!(Ok(pack(&mut page, &out)), page.screen.session_with(vec![WITHOUT_TOOLS.to_owned()], &page));
     let snippet = page.state::<embed::State>().snippet(&page.screen).expect("now it is there");
     assert_eq!(snippet.reproduction, Reproduction::Link("r1z.AAAA".to_owned()));
     assert!(names(&snippet).contains(&"pin"));
@@ -133,7 +137,7 @@ fn a_scenario_text_is_part_of_the_tag_unless_it_would_end_it() {
 
 #[test]
 fn a_moment_without_an_exact_time_is_embedded_as_a_link() {
-    let mut page = page("scenario=log-figure-8");
+    let mut page = page("scenario=log-figure-8&panels=all");
     while !page.has_past() || page.run.next_at() != Some(page.world().now()) {
         step(&mut page, 1);
     }
@@ -147,7 +151,7 @@ fn a_moment_without_an_exact_time_is_embedded_as_a_link() {
 
 #[test]
 fn it_can_start_at_the_beginning_at_a_time_or_at_a_line() {
-    let mut page = page("scenario=election-first");
+    let mut page = page("scenario=election-first&panels=all");
     step(&mut page, 40);
     let here = page.world().digest();
     embed(&mut page, embed::Command::Open);
@@ -231,6 +235,7 @@ fn if_the_address_is_too_long_only_the_tag_can_be_copied() {
 fn the_chosen_settings_are_used() {
     let mut page = page("scenario=election-first");
     embed(&mut page, embed::Command::Open);
+    arrive(&mut page);
     let set = |page: &Page| -> Vec<String> {
         let snippet = page.state::<embed::State>().snippet(&page.screen).expect("it is ready");
         let own = snippet.settings.iter().filter(|(name, _)| *name != "pin");

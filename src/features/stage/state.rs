@@ -1,14 +1,15 @@
 //! The state of the cluster in one sentence, without technical words.
 
 use player::servers::{all_servers, has_quorum, sides};
+use player::{Named, Player, Prompt};
 use raft::{Command, Entry, ServerSet};
 use sim::{Client, Host, Operation, Status, World};
 
-use crate::features::stage::plain::values;
+use super::plain::values;
 use crate::text;
 
 /// What is going on, and what follows from it, in one or two sentences.
-pub(super) fn sentence(world: &World) -> String {
+pub(crate) fn sentence(world: &World) -> String {
     let hosts = || world.hosts().iter();
     let all = hosts().count();
     let up: ServerSet = hosts().filter(|host| host.server().is_some()).map(Host::id).collect();
@@ -70,6 +71,13 @@ pub(super) fn sentence(world: &World) -> String {
         _ if is_split => {
             format!("{lead}{} can still reach more than half of the servers, so {what} is safe.", leader.id())
         }
+        (true, true) if !is_known_to_all(world) => {
+            format!(
+                "{what} is safe: all {} servers have stored it. {} will tell the others.",
+                word(all),
+                leader.id()
+            )
+        }
         (true, true) => {
             format!("All {} servers have {what}. {}, the leader, takes the requests.", word(all), leader.id())
         }
@@ -81,7 +89,7 @@ pub(super) fn sentence(world: &World) -> String {
 }
 
 /// Only what happens, for lessons: what follows from it answers their questions.
-pub(super) fn event(world: &World) -> String {
+pub(crate) fn event(world: &World) -> String {
     let split = if sides(world).is_empty() { "" } else { "The network is split. " };
     let (leaders, candidates) = (with(world, Status::Leader), with(world, Status::Candidate));
     let sent = leader(world).and_then(|leader| Some((leader, latest(world, leader)?)));
@@ -93,6 +101,17 @@ pub(super) fn event(world: &World) -> String {
         (None, None) => format!("{} are leaders.", text::servers(leaders)),
     };
     format!("{}{split}{what}", crashed_prefix(world))
+}
+
+/// The servers that the reader reads about: in a step, or in the [`event`] at which a beginners' lesson waits.
+pub(super) fn named(player: &Player) -> ServerSet {
+    let waits = player.is_for_beginners() && !player.is_playing() && !player.is_hands_on_task();
+    if !waits || player.prompt() != Prompt::Event {
+        return player.named().servers;
+    }
+    let mut named = Named::default();
+    named.read(&event(player.world()), all_servers(player.world()));
+    named.servers
 }
 
 /// The beginning of a text, if servers have crashed: *S1 and S2 have crashed.*
@@ -152,8 +171,14 @@ fn number(some: usize, all: usize) -> String {
     text::capitalize(&format!("{some} servers"))
 }
 
+/// Whether the servers agree on what is committed. Until then, some haven't applied the latest value.
+fn is_known_to_all(world: &World) -> bool {
+    let mut servers = world.hosts().iter().filter_map(Host::server);
+    servers.all(|server| server.state().commit_index() == world.highest_commit())
+}
+
 /// The servers with this status.
-pub(super) fn with(world: &World, status: Status) -> ServerSet {
+fn with(world: &World, status: Status) -> ServerSet {
     world.hosts().iter().filter(|host| host.status() == status).map(Host::id).collect()
 }
 

@@ -1,19 +1,16 @@
-//! The header: title, seed, and whether all guarantees hold.
-
-mod simple;
+//! The bar above the frame: where the run belongs, its title, whether all guarantees hold, and the way to the tools.
 
 use check::{Judges, Property, Verdict};
 use player::{WrongDecision, broken, broken_later, mistakes};
 use raft::Flaw;
 use scenario::{Sentence, narrate_mistake, narrate_verdict};
+use sim::Setup;
 
 use crate::control::icon;
 use crate::features::prelude::*;
-use crate::features::shared::draw::{icon, labeled_button};
+use crate::features::shared::draw::{self, icon};
 use crate::features::{cluster, evidence, help, lesson, look, scenarios, share};
 use crate::ui::menu;
-
-pub(crate) use simple::simple;
 
 /// A broken guarantee, or a wrong decision.
 struct Alert {
@@ -48,79 +45,97 @@ fn decided(wrong: &WrongDecision) -> Alert {
     Alert { short: "mistake".to_owned(), headline, detail, at: wrong.moment.at, control }
 }
 
-/// The header.
-pub(crate) fn header(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let has_flaws = !cx.player.world().setup().flaws().is_empty();
+/// The bar. On the site, its header has *Share* and *Help*.
+fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let (player, has_tools) = (cx.player, cx.screen.detail(cx.player) == Detail::Tools);
+    let title =
+        html! { <b class="played">{ player.scenario_title().unwrap_or("Playground").to_owned() }</b> };
     html! {
-        <div class={classes!("top", has_flaws.then_some("stamped"))}>
-            <p class="title">{ "Raft" }<span>{ " Playground" }</span></p>
-            { run(cx, on) }
-            { stamp(cx, on) }
+        <div class="top">
+            <p class="crumbs">{ crumbs(cx, on) }</p>
+            if has_tools {
+                { run(cx, title, on) }
+                { stamp(cx, on) }
+            } else {
+                { title }
+            }
+            { sizes(cx, on) }
             <span class="grow" />
-            { verdict(cx.player, on) }
-            if has_present(cx) {
+            if has_tools || !player.has_scenario() {
+                { verdict(player, on) }
+            }
+            if player.has_scenario() && player.student().is_none() {
                 { button(look::Command::Present, None, on) }
             }
-            { button(share::Command::Open, None, on) }
-            { button(help::Command::Toggle, None, on) }
+            { toggle(cx, has_tools, on) }
+            if cx.screen.location.site.is_none() {
+                { button(share::Command::Open, None, on) }
+                { button(help::Command::Toggle, None, on) }
+            }
         </div>
     }
 }
 
+/// Where the run belongs: a chapter, the practice, a plan or an incident.
+fn crumbs(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
+    let list = |page: LibraryPage| {
+        cx.screen.location.site.as_ref().map(|_| cx.link(Route::Library(page), page.title(), on))
+    };
+    match (cx.player.current_lesson(), cx.player.practice()) {
+        (Some(lesson), _) => {
+            let chapter = lesson.chapter()?;
+            let number = chapter.lessons.iter().take_while(|other| *other != lesson).count() + 1;
+            let link = list(LibraryPage::Chapter(chapter))?;
+            Some(html! { <>{ link }<span>{ format!("{number} of {}", chapter.lessons.len()) }</span></> })
+        }
+        (_, Some(_)) => list(LibraryPage::Practice),
+        _ if !cx.screen.tools.sites.is_empty() => Some(cx.link(Route::Scene(Scene::Plan), "Your plan", on)),
+        _ => cx.screen.tools.has_incident.then(|| cx.link(Route::Scene(Scene::Incident), "Your logs", on)),
+    }
+}
+
+/// The button that opens or closes the drawer.
+fn toggle(cx: &ViewContext, is_open: bool, on: &Callback<Command>) -> Html {
+    let command = if is_open { look::Command::HideTools } else { look::Command::ShowTools };
+    let control = command.control();
+    html! {
+        // A host page that names only a few panels has chosen them for good.
+        if cx.screen.open_panel() != Tab::Logs {
+            <button type="button" data-control={control.id} title={control.about()} aria-expanded={is_open.to_string()}
+                onclick={click(command, on)}>{ control.label }</button>
+        }
+    }
+}
+
 /// The run, with a menu to restart it or to open another one.
-fn run(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let title = cx.player.scenario_title();
-    let has_scenarios = cx.screen.panels.shows(Panel::Tab(Tab::Scenario));
+fn run(cx: &ViewContext, title: Html, on: &Callback<Command>) -> Html {
     let name = html! {
-        <>
-            <b class="played">{ title.unwrap_or("Free play").to_owned() }</b>
-            <small>{ "seed " }<b data-show="seed">{ cx.player.seed() }</b></small>
-            { icon(icon::DOWN) }
-        </>
+        <>{ title }<small>{ "seed " }<b data-show="seed">{ cx.player.seed() }</b></small>{ icon(icon::DOWN) }</>
     };
     let content = html! {
         <>
-            if has_scenarios {
-                { button(scenarios::Command::Show(ScenarioTab::Library), None, on) }
-            }
-            if title.is_some() {
-                if has_scenarios {
-                    { button(scenarios::Command::Show(ScenarioTab::Text), None, on) }
-                }
-                { button(lesson::Command::Leave, None, on) }
-            }
-            if cx.screen.has_address {
-                { labeled_button(look::Command::Show(Scene::Welcome), "Start page", on) }
-            }
-            if !has_present(cx) {
+            { cx.buttons([cluster::Command::StartAgain, cluster::Command::NewSeed], on) }
+            if cx.player.has_scenario() {
+                { cx.visible_buttons([Command::from(scenarios::Command::Show(ScenarioTab::Text)), lesson::Command::Leave.into()], on) }
+            } else {
                 { button(look::Command::Present, None, on) }
             }
-            { button(cluster::Command::StartAgain, None, on) }
-            { button(cluster::Command::NewSeed, None, on) }
-            { sizes(cx, on) }
+            if cx.screen.location.site.is_none() {
+                { cx.visible_buttons([scenarios::Command::ShowMap], on) }
+            }
         </>
     };
     menu(classes!("run"), name, content)
 }
 
-/// Whether *Present* stands in the header: in a lesson on the playground's own page.
-fn has_present(cx: &ViewContext) -> bool {
-    cx.player.has_scenario() && cx.screen.has_address
-}
-
-/// The usual sizes of a cluster.
+/// The number of servers in free play.
 fn sizes(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let size = |servers: u8| {
-        let (command, is_chosen) =
-            (cluster::Command::Resize(servers), cx.player.world().setup().servers == servers);
-        html! {
-            <button type="button" data-control={command.control().id} aria-pressed={is_chosen.to_string()}
-                aria-label={format!("{servers} servers")} onclick={click(command, on)}>{ servers }</button>
-        }
-    };
+    let resize = cluster::Command::Resize;
+    let items = (1..=Setup::MAX_SERVERS)
+        .map(|size| (text::count(size.into(), "server", "servers"), resize(size).into()));
     html! {
-        if cx.availability(cluster::Command::Resize(5)) == Availability::Enabled {
-            <div class="words sizes" role="group" aria-label="Start again with"><span>{ "Servers" }</span>{ for [3, 5, 7].map(size) }</div>
+        if cx.availability(resize(1)) == Availability::Enabled {
+            { draw::menu("servers", "Start again with this many servers", items.collect(), resize(cx.player.world().setup().servers), on) }
         }
     }
 }
@@ -185,7 +200,7 @@ fn verdict(player: &Player, on: &Callback<Command>) -> Html {
             if class == "unread" {
                 <li>{ "The events of this log have no decision, so there is nothing to check." }</li>
             } else if broken.is_empty() {
-                // In the header itself, this number would cause a new layout of the page several times a second.
+                // In the bar itself, this number would cause a new layout of the page several times a second.
                 <li><b>{ "✓ All guarantees hold so far" }</b>{ format!(", after {events}") }</li>
             }
             for found in broken.iter().chain(&later) {
@@ -242,4 +257,4 @@ fn violation(Alert { headline, detail, at, control, .. }: &Alert, on: &Callback<
     }
 }
 
-pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, on| header(cx, on).into());
+pub(super) const PANE: Pane = Pane::new(Follows::Time, |cx, on| bar(cx, on).into());

@@ -16,26 +16,30 @@ pub enum LibraryPage {
     Questions,
     /// The questions of the Raft user study.
     Study,
+    /// Only the search.
+    Search,
 }
 
 impl LibraryPage {
-    pub(super) fn title(self) -> &'static str {
+    pub(crate) fn title(self) -> &'static str {
         match self {
             LibraryPage::Map => "Learn Raft",
             LibraryPage::Chapter(chapter) => chapter.title(),
             LibraryPage::Practice => "Practice",
             LibraryPage::Questions => "Questions people ask",
             LibraryPage::Study => "The Raft user study",
+            LibraryPage::Search => "Search",
         }
     }
 
-    pub(super) fn about(self) -> &'static str {
+    pub(crate) fn about(self) -> &'static str {
         match self {
             LibraryPage::Map => "",
             LibraryPage::Chapter(chapter) => chapter.about(),
             LibraryPage::Practice => "Each question is about a new cluster, and they get harder.",
             LibraryPage::Questions => "From forums and bug trackers, each with its lesson.",
             LibraryPage::Study => "Compare your answers with those of 45 students.",
+            LibraryPage::Search => "Type a word, such as snapshot, or ask a question.",
         }
     }
 }

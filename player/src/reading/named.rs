@@ -1,0 +1,84 @@
+//! The servers and entries that the current step speaks of, so that the picture can mark them.
+
+use raft::{ServerId, ServerSet};
+
+use super::Prompt;
+use crate::Player;
+use crate::servers::all_servers;
+
+/// What a text names.
+#[derive(Clone, PartialEq, Eq, Default, Debug)]
+pub struct Named {
+    /// The servers, as in *S7*.
+    pub servers: ServerSet,
+    /// The entries, as in *entry 10* or *entries 2 to 4*: in the logs of the servers that the same text names, or else in all.
+    pub entries: Vec<(ServerSet, u64)>,
+}
+
+/// A range in a text marks no more entries than this, however long it is.
+const MAX_RANGE: usize = 20;
+
+impl Named {
+    /// Adds what a text names of these servers and their logs.
+    pub fn read(&mut self, text: &str, servers: ServerSet) {
+        let (mut named, mut indexes) = (ServerSet::EMPTY, Vec::<u64>::new());
+        let (mut is_about_entries, mut is_range) = (false, false);
+        for word in text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
+        {
+            let number = word.strip_prefix('S').and_then(|number| number.parse().ok());
+            let server = servers.iter().map(ServerId::number).find(|known| Some(*known) == number);
+            named = named.union(server.map(ServerId::new).into_iter().collect());
+            match (word, word.parse::<u64>()) {
+                (_, Ok(index)) if is_about_entries => {
+                    let from =
+                        indexes.last().filter(|_| is_range).map_or(index, |last| last.saturating_add(1));
+                    indexes.extend((from..=index).take(MAX_RANGE));
+                }
+                ("and" | "or" | "to", _) => {}
+                _ => is_about_entries = matches!(word, "entry" | "Entry" | "entries" | "Entries" | "index"),
+            }
+            is_range = word == "to";
+        }
+        self.servers = self.servers.union(named);
+        let holders = if named.is_empty() { servers } else { named };
+        self.entries.extend(indexes.into_iter().map(|index| (holders, index)));
+    }
+}
+
+impl Player {
+    /// What the current step and its question name. A step names nothing while the cluster moves on from it.
+    pub fn named(&self) -> Named {
+        let asked = self.quiz().map(|quiz| quiz.question.text);
+        let index = self.sentence().and_then(|index| match self.prompt() {
+            Prompt::Step => Some(index),
+            Prompt::StepBefore => index.checked_sub(1),
+            Prompt::Event => None,
+        });
+        let step = index.and_then(|index| self.sentences().nth(index));
+        let mut named = Named::default();
+        for text in step.map(|(_, text)| text).into_iter().chain(&asked).filter(|_| !self.is_free()) {
+            named.read(text.as_str(), all_servers(self.world()));
+        }
+        named
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_names_servers_by_name_and_entries_by_number() {
+        let check = |text, servers: &[u8], indexes: &[u64]| {
+            let mut named = Named::default();
+            named.read(text, ServerSet::first(7));
+            let servers = servers.iter().copied().map(ServerId::new).collect();
+            let entries = indexes.iter().map(|index| (servers, *index)).collect();
+            assert_eq!(named, Named { servers, entries }, "{text}");
+        };
+        check("S7's entry 10 is from term 3.", &[7], &[10]);
+        check("Entries 2 and 4 reach S1, but not S9 or S0.", &[1], &[2, 4]);
+        check("S2 sends entries 2 to 4 to 3 servers", &[2], &[2, 3, 4]);
+        check("An entry of term 2", &[], &[]);
+    }
+}

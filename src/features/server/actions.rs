@@ -1,0 +1,167 @@
+//! The actions on a server, for its menu and its card.
+
+use player::servers::membership_for;
+use sim::ServerAction::{self, *};
+use web_sys::Element;
+
+use super::command::SERVER_ACTIONS;
+use super::{ServerSetting, State};
+use crate::control::icon;
+use crate::features::prelude::*;
+use crate::features::shared::draw::{field, icon};
+use crate::features::shared::request;
+use crate::features::{cluster, look, server};
+
+/// The groups behind *More*.
+const GROUPS: [&str; 5] = ["Leadership", "Network and clock", "Disk and log", "Other crashes", "Recovery"];
+
+/// The index of an action's group in [`GROUPS`].
+fn group(command: &Command) -> usize {
+    use server::Command::{CutOff, Do, Read, Reconnect, Set};
+    let Command::Server(command) = command else { return 0 };
+    match command {
+        CutOff
+        | Reconnect
+        | Do(Pause | Resume | ClockForward(_) | ClockBack(_))
+        | Set(ServerSetting::Clock) => 1,
+        Read | Do(Compact | WipeDisk | FillDisk | FreeDisk | Corrupt(_) | Repair | Truncate) | Set(_) => 2,
+        Do(CrashSynced | CrashTorn | CrashLossy) => 3,
+        Do(ForceNewCluster | BackUp | Restore) => 4,
+        _ => 0,
+    }
+}
+
+/// The actions that are in sight at once. Beginners only crash and restart, and a task has what its solution uses.
+pub(super) fn common(cx: &ViewContext, host: &Host, on: &Callback<Command>) -> Html {
+    use server::Command::{Do, Request, TypeRequest};
+    let runs = Command::from(Do(if host.server().is_some() { Crash } else { Restart }));
+    let (mut all, mut asks) = (vec![Do(TimeOut).into(), runs.clone()], true);
+    if cx.screen.detail(cx.player) == Detail::Values {
+        (all, asks) = (vec![runs], false);
+    } else if cx.screen.detail(cx.player) == Detail::Tools {
+        all.push(Do(if host.is_paused() { Resume } else { Pause }).into());
+    } else if let Some(mut ids) = cx.controls_of_task() {
+        // What the reader can do, they can take back.
+        for pair in [["crash", "restart"], ["pause-server", "resume-server"]] {
+            ids.extend(pair.iter().any(|id| ids.contains(id)).then_some(pair).into_iter().flatten());
+        }
+        all.extend(rare(cx, host));
+        all.retain(|command| ids.contains(&command.id()));
+        asks = ids.contains(&Request.control().id);
+    }
+    html! {
+        <>
+            { cx.buttons(all, on) }
+            if asks {
+                { request::form(cx, Request, on.reform(|text| TypeRequest(text).into()), on) }
+            }
+        </>
+    }
+}
+
+/// Whether to show an action: a repair only while its fault is there, and a fault only while it isn't.
+fn is_relevant(action: &ServerAction, host: &Host, world: &World) -> bool {
+    match action {
+        TimeOut | Crash | Restart => false,
+        Pause | Resume => host.is_paused() == (*action == Resume),
+        FillDisk | FreeDisk => host.is_disk_full() == (*action == FreeDisk),
+        Prefer | StopPreferring => host.is_preferred() == (*action == StopPreferring),
+        Corrupt(_) | Repair | Truncate => host.disk().corrupt().is_some() == action.cure().is_none(),
+        Restore => world.backup().is_some(),
+        Resign => host.leading().is_some(),
+        MakeWitness => !host.is_witness(),
+        _ => true,
+    }
+}
+
+/// The less common actions.
+fn rare(cx: &ViewContext, host: &Host) -> Vec<Command> {
+    use cluster::Command::{AddLearner, AddVoter, Promote, Remove};
+    use server::Command::{CutOff, Do, HandOver, Read, Reconnect};
+    let world = cx.player.world();
+    let is_cut_off = cx.checked(CutOff).1.is_some() && cx.checked(Reconnect).1.is_none();
+    let actions = SERVER_ACTIONS.iter().map(|(action, _)| action.clone());
+    let actions = actions.filter(|action| is_relevant(action, host, world)).map(Do);
+    let own = [HandOver, if is_cut_off { Reconnect } else { CutOff }, Read].into_iter().chain(actions);
+    let mut all: Vec<Command> = own.map(Command::from).collect();
+    // A task needs no panel for the members.
+    if cx.player.is_hands_on_task() {
+        let (id, members) = (host.id(), membership_for(host, world));
+        let changes = match members.is_voter(id) {
+            true => vec![Remove(id)],
+            false if members.learners.contains(id) => vec![Promote(id), Remove(id)],
+            false => vec![AddVoter(id), AddLearner(id)],
+        };
+        all.extend(changes.into_iter().map(Command::from));
+    }
+    all
+}
+
+/// The less common actions in their groups, behind *More*.
+pub(super) fn more(cx: &FeatureContext<State>, host: &Host, on: &Callback<Command>) -> Html {
+    let mut all = rare(&cx.view, host);
+    all.push(look::Command::Open(Tab::WhyNot).into());
+    all.extend(
+        [ServerSetting::Clock, ServerSetting::Disk].map(|setting| server::Command::Set(setting).into()),
+    );
+    let has_tools = cx.screen.detail(cx.player) == Detail::Tools;
+    let is_common = |command: &Command| {
+        has_tools && matches!(command, Command::Server(server::Command::Do(Pause | Resume)))
+    };
+    all.retain(|command| !cx.view.is_locked(command) && !is_common(command));
+    if all.is_empty() || cx.screen.detail(cx.player) == Detail::Values || cx.view.controls_of_task().is_some()
+    {
+        return Html::default();
+    }
+    let draw = |command: &Command| match command {
+        Command::Server(server::Command::Set(setting)) => value(cx, host.id(), *setting, on),
+        command => cx.view.button(command, on),
+    };
+    html! {
+        <More>
+            for (index, title) in GROUPS.into_iter().enumerate() {
+                if all.iter().any(|command| group(command) == index) {
+                    <div class="acts" role="group" aria-label={title}>
+                        <h3 aria-hidden="true">{ title }</h3>
+                        { for all.iter().filter(|command| group(command) == index).map(draw) }
+                    </div>
+                }
+            }
+        </More>
+    }
+}
+
+/// A setting of this server, which *World* has for all of them.
+fn value(
+    cx: &FeatureContext<State>,
+    server: ServerId,
+    setting: ServerSetting,
+    on: &Callback<Command>,
+) -> Html {
+    let dial = setting.of(server);
+    let label = if setting == ServerSetting::Clock { "Clock speed" } else { "Disk latency" };
+    let (set, refusal) = cx.view.checked(server::Command::Set(setting));
+    let typed = on.reform(move |text| server::Command::Type(setting, text).into());
+    field(label, &cx.state.0.value_of(dial, cx.player), cx.state.0.wrong(dial), set, refusal, typed, on)
+}
+
+#[derive(PartialEq, Properties)]
+struct MoreProps {
+    children: Html,
+}
+
+/// Actions that are hidden at first.
+#[component]
+fn More(MoreProps { children }: &MoreProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let opened = is_open.then_some("opened");
+    let ontoggle = move |event: Event| {
+        is_open.set(event.target_dyn_into::<Element>().is_some_and(|details| details.has_attribute("open")));
+    };
+    html! {
+        <details class={classes!("more", opened)} {ontoggle}>
+            <summary>{ "More" }{ icon(icon::DOWN) }</summary>
+            { children.clone() }
+        </details>
+    }
+}

@@ -1,0 +1,29 @@
+//! The place of a server's menu.
+
+use super::State;
+use super::inputs::StageInputs;
+use super::picture::ring;
+use super::ring::PLATE;
+use crate::features::prelude::*;
+use crate::ui::point::px;
+
+/// The width of a menu in pixels, as in the style sheet.
+const WIDTH: f64 = 232.0;
+
+/// The style that puts a menu beside a server, towards the middle. It stays within the picture, so it covers neither the logs
+/// nor the main button. Without room at either side, it goes to the other half of the picture.
+pub(crate) fn beside_server(cx: &FeatureContext<State>, server: ServerId) -> String {
+    let Some((width, height)) = cx.state.size.map(|(width, height)| (f64::from(width), f64::from(height)))
+    else {
+        return String::new();
+    };
+    let ring = ring(StageInputs::of(cx));
+    let ([_, top, whole_width, whole_height], at) = (ring.view_box(), ring.position(server));
+    let scale = (width / whole_width).min(height / whole_height);
+    let (x, y) =
+        (width / 2.0 + at.x * scale, 0.5 + (at.y - top - whole_height / 2.0) * scale / height.max(1.0));
+    let left = if at.x < 1.0 { x + PLATE * scale } else { x - PLATE * scale - WIDTH };
+    let within = left.min(width - WIDTH).max(0.0);
+    let y = if within == left { y } else { 1.0 - y.round() };
+    format!("left:{}px;--y:{}%", px(within), px(100.0 * y))
+}

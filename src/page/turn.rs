@@ -1,0 +1,219 @@
+//! What the visitor can do next: the options and tools in the guide, and the row with its main button.
+
+use lessons::Lesson;
+use player::servers::{all_servers, is_any_cut};
+use player::{Audience, Quiz, QuizStage};
+use sim::Status;
+
+use crate::features::lesson::step::is_led;
+use crate::features::lesson::{class, code, task};
+use crate::features::prelude::*;
+use crate::features::shared::draw::labeled_button;
+use crate::features::stage::state;
+use crate::features::{lesson, practice, server, stage, time};
+
+/// What stands below the sentence, and the row at the bottom.
+pub(super) fn turn(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
+    match cx.player.scene {
+        Scene::Welcome => (welcome(cx, on), Html::default()),
+        _ if is_led(cx.player) => lesson(cx, on),
+        _ => play(cx, on),
+    }
+}
+
+/// The main button has the same place in every step of every lesson.
+fn way(player: &Player, other: Html, main: Html) -> Html {
+    // At a question it is a new element, so that the focus leaves it for the options.
+    let key = u8::from(player.waits_for_answer());
+    html! { <div class="way"><div>{ other }</div><div {key} class="forward">{ main }</div></div> }
+}
+
+/// Whether there is nothing left to do in a lesson.
+pub(super) fn is_at_end(player: &Player) -> bool {
+    !player.has_next_step() && player.has_reached_goals()
+}
+
+fn welcome(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let lessons = format!("{} short lessons, 10 minutes", lessons::basics().count());
+    let next = cx.player.progress.next().or_else(|| lessons::basics().next());
+    let choice = |route, words, about: &str| html! { <div class="choice">{ cx.link(route, words, on) }<small>{ about }</small></div> };
+    let audience = |audience| {
+        let route = Route::Scene(Scene::For(audience));
+        cx.link(route, route.command().control().label, on)
+    };
+    html! {
+        <>
+            if let Some(lesson) = next {
+                { choice(Route::Lesson(lesson), "Learn Raft", if lesson.is_basic() { &lessons } else { lesson.title() }) }
+            }
+            { choice(Route::Playground, "Let me play", "crash a server and watch") }
+            <p class="audiences">{ for Audience::ALL.map(audience) }</p>
+        </>
+    }
+}
+
+// ── Lessons ──
+
+fn lesson(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
+    let player = cx.player;
+    // In front of a class, Next does what the remote does.
+    let (acts, main) = match player.quiz() {
+        Some(Quiz { question, stage: QuizStage::Open, .. }) => {
+            (class::answers(&cx.for_feature(), &question, on), None)
+        }
+        _ if is_at_end(player) => (code(cx, on), onward(cx, on)),
+        _ if player.is_hands_on_task() => (tools_for_task(cx, on), Some(play_or_pause(player, on))),
+        _ => (Html::default(), None),
+    };
+    let main = main.filter(|_| !player.is_presenting).unwrap_or_else(|| cx.button(lesson::Command::Next, on));
+    (acts, way(player, cx.button(lesson::Command::Back, on), main))
+}
+
+/// What the reader solves a task with, and how it stands.
+fn tools_for_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let player = cx.player;
+    let words = match player.caption.shown().filter(|_| !player.is_at_step()) {
+        _ if player.hint().is_some() || player.has_diverged() => String::new(),
+        Some(_) if player.is_for_beginners() => state::sentence(player.world()),
+        Some(sentence) => format!("{}.", sentence.headline),
+        None if player.is_presenting => String::new(),
+        None if has_long_timers(player.world()) => {
+            format!("{CLICK} Some election timers are very long here.")
+        }
+        None => CLICK.to_owned(),
+    };
+    html! {
+        <>
+            <p class="state">{ words }</p>
+            if !player.is_presenting {
+                if cx.screen.detail(player) == Detail::Logs {
+                    { stage::toolbar(&cx.for_feature(), on) }
+                }
+                { task::help(cx, on) }
+            }
+        </>
+    }
+}
+
+/// Tasks lengthen timers so that no election spoils them. The reader must not wait for one.
+fn has_long_timers(world: &World) -> bool {
+    let is_long = |host: &Host| {
+        Duration::from_millis(10_000) <= world.setup().of(host.id()).config.election_timeout_min
+    };
+    world.hosts().iter().any(is_long)
+}
+
+/// At the end of a lesson: what to remember, and what comes next.
+pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let known = cx.player.reading.known();
+    let credit = if cx.player.shows_solution() { "That is one way. " } else { "✓ You did it. " };
+    let credit = cx.player.is_hands_on_task().then_some(credit);
+    html! {
+        <>
+            if !known.is_empty() && cx.player.practice().is_none() {
+                <p class="known">
+                    <small>{ credit }{ "You now know" }</small>{ " " }{ known }
+                </p>
+            }
+            if let Some(related) = task::related(cx, on) {
+                <p class="related">{ related }</p>
+            }
+        </>
+    }
+}
+
+/// The title of the lesson that the main button leads to.
+pub(super) fn up_next(cx: &ViewContext) -> Option<Html> {
+    let (_, next) = after(cx, cx.player.current_lesson().filter(|_| is_at_end(cx.player))?)?;
+    Some(html! { <p class="hint">{ "Next: " }{ next.title() }</p> })
+}
+
+/// Whether the open lesson is the last one of its chapter, on a page that has the map of the course.
+fn ends_chapter(cx: &ViewContext) -> bool {
+    let is_last = |lesson: &Lesson| lesson.next().is_none_or(|next| next.topic != lesson.topic);
+    let is_reading = !cx.player.is_review() && !cx.player.is_presenting && cx.player.student().is_none();
+    cx.screen.location.site.is_some() && is_reading && cx.player.current_lesson().is_some_and(is_last)
+}
+
+/// The lesson that follows, with the words on its button. After the last lesson for beginners, it is the next one that
+/// isn't finished.
+fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, &'static Lesson)> {
+    let following = match lesson.next().filter(|next| next.is_basic() || !lesson.is_basic()) {
+        _ if cx.player.reviews_left() != 0 || ends_chapter(cx) => return None,
+        _ if cx.player.is_review() => ("Continue the course", cx.player.progress.next()?),
+        Some(next) => ("Next lesson", next),
+        None => ("More lessons", cx.player.progress.next()?),
+    };
+    (cx.availability(lesson::Command::Open(following.1.name)) != Availability::Hidden).then_some(following)
+}
+
+/// The way to the next lesson or question, if there is one.
+fn onward(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
+    let (lesson, list) = (cx.player.current_lesson(), |page, words| cx.link(Route::Library(page), words, on));
+    if cx.player.reviews_left() != 0 {
+        return Some(cx.button(practice::Command::Review, on));
+    }
+    if let Some(practice) = cx.player.practice() {
+        return Some(labeled_button(practice::Command::Practice(practice), "Next question", on));
+    }
+    match lesson.and_then(|lesson| after(cx, lesson)) {
+        Some((words, next)) => Some(cx.link(Route::Lesson(next), words, on)),
+        None if ends_chapter(cx) => {
+            Some(list(LibraryPage::Chapter(lesson?.chapter()?), "Finish the chapter"))
+        }
+        None => cx.screen.location.site.as_ref().map(|_| list(LibraryPage::Map, "More lessons")),
+    }
+}
+
+// ── Playing ──
+
+const CLICK: &str = "Click or tap a server for its actions.";
+
+fn play_or_pause(player: &Player, on: &Callback<Command>) -> Html {
+    match player.is_playing() {
+        true => labeled_button(time::Command::Pause, "Pause", on),
+        false => labeled_button(time::Command::Play, "Play", on),
+    }
+}
+
+/// A timeout and a request are always in sight.
+fn play(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
+    let (player, world) = (cx.player, cx.player.world());
+    let send = labeled_button(stage::Command::Send, "Send a request", on);
+    let acts = html! {
+        <>
+            <div class="task">
+                { play_or_pause(player, on) }
+                { network(world, on) }
+                { player.is_trying().then(|| send.clone()) }
+            </div>
+            <p class="hint">{ CLICK }{ " A server that times out starts an election." }</p>
+        </>
+    };
+    if player.is_trying() {
+        return (
+            acts,
+            way(player, Html::default(), labeled_button(lesson::Command::Next, "Back to the lesson", on)),
+        );
+    }
+    let waits =
+        |host: &&Host| matches!(host.status(), Status::Follower | Status::Candidate) && !host.is_paused();
+    let chosen = player.selected_server().and_then(|server| world.host(server));
+    let server = chosen.into_iter().chain(world.hosts()).find(waits).map_or(ServerId::new(1), Host::id);
+    let time_out = server::Command::TimeOutOne(server);
+    let time_out = html! {
+        <button type="button" data-control={time_out.control().id} onclick={click(time_out, on)}>{ format!("Time out {server}") }</button>
+    };
+    (acts, way(player, time_out, send))
+}
+
+/// Splits the network, with the leader on the smaller side, or connects all servers again.
+fn network(world: &World, on: &Callback<Command>) -> Option<Html> {
+    if is_any_cut(world) {
+        return Some(labeled_button(stage::Command::HealAll, "Reconnect", on));
+    }
+    let smaller = (world.hosts().len().saturating_sub(1) / 2).max(1);
+    let others = all_servers(world).iter().filter(|server| Some(*server) != world.leader());
+    let group: ServerSet = world.leader().into_iter().chain(others).take(smaller).collect();
+    (1 < world.hosts().len()).then(|| labeled_button(stage::Command::Split(group), "Split the network", on))
+}

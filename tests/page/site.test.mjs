@@ -1,0 +1,182 @@
+// One site: its header, and an address and a title for each place.
+import assert from "node:assert/strict";
+import { existsSync, readFileSync } from "node:fs";
+import { basename, dirname } from "node:path";
+import { after, test } from "node:test";
+import { DIST, serveFolder } from "./serve.mjs";
+import { axeFindings, control, holds, inHeader, named, newPage, onServer, ready, shows, start, state } from "./visit.mjs";
+
+const { browser, site, open, openPage, stop } = await start();
+after(stop);
+
+const FIRST = { firstVisit: true };
+const SECTIONS = ["Learn", "Playground", "Write Raft", "Your cluster", "Teach"];
+
+const isAt = (page, path) => shows(page, (root, path) => root.querySelector(".app")?.dataset.path === path, path);
+const marked = (page) => page.locator("#site [aria-current]").allTextContents();
+const step = (page) => page.locator(".lesson-top small").textContent();
+
+test("every place has a page with its title", () => {
+  for (const [, path, title] of readFileSync("www/routes.txt", "utf8").matchAll(/^(\S+) (.*)$/gm)) {
+    assert.ok(existsSync(`${DIST}${path}index.html`), path);
+    assert.ok(readFileSync(`${DIST}${path}index.html`, "utf8").includes(`<title>${title}</title>`), path);
+  }
+});
+
+test("every page has the same header, which marks where you are and leads home", async () => {
+  const { page, errors, close } = await newPage(browser, FIRST);
+  for (const [path, section] of [
+    ["learn/", "Learn"],
+    ["learn/log-figure-8/", "Learn"],
+    ["tools/world/", "Playground"],
+    ["?write=1", "Write Raft"],
+    ["cluster/plan/", "Your cluster"],
+    ["teach/", "Teach"],
+    ["homework.html", "Teach"],
+    ["check.html", "Teach"],
+    ["course.html", "Teach"],
+    ["course/elections.html", "Teach"],
+  ]) {
+    await page.goto(site.url + path);
+    await page.locator("#site [aria-current]").waitFor();
+    assert.deepEqual(await page.locator("#site nav > *").allTextContents(), [...SECTIONS, "Search", "Share", "Help"], path);
+    assert.deepEqual(await marked(page), [section], path);
+    assert.equal(await page.locator("#site > a").evaluate(({ href }) => href), site.url, path);
+  }
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("on a phone the header is one line and a menu", async () => {
+  const { page, close } = await open("learn/log-figure-8/", { ...FIRST, viewport: { width: 360, height: 640 } });
+  assert.deepEqual(await page.locator("#site :is(a, button):visible").allTextContents(), ["Raft Playground", "Menu"]);
+  await inHeader(page, "search");
+  await shows(page, (root) => root.activeElement?.type === "search");
+  assert.equal(await page.locator("#site nav").isVisible(), false);
+  assert.deepEqual(await axeFindings(page), []);
+  await close();
+});
+
+test("in a subfolder, the address and the title follow the place, and Back, Forward, reload and a new tab work", async (t) => {
+  const outer = await serveFolder(dirname(DIST));
+  t.after(outer.close);
+  const root = `${outer.url}${basename(DIST)}/`;
+  const { page, context, errors, close } = await newPage(browser, FIRST);
+  await page.goto(root);
+  await ready(page);
+  const places = [
+    ["Learn", "learn/", "Learn Raft"],
+    ["Safety", "chapter/safety/", "Safety"],
+    ["Figure 8, with the rule", "learn/log-figure-8/", "Figure 8, with the rule"],
+  ];
+  for (const [link, path, title] of places) {
+    assert.equal(await named(page, link).evaluate(({ href }) => href), root + path);
+    await named(page, link).click();
+    await isAt(page, path);
+    assert.deepEqual([page.url(), await page.title()], [root + path, `${title} · Raft Playground`]);
+  }
+  for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press("PageDown");
+  assert.equal(await step(page), "Step 2 of 7");
+  for (const path of ["chapter/safety/", "learn/", ""]) {
+    await page.goBack();
+    await isAt(page, path);
+  }
+  for (const [, path] of places) {
+    await page.goForward();
+    await isAt(page, path);
+  }
+  assert.equal(await step(page), "Step 2 of 7");
+  await page.reload();
+  await ready(page);
+  assert.equal(await step(page), "Step 2 of 7");
+  const bookmark = await context.newPage();
+  await bookmark.goto(page.url());
+  await ready(bookmark);
+  assert.equal(await step(bookmark), "Step 1 of 7");
+  await page.goBack();
+  await isAt(page, "chapter/safety/");
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("what the visitor did in the playground is still there after Back and Forward, and a tool is no step", async () => {
+  const { page, close } = await open("", FIRST);
+  await control(page, "let-me-play").click();
+  await onServer(page, 2, "crash");
+  await page.keyboard.press("W");
+  assert.equal(page.url(), `${site.url}tools/world/`);
+  await page.goBack();
+  await isAt(page, "");
+  assert.equal(await page.locator(".server.crashed").count(), 0);
+  await page.goForward();
+  await isAt(page, "tools/world/");
+  assert.equal(await page.locator(".server.crashed").count(), 1);
+  await close();
+});
+
+test("an old address opens the lesson at its first step, and Share offers the short one", async () => {
+  const { page, close } = await open("?scenario=log-figure-8", FIRST);
+  assert.deepEqual([await step(page), await page.locator(".drawer").count()], ["Step 1 of 7", 0]);
+  await control(page, "share").press("Enter");
+  assert.equal(await page.locator("dialog input[readonly]").inputValue(), `${site.url}learn/log-figure-8/`);
+  await page.keyboard.press("Escape");
+  await page.locator('#site [data-control="share"]:focus').waitFor();
+  await close();
+});
+
+test("an embedded playground has no header, and leaves the address of its host alone", async () => {
+  const body = `<raft-playground scenario="basics-1-crash"></raft-playground><iframe title="Raft" src="learn/log-figure-8/"></iframe>`;
+  const { page, close } = await openPage(body, FIRST);
+  await ready(page);
+  const before = [page.url(), await page.title(), await page.evaluate(() => history.length)];
+  await page.evaluate(() => document.querySelector("raft-playground").open("log-figure-7"));
+  await holds(page, ({ scenario }) => scenario.name === "log-figure-7");
+  await control(page, "all-tools").click();
+  assert.deepEqual([page.url(), await page.title(), await page.evaluate(() => history.length)], before);
+  assert.equal((await state(page)).scenario.sentence, 1);
+  const frame = page.frameLocator("iframe");
+  await frame.locator(".guide").waitFor();
+  assert.equal(await frame.locator("#site").isVisible(), false);
+  await close();
+});
+
+test("Back from a result of the search returns to the other results", async () => {
+  const { page, close } = await open("search/", FIRST);
+  await page.locator(".searching input").fill("Figure 8");
+  await named(page, "Figure 8, with the rule").click();
+  await isAt(page, "learn/log-figure-8/");
+  await page.goBack();
+  await isAt(page, "search/");
+  assert.equal(await page.locator(".searching input").inputValue(), "Figure 8");
+  await close();
+});
+
+test("the tag for an unchanged lesson only names it, and is in sight at once", async () => {
+  const { page, close } = await open("learn/basics-1-crash/", { ...FIRST, viewport: { width: 1366, height: 650 } });
+  await page.keyboard.press("<");
+  const tag = page.locator('[data-snippet="copy-tag"]');
+  assert.match(await tag.inputValue(), /<raft-playground scenario="basics-1-crash" autoplay="false" speed="1\/50" style=/);
+  assert.ok((await tag.boundingBox()).y < 400);
+  await close();
+});
+
+test("Enter on a server moves the focus into its menu, and Escape back", async () => {
+  const { page, close } = await open("playground/", FIRST);
+  await page.locator('[data-server="3"]').press("Enter");
+  await shows(page, (root) => root.activeElement?.closest(".popup"));
+  await page.keyboard.press("Escape");
+  await shows(page, (root) => root.activeElement?.dataset.server === "3");
+  await close();
+});
+
+test("the last step of a lesson isn't called its end before it is", async () => {
+  const { page, close } = await open("learn/basics-1-crash/", FIRST);
+  const labels = new Set();
+  while (!(await page.locator(".known").count())) {
+    labels.add(await step(page));
+    await page.locator('[data-control="show-answer"], [data-control="next-sentence"]').first().click();
+    await holds(page, ({ playing }) => !playing);
+  }
+  assert.deepEqual([[...labels].at(-1), await step(page)], ["Step 5 of 5", "The end"]);
+  await close();
+});

@@ -1,0 +1,5 @@
+// The header on a page that isn't the playground's own.
+import { shareAddress } from "./site.js";
+
+if (window !== parent) document.documentElement.classList.add("framed");
+shareAddress();
