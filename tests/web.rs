@@ -13,10 +13,10 @@ wasm_bindgen_test_configure!(run_in_browser);
 /// The modules that `www/element.js` imports.
 const IMPORTED: [(&str, &str); 5] = [
     ("early", include_str!("../www/early.js")),
-    ("history", include_str!("../www/history.js")),
     ("manners", include_str!("../www/manners.js")),
     ("screens", include_str!("../www/screens.js")),
     ("sight", include_str!("../www/sight.js")),
+    ("site", include_str!("../www/site.js")),
 ];
 const NAME: &str = "raft-playground";
 
@@ -92,7 +92,7 @@ async fn a_lesson_can_be_embedded_and_answered() {
 
 #[wasm_bindgen_test]
 async fn a_crashed_leader_is_replaced() {
-    let page = Page::open(&[("seed", "4"), ("speed", "1")]).await;
+    let page = Page::open(&[("seed", "4"), ("speed", "1"), ("panels", "all")]).await;
     let state = page.until("a leader appears", |state| state["leader"].is_u64()).await;
     let old = state["leader"].clone();
     page.click(&format!(".server[data-server='{old}']")).await;
@@ -109,7 +109,7 @@ async fn a_crashed_leader_is_replaced() {
 /// Both votes that the first candidate of three asks for are dropped, so term 1 has no leader.
 #[wasm_bindgen_test]
 async fn a_dropped_message_never_arrives() {
-    let page = Page::open(&[("seed", "5"), ("servers", "3"), ("speed", "1"), ("paused", "")]).await;
+    let page = Page::open(&[("seed", "5"), ("servers", "3"), ("speed", "1"), ("paused", ""), ("panels", "all")]).await;
     while messages(&page.state()).next().is_none() {
         page.click("[data-control='next-event']").await;
     }
@@ -249,7 +249,7 @@ impl Page {
 async fn define_once() {
     let program = Object::new();
     let mount = Closure::<dyn Fn(Element, String) -> JsValue>::new(|host, query| {
-        raft_playground::mount(host, query, None, String::new(), false, false, 0, Function::new_no_args(""))
+        raft_playground::mount(host, query, None, String::new(), false, None, false, Function::new_no_args(""))
             .into()
     });
     let nothing = Closure::<dyn Fn(JsValue)>::new(|_| {});

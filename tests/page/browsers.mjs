@@ -77,9 +77,10 @@ const JOURNEYS = {
     await browser.until(state);
     await clickOn(browser, '[data-control="let-me-play"]');
     await clickOn(browser, '[data-server="4"] .body');
+    await clickOn(browser, '[data-control="crash"]');
     await browser.until((words) => document.querySelector("raft-playground").shadowRoot.textContent.includes(words), "S4 has crashed");
-    await clickOn(browser, '[data-control="lessons"]');
-    await clickOn(browser, '[data-lesson="basics-1-crash"]');
+    await browser.goTo(`${site.url}learn/basics-1-crash/`);
+    await browser.until(find, ".lesson-top");
     for (let steps = 0; !(await browser.run(find, ".quiz")); steps += 1) {
       assert.ok(steps < 9, "there is a question");
       await clickOn(browser, '[data-control="next-sentence"]');

@@ -8,7 +8,7 @@ import { readdir } from "node:fs/promises";
 import { loadavg } from "node:os";
 import { harness } from "./harness.mjs";
 import { DIST, PROGRAM, launch, serveDist } from "./serve.mjs";
-import { openPanel } from "./visit.mjs";
+import { control, openPanel } from "./visit.mjs";
 
 const IS_BRIEF = process.argv.includes("--brief");
 const DESKTOP = { viewport: { width: 1280, height: 800 } };
@@ -138,7 +138,7 @@ function noteFirsts() {
   requestAnimationFrame(look);
 }
 
-/** The main thread's work per frame at the default speed, from Chromium's trace, with each panel open. */
+/** The main thread's work per frame at the default speed, from Chromium's trace, with each panel open and with none. */
 async function frames() {
   for (const { servers, budget } of [
     { servers: 5, budget: 50 },
@@ -149,8 +149,8 @@ async function frames() {
     await page.goto(`${site.url}?seed=1&servers=${servers}`);
     await page.waitForFunction(() => document.querySelector("raft-playground").state?.leader, null, { timeout: 60_000 });
     console.log(`main thread, ${servers} servers, default speed, by the panel that is open:`);
-    for (const panel of PANELS) {
-      await openPanel(page, panel);
+    for (const panel of [...PANELS, "none"]) {
+      await (panel === "none" ? control(page, "all-tools").click() : openPanel(page, panel));
       await page.waitForTimeout(CALMING_MS);
       const busy = await traced(page);
       const perSecond = busy.reduce((sum, ms) => sum + ms, 0) / SECONDS_OF_FRAMES;
