@@ -109,7 +109,9 @@ async fn a_crashed_leader_is_replaced() {
 /// Both votes that the first candidate of three asks for are dropped, so term 1 has no leader.
 #[wasm_bindgen_test]
 async fn a_dropped_message_never_arrives() {
-    let page = Page::open(&[("seed", "5"), ("servers", "3"), ("speed", "1"), ("paused", ""), ("panels", "all")]).await;
+    let page =
+        Page::open(&[("seed", "5"), ("servers", "3"), ("speed", "1"), ("paused", ""), ("panels", "all")])
+            .await;
     while messages(&page.state()).next().is_none() {
         page.click("[data-control='next-event']").await;
     }
@@ -249,8 +251,17 @@ impl Page {
 async fn define_once() {
     let program = Object::new();
     let mount = Closure::<dyn Fn(Element, String) -> JsValue>::new(|host, query| {
-        raft_playground::mount(host, query, None, String::new(), false, None, false, Function::new_no_args(""))
-            .into()
+        raft_playground::mount(
+            host,
+            query,
+            None,
+            String::new(),
+            false,
+            None,
+            false,
+            Function::new_no_args(""),
+        )
+        .into()
     });
     let nothing = Closure::<dyn Fn(JsValue)>::new(|_| {});
     let settings = Closure::<dyn Fn() -> Vec<String>>::new(raft_playground::settings);

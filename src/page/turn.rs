@@ -187,7 +187,7 @@ fn play(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
                 { network(world, on) }
                 { player.is_trying().then(|| send.clone()) }
             </div>
-            <p class="hint">{ CLICK }{ " A server that times out starts an election." }</p>
+            <p class="hint">{ "Click or tap a server. Time out starts an election." }</p>
         </>
     };
     if player.is_trying() {

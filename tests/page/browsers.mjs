@@ -31,7 +31,7 @@ async function clickOn(browser, selector) {
 
 /** A cluster with a leader, paused some time after its election. */
 async function pausedCluster(browser, site) {
-  await browser.goTo(`${site.url}?seed=1&speed=1`);
+  await browser.goTo(`${site.url}?seed=1&speed=1&panels=all`);
   await browser.until(leader);
   await browser.until(() => document.querySelector("raft-playground").state.now_us > 2e6);
   await browser.press(" ");
@@ -91,7 +91,7 @@ const JOURNEYS = {
   },
 
   async "the reason for an election is listed"(browser, site) {
-    await browser.goTo(`${site.url}?seed=1&speed=1/5`);
+    await browser.goTo(`${site.url}?seed=1&speed=1/5&panels=all`);
     await browser.until(leader);
     const isListed = () =>
       /becomes leader of term[^]*§5\.2/.test(document.querySelector("raft-playground").shadowRoot.querySelector(".why").textContent);
@@ -99,7 +99,7 @@ const JOURNEYS = {
   },
 
   async "a leader crashed with the mouse is replaced, and can restart"(browser, site) {
-    await browser.goTo(`${site.url}?seed=1&speed=1`);
+    await browser.goTo(`${site.url}?seed=1&speed=1&panels=all`);
     const first = await browser.until(leader);
     await clickOn(browser, `[data-server="${first}"] .body`);
     await clickOn(browser, '[data-control="crash"]');

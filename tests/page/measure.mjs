@@ -8,7 +8,7 @@ import { readdir } from "node:fs/promises";
 import { loadavg } from "node:os";
 import { harness } from "./harness.mjs";
 import { DIST, PROGRAM, launch, serveDist } from "./serve.mjs";
-import { control, openPanel } from "./visit.mjs";
+import { openPanel } from "./visit.mjs";
 
 const IS_BRIEF = process.argv.includes("--brief");
 const DESKTOP = { viewport: { width: 1280, height: 800 } };
@@ -146,16 +146,17 @@ async function frames() {
   ]) {
     const context = await browser.newContext(DESKTOP);
     const page = await context.newPage();
-    await page.goto(`${site.url}?seed=1&servers=${servers}`);
-    await page.waitForFunction(() => document.querySelector("raft-playground").state?.leader, null, { timeout: 60_000 });
+    await page.goto(`${site.url}?seed=1&servers=${servers}&panels=all`);
     console.log(`main thread, ${servers} servers, default speed, by the panel that is open:`);
     for (const panel of [...PANELS, "none"]) {
-      await (panel === "none" ? control(page, "all-tools").click() : openPanel(page, panel));
+      // The budget is for the playground as it opens: without the drawer, and without a client of its own.
+      await (panel === "none" ? page.goto(`${site.url}?seed=1&servers=${servers}&load=0`) : openPanel(page, panel));
+      await page.waitForFunction(() => document.querySelector("raft-playground").state?.leader, null, { timeout: 60_000 });
       await page.waitForTimeout(CALMING_MS);
       const busy = await traced(page);
       const perSecond = busy.reduce((sum, ms) => sum + ms, 0) / SECONDS_OF_FRAMES;
       const frames = `p95 ${quantile(busy, 0.95).toFixed(1)} ms, longest ${Math.max(...busy).toFixed(1)} ms`;
-      say(`  ${panel}: each second`, perSecond, "ms", budget, `${busy.length} frames, ${frames}`);
+      say(`  ${panel}: each second`, perSecond, "ms", panel === "none" ? budget : undefined, `${busy.length} frames, ${frames}`);
     }
     await context.close();
   }
@@ -189,7 +190,7 @@ async function diagram() {
   const context = await browser.newContext(DESKTOP);
   const page = await context.newPage();
   await page.addInitScript(harness);
-  await page.goto(`${site.url}?seed=1&speed=10&load=100`);
+  await page.goto(`${site.url}?seed=1&speed=10&load=100&panels=all`);
   await page.waitForFunction(() => document.querySelector("raft-playground").state, null, { polling: 50 });
   await page.evaluate((us) => window.harness.runUntil(us), 1.5 * MINUTE_US);
   await page.evaluate(() => window.harness.goOn());
@@ -222,7 +223,7 @@ async function hour() {
   const page = await context.newPage();
   const cdp = await context.newCDPSession(page);
   await page.addInitScript(harness);
-  await page.goto(`${site.url}?seed=1&speed=10`);
+  await page.goto(`${site.url}?seed=1&speed=10&panels=all`);
   // Not with frames, which the harness controls.
   await page.waitForFunction(() => document.querySelector("raft-playground").state, null, { polling: 50 });
   const speed = await page.evaluate(() => document.querySelector("raft-playground").state.speed);
@@ -286,7 +287,7 @@ async function share() {
   const context = await browser.newContext(DESKTOP);
   const page = await context.newPage();
   await page.addInitScript(harness);
-  await page.goto(`${site.url}?seed=1&speed=10&load=250`);
+  await page.goto(`${site.url}?seed=1&speed=10&load=250&panels=all`);
   await page.waitForFunction(() => document.querySelector("raft-playground").state, null, { polling: 50 });
   const step = (SHARED.minutes * MINUTE_US) / SHARED.actions;
   for (let action = 1; action <= SHARED.actions; action += 1) {

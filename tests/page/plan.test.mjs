@@ -25,6 +25,8 @@ test("with the keyboard alone, a visitor plans a cluster, compares it, watches t
   await holds(page, ({ servers }) => servers.length === 5);
   assert.equal(await page.locator(".fault, .link.faulty").count(), 0, "distance is no fault");
   assert.equal(await page.locator(".server .notes").count(), 5, "each server has its region");
+  await page.reload();
+  await shows(page, (root) => root.querySelectorAll(".server .notes").length === 5 && !root.querySelector(".fault"));
   await press("Your plan");
   await says(page, "Any 2 of the 5 members may fail");
   assert.deepEqual(errors, []);

@@ -140,11 +140,11 @@ pub(crate) fn position(cx: &ViewContext, on: &Callback<Command>) -> Html {
     };
     html! {
         <div class="lesson-top">
-            if count != 0 {
+            if 1 < count {
                 <small>{ label }</small>
                 <span class="dots" aria-hidden="true">
                     for number in 1..=count {
-                        <i class={(number <= here).then_some("past")} />
+                        <i class={classes!((number <= here).then_some("past"), (number == here + 1 && cx.player.is_playing()).then_some("coming-up"))} />
                     }
                     <i class={classes!("goal", is_at_end.then_some("past"))} />
                 </span>

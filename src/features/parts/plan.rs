@@ -57,14 +57,10 @@ impl Feature for State {
     }
 
     fn sync(&mut self, player: &Player, screen: &mut Screen) {
-        let played = self
-            .forecast
-            .as_ref()
-            .filter(|_| player.scenario_title() == Some(planner::TITLE))
-            .map(Forecast::blueprint);
-        screen.tools.sites = played.map_or_else(Vec::new, |plan| {
-            plan.members.iter().map(|site| plan.sites[*site].clone()).collect()
-        });
+        let is_new = screen.tools.sites.is_empty() && player.scenario_title() == Some(planner::TITLE);
+        if let Some(plan) = self.forecast.as_ref().filter(|_| is_new).map(Forecast::blueprint) {
+            screen.tools.sites = plan.members.iter().map(|site| plan.sites[*site].clone()).collect();
+        }
         self.is_shown = player.scene == Scene::Plan;
         if self.is_shown && self.forecast.is_none() && self.error.is_none() {
             self.set(self.form.clone());

@@ -16,6 +16,7 @@ use super::panels::{Panel, Panels, ScenarioTab};
 use super::route::Route;
 use crate::effect::{Focus, SideEffect};
 use crate::features::{Command, Part, Tab};
+use crate::text::short;
 
 /// The UI state that several features share. The player doesn't have it, because it knows no panels and no browser.
 #[derive(Default)]
@@ -144,6 +145,7 @@ impl Screen {
         match event {
             PlayerEvent::RunBegan => {
                 (self.filter.rule, self.dialog, self.is_unpacking) = (None, None, false);
+                self.tools.sites.clear();
                 // A log has no steps, so only the timeline moves through it.
                 self.shows_tools |= player.shows_trace();
             }
@@ -293,7 +295,7 @@ impl Screen {
         self.session_with(self.view(player), player)
     }
 
-    /// The lines of a session for the drawer, the library and the speed.
+    /// The lines of a session for the drawer, the library, the speed and the regions of a plan.
     pub(crate) fn view(&self, player: &Player) -> Vec<String> {
         let mut view = vec![format!("tab {}", self.tab.name()), format!("speed {}", player.speed())];
         match self.route(player) {
@@ -301,6 +303,7 @@ impl Screen {
             _ if player.scene == Scene::Frame && !self.shows_tools => view.push(WITHOUT_TOOLS.to_owned()),
             _ => {}
         }
+        view.extend(self.tools.sites.iter().map(|site| format!("site {site}")));
         view
     }
 
@@ -322,6 +325,7 @@ impl Screen {
             let tab = Tab::ALL.iter().copied().find(|tab| tab.name() == name).filter(is_for_all);
             self.open_tab(tab.unwrap_or(self.panels.first_tab()));
         }
+        self.tools.sites = view.iter().filter_map(|line| line.strip_prefix("site ")).map(short).collect();
         self.shows_tools = !view.iter().any(|line| line.starts_with("scene "));
         match view.iter().find_map(|line| Route::parse(line.strip_prefix("at ")?)) {
             Some(Route::Library(page)) => self.tools.library = page,
