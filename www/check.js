@@ -5,6 +5,11 @@ const by = (id) => document.getElementById(id);
 const say = (textContent, className = "") => Object.assign(by("state"), { textContent, className });
 const refuse = (text) => say(text, "error");
 
+/** Where numbers have a decimal comma, spreadsheets expect semicolons. */
+const SEPARATOR = (0.5).toLocaleString().includes(",") ? ";" : ",";
+/** Without it, Excel doesn't read a table as UTF-8. */
+const BYTE_ORDER_MARK = "\ufeff";
+
 let program = null;
 /** The program, and the texts that lessons had before, loaded only once. If that fails, the next attempt tries again. */
 function loadOnce() {
@@ -33,14 +38,14 @@ async function check(table) {
     const [{ check_codes }, past] = await loadOnce();
     // The browser shows the words above first.
     await new Promise((resolve) => setTimeout(resolve, 20));
-    const checked = async (passes) => JSON.parse(await check_codes(bytes, past + own, Uint8Array.from(passes)));
+    const checked = async (passes) => JSON.parse(await check_codes(bytes, past + own, Uint8Array.from(passes), SEPARATOR));
     const first = await checked([]);
-    const [summary, grades, results] = first[3].length ? await checked(await run(first[3], table)) : first;
+    const [summary, grades, results, , lines] = first[3].length ? await checked(await run(first[3], table)) : first;
     if (last !== table) return;
     by("summary").replaceChildren(...summary.split("\n").filter(Boolean).map(paragraph));
     show("points", grades);
     show("each", results);
-    by("download").href = URL.createObjectURL(new Blob([csv(grades)], { type: "text/csv" }));
+    by("download").href = URL.createObjectURL(new Blob([BYTE_ORDER_MARK, lines.join("\r\n")], { type: "text/csv" }));
     by("results").hidden = !results[1];
     if (results[1]) say(`${file ? `${file}: ` : ""}${summary.split("\n")[0]}`);
     else refuse(`There are no codes in ${file ?? "this text"}.`);
@@ -82,16 +87,6 @@ function show(id, rows) {
     }),
   );
 }
-
-/** A table for spreadsheets, which would change a student's number, and run a formula that a student has sent. */
-function csv(rows) {
-  const student = (cell) => (/^[\d/-]+$/.test(cell) ? `="${cell}"` : cell.replace(/^[=+@-]/, "'$&"));
-  const cells = ([first, ...others]) => [quoted(student(first)), ...others.map((cell) => (/^\d+$/.test(cell) ? cell : quoted(student(cell))))];
-  // Where numbers have a decimal comma, spreadsheets expect semicolons.
-  const separator = (0.5).toLocaleString().includes(",") ? ";" : ",";
-  return `\ufeff${rows.map((row) => cells(row).join(separator)).join("\r\n")}`;
-}
-const quoted = (cell) => `"${cell.replaceAll('"', '""')}"`;
 
 document.querySelector("form").addEventListener("submit", (event) => {
   event.preventDefault();

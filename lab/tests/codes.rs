@@ -301,3 +301,23 @@ fn a_gradebook_gets_numbers_and_a_total_also_for_shown_and_unfinished_work() {
     assert!(summary.starts_with("4 codes, 3 valid, 1 unfinished, 1 missing"), "{summary}");
     assert!(status == 0 && summary.contains("1 chose Show me how"), "{summary}");
 }
+
+#[test]
+fn no_student_vanishes_in_an_untidy_table() {
+    let [alpha, beta] = ["0012301", "0012302"].map(|number| code(LESSON, number, "2"));
+    for table in [
+        format!(
+            "Name;Nummer;Code;Kommentar\nAlpha;0012301;{alpha};{}\nBeta;0012302;{beta};\n",
+            "1, ".repeat(20)
+        ),
+        format!("name,number,code,remark\nAlpha,0012301,{alpha},\"took an hour\nBeta,0012302,{beta},fine\n"),
+        format!(
+            "<table><tr><td>Alpha</td>\n<td height=\"17\">0012301</td>\n<td>{alpha}</td></tr><tr><td>Beta<td>0012302<td>{beta}"
+        ),
+    ] {
+        let (status, grades, summary) = check_with(&["--grades"], &table);
+        let students: Vec<&str> = grades.iter().filter_map(|line| line.split([',', ';']).next()).collect();
+        assert_eq!(students, [r#""=""0012301""""#, r#""=""0012302""""#], "{table}");
+        assert!(status == 0 && summary.starts_with("2 codes, 2 valid\n"), "{summary}");
+    }
+}

@@ -121,7 +121,7 @@ test("lecturers choose an Excel workbook, and download the points of each studen
   assert.deepEqual(await axeFindings(page), []);
   const download = page.getByRole("link", { name: "Download as CSV" });
   const csv = await download.evaluate(({ href }) => fetch(href).then((response) => response.text()));
-  assert.match(csv, /\r\n"=""04711""",1,0,1,""\r\n/, "points are numbers, and students keep their zeros");
+  assert.match(csv, /\r\n"=""04711""",1,0,1,\r\n/, "points are numbers, and students keep their zeros");
   // With an empty text field, the button is for the file.
   await page.getByRole("button", { name: "Check" }).click();
   await page.getByRole("status").filter({ hasText: "a.xlsx: 2 codes, 2 valid" }).waitFor();

@@ -1,9 +1,13 @@
 //! The completion codes of a class, in a table as a spreadsheet saves it.
 
+mod html;
 mod points;
 mod read;
+mod students;
 mod summary;
 mod table;
+
+use std::collections::BTreeMap;
 
 use catch::Level;
 
@@ -15,6 +19,8 @@ use table::ClassTable;
 const VALID: &str = "valid";
 const UNFINISHED: &str = "unfinished";
 const MISSING: &str = "missing";
+/// The most rows that the column *same* names.
+const MAX_SAME: usize = 50;
 
 /// A code, or a student without one.
 struct ClassRow {
@@ -89,14 +95,23 @@ impl Class {
 
     /// The grades in the format of the table that was read.
     pub fn grade_lines(&self) -> impl Iterator<Item = String> {
-        self.grades().into_iter().map(|cells| self.table.line(&cells))
+        self.grade_lines_with(self.table.separator)
+    }
+
+    /// The grades with this separator. A student's number that a spreadsheet would change is written as `="0042"`.
+    pub fn grade_lines_with(&self, separator: char) -> impl Iterator<Item = String> {
+        self.grades().into_iter().map(move |cells| {
+            let others = cells[1..].iter().map(|cell| table::as_text(cell));
+            table::line([table::as_student(&cells[0])].into_iter().chain(others), separator)
+        })
     }
 
     /// The results, with the names of the columns first.
     pub fn results(&self) -> impl Iterator<Item = [String; 9]> {
+        let by_content = students::rows_by_content(&self.rows);
         [Class::COLUMNS.map(str::to_owned)]
             .into_iter()
-            .chain(self.rows.iter().map(|row| row.results(&self.rows)))
+            .chain(self.rows.iter().map(move |row| row.results(&by_content)))
     }
 
     /// The results in the format of the table that was read.
@@ -138,16 +153,6 @@ impl ClassRow {
         self.code.as_ref().ok().filter(|_| self.fit == NumberMatch::Yes).map(|code| &code.number)
     }
 
-    /// Whether another row has the same student, perhaps in another spelling.
-    fn is_of_student(&self, other: &ClassRow) -> bool {
-        match (self.number(), other.number()) {
-            (Some(one), Some(other)) => one == other,
-            (Some(number), None) => number.is_in(&other.student),
-            (None, Some(number)) => number.is_in(&self.student),
-            (None, None) => self.student == other.student,
-        }
-    }
-
     fn is_valid(&self) -> bool {
         self.result() == VALID
     }
@@ -174,7 +179,7 @@ impl ClassRow {
     }
 
     /// Its cells in the table of results.
-    fn results(&self, all: &[ClassRow]) -> [String; 9] {
+    fn results(&self, by_content: &BTreeMap<String, Vec<usize>>) -> [String; 9] {
         let (number, lesson) = self
             .code
             .as_ref()
@@ -183,9 +188,10 @@ impl ClassRow {
         let count = |count: fn(&Checked) -> usize| {
             checked.map_or_else(|_| String::new(), |checked| count(checked).to_string())
         };
-        let same = all.iter().filter(|other| other.row_number != self.row_number && self.is_like(other));
-        let mut same: Vec<String> = same.map(|row| row.row_number.to_string()).collect();
-        same.dedup();
+        let same = self.code.iter().flat_map(|code| &by_content[&code.content()]);
+        let mut same = same.filter(|number| **number != self.row_number).map(usize::to_string);
+        let mut named: Vec<String> = same.by_ref().take(MAX_SAME).collect();
+        named.extend(same.next().map(|_| "and more".to_owned()));
         [
             self.row_number.to_string(),
             self.student.clone(),
@@ -195,12 +201,8 @@ impl ClassRow {
             count(Checked::questions),
             count(Checked::right),
             checked.map_or(Vec::new(), feedback).join(" | "),
-            same.join(" "),
+            named.join(" "),
         ]
-    }
-
-    fn is_like(&self, other: &ClassRow) -> bool {
-        matches!((&self.code, &other.code), (Ok(one), Ok(other)) if one == other || one.has_actions_of(other))
     }
 }
 

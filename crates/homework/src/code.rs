@@ -141,9 +141,21 @@ impl Code {
     /// Whether two students did the same at the same moments, or handed in the same scenarios.
     #[must_use]
     pub fn has_actions_of(&self, other: &Code) -> bool {
-        // Right answers to an exercise are often the same few lines.
-        let has_text = (self.lesson == CATCH || self.task() == Some("all")) && self.lesson == other.lesson;
-        !self.actions.is_empty() && self.actions == other.actions || has_text && self.answers == other.answers
+        (!self.actions.is_empty() || self.has_text()) && self.content() == other.content()
+    }
+
+    /// What a copy has in common with this code: the actions, the text, or else everything.
+    pub(crate) fn content(&self) -> String {
+        match (&self.actions[..], self.has_text()) {
+            ([], true) => format!("{} {:?}", self.lesson, self.answers),
+            ([], false) => self.to_string(),
+            (actions, _) => format!("{actions:?}"),
+        }
+    }
+
+    /// Whether it has a long text of the student. Right answers to an exercise are often the same few lines.
+    fn has_text(&self) -> bool {
+        self.lesson == CATCH || self.task() == Some("all")
     }
 
     pub(crate) fn is_for(&self, variant: &Variant) -> bool {

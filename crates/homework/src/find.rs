@@ -3,6 +3,8 @@
 use crate::code::with_checksum;
 use crate::{Code, Problem};
 
+const CHECKSUM_DIGITS: usize = 8;
+
 /// All completion codes in a text, in their order: joined with `+`, in a sentence, or broken by an e-mail.
 ///
 /// The checksum tells where a code ends. So invisible characters and the `>` of a quoted e-mail do no harm, and other
@@ -58,10 +60,19 @@ fn is_start(text: &[u8]) -> bool {
 
 /// The code at the start of a text, and where it ends.
 fn read(text: &[u8]) -> (Result<Code, Problem>, usize) {
-    let mut code = String::new();
-    for (at, byte) in text.iter().enumerate() {
-        if byte.is_ascii_alphanumeric() || b"-_.".contains(byte) {
-            code.push(char::from(*byte));
+    /// Each part that looks like a checksum costs a pass over the code. Far fewer do in a real one.
+    const MAX_CHECKSUMS: usize = 32;
+    let (mut code, mut part, mut tries) = (String::new(), 0, 0);
+    for (at, byte) in
+        text.iter().enumerate().filter(|(_, byte)| byte.is_ascii_alphanumeric() || b"-_.".contains(byte))
+    {
+        code.push(char::from(*byte));
+        part = if *byte == b'.' { code.len() } else { part };
+        if code.len() - part == CHECKSUM_DIGITS
+            && code[part..].bytes().all(|byte| byte.is_ascii_hexdigit())
+            && tries < MAX_CHECKSUMS
+        {
+            tries += 1;
             if let Some(code) = restore_case(&code) {
                 return (code.parse(), at + 1);
             }
@@ -72,7 +83,7 @@ fn read(text: &[u8]) -> (Result<Code, Problem>, usize) {
 
 /// The code as the page has made it, if the checksum is right with some capitals.
 fn restore_case(code: &str) -> Option<String> {
-    let (code, sum) = code.rsplit_once('.').filter(|(_, sum)| sum.len() == 8)?;
+    let (code, sum) = code.rsplit_once('.')?;
     let numbers: [fn(&str) -> String; 3] = [str::to_owned, str::to_ascii_lowercase, str::to_ascii_uppercase];
     let others = numbers.into_iter().map(|number| with_capitals(code, number));
     let mut all = [code.to_owned()].into_iter().chain(others).map(with_checksum);

@@ -57,29 +57,51 @@ impl Number {
     }
 
     pub(crate) fn fit(&self, cell: &str) -> NumberMatch {
-        let (own, own_value) = (normalized(&self.0), value(&self.0));
-        // But `12 345` is one number.
-        let is_end = |c: char| (c.is_whitespace() || "()<>[],;".contains(c)) && value(cell).is_none();
-        let is_own = |word: &str| {
-            !word.is_empty() && normalized(word) == own || Number::of_name(word).as_ref() == Some(self)
-        };
-        let mut best = NumberMatch::No;
-        for word in [cell].into_iter().chain(cell.split(is_end)) {
-            let local = word.split('@').next().unwrap_or_default();
-            let fit = match (&own_value, value(word)) {
-                _ if [word, local].into_iter().any(is_own) => NumberMatch::Yes,
-                (Some((own, _)), Some((shown, _))) if *own == shown => NumberMatch::Yes,
-                (Some((own, _)), Some((shown, exact_digits)))
-                    if own.len() == shown.len() && own.starts_with(&shown[..exact_digits]) =>
-                {
-                    NumberMatch::Rounded
-                }
-                _ => NumberMatch::No,
-            };
-            best = best.max(fit);
+        let own = self.spellings();
+        if spellings_in(cell).iter().any(|spelling| own.contains(spelling)) {
+            return NumberMatch::Yes;
         }
-        best
+        let is_rounded = value(&self.0).is_some_and(|(own, _)| {
+            let mut shown = words(cell).filter_map(value);
+            shown.any(|(shown, exact)| own.len() == shown.len() && own.starts_with(&shown[..exact]))
+        });
+        if is_rounded { NumberMatch::Rounded } else { NumberMatch::No }
     }
+
+    /// A cell has this number if it has one of these.
+    pub(crate) fn spellings(&self) -> Vec<Spelling> {
+        let all = [Spelling::Normalized(normalized(&self.0)), Spelling::Name(self.0.clone())];
+        all.into_iter().chain(value(&self.0).map(|(digits, _)| Spelling::Value(digits))).collect()
+    }
+}
+
+/// A form in which a number and a word of a cell are compared.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Spelling {
+    Normalized(String),
+    Name(String),
+    Value(String),
+}
+
+/// All spellings of the words of a cell.
+pub(crate) fn spellings_in(cell: &str) -> Vec<Spelling> {
+    let mut all = Vec::new();
+    for word in words(cell) {
+        for name in [word, word.split('@').next().unwrap_or_default()] {
+            all.extend((!name.is_empty()).then(|| Spelling::Normalized(normalized(name))));
+            all.extend(Number::of_name(name).map(|number| Spelling::Name(number.0)));
+        }
+        all.extend(value(word).map(|(digits, _)| Spelling::Value(digits)));
+    }
+    all
+}
+
+/// A cell as a whole, and its words. But `12 345` is one number.
+fn words(cell: &str) -> impl Iterator<Item = &str> {
+    let has_words = value(cell).is_none();
+    [cell]
+        .into_iter()
+        .chain(cell.split(move |c: char| has_words && (c.is_whitespace() || "()<>[],;".contains(c))))
 }
 
 /// Whether a cell seems to have the number of a student, and not a name or the title of a column.

@@ -1,12 +1,22 @@
 //! Reads the cells of an Excel workbook (`.xlsx`): a zip archive with an XML file for each sheet.
 
-use miniz_oxide::inflate::decompress_to_vec_with_limit;
+use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
-/// The largest file in a workbook that is read: much more than the list of a class, and no danger for the memory.
-const MAX_FILE_BYTES: usize = 100_000_000;
-/// The limits of Excel. Cells further to the right than a class needs are read, too, but without the empty ones before.
-const MAX_ROWS: usize = 1_048_576;
+/// The largest table that is read, and the most that the sheets of a workbook may have together.
+const MAX_BYTES: usize = 50_000_000;
+/// The most cells and rows of a table together, because an empty one needs far more memory than its byte.
+const MAX_CELLS: usize = 5_000_000;
+const TOO_LARGE: &str =
+    "it is too large: a table can have 50 MB and 5 million cells. Keep only the students and their codes";
+/// How many times larger than a workbook its sheets can be. Those of Excel are about ten times larger.
+const MAX_PACKING: usize = 200;
+/// How many times larger than the sheets their table can be. Many cells can name one long text.
+const MAX_GROWTH: usize = 20;
+const TOO_REPETITIVE: &str = "the workbook repeats its texts too often. Save it as CSV";
+/// Cells further to the right are read, too, but without the empty ones before.
 const MAX_COLUMNS: usize = 200;
+/// The most empty rows in a row that keep their place. They only matter for the numbers of the rows in the results.
+const MAX_GAP: usize = 100;
 
 /// The table in a file, as text: a workbook becomes CSV, and any other file stays as it is.
 ///
@@ -17,7 +27,8 @@ pub fn table_of(file: Vec<u8>) -> Result<Vec<u8>, &'static str> {
     // The first file in such an archive is its media type, not compressed.
     let is_open_document =
         file.get(30..).is_some_and(|rest| rest.starts_with(b"mimetypeapplication/vnd.oasis"));
-    match file[..] {
+    let table = match file[..] {
+        _ if MAX_BYTES < file.len() => Err(TOO_LARGE),
         [b'P', b'K', 3, 4, ..] if is_open_document => {
             Err("it is an OpenDocument file (.ods). Save it as .xlsx or CSV")
         }
@@ -26,12 +37,15 @@ pub fn table_of(file: Vec<u8>) -> Result<Vec<u8>, &'static str> {
             "it is an old workbook (.xls), or has a password. Save it as .xlsx or CSV, without a password",
         ),
         _ => Ok(file),
-    }
+    }?;
+    let cells = table.iter().filter(|byte| b",;\t\n\r<".contains(byte)).count();
+    if MAX_CELLS < cells { Err(TOO_LARGE) } else { Ok(table) }
 }
 
 /// The cells of all sheets as CSV.
 fn table(file: &[u8]) -> Result<String, &'static str> {
-    let parts = parts(file).ok_or("the workbook is damaged. Save it again, as .xlsx or CSV")?;
+    let parts = unpack(file)?;
+    let limit = MAX_BYTES.min(MAX_GROWTH.saturating_mul(parts.iter().map(|(_, xml)| xml.len()).sum()));
     let shared: Vec<String> = match parts.iter().find(|(name, _)| name.ends_with("sharedStrings.xml")) {
         Some((_, xml)) => elements(xml, "si").map(|(_, text)| cell_text(text)).collect(),
         None => Vec::new(),
@@ -43,23 +57,27 @@ fn table(file: &[u8]) -> Result<String, &'static str> {
     }
     let mut table = String::new();
     for sheet in sheets {
-        let mut length = 0;
+        let mut previous: usize = 0;
         for (head, row) in elements(sheet, "row") {
             // Empty rows are left out, but the results name the row.
-            let number = attribute(head, "r").and_then(|number| number.parse().ok()).unwrap_or(length + 1);
-            while length + 1 < number && length < MAX_ROWS {
-                table.push('\n');
-                length += 1;
-            }
-            table += &line(row, &shared);
-            length += 1;
+            let number = attribute(head, "r")
+                .and_then(|number| number.parse().ok())
+                .unwrap_or(previous.saturating_add(1));
+            table += &"\n".repeat(number.saturating_sub(previous).saturating_sub(1).min(MAX_GAP));
+            let room = limit.checked_sub(table.len());
+            table += &room.and_then(|room| line(row, &shared, room)).ok_or(if limit == MAX_BYTES {
+                TOO_LARGE
+            } else {
+                TOO_REPETITIVE
+            })?;
+            previous = number;
         }
     }
     Ok(table)
 }
 
-/// A row as CSV.
-fn line(row: &str, shared: &[String]) -> String {
+/// A row as CSV. `None` if its texts have more bytes than there is room for.
+fn line(row: &str, shared: &[String], mut room: usize) -> Option<String> {
     let mut cells: Vec<String> = Vec::new();
     for (head, content) in elements(row, "c") {
         let letters = attribute(head, "r").unwrap_or_default().bytes().take_while(u8::is_ascii_uppercase);
@@ -77,9 +95,10 @@ fn line(row: &str, shared: &[String]) -> String {
             Some("inlineStr") => cell_text(content),
             _ => value(),
         });
+        room = room.checked_sub(cells.last()?.len())?;
     }
     let cells: Vec<String> = cells.iter().map(|cell| format!("\"{}\"", cell.replace('"', "\"\""))).collect();
-    cells.join(",") + "\n"
+    Some(cells.join(",") + "\n")
 }
 
 /// The text in a cell, without the pronunciation of Japanese words after it.
@@ -116,7 +135,8 @@ fn attribute<'a>(head: &'a str, name: &str) -> Option<&'a str> {
     value.split('"').next()
 }
 
-fn unescaped(text: &str) -> String {
+/// A text of XML or HTML without its entities. One that is unknown stays.
+pub(crate) fn unescaped(text: &str) -> String {
     let mut parts = text.split('&');
     let mut plain = parts.next().unwrap_or_default().to_owned();
     for part in parts {
@@ -125,21 +145,49 @@ fn unescaped(text: &str) -> String {
             Some(digits) => u32::from_str_radix(digits, 16).ok(),
             None => name.strip_prefix('#').and_then(|digits| digits.parse().ok()),
         };
-        plain.extend(match name {
+        let character = match name {
             "amp" => Some('&'),
             "lt" => Some('<'),
             "gt" => Some('>'),
             "quot" => Some('"'),
             "apos" => Some('\''),
+            "nbsp" => Some(' '),
             _ => code.and_then(char::from_u32),
-        });
-        plain += after;
+        };
+        plain.push(character.unwrap_or('&'));
+        plain += if character.is_some() { after } else { part };
     }
     plain
 }
 
-/// The names and texts of the XML files with cells. None if the archive is damaged.
-fn parts(file: &[u8]) -> Option<Vec<(String, String)>> {
+/// The names and texts of the XML files with cells.
+fn unpack(file: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
+    const DAMAGED: &str = "the workbook is damaged. Save it again, as .xlsx or CSV";
+    let mut room = MAX_BYTES.min(MAX_PACKING.saturating_mul(file.len()));
+    let too_much = if room == MAX_BYTES { TOO_LARGE } else { TOO_REPETITIVE };
+    let mut unpacked = Vec::new();
+    for Part { name, is_stored, data } in parts(file).ok_or(DAMAGED)? {
+        let bytes = if is_stored { Ok(data.to_vec()) } else { decompress_to_vec_with_limit(data, room) };
+        let bytes = bytes
+            .map_err(|error| if error.status == TINFLStatus::HasMoreOutput { too_much } else { DAMAGED })?;
+        // Several names can lead to the same data.
+        room = room.checked_sub(bytes.len().max(data.len())).ok_or(too_much)?;
+        // Some programs write a prefix before each name.
+        unpacked.push((name, String::from_utf8_lossy(&bytes).replace("<x:", "<").replace("</x:", "</")));
+    }
+    Ok(unpacked)
+}
+
+/// A file in the archive.
+struct Part<'a> {
+    name: String,
+    /// Whether it isn't compressed.
+    is_stored: bool,
+    data: &'a [u8],
+}
+
+/// The XML files with cells. None if the archive is damaged.
+fn parts(file: &[u8]) -> Option<Vec<Part<'_>>> {
     // In wasm, a larger number is outside of any file, too.
     let number = |at: usize, bytes: usize| {
         let bytes = file.get(at..at.checked_add(bytes)?)?;
@@ -176,14 +224,8 @@ fn parts(file: &[u8]) -> Option<Vec<(String, String)>> {
             });
             let (size, start) = (size?, start?);
             let data = start + 30 + number(start + 26, 2)? + number(start + 28, 2)?;
-            let data = file.get(data..data + size)?;
-            let bytes = match number(at + 10, 2)? {
-                0 => data.to_vec(),
-                _ => decompress_to_vec_with_limit(data, MAX_FILE_BYTES).ok()?,
-            };
-            // Some programs write a prefix before each name.
-            let text = String::from_utf8_lossy(&bytes).replace("<x:", "<").replace("</x:", "</");
-            parts.push((name, text));
+            let data = file.get(data..data.checked_add(size)?)?;
+            parts.push(Part { name, is_stored: number(at + 10, 2)? == 0, data });
         }
         at = next + comment?;
     }
@@ -231,6 +273,17 @@ mod tests {
                 let _ = table_of([&file[..at], &[byte], &file[at + 1..]].concat());
             }
         }
+    }
+
+    #[test]
+    fn a_shared_text_is_copied_only_as_far_as_there_is_room() {
+        let (row, shared) = ("<c t=\"s\"><v>0</v></c>".repeat(3), ["a".repeat(10)]);
+        assert_eq!([29, 30].map(|room| super::line(&row, &shared, room).is_some()), [false, true]);
+    }
+
+    #[test]
+    fn a_table_with_too_many_cells_is_refused_with_the_limit() {
+        assert!(table_of(vec![b','; 5_000_001]).is_err_and(|why| why.contains("5 million cells")));
     }
 
     #[test]

@@ -13,7 +13,7 @@ pub(crate) struct HomeworkCode {
     pub(crate) written_code: fn(&str, &str, &str) -> Option<String>,
 }
 
-type CheckCodes = fn(Vec<u8>, &str, &[u8]) -> Result<String, String>;
+type CheckCodes = fn(Vec<u8>, &str, &[u8], char) -> Result<String, String>;
 
 entry! {
     pub(crate) fn functions() -> &'static HomeworkCode, in homework {
@@ -21,12 +21,13 @@ entry! {
     }
 }
 
-fn check_codes(file: Vec<u8>, past: &str, passes: &[u8]) -> Result<String, String> {
+fn check_codes(file: Vec<u8>, past: &str, passes: &[u8], separator: char) -> Result<String, String> {
     let mut class = Class::check_with(&homework::table_of(file)?, Past::new(past));
     class.take_results(passes.iter().map(|passes| *passes != 0));
     let to_run: Vec<Vec<String>> = class.to_run().map(|(task, text)| vec![task.to_owned(), text]).collect();
     let results: Vec<Vec<String>> = class.results().map(Vec::from).collect();
-    Ok(serde_json::to_string(&(class.summary(), class.grades(), results, to_run)).unwrap_or_default())
+    let lines: Vec<String> = class.grade_lines_with(separator).collect();
+    Ok(serde_json::to_string(&(class.summary(), class.grades(), results, to_run, lines)).unwrap_or_default())
 }
 
 fn review(text: &str) -> String {

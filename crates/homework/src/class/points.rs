@@ -2,6 +2,7 @@
 
 use lessons::LESSONS;
 
+use super::students::students;
 use super::{ClassRow, MISSING, UNFINISHED};
 use crate::{Checked, Problem, Task};
 
@@ -58,18 +59,6 @@ fn lessons(rows: &[ClassRow]) -> Vec<&str> {
         }
     }
     lessons
-}
-
-/// The rows of each student.
-fn students(rows: &[ClassRow]) -> Vec<Vec<&ClassRow>> {
-    let mut students: Vec<Vec<&ClassRow>> = Vec::new();
-    for row in rows {
-        match students.iter_mut().find(|student| student.iter().any(|other| row.is_of_student(other))) {
-            Some(student) => student.push(row),
-            None => students.push(vec![row]),
-        }
-    }
-    students
 }
 
 /// What counts for a student in a lesson: the first valid code, or else the last unfinished one. Or why there is none.

@@ -1,8 +1,13 @@
 //! Finds the students and their codes in a table.
 
+use std::collections::BTreeSet;
+
 use super::ClassRow;
 use crate::number::{NumberMatch, is_number};
 use crate::{Code, Past, Problem, check_with, codes_in, find};
+
+/// The student is in one of this many columns. Codes can be anywhere.
+const MAX_COLUMNS: usize = 200;
 
 /// What a row of the table has.
 struct RowContent<'a> {
@@ -16,10 +21,12 @@ struct RowContent<'a> {
 pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<ClassRow> {
     let found: Vec<RowContent<'_>> =
         (1..).zip(table).map(|(row_number, cells)| RowContent::read(row_number, cells)).collect();
-    let columns = table.iter().map(Vec::len).max().unwrap_or(0);
     // Forms add columns such as the time, and lists have a running number.
-    let fits = |column: &usize| found.iter().filter(|row| row.fits(*column)).count();
-    let column = (0..columns).rev().max_by_key(fits).filter(|column| 0 < fits(column));
+    let mut fits = [0; MAX_COLUMNS];
+    for row in &found {
+        (0..row.cells.len()).filter(|column| row.fits(*column)).for_each(|column| fits[column] += 1);
+    }
+    let column = (0..MAX_COLUMNS).rev().max_by_key(|column| fits[*column]).filter(|column| 0 < fits[*column]);
     let mut numbers = found.iter().flat_map(|row| &row.codes).flatten().map(|code| &code.number);
     let first = numbers.next();
     // Without the numbers of the students, no code can belong to another one.
@@ -62,12 +69,8 @@ pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<ClassRow> {
 impl<'a> RowContent<'a> {
     fn read(row_number: usize, cells: &'a [String]) -> RowContent<'a> {
         // Platforms split long texts into several cells.
-        let mut codes = Vec::new();
-        for code in codes_in(&cells.join(" ")) {
-            if !codes.contains(&code) {
-                codes.push(code);
-            }
-        }
+        let (mut codes, mut seen) = (codes_in(&cells.join(" ")), BTreeSet::new());
+        codes.retain(|code| seen.insert(format!("{code:?}")));
         let fits = |cell: &str| codes.iter().flatten().any(|code| code.number.is_in(cell));
         // The number can be in the same cell as the code.
         let cell = |cell: &'a String| match find::start(cell.as_bytes()) {
@@ -75,7 +78,7 @@ impl<'a> RowContent<'a> {
             // Spreadsheets keep zeros in `="0042"`.
             None => cell.strip_prefix("=\"").and_then(|text| text.strip_suffix('"')).unwrap_or(cell),
         };
-        RowContent { row_number, cells: cells.iter().map(cell).collect(), codes }
+        RowContent { row_number, cells: cells.iter().take(MAX_COLUMNS).map(cell).collect(), codes }
     }
 
     /// Whether a column has the number of a code.

@@ -8,14 +8,15 @@ use raft::Flaw;
 use scenario::{QuizAnswer, flaw_does};
 
 use super::ClassRow;
+use super::students::students;
 use crate::{Checked, Reply, Task, own_name};
 
 /// How many codes are valid, and how many students chose each wrong answer.
 pub(super) fn of(rows: &[ClassRow]) -> String {
     let valid = rows.iter().filter(|row| row.is_valid()).count();
-    let (missing, codes): (Vec<&ClassRow>, Vec<&ClassRow>) = rows.iter().partition(|row| row.is_missing());
+    let codes: Vec<&ClassRow> = rows.iter().filter(|row| !row.is_missing()).collect();
     // A form can have several rows for a student.
-    let missing = missing.iter().filter(|row| !codes.iter().any(|code| code.is_of_student(row))).count();
+    let missing = students(rows).iter().filter(|student| student.iter().all(|row| row.is_missing())).count();
     let unfinished = codes.iter().filter(|row| row.counted().is_some()).count() - valid;
     let also = |count, what| if count == 0 { String::new() } else { format!(", {count} {what}") };
     let mut lines = vec![format!(

@@ -1,34 +1,69 @@
 //! Tables as spreadsheets save them.
 
+use std::collections::BTreeMap;
+
+use super::html;
+use crate::find;
+
 /// A table with its rows, including empty ones.
 pub(super) struct ClassTable {
     pub(super) rows: Vec<Vec<String>>,
-    separator: char,
+    pub(super) separator: char,
 }
 
 impl ClassTable {
-    /// Reads a table in UTF-8, UTF-16 or Latin-1, with commas, semicolons or tabs.
+    /// Reads a table in UTF-8, UTF-16 or Latin-1: with commas, semicolons or tabs, or as HTML.
     pub(super) fn read(bytes: &[u8]) -> ClassTable {
-        let text = decoded(bytes);
-        let outside_quotes = || text.split('"').step_by(2);
-        let count =
-            |separator: &char| outside_quotes().map(|text| text.matches(*separator).count()).sum::<usize>();
-        let separator = [',', ';', '\t'].into_iter().max_by_key(count).unwrap_or(',');
-        ClassTable { rows: rows(&text, separator), separator }
+        let text = decoded(bytes).replace("\r\n", "\n").replace('\r', "\n");
+        if let Some(rows) = html::rows(&text) {
+            return ClassTable { rows, separator: ',' };
+        }
+        let tables = [',', ';', '\t'].into_iter().map(|separator| {
+            let table = ClassTable { rows: rows(text.trim_end_matches(['\n', ' ']), separator), separator };
+            (table.evidence(), table)
+        });
+        tables.max_by_key(|(evidence, _)| *evidence).expect("there are separators").1
+    }
+
+    /// What speaks for its separator, the strongest first: the rows that it divides, those of the usual width, the codes
+    /// that begin a cell, and all cells. So one remark with many commas counts only once.
+    fn evidence(&self) -> [usize; 4] {
+        let mut widths = BTreeMap::new();
+        for row in self.rows.iter().filter(|row| 1 < row.len()) {
+            *widths.entry(row.len()).or_insert(0) += 1;
+        }
+        let cells = || self.rows.iter().flatten();
+        let codes = cells().filter(|cell| find::start(cell.as_bytes()) == Some(0)).count();
+        [widths.values().sum(), widths.into_values().max().unwrap_or(0), codes, cells().count()]
     }
 
     /// A row in the same format.
     pub(super) fn line(&self, cells: &[String]) -> String {
-        let cell = |cell: &String| {
-            // Otherwise, a student could send a formula.
-            let is_formula = cell.starts_with(['=', '+', '-', '@']);
-            let cell =
-                format!("{}{}", if is_formula { "'" } else { "" }, cell.replace(char::is_control, " "));
-            let is_plain = !cell.contains(['"', self.separator]);
-            if is_plain { cell } else { format!("\"{}\"", cell.replace('"', "\"\"")) }
-        };
-        cells.iter().map(cell).collect::<Vec<_>>().join(&self.separator.to_string())
+        line(cells.iter().map(|cell| as_text(cell)), self.separator)
     }
+}
+
+/// A row of a table. It is the only rule for writing one, on the page and in the terminal.
+pub(super) fn line(cells: impl Iterator<Item = String>, separator: char) -> String {
+    let quoted = |cell: String| {
+        if cell.contains(['"', separator]) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell }
+    };
+    cells.map(quoted).collect::<Vec<_>>().join(&separator.to_string())
+}
+
+/// A cell in one line, which no spreadsheet runs as a formula. Otherwise, a student could send one.
+pub(super) fn as_text(cell: &str) -> String {
+    let cell = cell.replace(char::is_control, " ");
+    if cell.trim_start().starts_with(['=', '+', '-', '@']) { format!("'{cell}") } else { cell }
+}
+
+/// The cell for a student. A spreadsheet would drop the zeros of `0042`, round a long number, and take `12-3` for a date.
+pub(super) fn as_student(cell: &str) -> String {
+    /// The most digits that spreadsheets show without an exponent.
+    const SHOWN_DIGITS: usize = 11;
+    let is_numeric = cell.bytes().all(|byte| byte.is_ascii_digit() || b"/-".contains(&byte));
+    let would_change = cell.starts_with('0') || SHOWN_DIGITS < cell.len() || cell.contains(['/', '-']);
+    if is_numeric && would_change { format!("=\"{cell}\"") } else { as_text(cell) }
 }
 
 fn decoded(bytes: &[u8]) -> String {
@@ -39,32 +74,44 @@ fn decoded(bytes: &[u8]) -> String {
     })
 }
 
-fn rows(text: &str, separator: char) -> Vec<Vec<String>> {
-    let (mut rows, mut row, mut cell, mut is_quoted) = (Vec::new(), Vec::new(), String::new(), false);
-    let text = text.replace("\r\n", "\n").replace('\r', "\n");
-    let mut chars = text.trim_end().chars().peekable();
-    while let Some(c) = chars.next() {
-        match c {
-            '"' if is_quoted && chars.next_if_eq(&'"').is_some() => cell.push('"'),
-            '"' if is_quoted || cell.trim().is_empty() => is_quoted = !is_quoted,
-            c if is_quoted => cell.push(c),
-            c if c == separator || c == '\n' => {
-                row.push(std::mem::take(&mut cell).trim().to_owned());
-                if c == '\n' {
-                    rows.push(std::mem::take(&mut row));
-                }
-            }
-            c => cell.push(c),
+fn rows(mut text: &str, separator: char) -> Vec<Vec<String>> {
+    let (mut rows, mut row) = (Vec::new(), Vec::new());
+    loop {
+        let (cell, rest) = quoted_cell(text, separator).unwrap_or_else(|| {
+            let (cell, rest) = text.split_at(text.find([separator, '\n']).unwrap_or(text.len()));
+            (cell.to_owned(), rest)
+        });
+        row.push(cell.trim().to_owned());
+        if !rest.starts_with(separator) {
+            rows.push(std::mem::take(&mut row));
         }
+        let Some(rest) = rest.get(1..) else { return rows };
+        text = rest;
     }
-    row.push(cell.trim().to_owned());
-    rows.push(row);
-    rows
+}
+
+/// The content of the quoted cell at the start of a text, and what follows it. A quote that isn't closed at the end of a
+/// cell is an ordinary character, because otherwise it would swallow the next students.
+fn quoted_cell(text: &str, separator: char) -> Option<(String, &str)> {
+    let inside = text.trim_start_matches(' ').strip_prefix('"')?;
+    let mut end = inside.find('"')?;
+    while inside[end + 1..].starts_with('"') {
+        end += 2 + inside[end + 2..].find('"')?;
+    }
+    let rest = inside[end + 1..].trim_start_matches(' ');
+    (rest.is_empty() || rest.starts_with([separator, '\n']))
+        .then(|| (inside[..end].replace("\"\"", "\""), rest))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::ClassTable;
+    use raft::Dice;
+
+    use super::*;
+
+    fn read(text: &str) -> Vec<Vec<String>> {
+        ClassTable::read(text.as_bytes()).rows
+    }
 
     #[test]
     fn tables_are_read_as_spreadsheets_save_them() {
@@ -83,9 +130,49 @@ mod tests {
     }
 
     #[test]
+    fn a_remark_with_many_commas_does_not_choose_the_separator() {
+        let remark = "1, 2, 3, 4, 5, 6, 7";
+        assert_eq!(read(&format!("a;{remark}\nb;")), [["a", remark], ["b", ""]]);
+        assert_eq!(read(&format!("a;raft1.x;{remark}")), [["a", "raft1.x", remark]]);
+    }
+
+    #[test]
+    fn a_quote_that_stays_open_hides_no_row() {
+        assert_eq!(read("a,\"an hour\nb,fine"), [["a", "\"an hour"], ["b", "fine"]]);
+        assert_eq!(
+            read("a,\"an hour\nb,\"x, y\"\nc,\"two"),
+            [["a", "\"an hour"], ["b", "x, y"], ["c", "\"two"]]
+        );
+    }
+
+    #[test]
     fn a_cell_is_quoted_if_necessary_and_never_a_formula() {
         let table = ClassTable::read(b"a;b");
-        let cells = ["a,b", "a;b", "say \"a\"", "=1+1"].map(str::to_owned);
-        assert_eq!(table.line(&cells), "a,b;\"a;b\";\"say \"\"a\"\"\";'=1+1");
+        let cells = ["a,b", "a;b", "say \"a\"", "=1+1", "\t=1"].map(str::to_owned);
+        assert_eq!(table.line(&cells), "a,b;\"a;b\";\"say \"\"a\"\"\";'=1+1;' =1");
+    }
+
+    #[test]
+    fn only_a_number_that_a_spreadsheet_would_change_is_protected() {
+        let written = ["4711", "0042", "12-3", "123456789012", "s0042", "=1", ""].map(as_student);
+        assert_eq!(written, ["4711", "=\"0042\"", "=\"12-3\"", "=\"123456789012\"", "s0042", "'=1", ""]);
+    }
+
+    #[test]
+    fn every_written_table_is_read_back_whatever_its_remarks_are() {
+        for seed in 0..3_000 {
+            let mut dice = Dice::new(seed);
+            let separator = [',', ';', '\t'][dice.below(3) as usize];
+            let mut remark = || -> String {
+                let letters =
+                    (0..dice.below(12)).map(|_| ['a', 'é', ',', ',', ';', '"', ' '][dice.below(7) as usize]);
+                letters.collect::<String>().trim().to_owned()
+            };
+            let table: Vec<Vec<String>> = ["number", "1", "2", "3"]
+                .map(|first| vec![first.to_owned(), "raft1.x".to_owned(), remark()])
+                .into();
+            let lines: Vec<String> = table.iter().map(|row| line(row.iter().cloned(), separator)).collect();
+            assert_eq!(read(&lines.join("\r\n")), table, "seed {seed}");
+        }
     }
 }
