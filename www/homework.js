@@ -1,11 +1,14 @@
 // The page for homework (docs/homework.md). Lecturers choose lessons and get a link; students who open it do one lesson
 // after another. Everything stays in their browser until they hand in the code.
 import { load as loadProgram } from "./files.js";
+import { pack, unpack } from "./write/packed.js";
 
 /** The controls that lead away from the homework. The code of a single lesson isn't handed in. */
 const LOCKED = "-play-lesson -show-library -free-play -copy-code";
 /** Marks the compressed text of an own scenario in a link. No name of a lesson begins with it. */
 const OWN = "~";
+/** As `Scenario::MAX_BYTES`. */
+const LONGEST_SCENARIO = 2 ** 20;
 /** Marks a task of Write Raft, as in its code. */
 const WRITE = "write-";
 /** What the setting `for` takes. */
@@ -26,19 +29,8 @@ const refuse = (id, text) => by(id).replaceChildren(made("span", { className: "e
 const typedIn = (id) => by(id).value.normalize("NFKC").trim();
 const link = (settings) => `${location.href.split("#")[0]}#${new URLSearchParams(settings)}`;
 
-/** Compresses or decompresses bytes. */
-const through = async (bytes, Stream) =>
-  new Uint8Array(await new Response(new Blob([bytes]).stream().pipeThrough(new Stream("deflate-raw"))).arrayBuffer());
-
-async function packed(text) {
-  const bytes = await through(new TextEncoder().encode(text), CompressionStream);
-  return OWN + btoa(String.fromCharCode(...bytes)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-}
-
-async function unpacked(text) {
-  const bytes = Uint8Array.from(atob(text.slice(OWN.length).replaceAll("-", "+").replaceAll("_", "/")), (byte) => byte.charCodeAt(0));
-  return new TextDecoder().decode(await through(bytes, DecompressionStream));
-}
+const packed = async (text) => OWN + (await pack(text));
+const unpacked = (text) => unpack(text.slice(OWN.length), LONGEST_SCENARIO);
 
 /** A playground with a student's variant of a lesson, or of the text of an own scenario. */
 function playgroundFor(number, { name, text }, answers) {
@@ -254,8 +246,16 @@ function ask({ like }) {
   by("number").focus();
 }
 
-/** A lesson of the link: its name, or its text. The text is empty if the link was cut. */
-const unpack = async (lesson) => (lesson.startsWith(OWN) ? { text: await unpacked(lesson).catch(() => "") } : { name: lesson });
+/** A lesson of the link: its name, its text, or what is wrong with it. */
+async function lessonIn(item) {
+  if (!item.startsWith(OWN)) return { name: item };
+  try {
+    return { text: await unpacked(item) };
+  } catch (error) {
+    const isTooLong = error instanceof RangeError;
+    return { problem: isTooLong ? "a scenario in it has more than 1 MB" : "a part is missing" };
+  }
+}
 
 /** The lesson in this tab, until it is done: how many were done before it, and its first answers at its start and now. */
 let open = null;
@@ -276,9 +276,9 @@ async function work(homework, news = "") {
   by("state").textContent = isOver ? `Number ${number}: all lessons are done.` : place + news;
   by("place").replaceChildren();
   if (isOver) return;
-  const lesson = await unpack(lessons[codes.length]);
+  const lesson = await lessonIn(lessons[codes.length]);
   if (open !== mine) return;
-  if (lesson.text === "") return refuse("state", "This link is damaged: a part is missing. Ask for it again.");
+  if (lesson.problem) return refuse("state", `This link is damaged: ${lesson.problem}. Ask for it again.`);
   const playground = playgroundFor(number, lesson, answers);
   playground.addEventListener("answer", ({ detail }) => {
     if (open !== mine) return;
@@ -313,7 +313,7 @@ async function handInEarly(homework) {
   const { codes, answers } = homework.work;
   const next = homework.lessons[codes.length];
   if (!next) return work(homework);
-  const [{ unfinished_code }, { name, text }] = await Promise.all([loadProgram(), unpack(next)]);
+  const [{ unfinished_code }, { name, text }] = await Promise.all([loadProgram(), lessonIn(next)]);
   // An exercise that isn't solved has nothing to hand in.
   const begun = name?.startsWith(WRITE) ? [] : [await unfinished_code(name ?? text, homework.number, answers)];
   if (codes.length + begun.length === 0) return refuse("state", "There is nothing to hand in yet: solve this exercise first.");

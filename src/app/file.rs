@@ -1,6 +1,8 @@
 //! Saving and opening files.
 
+use experiment::SessionError;
 use js_sys::{Array, Uint8Array};
+use player::text::short;
 use player::{FileChunk, IncomingLog};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -90,10 +92,18 @@ fn open_all(files: Option<FileList>, on: &Callback<Command>) {
         [] => {}
         [file] => open(file, on),
         _ => when_done(on, async move {
-            let mut read = Vec::new();
+            let (mut read, mut room) = (Vec::new(), IncomingLog::MAX_BYTES);
+            if (room as f64) < files.iter().map(|file| file.size()).sum() {
+                return refuse(format!("together, the files are {}", too_large()));
+            }
             for file in &files {
-                let Some(part) = read_whole(file).await else { return unreadable() };
-                read.push(part);
+                match read_whole(file, room).await {
+                    Ok(part) => {
+                        room = room.saturating_sub(part.size);
+                        read.push(part);
+                    }
+                    Err(why) => return refuse(why),
+                }
             }
             files::Command::OpenFiles(read).into()
         }),
@@ -133,12 +143,12 @@ fn open(file: &web_sys::File, on: &Callback<Command>) {
         let mut from = 0.0;
         let is_tar = |head: &[u8]| head.ends_with(b"ustar");
         if read(&file, 0.0, 262.0).await.is_some_and(|head| head.starts_with(&GZIP) || is_tar(&head)) {
-            let part = read_whole(&file).await.map(files::Command::OpenChunk);
-            return on.emit(part.map_or_else(unreadable, Command::from));
+            let part = read_whole(&file, IncomingLog::MAX_BYTES).await.map(files::Command::OpenChunk);
+            return on.emit(part.map_or_else(refuse, Command::from));
         }
         loop {
             let Some(bytes) = read(&file, from, PART_BYTES).await else {
-                return on.emit(unreadable());
+                return on.emit(refuse(UNREADABLE.to_owned()));
             };
             let part = FileChunk { name: name.clone(), size: size as u64, from: from as u64, bytes };
             on.emit(Command::Files(files::Command::OpenChunk(part)));
@@ -153,17 +163,28 @@ fn open(file: &web_sys::File, on: &Callback<Command>) {
 /// The magic number of gzip.
 const GZIP: [u8; 2] = [0x1f, 0x8b];
 
-/// A whole file, unpacked.
-async fn read_whole(file: &web_sys::File) -> Option<FileChunk> {
-    let mut bytes = read(file, 0.0, file.size()).await?;
-    if bytes.starts_with(&GZIP) {
-        bytes = pack::gunzip(&bytes, IncomingLog::MAX_BYTES as usize).await?;
+/// A whole file, unpacked, if it has at most this many bytes.
+async fn read_whole(file: &web_sys::File, room: u64) -> Result<FileChunk, String> {
+    let name = short(&file.name());
+    if (room as f64) < file.size() {
+        return Err(format!("with {name}, it is {}", too_large()));
     }
-    Some(FileChunk { name: file.name(), size: bytes.len() as u64, from: 0, bytes })
+    let mut bytes = read(file, 0.0, file.size()).await.ok_or(UNREADABLE)?;
+    if bytes.starts_with(&GZIP) {
+        bytes = pack::gunzip(&bytes, room as usize).await.map_err(|error| match error {
+            SessionError::TooLong => format!("with {name} unpacked, it is {}", too_large()),
+            _ => format!("this browser can't unpack {name}: it is damaged, cut off, or has several parts. Unpack it with gunzip"),
+        })?;
+    }
+    Ok(FileChunk { name: file.name(), size: bytes.len() as u64, from: 0, bytes })
 }
 
-fn unreadable() -> Command {
-    files::Command::OpenFile(Err(UNREADABLE.to_owned())).into()
+fn too_large() -> String {
+    format!("larger than {} MB. Keep the part around the failure", IncomingLog::MAX_BYTES / 1_000_000)
+}
+
+fn refuse(why: String) -> Command {
+    files::Command::OpenFile(Err(why)).into()
 }
 
 async fn read(file: &Blob, from: f64, length: f64) -> Option<Vec<u8>> {

@@ -31,9 +31,9 @@ pub(crate) fn unpack(source: SessionSource, link: SessionLink, on: &Callback<Com
 }
 
 /// The content of a gzip file, up to this size.
-pub(crate) async fn gunzip(bytes: &[u8], max_bytes: usize) -> Option<Vec<u8>> {
-    let unpacker = DecompressionStream::new("gzip").ok()?;
-    pipe(bytes, &unpacker, max_bytes).await.ok()
+pub(crate) async fn gunzip(bytes: &[u8], max_bytes: usize) -> Result<Vec<u8>, SessionError> {
+    let unpacker = DecompressionStream::new("gzip").map_err(|_| SessionError::Damaged)?;
+    pipe(bytes, &unpacker, max_bytes).await
 }
 
 const FORMAT: &str = "deflate-raw";

@@ -139,3 +139,19 @@ for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 
     await close();
   });
 }
+
+test("a gzip file that is cut off is named, and isn't taken for a folder", async () => {
+  const { page, close } = await open("cluster/", { firstVisit: true });
+  const [first, second] = filesOf("etcd-json-quorum-lost");
+  await bring(page, [{ name: "cut.gz", buffer: gzipSync(first.buffer).subarray(0, 500) }, second]);
+  await page.getByText("can't unpack cut.gz").first().waitFor();
+  await close();
+});
+
+test("several logs that are too large together are refused before they are read", async () => {
+  const { page, close } = await open("cluster/", { firstVisit: true });
+  await page.evaluate(() => Object.defineProperty(Blob.prototype, "size", { get: () => 300e6 }));
+  await bring(page, filesOf("etcd-json-quorum-lost"));
+  await page.getByText("together, the files are larger than 500 MB").first().waitFor();
+  await close();
+});

@@ -223,6 +223,13 @@ test("a cut link is reported", async () => {
   await close();
 });
 
+test("a link that inflates beyond the limit of a scenario is refused", async () => {
+  const { page, close } = await newPage(browser);
+  await page.goto(`${site.url}homework.html#do=~${deflateRawSync("#".repeat(20e6)).toString("base64url")}&number=4711`);
+  await page.getByText("a scenario in it has more than 1 MB").waitFor();
+  await close();
+});
+
 test("a remote gets through the plan for a lecture, and a reload comes back to the same view", async () => {
   const teaching = await readFile(new URL("../../docs/teaching.md", import.meta.url), "utf8");
   const [plan] = teaching.match(/homework\.html#\S+/);
