@@ -416,3 +416,32 @@ fn an_experiment_starts_from_the_end_of_the_file() {
     assert_eq!((status, stdout.as_str()), (1, ""));
     assert_eq!(stderr, "-:2: there is no S7 in this cluster\n");
 }
+
+#[test]
+fn a_new_cluster_reports_a_loss_exactly_if_the_checks_find_one() {
+    for before_backup in ["", "request set x 2\nuntil all value x 2"] {
+        for after_backup in
+            ["", "request set x 3\nuntil all value x 3", "crash S2\nrequest set x 3\nuntil S1 value x 3"]
+        {
+            for recovery in [
+                "wipe all\nrestore S2",
+                "restore S2",
+                "wipe S1 S3\nforce-new-cluster S2",
+                "force-new-cluster S2",
+            ] {
+                let text = format!(
+                    "servers 3\noption no-op on\nelect S1\nrequest set x 1\nuntil all value x 1\n{before_backup}\nbackup S1\n\
+                     {after_backup}\ncrash S1 S3\ntry crash S2\n{recovery}\nuntil S2 leads\nwait 50ms\n"
+                );
+                let (_, said, _) = run_lab("run - --why", &text);
+                let said = said.split_whitespace().collect::<Vec<_>>().join(" ");
+                let is_lost = !after_backup.is_empty()
+                    && (recovery.contains("restore") || after_backup.contains("crash"));
+                let found =
+                    ["was committed, and is lost", "Leader Completeness", "No committed entry is lost"]
+                        .map(|words| said.contains(words));
+                assert_eq!(found, [is_lost, is_lost, !is_lost], "{text}\n{said}");
+            }
+        }
+    }
+}

@@ -117,23 +117,20 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
             format!("{server} stops, because it can't read entry {index}"),
             "A follower needs that entry. Sending later ones without it would leave a gap in that log, so another server must lead.".to_owned(),
         )),
-        EventKind::StartedNewCluster { server, kept, missing } => {
-            let lost = match missing {
-                None => "No other server has a newer log, so no committed entry is lost.".to_owned(),
-                Some((first, last)) => {
-                    let (entries, them) = if first == last {
-                        (format!("entry {last}"), "it")
-                    } else {
-                        (format!("entries {first} to {last}"), "them")
-                    };
-                    format!(
-                        "It lacks {entries} of the newest log. If a client was told that a write in {them} is done, that write is lost."
-                    )
-                }
+        EventKind::StartedNewCluster { server, kept, missing, lost } => {
+            let lacks = match missing {
+                None => "No other server has a newer log.".to_owned(),
+                Some((first, last)) if first == last => format!("It lacks entry {last} of the newest log."),
+                Some((first, last)) => format!("It lacks entries {first} to {last} of the newest log."),
+            };
+            let loss = match (lost, missing) {
+                (Some(index), _) => format!("Entry {index} was committed, and is lost."),
+                (None, Some(_)) => "If a client was told that a write there is done, that write is lost.".to_owned(),
+                (None, None) => "No committed entry is lost.".to_owned(),
             };
             let data =
                 if kept.0 == 0 { "no data".to_owned() } else { format!("the data up to entry {kept}") };
-            Some((server, format!("{server} is the only voter of a new cluster, with {data}"), lost))
+            Some((server, format!("{server} is the only voter of a new cluster, with {data}"), format!("{lacks} {loss}")))
         }
         _ => None,
     }

@@ -139,6 +139,8 @@ pub enum EventKind {
         kept: LogIndex,
         /// The first and the last entry of the most up-to-date log that it is missing.
         missing: Option<(LogIndex, LogIndex)>,
+        /// The latest committed entry, if it is missing that.
+        lost: Option<LogIndex>,
     },
     /// A leader stopped, as in a crash, because it couldn't read an entry that it had to send.
     CouldNotRead { server: ServerId, index: LogIndex },

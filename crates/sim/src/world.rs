@@ -49,6 +49,8 @@ pub struct World {
     guests: Option<Guests>,
     /// The latest backup.
     backup: Option<Snapshot>,
+    /// The latest entry that a leader has committed. It outlasts all disks, so that a new cluster can tell whether it is lost.
+    committed: Option<(raft::Term, LogIndex)>,
     /// Reused between steps to avoid allocations.
     effects: Vec<Effect>,
 }
@@ -100,6 +102,7 @@ impl World {
             replay: None,
             guests: None,
             backup: None,
+            committed: None,
             effects: Vec::new(),
             setup,
         };
@@ -439,6 +442,9 @@ impl World {
     // ── Helpers ──
 
     fn record(&mut self, kind: EventKind, out: &mut Vec<Event>) {
+        if let EventKind::Explained { reason: raft::Reason::Committed { index, entry_term, .. }, .. } = kind {
+            self.committed = self.committed.max(Some((entry_term, index)));
+        }
         let event = Event { at: self.now, step: self.events, kind };
         self.digest.add(&event);
         out.push(event);

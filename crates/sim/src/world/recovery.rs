@@ -40,7 +40,11 @@ impl World {
     /// Restarts a server with this disk, as the only voter. The commit index isn't on disk, so it keeps its whole log.
     pub(super) fn start_new_cluster(&mut self, server: ServerId, mut held: Recovered, out: &mut Vec<Event>) {
         let (now, kept) = (self.now, HostLog::OnDisk(&held).last_index());
-        let missing = self.missing_in(HostLog::OnDisk(&held));
+        let log = HostLog::OnDisk(&held);
+        let missing = self.missing_in(log);
+        let is_lost =
+            |(term, index): &(_, LogIndex)| log.base_index() < *index && log.term_at(*index) != Some(*term);
+        let lost = self.committed.filter(is_lost).map(|(_, index)| index);
         // The terms of the two clusters have nothing to do with each other. With a term that is new to all, the new
         // cluster's entries can't be mistaken for any that exist.
         let term =
@@ -50,7 +54,7 @@ impl World {
         held.write(DiskWrite::Entries(Entry { index: kept.next(), term, command }.into()));
         self.host_mut(server).disk_mut().replace(held, now);
         self.hosts.iter_mut().for_each(|host| host.is_left_over = true);
-        self.record(EventKind::StartedNewCluster { server, kept, missing }, out);
+        self.record(EventKind::StartedNewCluster { server, kept, missing, lost }, out);
         self.restart(server, out);
     }
 
