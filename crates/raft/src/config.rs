@@ -53,7 +53,8 @@ pub struct Config {
     pub late_pre_votes: bool,
     /// The servers that should lead. Any other leader hands over to one of them (thesis 3.10).
     pub preferred: ServerSet,
-    /// The servers that vote and store entries without their commands, and so never lead (thesis 11.7.2).
+    /// The servers that vote and store entries without their commands, and so never lead, as in Dragonboat. The
+    /// witness of thesis 11.7.2 stores whole entries.
     pub witnesses: ServerSet,
     /// The state machine is slow: an entry is only applied with [`Input::Apply`](crate::Input::Apply).
     pub slow_apply: bool,

@@ -123,7 +123,7 @@ pub enum ServerAction {
     Prefer,
     /// Stop treating it as a preferred leader.
     StopPreferring,
-    /// Restart it without its data, as a witness: it votes and confirms entries, but never leads (thesis 11.7.2). It stays one
+    /// Restart it without its data, as a witness: it votes and confirms entries, but never leads. It stays one
     /// until its disk is replaced.
     MakeWitness,
     /// Set its clock forward.

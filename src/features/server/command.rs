@@ -80,7 +80,7 @@ pub(super) const SERVER_ACTIONS: &[(ServerAction, Control)] = &[
     (ServerAction::StopPreferring, button("stop-preferring", "Stop preferring", "Stop preferring it")
         .help("Let other leaders keep the lead")),
     (ServerAction::MakeWitness, button("witness", "Make witness", "Make it a witness")
-        .help("Delete its data. It still votes and confirms entries, but never leads (thesis 11.7.2)")),
+        .help("Delete its data. It still votes and confirms entries, but never leads")),
     (ServerAction::ClockForward(CLOCK_JUMP), button("clock-forward", "Clock +0.5 s", "Set the clock forward")
         .help("Let its clock jump forward by 500 ms. Its timers run out early")),
     (ServerAction::ClockBack(CLOCK_JUMP), button("clock-back", "Clock -0.5 s", "Set the clock back")

@@ -124,8 +124,7 @@ fn no_voter(world: &World, host: &Host, server: &Server) -> Option<Sentence> {
     let (s, membership) = (host.id(), server.state().membership());
     if host.is_witness() {
         let detail = "It votes and confirms entries, but keeps no data, so it never starts an election.";
-        let source = Some(Source { section: "thesis 11.7.2", rule: "Witnesses" });
-        let sentence = Sentence { source, ..plain(format!("{s} is a witness"), detail) };
+        let sentence = plain(format!("{s} is a witness"), detail);
         return Some(sentence.predicting([Prediction::CannotWin(s)]));
     }
     if membership.is_voter(s) {
