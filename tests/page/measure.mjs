@@ -344,7 +344,7 @@ async function processorMs(cdp) {
 async function timeLink() {
   const root = document.querySelector("raft-playground").shadowRoot;
   const begun = performance.now();
-  root.querySelector('[data-control="share"]').click();
+  document.querySelector('#site [data-control="share"]').click();
   while (!root.querySelector("dialog input")?.value) await new Promise((resolve) => setTimeout(resolve));
   return { ms: performance.now() - begun, link: root.querySelector("dialog input").value };
 }
