@@ -17,7 +17,7 @@ const DEBUG = ["logs", "time", "why", "partition", "verbs", "message", "crash", 
 const LONG = ["commands", "layout", "write", "npm", "recipes", "axe", "course", "write_exercises", "share", "phone", "scorm", "walk"];
 const FILES_TOGETHER = 3;
 /** Far longer than any files take, even on a busy machine: one that waits in vain must not stop the others. */
-const TIMEOUT_MS = 900_000;
+const TIMEOUT_MS = 1_800_000;
 const ONE_PROCESS = "--in-this-process";
 
 const [how, ...rest] = process.argv.slice(2);

@@ -159,7 +159,7 @@ const RELEASE: [TestPart; 7] = [
     TestPart {
         name: "shipped",
         about: "the other tests of the page, as it ships, and xtask's commands",
-        typical_seconds: 650,
+        typical_seconds: 1_200,
         needs: &[
             Need::Chromium,
             Need::NodePackages,
