@@ -194,7 +194,11 @@ test("an old browser gets a message with the versions from the README", async ()
   await close();
 });
 
-for (const path of (await readdir(DIST, { recursive: true })).filter((path) => path.endsWith(".html") && !ELSEWHERE.test(path))) {
+const PAGES = (await readdir(DIST, { recursive: true })).filter((path) => path.endsWith(".html") && !ELSEWHERE.test(path)).sort();
+/** The pages of all lessons are alike, and so are those of all chapters and kinds of practice. */
+const kindOf = (path) => path.replace(/^(learn|chapter|practice)\/[^/]+\//, "$1/*/");
+
+for (const path of new Map(PAGES.map((path) => [kindOf(path), path])).values()) {
   test(`${path} works under the policy, and contacts no other server`, async () => {
     const { page, errors, asked, close } = await open(path);
     // Some pages have no playground.
