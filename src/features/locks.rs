@@ -94,9 +94,11 @@ impl Allowed {
 impl ViewContext<'_> {
     /// The ids of the controls that the solution of the open task uses; `None` if the visitor is to have all of them.
     pub(crate) fn controls_of_task(&self) -> Option<Vec<&'static str>> {
+        if self.screen.detail(self.player) == Detail::Tools {
+            return None;
+        }
         let solution = self.player.solution();
-        let is_limited = !solution.is_empty() && self.screen.detail(self.player) != Detail::Tools;
-        is_limited.then(|| solution.iter().flat_map(of_statement).flatten().collect())
+        (!solution.is_empty()).then(|| solution.iter().flat_map(of_statement).flatten().collect())
     }
 }
 

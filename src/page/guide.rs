@@ -155,7 +155,7 @@ fn feedback(cx: &ViewContext, is_plain: bool, on: &Callback<Command>) -> Html {
             }
             if player.has_diverged() {
                 <p class="known">{ if player.is_at_task() { task::broken_rule(player) } else { OFF_COURSE.to_owned() } }</p>
-            } else if is_led(player) && turn::is_at_end(player) {
+            } else if is_led(player) && step::is_at_end(player) {
                 { turn::known(cx, on) }
             } else if is_led(player) {
                 { task::hint(player) }

@@ -5,7 +5,7 @@ use player::servers::{all_servers, is_any_cut};
 use player::{Audience, Quiz, QuizStage};
 use sim::Status;
 
-use crate::features::lesson::step::is_led;
+use crate::features::lesson::step::{is_at_end, is_led};
 use crate::features::lesson::{class, code, task};
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
@@ -26,11 +26,6 @@ fn way(player: &Player, other: Html, main: Html) -> Html {
     // At a question it is a new element, so that the focus leaves it for the options.
     let key = u8::from(player.waits_for_answer());
     html! { <div class="way"><div>{ other }</div><div {key} class="forward">{ main }</div></div> }
-}
-
-/// Whether there is nothing left to do in a lesson.
-pub(super) fn is_at_end(player: &Player) -> bool {
-    !player.has_next_step() && player.has_reached_goals()
 }
 
 fn welcome(cx: &ViewContext, on: &Callback<Command>) -> Html {

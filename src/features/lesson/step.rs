@@ -23,6 +23,11 @@ pub(crate) fn has_words(player: &Player) -> bool {
     player.has_scenario() && (says || !player.is_over() || !conclusions(player).is_empty())
 }
 
+/// Whether there is nothing left to do in a lesson.
+pub(crate) fn is_at_end(player: &Player) -> bool {
+    !player.has_next_step() && player.has_reached_goals()
+}
+
 /// Whether a scenario leads from step to step.
 pub(crate) fn is_led(player: &Player) -> bool {
     has_words(player) && !player.is_free()
@@ -132,7 +137,7 @@ pub(crate) fn position(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (here, count) = (cx.player.sentence().map_or(0, |index| index + 1), cx.player.sentences().count());
     let is_on = cx.player.reading.is_auto_playing();
     let auto_play = if is_on { lesson::Command::StopAutoPlay } else { lesson::Command::StartAutoPlay };
-    let is_at_end = here != 0 && !cx.player.has_next_step() && cx.player.has_reached_goals();
+    let is_at_end = here != 0 && is_at_end(cx.player);
     let label = match here {
         0 => text::count(count as u64, "step", "steps"),
         _ if is_at_end => "The end".to_owned(),

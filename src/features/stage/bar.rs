@@ -61,7 +61,7 @@ fn hint(tool: Tool) -> String {
 
 fn draw((bar, on): &(Bar, Callback<Command>)) -> Html {
     html! {
-        <div class={"tools"}>
+        <div class="tools">
             <div class="tool-row" role="group" aria-label="Tools">
                 { for bar.buttons.iter().map(|(command, refusal)| button(command, *refusal, on)) }
                 if bar.waiting != 0 {

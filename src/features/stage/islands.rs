@@ -184,8 +184,9 @@ pub(super) fn names(ring: Ring, groups: &[NetworkSide]) -> Vec<Vector> {
         let is_good = |at| is_outside(ring, &[], at, half) && is_beside(at, -12.0);
         let criteria: [&dyn Fn(Vector) -> bool; 3] = [&is_best, &is_good, &is_free];
         let found = criteria.into_iter().find_map(|accepts| nearest(ring, middle, half, accepts));
-        names.push(found.unwrap_or(middle));
-        taken.push((found.unwrap_or(middle), half));
+        let at = found.unwrap_or(middle);
+        names.push(at);
+        taken.push((at, half));
     }
     names
 }
