@@ -286,22 +286,23 @@ fn gap_around(ring: Ring, group: ServerSet, taken: &[Vector]) -> Option<Gap> {
     let last = first + group.len() as usize - 1;
     let position = |index: usize| ring.position(all[index % size]);
     let (before, after) = (position(first + size - 1), position(last + 1));
-    let middle = (first..=last).fold(ORIGIN, |sum, member| sum.plus(position(member), 1.0)).unit();
+    // Directions are square to the lines between servers: in a flat ring, those from its center are not.
+    let outward = |one: Vector, other: Vector| one.minus(other).turned();
+    let middle = if before == after { position(first).minus(before).unit() } else { outward(before, after) };
     // How far the islands on both sides extend towards the center.
     let shore = BODY + SHORE;
     let own = if first == last { shore } else { half_width(ring, position(first), position(last), group) };
     let others = ring.servers.difference(group);
     let theirs = if before == after { shore } else { half_width(ring, before, after, others) };
     let (inner, outer) = (before.dot(middle) + theirs, position(first).dot(middle) - own);
-    let bend = ORIGIN.plus(middle, (inner + outer) / 2.0);
     // Through the gaps on both sides.
     let gap = |one: Vector, other: Vector| {
-        let between = ORIGIN.plus(one, 0.5).plus(other, 0.5);
-        let outward = if between.distance(ORIGIN) < 1.0 { one.turned() } else { between.unit() };
-        (between, ring.beyond(outward))
+        let between = one.towards(other, 0.5);
+        (between, between.plus(outward(one, other), one.distance(other) / 4.0))
     };
     let ((near, start), (far, end)) = (gap(before, position(first)), gap(position(last), after));
-    let end = if size == 2 { ORIGIN.plus(start, -1.0) } else { end };
+    let between = near.towards(far, 0.5);
+    let bend = between.plus(middle, (inner + outer) / 2.0 - between.dot(middle));
     let control = ORIGIN.plus(bend, 2.0).plus(near, -0.5).plus(far, -0.5);
     let path = format!("M{start}L{near}Q{control} {far}L{end}");
     let half = BUTTON;

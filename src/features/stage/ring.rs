@@ -100,11 +100,6 @@ impl Ring {
         Vector { x: self.radius.x * unit.x, y: self.radius.y * unit.y }
     }
 
-    /// The point in this direction from the center that lies outside the ring, but before the labels.
-    pub(super) fn beyond(self, outward: Vector) -> Vector {
-        Vector { x: outward.x * (self.radius.x + BODY), y: outward.y * (self.radius.y + BODY) }
-    }
-
     /// How far a label with this many characters moves to the right of its server, so that it stays visible.
     pub(super) fn shift_of(self, server: ServerId, chars: usize) -> f64 {
         let ([left, ..], x) = (self.view_box(), self.position(server).x);

@@ -150,3 +150,24 @@ fn a_side_counts_the_voters_although_a_new_server_knows_no_members_yet() {
     run.run(Time::from_micros(10_000_000), 10_000, |run| !sides(run.world()).is_empty());
     assert_eq!(groups(run.world()).iter().map(NetworkSide::share).collect::<Vec<_>>(), ["1 of 4", "2 of 3"]);
 }
+
+#[test]
+fn the_line_of_a_partition_crosses_no_server_however_flat_the_ring_is() {
+    for (servers, (width, height)) in
+        (2..=MAX_SERVERS).flat_map(|n| [(700.0, 500.0), (700.0, 230.0), (260.0, 500.0)].map(|size| (n, size)))
+    {
+        let ring = Ring::new(ServerSet::first(servers)).fitted(width, height, 0.8);
+        for Gap { path, .. } in partitions(servers, 2).iter().flat_map(|groups| gaps(ring, groups)) {
+            let numbers: Vec<f64> = path.split(['M', 'L', 'Q', ' ']).flat_map(str::parse).collect();
+            let at = |index: usize| Vector { x: numbers[2 * index], y: numbers[2 * index + 1] };
+            let points = (0..=20).map(|step| f64::from(step) / 20.0).flat_map(|part| {
+                let along = |from: usize| at(from).towards(at(from + 1), part);
+                [along(0), along(1).towards(along(2), part), along(3)]
+            });
+            for point in points {
+                let is_clear = ring.servers.iter().all(|server| BODY < ring.position(server).distance(point));
+                assert!(is_clear, "{servers} servers in {width}×{height}: {path}");
+            }
+        }
+    }
+}
