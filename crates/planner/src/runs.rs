@@ -122,7 +122,7 @@ impl Blueprint {
             .map(|member| format!("S{} in {}", member + 1, self.site_of(member)))
             .collect();
         format!(
-            "# A crash of the leader in the cluster of your plan.\n{}say      Your members: {}. S{2} leads.\ncrash    S{2}\n\
+            "# A crash of the leader in the cluster of your plan.\n{}say      Your members: {}. S{2} leads, and crashes in the next step.\ncrash    S{2}\n\
              say      S{2} crashes. The others wait for their election timeouts.\n\
              until    a leader and leader commit >= 2 within {3}ms\nsay      A new leader has committed its first entry, so writes go on.\n",
             self.beginning(leader, self.members[leader], seed),
