@@ -145,8 +145,9 @@ pub struct Player {
 pub struct LessonParts {
     /// Its steps. Without them, it asks no questions.
     pub steps: bool,
-    /// Its description, with which it then opens instead of its first step. That may give answers away.
-    pub description: bool,
+    /// Panels that the host page has named. A lesson then opens with the tools, and with its description instead of its
+    /// first step.
+    pub host_panels: bool,
 }
 
 impl Player {
@@ -157,7 +158,7 @@ impl Player {
             start: run.moment(),
             run,
             runs: 0,
-            shows: LessonParts { steps: true, description: false },
+            shows: LessonParts { steps: true, host_panels: false },
             is_presenting: false,
             selection: None,
             cell: None,

@@ -33,7 +33,7 @@ impl Player {
     pub fn open_named(&mut self, name: &str) {
         if let Some(lesson) = Lesson::named(name) {
             self.open_lesson(lesson);
-            self.enter_frame(!self.shows.description);
+            self.enter_frame(!self.shows.host_panels);
         }
     }
 

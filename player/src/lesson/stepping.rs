@@ -118,7 +118,7 @@ impl Player {
     /// Auto-play stops at the end, and the visitor can experiment with the cluster.
     fn stop_at_end_or_sentence(&mut self) {
         // A host page with panels of its own has its own way to go on.
-        self.set_playing(self.is_hands_on_task() && !self.shows.description);
+        self.set_playing(self.is_hands_on_task() && !self.shows.host_panels);
         if self.reading.is_auto_playing() {
             self.reading.phase = Phase::Manual;
         }

@@ -38,6 +38,12 @@ impl Player {
         self.lesson().and_then(Lesson::named)
     }
 
+    /// Whether a lesson is open, and runs with the seed that it names itself.
+    pub fn has_lessons_seed(&self) -> bool {
+        let own = self.current_lesson().and_then(|lesson| scenario::Scenario::parse(lesson.text()).ok());
+        own.is_some_and(|own| own.setup.seed == self.world().setup().seed)
+    }
+
     /// After a reload, the run is still this lesson, unless another version has changed it.
     pub(crate) fn recognize_lesson(&mut self, name: &str) {
         let lines = &self.run.scenario().lines;

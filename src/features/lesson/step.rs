@@ -64,7 +64,7 @@ pub(crate) fn said(player: &Player, steps_ago: usize) -> String {
 fn intro(player: &Player) -> String {
     match player.reading.about() {
         // The description gives answers away.
-        _ if player.is_presenting || player.current_lesson().is_some() && !player.shows.description => {
+        _ if player.is_presenting || player.current_lesson().is_some() && !player.shows.host_panels => {
             player.scenario_title().unwrap_or_default().to_owned()
         }
         "" if player.is_over() => "The scenario has ended.".to_owned(),

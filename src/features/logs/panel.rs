@@ -94,8 +94,7 @@ fn legend() -> Html {
             <li>{ words::entry_symbol(true) }</li>
             <li>{ words::entry_symbol(false) }</li>
             <li class="leaders"><i class="swatch unsynced" />{ "not on disk" }</li>
-            <li class="leaders"><i class="tick next" />{ "next to send" }</li>
-            <li class="leaders"><i class="tick match" />{ "matching" }</li>
+            <li class="leaders"><i class="tick next" />{ "next to send\u{2003}" }<i class="tick match" />{ "matching" }</li>
         </ul>
     }
 }

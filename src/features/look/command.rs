@@ -189,7 +189,7 @@ impl CommandHandler<State> for Command {
             Command::Show(scene) => {
                 player.show_scene(scene);
                 // What comes next starts without the tools, too.
-                screen.shows_tools &= player.shows.description || scene == Scene::Frame;
+                screen.shows_tools &= player.shows.host_panels || scene == Scene::Frame;
                 match scene {
                     Scene::Lessons => screen.focus(Focus::Library),
                     Scene::Frame => {}
@@ -202,7 +202,7 @@ impl CommandHandler<State> for Command {
             }
             Command::Play => {
                 player.play_freely();
-                screen.shows_tools = player.shows.description;
+                screen.shows_tools = player.shows.host_panels;
             }
             Command::PlayWith(tab) => {
                 player.play_freely();

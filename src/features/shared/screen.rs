@@ -152,7 +152,7 @@ impl Screen {
             PlayerEvent::Reopened(source, view) => {
                 self.restore_view(view, source.is_restore());
                 // A host page that names panels gets them.
-                self.shows_tools |= player.shows.description && !source.is_restore();
+                self.shows_tools |= player.shows.host_panels && !source.is_restore();
             }
             PlayerEvent::Answered(request, answer) => {
                 self.effects.push(SideEffect::Answer(*request, answer.clone()))

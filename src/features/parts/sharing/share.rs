@@ -4,7 +4,6 @@ mod command;
 pub(crate) mod dialog;
 
 use experiment::SessionError;
-use scenario::Scenario;
 use sim::Setup;
 
 use crate::features::prelude::*;
@@ -51,10 +50,7 @@ fn place(player: &Player, screen: &Screen) -> Option<String> {
         branches.iter().flat_map(|branch| branch.actions()).filter(|timed| !timed.was_wanted).count();
     let is_same = match route {
         Route::Scene(_) | Route::Library(_) => true,
-        Route::Lesson(lesson) => {
-            let has_own_seed = Scenario::parse(lesson.text()).is_ok_and(|own| own.setup.seed == setup.seed);
-            actions == 0 && has_own_seed && player.student().is_none()
-        }
+        Route::Lesson(_) => actions == 0 && player.has_lessons_seed() && player.student().is_none(),
         // The question is a random one.
         Route::Practice(_) => false,
         // The cluster of the start page has got one request.

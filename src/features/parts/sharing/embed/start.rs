@@ -1,9 +1,8 @@
 //! Finds the starting moment of an embedded playground, and the shortest way to reproduce it.
 
 use experiment::Session;
-use lessons::Lesson;
 use player::{Pin, Place, SessionSource};
-use scenario::{Scenario, Statement};
+use scenario::Statement;
 
 use super::settings::StartChoice;
 use super::snippet::{AttributeValue, Reproduction, Snippet};
@@ -197,9 +196,7 @@ fn settings_of(player: &Player) -> Vec<AttributeValue> {
         let load = setup.load_interval.map_or(0, Duration::as_millis);
         return vec![seed, ("servers", setup.servers.to_string()), ("load", format!("{load}ms"))];
     };
-    let own = Lesson::named(name).and_then(|lesson| Scenario::parse(lesson.text()).ok());
-    let has_own_seed = own.is_some_and(|own| own.setup.seed == setup.seed);
-    [("scenario", name.to_owned())].into_iter().chain((!has_own_seed).then_some(seed)).collect()
+    [("scenario", name.to_owned())].into_iter().chain((!player.has_lessons_seed()).then_some(seed)).collect()
 }
 
 /// Adds a starting moment to a reproduction, if there is one. A link includes its own.
