@@ -109,7 +109,13 @@ function runThreads() {
     // It has ended, which the command notices.
     child.stdin.on("error", () => {});
     child.stdout.on("data", (bytes) => send({ process: number, isError: false, bytes }));
-    child.stderr.on("data", (bytes) => send({ process: number, isError: true, bytes }));
+    child.stderr.on("data", (bytes) => {
+      send({ process: number, isError: true, bytes });
+      // A flood has to wait, or it would fill the memory.
+      if (bytes.length < 16_384) return;
+      child.stderr.pause();
+      setTimeout(() => child.stderr.resume(), 10);
+    });
     child.on("close", () => {
       children.delete(child);
       send({ process: number, isError: false, bytes: new Uint8Array() });

@@ -7,8 +7,8 @@ use std::io::{self, IsTerminal, Read, Write};
 use std::ops::Range;
 use std::path::Path;
 use std::process::{Child, ChildStdin, Command, Stdio};
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::mpsc::{Receiver, Sender, channel};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -47,13 +47,7 @@ impl Platform for Native {
     }
 
     fn test_seeds(&self, seeds: Range<u64>, passes: &(dyn Fn(u64) -> bool + Sync)) {
-        // The lowest seed that has failed so far. Later ones don't matter any more.
-        let lowest_failed = AtomicU64::new(u64::MAX);
-        parallel::map(seeds.start, seeds.end - seeds.start, |seed| {
-            if seed < lowest_failed.load(Ordering::Relaxed) && !passes(seed) {
-                lowest_failed.fetch_min(seed, Ordering::Relaxed);
-            }
-        });
+        parallel::map_until(seeds.start, seeds.end - seeds.start, passes, |passes| !passes);
     }
 
     fn announce(&self, line: &str) {
@@ -97,7 +91,8 @@ impl Platform for Native {
     }
 
     fn processes(&self) -> Box<dyn Processes + '_> {
-        let (sender, outputs) = channel();
+        // A program that writes faster than we read has to wait, so that memory stays bounded.
+        let (sender, outputs) = sync_channel(1_024);
         Box::new(Children { running: BTreeMap::new(), started: 0, outputs, sender, folder: None })
     }
 }
@@ -107,7 +102,7 @@ struct Children {
     running: BTreeMap<u32, (Child, ChildStdin)>,
     started: u32,
     outputs: Receiver<Output>,
-    sender: Sender<Output>,
+    sender: SyncSender<Output>,
     folder: Option<TempDir>,
 }
 

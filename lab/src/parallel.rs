@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::io::{self, IsTerminal, Write};
 use std::panic;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::thread::{self, ScopedJoinHandle};
 use std::time::Duration;
 
@@ -14,17 +14,30 @@ thread_local! {
 
 /// Runs `work` on all cores for `count` numbers from `from` on, and returns the results in order.
 pub(crate) fn map<T: Send>(from: u64, count: u64, work: impl Fn(u64) -> T + Sync) -> Vec<T> {
-    let started = AtomicU64::new(0);
+    map_until(from, count, work, |_| false)
+}
+
+/// Like [`map`], but starts no further work after a result that `is_last`. All earlier numbers are done then.
+pub(crate) fn map_until<T: Send>(
+    from: u64,
+    count: u64,
+    work: impl Fn(u64) -> T + Sync,
+    is_last: fn(&T) -> bool,
+) -> Vec<T> {
+    let (started, is_over) = (AtomicU64::new(0), AtomicBool::new(false));
     let worker = || {
         let mut done = Vec::new();
-        loop {
+        while !is_over.load(Ordering::Relaxed) {
             let item = started.fetch_add(1, Ordering::Relaxed);
             if count <= item {
-                return done;
+                break;
             }
             CURRENT_ITEM.set(Some(from + item));
-            done.push((item, work(from + item)));
+            let result = work(from + item);
+            is_over.fetch_or(is_last(&result), Ordering::Relaxed);
+            done.push((item, result));
         }
+        done
     };
     let cores = thread::available_parallelism().map_or(1, |cores| cores.get() as u64);
     let mut done: Vec<(u64, T)> = thread::scope(|scope| {

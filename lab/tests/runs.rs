@@ -119,3 +119,16 @@ def asked():
     assert_eq!(names_in(folder.path()), ["failed", "seed-1.jsonl", "server.py", "tmp"]);
     assert_eq!(names_in(&folder.path().join("tmp")), [""; 0]);
 }
+
+#[test]
+fn a_turn_times_out_although_the_program_writes_to_standard_error_without_end() {
+    let own = "def asked():\n    while True: print('still here', file=sys.stderr); time.sleep(0.01)";
+    let (_folder, mut lab) = prepare(own, "--seeds 1000000000 --faults none");
+    let output = lab.output().expect("it was built");
+    let told = printed(&output);
+    assert!(
+        output.status.code() == Some(1) && told.contains("has not finished its turn within 10 s"),
+        "{told}"
+    );
+    assert!(!told.contains("Shortening"), "{told}");
+}

@@ -1,7 +1,7 @@
 //! Finds out how to start a program, so that runs don't share their files.
 
 use super::Options;
-use super::programs::ServerProcesses;
+use super::programs::{START_TIMEOUT, ServerProcesses};
 use crate::platform::{Launch, Platform};
 
 /// Java's options that say where its classes are.
@@ -24,7 +24,11 @@ pub(super) fn find(options: &Options, platform: &dyn Platform) -> Result<(Launch
     };
     let argv = with_absolute_paths(&options.program, &platform.current_dir(), |path| platform.is_file(path));
     // Commands such as `cargo run` look for their files in the current folder.
-    start(argv, true).or_else(|_: String| {
+    let since = platform.now();
+    start(argv, true).or_else(|problem: String| {
+        if platform.is_interrupted() || since + START_TIMEOUT <= platform.now() {
+            return Err(problem);
+        }
         start(options.program.clone(), false).inspect(|_| platform.announce(SHARED_FOLDER_WARNING))
     })
 }

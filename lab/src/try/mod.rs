@@ -159,6 +159,12 @@ fn shrink_and_report(
         report::print_failure(seed, &attempt, terminal);
         return attempt;
     }
+    if attempt.outcome.failure.as_ref().is_some_and(|failure| failure.told().contains(programs::HANGS)) {
+        // Each shorter run would hang as long again.
+        report::print_failure(seed, &attempt, terminal);
+        terminal.print(&format!("  The run up to there: {}", report::save(seed, &attempt.log, platform)));
+        return attempt;
+    }
     let seconds = SHRINK_TIMEOUT.as_secs();
     platform.announce(&format!(
         "Seed {seed} goes wrong. Shortening the run for up to {seconds} s, or until Ctrl-C …"

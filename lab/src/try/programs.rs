@@ -10,9 +10,11 @@ use serde_json::Value;
 use crate::platform::{Launch, Output, Platform, Processes};
 
 /// How long a program may take for its first line, and for its first turn.
-const START_TIMEOUT: Duration = Duration::from_secs(30);
+pub(super) const START_TIMEOUT: Duration = Duration::from_secs(30);
 /// How long a program may take for each later turn.
 const TURN_TIMEOUT: Duration = Duration::from_secs(10);
+/// What is said about a program that takes longer.
+pub(super) const HANGS: &str = "has not finished its turn";
 /// How often a wait checks for Ctrl-C.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// The maximum number of lines that a program may write in a turn.
@@ -70,9 +72,8 @@ impl<'a> ServerProcesses<'a> {
         }
     }
 
-    /// The next line of any process that still runs.
-    fn next_line(&mut self, timeout: Duration) -> Option<ProcessLine> {
-        let deadline = self.platform.now() + timeout;
+    /// The next line of any process that still runs. None at the deadline or after Ctrl-C, even if output goes on.
+    fn next_line(&mut self, deadline: Duration) -> Option<ProcessLine> {
         loop {
             while let Some(received) = self.lines.pop_front() {
                 let Some(process) = self.process_of(&received) else { continue };
@@ -84,10 +85,14 @@ impl<'a> ServerProcesses<'a> {
                 }
                 return Some(received);
             }
+            // What was written in time may be read a moment later.
+            if deadline + POLL_INTERVAL < self.platform.now() || self.platform.is_interrupted() {
+                return None;
+            }
             let remaining = deadline.saturating_sub(self.platform.now());
             match self.processes.receive(remaining.min(POLL_INTERVAL)) {
                 Some(output) => self.split(&output),
-                None if remaining <= POLL_INTERVAL || self.platform.is_interrupted() => return None,
+                None if remaining <= POLL_INTERVAL => return None,
                 None => {}
             }
         }
@@ -121,10 +126,10 @@ impl<'a> ServerProcesses<'a> {
         }
     }
 
-    /// The next line that this process writes to its standard output.
-    fn read_line(&mut self, server: ServerId, timeout: Duration) -> Result<String, String> {
+    /// The next line that this process writes to its standard output, in a turn that began at `since`.
+    fn read_line(&mut self, server: ServerId, since: Duration, timeout: Duration) -> Result<String, String> {
         loop {
-            match self.next_line(timeout) {
+            match self.next_line(since + timeout) {
                 Some(ProcessLine { server: sender, line: Some(line), is_stderr: false, .. })
                     if sender == server =>
                 {
@@ -134,14 +139,16 @@ impl<'a> ServerProcesses<'a> {
                     if sender == server =>
                 {
                     // What it wrote to standard error may still be on its way.
-                    while self.next_line(Duration::from_millis(100)).is_some() {}
+                    let deadline = self.platform.now() + POLL_INTERVAL;
+                    while self.next_line(deadline).is_some() {}
                     let reason = format!("ended: {}", self.processes.status(number));
                     return Err(self.error_message(server, &reason));
                 }
+                Some(ProcessLine { is_stderr: true, .. }) if MAX_LINES <= self.deferred.len() => {}
                 Some(received) if !self.is_simulated => self.deferred.push_back(received),
                 Some(_) => {}
                 None => {
-                    let reason = format!("has not finished its turn within {} s", timeout.as_secs());
+                    let reason = format!("{HANGS} within {} s", timeout.as_secs());
                     return Err(self.error_message(server, &reason));
                 }
             }
@@ -183,9 +190,9 @@ impl Programs for ServerProcesses<'_> {
             has_had_turn: false,
         });
         self.write(server, first);
-        let mut early = Vec::new();
-        loop {
-            let line = self.read_line(server, START_TIMEOUT)?;
+        let (mut early, since) = (Vec::new(), self.platform.now());
+        while early.len() < MAX_LINES {
+            let line = self.read_line(server, since, START_TIMEOUT)?;
             early.push(ProcessLine { server, number, line: Some(line.clone()), is_stderr: false });
             let Ok(Value::Object(fields)) = serde_json::from_str(&line) else { continue };
             // A plain Maelstrom program answers `init` first.
@@ -198,6 +205,7 @@ impl Programs for ServerProcesses<'_> {
                 return Ok(self.is_simulated);
             }
         }
+        Err(self.error_message(server, &format!("has written {MAX_LINES} lines, and no answer")))
     }
 
     fn tell(&mut self, server: ServerId, line: &str) -> Result<Vec<String>, String> {
@@ -211,8 +219,9 @@ impl Programs for ServerProcesses<'_> {
         }
         let process = self.running[server_index(server)].as_mut();
         let has_had_turn = process.is_some_and(|process| std::mem::replace(&mut process.has_had_turn, true));
+        let (since, timeout) = (self.platform.now(), if has_had_turn { TURN_TIMEOUT } else { START_TIMEOUT });
         while lines.len() < MAX_LINES {
-            let line = self.read_line(server, if has_had_turn { TURN_TIMEOUT } else { START_TIMEOUT })?;
+            let line = self.read_line(server, since, timeout)?;
             let is_last = line.starts_with("{\"wait\"");
             lines.push(line);
             if is_last {
@@ -231,11 +240,10 @@ impl Programs for ServerProcesses<'_> {
     fn hear(&mut self, until: Time) -> Option<(Time, ServerId, Result<String, String>)> {
         let deadline = self.start_time + Duration::from_micros(until.as_micros());
         loop {
-            let remaining = deadline.saturating_sub(self.platform.now());
             let received = match self.deferred.pop_front() {
                 Some(received) if self.process_of(&received).is_none() => continue,
                 Some(received) => received,
-                None => self.next_line(remaining)?,
+                None => self.next_line(deadline)?,
             };
             let ProcessLine { server, line, is_stderr, .. } = received;
             let result = match line {
