@@ -19,7 +19,9 @@ Raft doesn't allow. Files of one run are read together: one for each server, or 
 With --json, each object has:
   file, run?, servers (their names, S1 first), events, skipped (other lines in the file),
   mistakes    [{line, file?, server, at_us, headline, detail, section, rule}]: the first 20, in order
-  harmless?   the same: the first of each kind that has the effect of a lost message
+  suspicious? the same, with unless and settle: the first of each kind that is wrong, unless something
+              happened that the log doesn't show
+  harmless?   like mistakes: the first of each kind that has the effect of a lost message
   violations  [{property, detail, at_us}]
   remarks     [{line, file?, count, text}]: what isn't understood, and what to write instead
   taken       [text]: what the log was taken for
@@ -28,7 +30,8 @@ A file that can't be read has only file, problem and fields [{name, example, lik
 file is missing in mistakes and remarks if there is only one.
 
 The exit status is 0 if no run has a mistake, 1 if one does, if no decision was read in it, or if a
-file can't be read, and 2 for an invalid command. Harmless mistakes don't count.";
+file can't be read, and 2 for an invalid command. Harmless mistakes don't count, and suspicious
+decisions only with --strict.";
 
 /// The options of `trace`.
 #[derive(Args, Debug, PartialEq, Eq)]
@@ -43,6 +46,9 @@ pub(crate) struct Options {
     /// Print one JSON object per run, each on its own line.
     #[arg(long)]
     pub(crate) json: bool,
+    /// End with status 1 if a decision is suspicious, too.
+    #[arg(long)]
+    pub(crate) strict: bool,
 }
 
 /// The result of a run.
@@ -55,6 +61,8 @@ struct TraceJson<'a> {
     events: usize,
     skipped: u32,
     mistakes: Vec<MistakeJson>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    suspicious: Vec<SuspicionJson>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     harmless: Vec<MistakeJson>,
     violations: Vec<TraceViolationJson>,
@@ -76,6 +84,14 @@ struct MistakeJson {
     detail: String,
     section: &'static str,
     rule: &'static str,
+}
+
+#[derive(Serialize)]
+struct SuspicionJson {
+    #[serde(flatten)]
+    mistake: MistakeJson,
+    unless: String,
+    settle: &'static str,
 }
 
 #[derive(Serialize)]
@@ -132,6 +148,7 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
                     let report = replay(&name, run, &file);
                     let is_right = report.mistakes.is_empty() && report.violations.is_empty();
                     is_success &= is_right && report.lacks.is_empty();
+                    is_success &= !options.strict || report.suspicious.is_empty();
                     if options.json {
                         print_json(&report, terminal)
                     } else {
@@ -199,6 +216,13 @@ fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> TraceJson<'a> {
         let MarkKind::Mistake(server, line, mistake) = mark.kind else { return None };
         Some(mistake_json(mark.from.at, server, line, mistake))
     };
+    let suspicion = |&sim::Suspicion { at, server, line, mistake, excuse, .. }: &_| {
+        let (unless, settle) = scenario::narrate_excuse(excuse, |line| match location(line) {
+            (Some(file), line) => format!("line {line} of {file}"),
+            (None, line) => format!("line {line}"),
+        });
+        SuspicionJson { mistake: mistake_json(at, server, line, mistake), unless, settle }
+    };
     let harmless = experiment.world().harmless_mistakes().iter();
     let violation = |verdict: &check::Verdict| TraceViolationJson {
         property: verdict.property.id(),
@@ -216,6 +240,7 @@ fn replay<'a>(name: &'a str, run: &'a Run, file: &'a File) -> TraceJson<'a> {
         events: run.trace.reports().len(),
         skipped: file.skipped,
         mistakes: experiment.timeline().marks().filter_map(mistake).collect(),
+        suspicious: experiment.world().suspicions().iter().map(suspicion).collect(),
         harmless: harmless
             .map(|first| mistake_json(first.at, first.server, first.line, first.mistake))
             .collect(),
@@ -263,11 +288,20 @@ fn print_text(report: &TraceJson<'_>, run: &Run, terminal: &mut Terminal<'_>) {
         let verdict = run.verdict();
         let verdict = match (report.lacks.is_empty(), run.is_understood()) {
             (false, _) => terminal.paint(Style::Failure, verdict),
+            _ if !report.suspicious.is_empty() => "no mistake is proven, but this is suspicious:".to_owned(),
             (true, true) if !report.harmless.is_empty() => "no mistake that does harm:".to_owned(),
             (true, true) => terminal.paint(Style::Success, verdict),
             (true, false) => verdict + ":",
         };
         terminal.print(&format!("  {verdict}"));
+    }
+    // What comes after a mistake may follow from it.
+    let first = report.mistakes.first().map_or(u64::MAX, |first| first.at_us);
+    for SuspicionJson { mistake, unless, settle } in
+        report.suspicious.iter().filter(|one| one.mistake.at_us < first)
+    {
+        print_mistake(mistake, Style::Title, terminal);
+        terminal.print(&format!("    This is wrong, {}. {settle}", with_names(unless)));
     }
     for mistake in &report.harmless {
         print_mistake(mistake, Style::Dim, terminal);

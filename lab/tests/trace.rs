@@ -209,3 +209,24 @@ fn a_harmless_mistake_is_listed_last_and_hides_no_other() {
         (Some(1), &json!(3), &json!(2))
     );
 }
+
+#[test]
+fn a_suspicious_decision_names_its_excuse_and_fails_only_with_strict() {
+    let log = include_str!("../../tests/trace/vote-lost-in-crash.jsonl");
+    let (status, told) = trace(&[], log);
+    let expected = "  no mistake is proven, but this is suspicious:\n  line 4: a restarts in term 4, but was in term 5\n";
+    assert!(
+        status == Some(0) && told.contains(expected) && !told.contains("follows Raft"),
+        "{status:?}: {told}"
+    );
+    assert!(
+        told.contains("Persistent state")
+            && told.contains("unless the reply in line 3 never left. To settle it, log"),
+        "{told}"
+    );
+
+    let (status, told) = trace(&["--json", "--strict"], log);
+    let run: Value = serde_json::from_str(&told).expect("it is JSON");
+    assert_eq!((status, &run["mistakes"], &run["suspicious"][0]["line"]), (Some(1), &json!([]), &json!(4)));
+    assert_eq!(trace(&["--strict"], include_str!("../../tests/trace/correct-1.jsonl")).0, Some(0));
+}

@@ -83,7 +83,7 @@ pub use host::{Host, PlacedState, ServerAction, Status};
 pub use host_log::HostLog;
 pub use interception::{Interception, MessageKind, MessagePattern};
 pub use machine::{Key, KeyValue, Operation, OperationError};
-pub use mistake::{HarmlessMistake, Mistake};
+pub use mistake::{Excuse, HarmlessMistake, Mistake, Suspicion};
 pub use network::Link;
 pub use order::sorted_places;
 pub use packet::{Answer, Ask, Endpoint, Flight, MessageId, Packet};

@@ -106,6 +106,37 @@ pub struct HarmlessMistake {
     pub mistake: Mistake,
 }
 
+/// A decision that is wrong, unless something was the case that the log doesn't show.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Suspicion {
+    /// When it was made.
+    pub at: Time,
+    /// The number of events up to and including it.
+    pub events: u64,
+    /// The server that made it.
+    pub server: ServerId,
+    /// The line in the trace that shows it.
+    pub line: u32,
+    /// What seems to be wrong.
+    pub mistake: Mistake,
+    /// What would make it right.
+    pub excuse: Excuse,
+}
+
+/// Something that a log doesn't show, and that would make a [`Suspicion`] void.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "a field whose name says all has no line that repeats it")]
+pub enum Excuse {
+    /// The server crashed before the reply in this line left.
+    UnsentReply { line: u32 },
+    /// The server crashed before it saved the state in this line, and before it told any other server.
+    UnsavedState { line: u32 },
+    /// An event of this server is missing after the line `since`.
+    MissingEvent { server: ServerId, since: u32 },
+    /// More servers had voted or stored the entry than their lines show, or the cluster has other members.
+    MissingSupport,
+}
+
 impl Mistake {
     /// A stable identifier for programs, such as `KeptTerm` or `GrantedVote AlreadyVoted`. The exercises of *Write Raft*
     /// match it, so it stays the same if a variant is renamed.

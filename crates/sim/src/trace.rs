@@ -8,6 +8,7 @@
 //! - `complete` checks whether the events are numbered and none is missing. Then everything that a server has seen is
 //!   known, and every difference counts.
 //! - `promises` and `interrupted` allow a crash to undo what no other server relies on yet.
+//! - `suspicion` finds what isn't proven, but wrong unless something happened that the log doesn't show.
 //!
 //! A mistake with the effect of a lost message is only listed (`Mistake::is_harmless`), and the replay continues. A log
 //! can also have faults and the clients' calls (`Trace::surroundings`), which the world shows without ending the replay.
@@ -21,6 +22,7 @@ mod interrupted;
 mod promises;
 mod proof;
 mod slots;
+mod suspicion;
 
 use std::any::Any;
 use std::hash::{Hash, Hasher};

@@ -378,3 +378,30 @@ fn a_crash_may_not_undo_what_a_leader_has_needed_for_a_majority() {
     assert_eq!(found.as_deref(), Some("7: ForgotEntries { from: i1, last: i1 }"));
     assert_eq!(with_members(&[&sent[..], &[(3, &*takes)], &lost].concat()), None);
 }
+
+/// The suspicions about a log in which no mistake is proven.
+#[track_caller]
+fn suspicions(text: &str) -> Vec<String> {
+    assert_eq!(first_mistake_in("log", text), None);
+    let read = trace::read(text.as_bytes()).expect("it has events");
+    let mut world = World::new(read.runs[0].setup()).expect("the cluster has a valid size");
+    while world.step(&mut Vec::new()) {}
+    let told = |one: &sim::Suspicion| format!("{}: {}, {:?}", one.line, one.mistake.code(), one.excuse);
+    world.suspicions().iter().map(told).collect()
+}
+
+#[test]
+fn entries_that_a_heartbeat_deletes_are_suspicious_if_an_event_can_be_missing() {
+    let log = r#"{"server":1,"event":"start","state":"follower","currentTerm":1,"votedFor":null,"log":[1,1,1],"commitIndex":0}
+{"server":1,"event":"AppendEntries","args":{"term":2,"leaderId":2,"prevLogIndex":1,"prevLogTerm":1,"entries":[],"leaderCommit":0},"reply":{"term":2,"success":true},"state":"follower","currentTerm":2,"votedFor":null,"log":[1],"commitIndex":0}"#;
+    assert_eq!(suspicions(log), ["2: DeletedEntries, MissingEvent { server: S1, since: 1 }"]);
+}
+
+#[test]
+fn in_a_log_without_states_a_refusal_is_no_vote() {
+    let log = r#"{"server":1,"event":"RequestVote","args":{"term":7,"candidateId":2,"lastLogIndex":2,"lastLogTerm":2},"reply":{"term":7,"voteGranted":false}}
+{"server":1,"event":"RequestVote","args":{"term":7,"candidateId":3,"lastLogIndex":4,"lastLogTerm":5},"reply":{"term":7,"voteGranted":true}}"#;
+    assert_eq!(suspicions(log), [""; 0]);
+    let twice = first_mistake_in("log", &log.replace("false", "true"));
+    assert!(matches!(twice, Some((2, Mistake::GrantedVote { .. }))), "{twice:?}");
+}

@@ -6,7 +6,7 @@ use check::Property;
 use experiment::{Destination, Experiment, MarkKind};
 use raft::ServerId;
 use scenario::{Scenario, Text, replayed};
-use sim::{HarmlessMistake, Mistake, Moment};
+use sim::{HarmlessMistake, Mistake, Moment, Suspicion};
 use trace::{Reader, Run as Recorded};
 
 use super::{InProgress, LoadState};
@@ -36,6 +36,8 @@ pub struct OpenLog {
     pub runs: Vec<(Recorded, bool)>,
     /// The first mistake without consequences in each run.
     pub harmless: Vec<Option<HarmlessMistake>>,
+    /// The first suspicious decision in each run.
+    pub suspicions: Vec<Option<Suspicion>>,
     /// What the files have besides the runs, each with the number of runs before it.
     files: Vec<(usize, trace::File)>,
 }
@@ -65,7 +67,7 @@ struct Replaying {
     /// The runs that are still to be replayed, last one first.
     waiting: Vec<Recorded>,
     current: Option<(Recorded, Experiment)>,
-    /// The first run with a wrong decision, or else the first one.
+    /// The first run with a wrong decision, or else with a suspicious one, or else the first one.
     shown: Option<(usize, Experiment)>,
     /// The number of events replayed, and of all.
     done: usize,
@@ -177,9 +179,13 @@ impl Replaying {
             return;
         };
         self.log.harmless.push(experiment.world().harmless_mistakes().first().copied());
-        let is_wrong = first_failure(&experiment).is_some();
-        let is_first = self.log.runs.iter().all(|(_, is_wrong)| !is_wrong);
-        if self.shown.is_none() || is_wrong && is_first {
+        self.log.suspicions.push(experiment.world().suspicions().first().copied());
+        let weight = |run: &Experiment| {
+            let is_wrong = first_failure(run).is_some();
+            (is_wrong, !is_wrong && !run.world().suspicions().is_empty())
+        };
+        let (is_wrong, _) = weight(&experiment);
+        if self.shown.as_ref().is_none_or(|(_, shown)| weight(shown) < weight(&experiment)) {
             self.shown = Some((self.log.runs.len(), experiment));
         }
         self.log.runs.push((run, is_wrong));
@@ -270,9 +276,11 @@ impl Player {
         }
     }
 
-    /// Shows a replayed run, at its first wrong decision if it has one.
+    /// Shows a replayed run, at its first wrong decision, or else at the first suspicious one.
     fn show_run(&mut self, log: Rc<OpenLog>, index: usize, experiment: Experiment) {
-        let wrong = first_failure(&experiment);
+        let suspicion = experiment.world().suspicions().first();
+        let wrong =
+            first_failure(&experiment).or(suspicion.map(|one| Moment { events: one.events, at: one.at }));
         self.reopen(experiment);
         self.scene = Scene::Frame;
         self.opening =

@@ -44,6 +44,17 @@ fn a_log_opens_at_its_first_wrong_decision() {
 }
 
 #[test]
+fn a_log_without_a_mistake_opens_at_its_suspicious_decision() {
+    let suspicious = include_str!("../../../tests/trace/vote-lost-in-crash.jsonl");
+    let log = format!("{{\"run\":\"right\"}}\n{RIGHT}{{\"run\":\"odd\"}}\n{suspicious}");
+    let page = open(&log, log.len());
+    assert_eq!(
+        page.world().suspicions().iter().map(|one| one.events).collect::<Vec<_>>(),
+        [page.world().events()]
+    );
+}
+
+#[test]
 fn a_correct_log_opens_at_its_beginning() {
     let page = open(RIGHT, RIGHT.len());
     assert!(page.world().is_replaying() && !page.has_past());

@@ -42,6 +42,7 @@ impl Server {
         let turn = &mut Turn::new(now, out);
         let Observed { role, term, voted_for, keeps, entries, commit_index } = observed;
         let state = &mut self.state;
+        let is_new_term = state.current_term != term;
         if (state.current_term, state.voted_for) != (term, voted_for) {
             (state.current_term, state.voted_for) = (term, voted_for);
             state.write_vote(turn);
@@ -53,9 +54,9 @@ impl Server {
             state.append(entries, turn);
         }
         match (role, &self.role) {
-            (ObservedRole::Follower, Role::Follower(_))
-            | (ObservedRole::Candidate, Role::Candidate(_))
-            | (ObservedRole::Leader(_), Role::Leader(_)) => {}
+            (ObservedRole::Follower, Role::Follower(_)) | (ObservedRole::Leader(_), Role::Leader(_)) => {}
+            // Votes count for one term.
+            (ObservedRole::Candidate, Role::Candidate(_)) if !is_new_term => {}
             (ObservedRole::Follower, _) => {
                 self.role = Role::Follower(Follower::without_leader(&mut self.state, now));
             }

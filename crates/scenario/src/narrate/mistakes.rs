@@ -1,7 +1,7 @@
 //! Text about mistakes in a trace: what the server did, and what Raft does in the same state.
 
 use raft::{LogIndex, Refusal, ServerId};
-use sim::Mistake;
+use sim::{Excuse, Mistake};
 
 use super::words::{list, range};
 use super::{Sentence, Source, Weight};
@@ -19,6 +19,29 @@ pub fn narrate_mistake(server: ServerId, mistake: Mistake) -> Sentence {
         term: None,
         weight: Weight::Broken,
         predictions: Vec::new(),
+    }
+}
+
+/// What would excuse a suspicious decision, and what to log to settle it. `line` names a line of the log, as in *line 6*.
+#[must_use]
+pub fn narrate_excuse(excuse: Excuse, line: impl Fn(u32) -> String) -> (String, &'static str) {
+    const REPLIES: &str =
+        "To settle it, log each start and the handling of each reply, with “from” and “number”.";
+    match excuse {
+        Excuse::UnsentReply { line: number } => {
+            (format!("unless the reply in {} never left", line(number)), REPLIES)
+        }
+        Excuse::UnsavedState { line: number } => {
+            (format!("unless it crashed before it saved or sent what {} shows", line(number)), REPLIES)
+        }
+        Excuse::MissingEvent { server, since } => (
+            format!("unless an event of {server} is missing after {}", line(since)),
+            "To settle it, log every kind of event from the start, with “number” and the whole state, including the terms in “log”.",
+        ),
+        Excuse::MissingSupport => (
+            "unless more servers agreed than the lines show, or the cluster has other members".to_owned(),
+            "To settle it, log every request and reply on all servers from the start, with “number” and the whole state.",
+        ),
     }
 }
 

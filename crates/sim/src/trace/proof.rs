@@ -133,7 +133,9 @@ impl TraceEvidence {
             }
             Mistake::RewroteOwnLog { .. } => {
                 self.state_before(report.server, position).is_some_and(|before| {
-                    before.role == Some(SeenRole::Leader)
+                    // A candidate that wins has taken no entries in its term.
+                    let wins = before.role == Some(SeenRole::Candidate) && before.term.is_some();
+                    (wins || before.role == Some(SeenRole::Leader))
                         && before.term == after.term
                         && after.role == Some(SeenRole::Leader)
                         && before.lost_entries(after)

@@ -7,6 +7,7 @@
 
 mod mistakes;
 mod seen;
+mod suspicions;
 
 use std::any::Any;
 use std::mem::discriminant;
@@ -22,7 +23,7 @@ use super::{Scheduled, World};
 use crate::trace::{TraceCode, TraceEvidence, slot};
 use crate::{
     Action, ClusterAction, Event, EventKind, Flight, HarmlessMistake, Host, Letter, MessageId, Mistake,
-    Packet, Report, Says, Seen, SeenRole, Sent, ServerAction, Setup, Told, Trace, purpose,
+    Packet, Report, Says, Seen, SeenRole, Sent, ServerAction, Setup, Suspicion, Told, Trace, purpose,
 };
 use seen::{BeforeEvent, entries, observed};
 
@@ -50,6 +51,10 @@ pub(super) struct TraceReplay {
     decided: Vec<Option<OwnDecision>>,
     /// The first harmless mistake of each kind.
     harmless: Vec<HarmlessMistake>,
+    /// The first suspicion of each kind.
+    suspicions: Vec<Suspicion>,
+    /// The servers whose log follows from the lines. For the others, our own server has guessed.
+    known_logs: ServerSet,
 }
 
 /// How our own server decided on a request.
@@ -115,6 +120,8 @@ impl World {
             logs_replies: false,
             decided: vec![None; self.hosts.len()],
             harmless: Vec::new(),
+            suspicions: Vec::new(),
+            known_logs: ServerSet::EMPTY,
         });
         self.schedule_report();
     }
@@ -256,7 +263,9 @@ impl World {
         let grants = matches!(report.told, Told::Handle { grants: Some(true), .. });
         let is_election =
             matches!(body, Body::RequestVote(RequestVote { purpose: VotePurpose::Elect, .. })) && !grants;
-        let stays = before.hears_leader && before.term < term && report.after.term == Some(before.term);
+        let still_leads = before.leads && report.after.role == Some(SeenRole::Leader);
+        let keeps_term = report.after.term.map_or(still_leads, |own| own == before.term);
+        let stays = before.hears_leader && before.term < term && keeps_term;
         let leader = self.server(report.server).and_then(Server::leader);
         (is_election && stays).then_some(Reason::IgnoredCandidate { candidate, term, leader })
     }
@@ -312,6 +321,12 @@ impl World {
             return;
         };
         let mut observed = observed(before, raft, self.decided(server), &report.after);
+        if report.after.voted_for.is_none() && matches!(report.told, Told::Handle { grants: Some(false), .. })
+        {
+            // A refusal is no vote, whatever our own server has decided.
+            observed.voted_for = before.voted_for.filter(|_| before.term == observed.term);
+        }
+        let knows_log = self.knows_log_after(raft, report, &observed);
         observed.voted_for =
             observed.voted_for.or_else(|| self.unrecorded_vote(before, report, observed.term));
         let mut mistakes = self.mistakes(before, raft, report, &observed);
@@ -327,14 +342,19 @@ impl World {
             for harmless in mistakes.extract_if(.., |mistake| mistake.is_harmless()) {
                 self.note(report, harmless);
             }
-            if let Some(replay) = &self.replay {
-                mistakes.retain(|mistake| replay.evidence.proves(replay.next - 1, mistake));
-            }
-            if let Some(mistake) = mistakes.first() {
-                self.record(EventKind::Mistook { server, line: report.line, mistake: *mistake }, out);
+            let is_proven = |mistake: &&Mistake| {
+                self.replay.as_ref().is_some_and(|replay| replay.evidence.proves(replay.next - 1, mistake))
+            };
+            match mistakes.iter().find(is_proven) {
+                Some(&mistake) => self.record(EventKind::Mistook { server, line: report.line, mistake }, out),
+                None => self.suspect(report, &mistakes),
             }
         }
         if let Some(replay) = &mut self.replay {
+            replay.known_logs = replay.known_logs.without(server);
+            if knows_log {
+                replay.known_logs.insert(server);
+            }
             if report.told == Told::Start && Term::ZERO < observed.term {
                 // It may have replied to a leader just before it crashed (thesis 6.4.1).
                 replay.may_hear_leader.insert(server);

@@ -125,7 +125,7 @@ fn without_fields(lines: &mut Vec<String>, dice: &mut Dice) {
     }
 }
 
-fn without_field(line: &str, field: &str) -> String {
+pub(crate) fn without_field(line: &str, field: &str) -> String {
     let mut line = line.to_owned();
     while let Some(start) = line.find(&format!(",\"{field}\":")) {
         let value = start + field.len() + 4;

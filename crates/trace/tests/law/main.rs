@@ -1,8 +1,10 @@
-//! The law of the trace reader: a mistake is reported only if no correct Raft could have written these lines.
+//! The law of the trace reader: a mistake is reported only if no correct Raft could have written these lines, and a wrong
+//! decision is at least suspicious if the lines show it.
 //!
-//! The tests damage the logs of correct runs, and nothing may be reported.
+//! The tests here damage the logs of correct runs, and no mistake may be reported. `flawed` has the other half.
 
 mod damage;
+mod flawed;
 mod names;
 mod scribe;
 
@@ -62,7 +64,7 @@ fn check(what: &str, lines: &[String]) {
     }
 }
 
-fn check_whole(seeds: Range<u64>) {
+fn check_whole(seeds: impl Iterator<Item = u64>) {
     for seed in seeds {
         check(&format!("seed {seed}"), &scribe::run(seed, kind(seed)));
     }
@@ -71,7 +73,7 @@ fn check_whole(seeds: Range<u64>) {
 /// With and without snapshots, changes of the members, and numbers.
 fn kind(seed: u64) -> Kind {
     let numbers = [None, Some(Numbers::OfServer), Some(Numbers::OfAll)][(seed / 4 % 3) as usize];
-    Kind { snapshots: seed % 4 == 1, changes_members: seed % 4 == 2, numbers }
+    Kind { snapshots: seed % 4 == 1, changes_members: seed % 4 == 2, numbers, flaw: None }
 }
 
 fn check_damaged(seeds: Range<u64>) {
@@ -89,7 +91,8 @@ fn check_damaged(seeds: Range<u64>) {
 
 #[test]
 fn a_correct_run_is_never_accused() {
-    check_whole(0..60);
+    // In seed 908, a candidate enters the next term while it handles a reply.
+    check_whole((0..60).chain([908]));
 }
 
 #[test]

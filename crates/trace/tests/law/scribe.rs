@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use raft::{
-    AppendOutcome, Body, Change, Dice, Duration, InstallOutcome, Message, Reason, Role, ServerId, ServerSet,
-    Time, VotePurpose,
+    AppendOutcome, Body, Change, Dice, Duration, Flaw, InstallOutcome, Message, Reason, Role, ServerId,
+    ServerSet, Time, VotePurpose,
 };
 use sim::{
     Action, ClusterAction, Event, EventKind, LinkAction, Links, MessageId, Operation, Packet, Permille,
@@ -20,6 +20,7 @@ pub(crate) struct Kind {
     pub(crate) changes_members: bool,
     /// Whether each event has a number: counted for each server, or for all.
     pub(crate) numbers: Option<Numbers>,
+    pub(crate) flaw: Option<Flaw>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -73,6 +74,14 @@ fn setup(seed: u64, kind: Kind, dice: &mut Dice) -> Setup {
         Setting::PreVote(flip()),
     ] {
         setup.set(setting);
+    }
+    if let Some(flaw) = kind.flaw {
+        setup.set(Setting::Flaw(flaw, true));
+        // These shapes are rare if a leader sends all entries at once, or begins with one of its own.
+        if matches!(flaw, Flaw::CommitOldTerm | Flaw::CommitPastLastNewEntry) {
+            setup.set(Setting::NoOp(false));
+            setup.config.max_batch = 1;
+        }
     }
     setup
 }

@@ -2,7 +2,8 @@
 
 use ::trace::{Remark, Run};
 use player::{OpenLog, WrongDecision};
-use scenario::{Sentence, narrate_mistake};
+use scenario::{Sentence, narrate_excuse, narrate_mistake};
+use sim::{HarmlessMistake, Suspicion};
 
 use crate::features::prelude::*;
 use crate::features::shared::draw::{labeled_button, menu};
@@ -11,8 +12,14 @@ use crate::ui::memo;
 
 /// The strip above the cluster, for a run that comes from a log.
 pub(crate) fn trace(cx: &ViewContext, on: &Callback<Command>) -> Html {
+    let in_file = cx.player.log().and_then(|(log, shown)| *log.suspicions.get(shown)?);
+    let suspicious = || Some(suspicious(&in_file?, |line| line_of(cx.player, line), Some((cx.player, on))));
+    let harmless = || {
+        let (log, shown) = cx.player.log()?;
+        Some(harmless(&(*log.harmless.get(shown)?)?, |line| line_of(cx.player, line)))
+    };
     let verdict =
-        first_mistake(cx.player, on).or_else(|| harmless(cx.player)).ok_or_else(|| until(cx.player));
+        first_mistake(cx.player, on).or_else(suspicious).or_else(harmless).ok_or_else(|| until(cx.player));
     html! {
         <section class="trace" aria-label="Log of your Raft">
             if let Some((log, shown)) = cx.player.log() {
@@ -36,6 +43,7 @@ fn file(log: &OpenLog, shown: usize, on: &Callback<Command>) -> Html {
     let item = |(index, (run, is_wrong)): (usize, &(Run, bool))| {
         let symbol = match is_wrong {
             true => '✗',
+            false if log.suspicions[index].is_some() => '!',
             false if run.trace.has_decisions() => '✓',
             false => '?',
         };
@@ -115,12 +123,25 @@ struct Reopened {
 fn reopened(Reopened { trace, until }: &Reopened) -> Html {
     let run = ::trace::reread(trace);
     let names = run.as_ref().map(own_names).filter(|names| !names.is_empty());
+    let line = |line| format!("Line {line}");
+    // The page's own world only knows the past.
+    let world =
+        run.as_ref().filter(|_| until.is_some()).and_then(|run| World::new(scenario::replayed(run)).ok());
+    let finding = world.and_then(|mut world| {
+        let mut out = Vec::new();
+        while world.step(&mut out) {
+            out.clear();
+        }
+        let suspicion = world.suspicions().first().map(|first| suspicious(first, line, None));
+        suspicion.or_else(|| Some(harmless(world.harmless_mistakes().first()?, line)))
+    });
     html! {
         <>
             if let Some(names) = names {
                 <p class="file">{ names }</p>
             }
-            { remarks(run.as_ref(), |line| format!("Line {line}"), until.as_deref()) }
+            { remarks(run.as_ref(), line, until.as_deref().filter(|_| finding.is_none())) }
+            { finding }
         </>
     }
 }
@@ -149,16 +170,31 @@ fn first_mistake(player: &Player, on: &Callback<Command>) -> Option<Html> {
     })
 }
 
-/// A mistake that has the same effect as a lost message. A link only knows those up to the current moment.
-fn harmless(player: &Player) -> Option<Html> {
-    let in_file = player.log().and_then(|(log, shown)| *log.harmless.get(shown)?);
-    let made = in_file.or_else(|| player.world().harmless_mistakes().first().copied())?;
+/// A decision that is wrong unless something happened that the log doesn't show. With a player, a button goes there.
+fn suspicious(
+    &Suspicion { at, events, server, line, mistake, excuse }: &Suspicion,
+    name_line: impl Fn(u32) -> String,
+    player: Option<(&Player, &Callback<Command>)>,
+) -> Html {
+    let (Sentence { headline, .. }, rule) = (narrate_mistake(server, mistake), mistake.rule());
+    let (unless, settle) = narrate_excuse(excuse, |line| name_line(line).replacen('L', "l", 1));
+    html! {
+        <p class="suspicion">
+            <span>
+                <b>{ format!("{} is suspicious: {headline}.", name_line(line)) }</b>
+                { format!(" That breaks a rule ({}, {}), {unless}. {settle}", rule.section(), rule.name()) }
+            </span>
+            { player.map(|(player, on)| go_there(player, Moment { events, at }, on)) }
+        </p>
+    }
+}
+
+/// A mistake that has the same effect as a lost message.
+fn harmless(made: &HarmlessMistake, name_line: impl Fn(u32) -> String) -> Html {
     let Sentence { headline, .. } = narrate_mistake(made.server, made.mistake);
-    let sentence = format!(
-        "{}: {headline}. This does no harm, and no other mistake was found.",
-        line_of(player, made.line)
-    );
-    Some(html! { <p class="follows">{ sentence }</p> })
+    let sentence =
+        format!("{}: {headline}. This does no harm, and no other mistake was found.", name_line(made.line));
+    html! { <p class="follows">{ sentence }</p> }
 }
 
 fn go_there(player: &Player, moment: Moment, on: &Callback<Command>) -> Html {
@@ -199,6 +235,12 @@ mod tests {
         for text in expected {
             assert!(html.contains(text), "{text}: {html}");
         }
+    }
+
+    #[test]
+    fn a_link_to_a_log_names_a_suspicion_that_is_still_to_come() {
+        let log = include_str!("../../../../tests/trace/vote-lost-in-crash.jsonl");
+        check(log, &["Line 4 is suspicious: S1 restarts in term 4", "unless the reply in line 3 never left"]);
     }
 
     #[test]

@@ -199,7 +199,8 @@ impl Case<'_> {
         let (before, raft) = (self.before, self.raft.state().log());
         let (from, last) = (keeps.next(), raft.last_index());
         let own_term = entries.first().map(|entry| entry.term);
-        if before.leads && self.report.after.role != Some(SeenRole::Follower) {
+        let role = self.report.after.role;
+        if before.leads && role != Some(SeenRole::Follower) || role == Some(SeenRole::Leader) {
             let last = before.last_index;
             return (*keeps < last).then_some(Mistake::RewroteOwnLog { from, last });
         }

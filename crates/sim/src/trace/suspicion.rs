@@ -1,0 +1,209 @@
+//! Decides whether a difference that isn't proven is suspicious.
+//!
+//! Most such differences come from what our own server has guessed. One is suspicious only if the lines themselves have both
+//! sides of the rule, and nothing but an event that the log doesn't show would excuse it.
+
+use raft::{LogIndex, Membership, Refusal, ServerId, ServerSet, Term};
+
+use super::evidence::TraceEvidence;
+use super::slots::{Slot, slot};
+use super::{Letter, Report, Says, Seen, SeenLog, SeenRole, Sent, Told};
+use crate::{Excuse, Mistake};
+
+impl TraceEvidence {
+    /// What would excuse a mistake that our own server found, if it is suspicious. `knows_log` is whether that server's log
+    /// before the event follows from the lines.
+    pub(crate) fn suspects(&self, position: usize, mistake: &Mistake, knows_log: bool) -> Option<Excuse> {
+        let report = &self.trace.reports()[position];
+        let previous = self.states_around(report.server, position).0.last()?.0 as usize;
+        let (before, after) = (&self.trace.reports()[previous].after, &report.after);
+        // The numbers show that lines are missing.
+        if report.number.is_some() && report.told != Told::Start && !self.elections.is_gapless[position] {
+            return None;
+        }
+        let request = self.message(report).filter(|letter| !letter.partial);
+        let accepts = matches!(report.told, Told::Handle { grants: Some(true), .. });
+        let has_voted = |seen: &Seen, vote| seen.voted_for == Some(Some(vote));
+        let unsaved = |is_shown: bool| is_shown.then(|| self.unsaved(previous, position)).flatten();
+        let missing = |is_shown: bool| {
+            is_shown.then(|| Excuse::MissingEvent {
+                server: report.server,
+                since: self.trace.reports()[previous].line,
+            })
+        };
+        match *mistake {
+            Mistake::ForgotTerm { old, new } | Mistake::TermWentBack { old, new } => {
+                unsaved(before.term == Some(old) && after.term == Some(new))
+            }
+            Mistake::ForgotVote { candidate: old, .. } | Mistake::ChangedVote { old, .. } => {
+                unsaved(has_voted(before, old) && after.voted_for.is_some() && after.term.is_some())
+            }
+            Mistake::ForgotEntries { from, .. } => {
+                unsaved(before.loses(after, from) && !self.is_unsent_own_entry(report.server, position, from))
+            }
+            Mistake::GrantedVote { because: Refusal::StaleTerm { current }, .. } => {
+                unsaved(accepts && before.term == Some(current))
+            }
+            Mistake::ObeyedStaleLeader { term, .. } => unsaved(accepts && before.term == Some(term)),
+            Mistake::GrantedVote { because: Refusal::AlreadyVoted { candidate }, term, .. } => {
+                let has_granted = self.granted(&self.trace.reports()[previous]) == Some((term, candidate));
+                unsaved(accepts && (has_granted || before.term == Some(term) && has_voted(before, candidate)))
+            }
+            Mistake::GrantedVote { because: Refusal::LogBehind { .. }, candidate, term } => {
+                let grants = accepts || after.term == Some(term) && has_voted(after, candidate);
+                missing(knows_log && request.is_some() && grants && after.keeps_log(before))
+            }
+            // It has just entered the term, so it knows no leader there.
+            Mistake::RefusedVote { term, .. } => missing(
+                knows_log
+                    && request.is_some()
+                    && before.term.is_some_and(|own| own < term)
+                    && after.term == Some(term)
+                    && after.voted_for.flatten().is_none()
+                    && after.keeps_log(before),
+            ),
+            Mistake::SkippedCheck { own_term, .. } => missing(
+                knows_log
+                    && request.is_some()
+                    && accepts
+                    && own_term.is_some()
+                    && matches!(after.log, None | Some(SeenLog::Last(_))),
+            ),
+            Mistake::DeletedEntries { from, .. } => missing(knows_log && before.loses(after, from)),
+            Mistake::RewroteOwnLog { from, .. } => {
+                missing(before.term.is_some() && before.term == after.term && before.loses(after, from))
+            }
+            Mistake::CommittedTooMuch { index, .. } => {
+                let exceeds = |letter: &Letter| match &letter.says {
+                    Says::AppendEntries { prev_log_index, entries, .. } => {
+                        prev_log_index.0.saturating_add(entries.count()) < index.0
+                    }
+                    _ => false,
+                };
+                let may_commit = |letter: &Letter| matches!(letter.says, Says::AppendEntries { leader_commit, .. } if index <= leader_commit);
+                let is_new = before.commit.is_some_and(|commit| commit < index);
+                missing(
+                    is_new && accepts && request.is_some_and(|letter| exceeds(letter) && may_commit(letter)),
+                )
+            }
+            // Some programs log each step on the way to an entry of their own term.
+            Mistake::CommittedOldTerm { index, .. } => missing(
+                knows_log
+                    && self.commits_as_leader(report, position, index)
+                    && self.following(position).is_none_or(|next| next.after.commit <= Some(index)),
+            ),
+            Mistake::CommittedWithoutMajority { index, holders, .. }
+                if self.commits_as_leader(report, position, index) =>
+            {
+                self.short_of_majority(position, holders, |other| {
+                    self.may_store_unseen(other, index, position)
+                })
+            }
+            Mistake::LedWithoutMajority { term, voters, .. }
+                if before.role == Some(SeenRole::Candidate) && before.term == Some(term) =>
+            {
+                self.short_of_majority(position, voters, |other| self.may_vote_unseen(other, term, position))
+            }
+            _ => None,
+        }
+    }
+
+    /// Whether the log has this server's messages in full, so that our own server can follow its log.
+    pub(crate) fn shows_entries(&self, report: &Report) -> bool {
+        self.message(report).is_none_or(|letter| match &letter.says {
+            Says::AppendEntries { entries, .. } => !letter.partial && !matches!(entries, Sent::Count(1..)),
+            Says::InstallSnapshot { .. } => false,
+            _ => true,
+        })
+    }
+
+    /// The next state of the server of this report.
+    fn following(&self, position: usize) -> Option<&Report> {
+        let states = &self.states[slot(self.trace.reports()[position].server)];
+        let next = states.get(states.partition_point(|(state, _)| *state as usize <= position))?;
+        Some(&self.trace.reports()[next.0 as usize])
+    }
+
+    /// The excuse that a crash has undone the event at `previous`. If all logs are complete, no server relied on it.
+    fn unsaved(&self, previous: usize, position: usize) -> Option<Excuse> {
+        let is_complete = |server| {
+            let (before, later) = self.states_around(server, position);
+            later.first().or(before.last()).is_some_and(|(state, _)| self.is_complete[*state as usize])
+        };
+        let Report { line, told, .. } = &self.trace.reports()[previous];
+        let has_replied = matches!(told, Told::Handle { grants: Some(_), .. });
+        let excuse = if has_replied {
+            Excuse::UnsentReply { line: *line }
+        } else {
+            Excuse::UnsavedState { line: *line }
+        };
+        (!ServerSet::first(self.servers).iter().all(is_complete)).then_some(excuse)
+    }
+
+    /// The excuse for a decision that needs a majority, if the `known` servers and those that `may_help` are none.
+    fn short_of_majority(
+        &self,
+        position: usize,
+        known: ServerSet,
+        may_help: impl Fn(ServerId) -> bool,
+    ) -> Option<Excuse> {
+        let report = &self.trace.reports()[position];
+        let members = match report.after.members {
+            Some(_) => self.members(report.server, position)?,
+            None if self.trace.reports().iter().any(|report| report.after.members.is_some()) => return None,
+            None => Membership::of(ServerSet::first(self.servers)),
+        };
+        let helps = |other: &ServerId| *other == report.server || known.contains(*other) || may_help(*other);
+        let helpers: ServerSet = members.all().iter().filter(helps).collect();
+        (!members.is_quorum(helpers)).then_some(Excuse::MissingSupport)
+    }
+
+    /// The last report of a server before this position, those that may be simultaneous, and the first one after it.
+    fn around(&self, server: ServerId, position: usize) -> impl Iterator<Item = &Report> {
+        let (states, (before, later)) = (&self.states[slot(server)], self.states_around(server, position));
+        let end = (states.len() - later.len() + 1).min(states.len());
+        states[before.len().saturating_sub(1)..end]
+            .iter()
+            .map(|(state, _)| &self.trace.reports()[*state as usize])
+    }
+
+    /// Whether a server's own lines leave open that it had this entry by then.
+    fn may_store_unseen(&self, server: ServerId, index: LogIndex, position: usize) -> bool {
+        let (term, settled) = (self.trace.reports()[position].after.term, self.settled(position));
+        let is_got_later = |report: &Report| {
+            let brings = |letter: &Letter| matches!(letter.says, Says::AppendEntries { prev_log_index, .. } if prev_log_index < index);
+            settled < report.clock && self.message(report).is_some_and(brings)
+        };
+        let may_hold = |report: &Report| match report.after.slot(index) {
+            Slot::Entry(own) => Some(own) == term && !is_got_later(report),
+            Slot::Unknown => !is_got_later(report),
+            Slot::Empty => false,
+        };
+        // Silence only means something if the program logs what brings entries.
+        let is_silent = self.next(server, position).is_none() && !self.elections.logs_requests[1];
+        is_silent || self.states[slot(server)].is_empty() || self.around(server, position).any(may_hold)
+    }
+
+    /// Whether a server's own lines leave open that it had voted for the server of this report by then.
+    fn may_vote_unseen(&self, voter: ServerId, term: Term, position: usize) -> bool {
+        let candidate = self.trace.reports()[position].server;
+        let Some((vote, shown)) = self.votes.get(&(term, voter)) else {
+            return self.around(voter, position).all(|report| report.after.voted_for.is_none());
+        };
+        let cast = &self.trace.reports()[*shown as usize];
+        let is_cast = self.granted(cast).is_some() || cast.sent().is_some();
+        *vote == candidate && !(is_cast && self.settled(position) < cast.clock)
+    }
+}
+
+impl Seen {
+    /// Whether this log has an entry at this index, and a later one ends before it.
+    fn loses(&self, later: &Seen, index: LogIndex) -> bool {
+        self.log.is_some() && self.slot(index) != Slot::Empty && later.slot(index) == Slot::Empty
+    }
+
+    /// Whether nothing shows that the log has changed.
+    fn keeps_log(&self, earlier: &Seen) -> bool {
+        self.log.is_none() || earlier.log.is_none() || self.log == earlier.log
+    }
+}

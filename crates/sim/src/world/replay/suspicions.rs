@@ -1,0 +1,65 @@
+//! Keeps the suspicions of a replay, and knows whose logs aren't guessed.
+
+use std::mem::discriminant;
+
+use raft::{LogIndex, Observed, ObservedRole, Reason, Server, Term};
+
+use super::World;
+use crate::{Mistake, Report, SeenLog, Suspicion, Told};
+
+impl World {
+    /// The first suspicion of each kind that the replay has come to.
+    #[must_use]
+    pub fn suspicions(&self) -> &[Suspicion] {
+        self.replay.as_ref().map_or(&[], |replay| &replay.suspicions)
+    }
+
+    /// Notes the first of these unproven mistakes that is suspicious.
+    pub(super) fn suspect(&mut self, report: &Report, mistakes: &[Mistake]) {
+        let Some(replay) = &mut self.replay else { return };
+        let (at, events, server, line) = (self.now, self.events, report.server, report.line);
+        let suspicion = mistakes.iter().find_map(|&mistake| {
+            let is_new =
+                replay.suspicions.iter().all(|known| discriminant(&known.mistake) != discriminant(&mistake));
+            let knows_log = replay.known_logs.contains(server);
+            let excuse = is_new.then(|| replay.evidence.suspects(replay.next - 1, &mistake, knows_log))??;
+            Some(Suspicion { at, events, server, line, mistake, excuse })
+        });
+        replay.suspicions.extend(suspicion);
+    }
+
+    /// Whether the terms in a server's log follow from the lines up to this report. `raft` is our own server after the event.
+    pub(super) fn knows_log_after(&self, raft: &Server, report: &Report, observed: &Observed) -> bool {
+        let Some(replay) = &self.replay else { return false };
+        if let Told::Send(_) = report.told {
+            return replay.known_logs.contains(report.server);
+        }
+        let leads = matches!(observed.role, ObservedRole::Leader(_));
+        let is_shown = match &report.after.log {
+            Some(SeenLog::Terms(_)) => true,
+            Some(SeenLog::Rest { terms, .. }) => !terms.is_empty(),
+            Some(SeenLog::Last(last)) => *last == LogIndex::ZERO,
+            // A leader appends without a message.
+            None if leads => return false,
+            None => report.after.term == Some(Term::ZERO),
+        };
+        let agrees = match (&report.told, self.decided(report.server).map(|own| own.reason)) {
+            (
+                Told::Handle { grants: Some(grants), .. },
+                Some(Reason::MatchedLeader { .. } | Reason::AppendedEntries { .. }),
+            ) => *grants,
+            (
+                Told::Handle { grants: Some(grants), .. },
+                Some(Reason::RefusedMismatch { .. } | Reason::RefusedStaleLeader { .. }),
+            ) => !grants,
+            _ => true,
+        };
+        let is_same =
+            observed.keeps == raft.state().log().last_index() && (leads || observed.entries.is_empty());
+        is_shown
+            || replay.known_logs.contains(report.server)
+                && agrees
+                && is_same
+                && replay.evidence.shows_entries(report)
+    }
+}
