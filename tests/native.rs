@@ -11,6 +11,7 @@
 //! | `reasons`, `sentences`, `why_not` | real servers give every reason and reach every `Corner`; sentences are true |
 //! | `scenarios`, `answers` | the lessons and their questions, and regression tests for fixed bugs |
 //! | `language`, `session`, `released` | the scenario language, saved sessions, and what users made with released versions |
+//! | `readers` | damaged tables, workbooks, links, logs and flags cause no panic |
 //! | `reference`, `declarations` | generated tables and the TypeScript declarations match the code |
 //! | `imports`, `architecture` | modules depend on each other in one direction, and features not at all |
 //!
@@ -36,6 +37,7 @@ mod log_replication;
 mod paper;
 mod properties;
 mod random_walk;
+mod readers;
 mod reasons;
 mod reference;
 mod released;
