@@ -10,7 +10,7 @@ use sim::{
 };
 
 use crate::operator::{Recovery, next_member, witness};
-use crate::plan::{Kind, PROBE_CLIENT, Plan, Target, one_in, pick, span};
+use crate::plan::{Kind, PROBE_CLIENT, Plan, SWAPS_FROM, Target, one_in, pick, span};
 
 /// Chooses random actions and their times.
 #[derive(Clone, Debug)]
@@ -410,10 +410,11 @@ impl ActionGenerator {
         let key = Key::new(KEYS[position]).expect("a letter is a key");
         self.value += 1;
         let value = self.value;
-        let operation = match self.dice.below(2) {
+        let kinds = if SWAPS_FROM <= world.setup().seed && !world.has_guests() { 3 } else { 2 };
+        let operation = match self.dice.below(kinds) {
             _ if read => Operation::Get { key },
             0 if !world.has_guests() => Operation::Add { key, by: value },
-            0 => Operation::Swap { key, expected: self.latest[position], value },
+            0 | 2 => Operation::Swap { key, expected: self.latest[position], value },
             _ => Operation::Set { key, value },
         };
         if !read {

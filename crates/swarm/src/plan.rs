@@ -307,8 +307,9 @@ impl Plan {
         for (kind, share) in kinds.into_iter().filter(|_| one_in(dice, 3)).flatten() {
             self.add(*kind, *share);
         }
-        // A change can leave a witness without a majority that has data, and a server of an old cluster needs a new name.
-        if self.shares.iter().any(|(kind, _)| matches!(kind, Witness | NewCluster)) {
+        // A server of an old cluster needs a new name.
+        let is_early = self.setup.seed < SWAPS_FROM;
+        if self.shares.iter().any(|(kind, _)| *kind == NewCluster || *kind == Witness && is_early) {
             self.shares.retain(|(kind, _)| !matches!(kind, ChangeOne | Replace | Demote | Return));
         }
     }
@@ -384,6 +385,8 @@ pub(crate) const PROBE_CLIENT: ClientId = ClientId(World::MAX_CLIENTS);
 const FULL_DISKS_FROM: u64 = 500;
 /// The first seed whose plan may have operators' faults and recovery actions, so that lower seeds keep their runs.
 const OPERATORS_FROM: u64 = 1_200;
+/// The first seed whose clients also send `cas`, and whose plan may combine witnesses with membership changes.
+pub(crate) const SWAPS_FROM: u64 = 1_500;
 
 /// The key of the random number stream for a plan.
 const PLAN: u64 = 100;
