@@ -57,7 +57,7 @@ variants! { ElectionCause, CAUSES, cause_name: NoLeader NoWinner MadeToTimeOut A
 variants! { Refusal, REFUSALS, refusal_name: StaleTerm AlreadyVoted LogBehind }
 variants! { ReadProof, PROOFS, proof_name: Round Lease Nothing }
 variants! { ChangeRefusal, CHANGE_REFUSALS, change_refusal_name:
-    ChangeUnderWay NoCommitInTerm NothingToChange NoVoterLeft NotCaughtUp TransferUnderWay
+    ChangeUnderWay NoCommitInTerm NothingToChange NoVoterLeft OnlyWitnessesLeft NotCaughtUp TransferUnderWay
 }
 variants! { TransferRefusal, TRANSFER_REFUSALS, transfer_refusal_name: LeadsAlready NotVoter UnderWay Witness }
 
@@ -255,11 +255,12 @@ fn transfers() -> Reasons {
     lab.reasons.clone()
 }
 
-/// S3 is a witness. S1 hands over to S2, which is preferred, and S2 resigns.
+/// S3 is a witness. S1 hands over to S2, which is preferred, and S2 resigns after it has refused to leave only S3.
 fn operators() -> Reasons {
     let [preferred, witnesses] = [S2, S3].map(|server| [server].into_iter().collect());
     let mut lab = Lab::led(Config { preferred, witnesses, ..paper() });
-    lab.input(S1, Input::TransferLeadership(S3)).pause(1_000).propose(S1, 1).input(S2, Input::Resign);
+    lab.input(S1, Input::TransferLeadership(S3)).pause(1_000).propose(S1, 1).propose(S2, 2);
+    lab.change(S2, Change::Replace(witnesses)).input(S2, Input::Resign);
     lab.reasons.clone()
 }
 

@@ -122,7 +122,8 @@ fn of_setup(setup: &Setup, known: [&Setup; 3]) -> Requirements {
     let Config { flaws, .. } = setup.config;
     differs(&|known| known.config.flaws == flaws, of_setting(Setting::Flaw(Flaw::VoteTwice, true)));
     differs(&|known| Config { flaws, ..known.config } == setup.config, of_setting(Setting::PreVote(true)));
-    differs(&|known| known.in_order == setup.in_order, of_setting(Setting::InOrder(true)));
+    let switches = |setup: &Setup| (setup.in_order, setup.force_truncates, setup.safeguards);
+    differs(&|known| switches(known) == switches(setup), of_setting(Setting::InOrder(true)));
     let world = |setup: &Setup| {
         (setup.latency, setup.disk_latency, setup.client_latency, setup.disk_tail, setup.apply_time)
     };

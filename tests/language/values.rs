@@ -258,7 +258,7 @@ fn server_action() -> BoxedStrategy<ServerAction> {
             ServerAction::TimeOut, ServerAction::Campaign, ServerAction::Crash, ServerAction::CrashSynced, ServerAction::CrashTorn, ServerAction::CrashLossy, ServerAction::Restart,
             ServerAction::Pause, ServerAction::Resume, ServerAction::WipeDisk, ServerAction::Compact, ServerAction::FillDisk, ServerAction::FreeDisk,
             ServerAction::ForceNewCluster, ServerAction::BackUp, ServerAction::Restore, ServerAction::Prefer, ServerAction::StopPreferring,
-            ServerAction::MakeWitness, ServerAction::Repair, ServerAction::Truncate, ServerAction::Resign,
+            ServerAction::MakeWitness, ServerAction::Repair, ServerAction::Truncate, ServerAction::Resign, ServerAction::CorruptSnapshot,
         ]),
         1 => span().prop_map(ServerAction::SetDiskLatency),
         1 => rate.prop_map(ServerAction::SetClock),

@@ -124,7 +124,9 @@ impl Judges {
                 }
                 EventKind::Acted(action) => self.on_action(action, world),
                 // What the old cluster has committed still counts, so a loss is a violation.
-                EventKind::StartedNewCluster { server, .. } => self.known_servers.reload(*server, world),
+                EventKind::StartedNewCluster { server, kept, .. } => {
+                    self.on_new_cluster(*kept, now(*server), world)
+                }
                 // A server that has stopped by itself has only what is on its disk.
                 other => {
                     if let Some(server) = other.server().filter(|server| world.server(*server).is_none()) {
@@ -243,6 +245,16 @@ impl Judges {
                     self.forget_before(LogIndex(self.logs.remembers_from().0 + surplus as u64));
                 }
             }
+        }
+    }
+
+    /// The first entry of a new cluster is put on the disks from outside.
+    fn on_new_cluster(&mut self, kept: LogIndex, now: Now, world: &World) {
+        self.known_servers = KnownServers::of(world);
+        if let Some(log) = world.host(now.witness.server).map(sim::Host::log)
+            && let Some((entry, previous_term)) = log.entry(kept.next()).zip(log.term_at(kept))
+        {
+            self.logs.on_append(entry, previous_term, true, now, &mut self.verdicts);
         }
     }
 

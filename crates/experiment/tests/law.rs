@@ -5,7 +5,8 @@
 //! practice questions wait for the reader.
 //!
 //! `MINUTES=5 cargo test -p raft-experiment --test native by_hand_every -- --ignored --nocapture` does this for longer,
-//! beginning with the seed `SEED`. From `SEED=4294967296` on, disks also fill up, and from `SEED=8589934592` on, operators act.
+//! beginning with the seed `SEED`. From `SEED=4294967296` on, disks also fill up, and from `SEED=8589934592` on, operators act,
+//! and from `SEED=17179869184` on, there are the options of etcd.
 
 mod draw;
 mod refute;
@@ -206,8 +207,10 @@ fn check_moments(moments: impl Iterator<Item = (u64, Vec<String>)>) -> (Checked,
 #[test]
 fn no_run_refutes_an_explanation() {
     // The later seeds are from longer runs.
-    let (checked, false_claims) =
-        check((0..1_000).chain([28_256, 43_351, 463_101, 507_325, 524_582, 1_000_378, 1_191_140]));
+    let (checked, false_claims) = check(
+        (0..1_000)
+            .chain([28_256, 43_351, 463_101, 507_325, 524_582, 1_000_378, 1_191_140, 1_277_050, 1_470_375]),
+    );
     assert!(
         false_claims.is_empty(),
         "{} false explanations:\n\n{}",
@@ -249,6 +252,18 @@ fn no_run_with_the_faults_and_cures_of_operators_refutes_an_explanation() {
     {
         assert!(checked.sentences[0].contains(headline), "{headline}");
     }
+}
+
+#[test]
+fn no_run_with_the_options_of_etcd_refutes_an_explanation() {
+    let (checked, false_claims) = check((draw::LIKE_ETCD..).take(700));
+    assert!(
+        false_claims.is_empty(),
+        "{} false explanations:\n\n{}",
+        false_claims.len(),
+        false_claims.join("\n")
+    );
+    assert!(500 < checked.moments, "{}", checked.moments);
 }
 
 #[test]

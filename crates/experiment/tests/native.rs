@@ -8,6 +8,7 @@ mod experiment;
 mod law;
 mod operations;
 mod questions;
+mod recovery;
 mod reference;
 mod running;
 mod space_time;

@@ -146,12 +146,20 @@ pub fn check_with(code: &Code, past: Past<'_>) -> Result<Checked, Problem> {
         (false, true) => None,
         (false, false) => return Err(Problem::Forged),
         _ if !is_finished => Some(Task::Open),
-        _ if solves(scenario, code)? => Some(Task::Solved),
+        _ if solves(scenario.clone(), code)? || solves(unguarded(scenario.clone()), code)? => {
+            Some(Task::Solved)
+        }
         (true, true) => Some(Task::Shown),
         (true, false) => Some(Task::Open),
     };
     let is_solved = task.is_none_or(|task| task == Task::Solved);
     Ok(Checked { lesson, text, replies, is_solved, caught: None, task, is_finished })
+}
+
+/// The scenario as it ran before there were safeguards, when older codes were made.
+fn unguarded(mut scenario: Scenario) -> Scenario {
+    (scenario.setup.safeguards, scenario.setup.force_truncates) = (false, false);
+    scenario
 }
 
 /// Whether the actions reach all goals of the scenario.

@@ -56,6 +56,8 @@ pub struct Config {
     /// The servers that vote and store entries without their commands, and so never lead, as in Dragonboat. The
     /// witness of thesis 11.7.2 stores whole entries.
     pub witnesses: ServerSet,
+    /// No change leaves only witnesses as voters, and a leader that removes itself first brings a voter with data up to date.
+    pub guards_data: bool,
     /// The state machine is slow: an entry is only applied with [`Input::Apply`](crate::Input::Apply).
     pub slow_apply: bool,
     /// Deliberate bugs.
@@ -88,6 +90,7 @@ impl Default for Config {
             late_pre_votes: false,
             preferred: ServerSet::EMPTY,
             witnesses: ServerSet::EMPTY,
+            guards_data: true,
             slow_apply: false,
             flaws: Flaws::NONE,
         }

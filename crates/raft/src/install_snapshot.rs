@@ -80,7 +80,12 @@ impl State {
         // 6. If existing log entry has same index and term as snapshot's last included entry, retain
         //    log entries following it and reply.
         let keeps_suffix = self.log.term_at(index) == Some(term) && self.log.base_index() <= index;
-        turn.explain(Reason::InstalledSnapshot { leader, index, keeps_suffix });
+        turn.explain(Reason::InstalledSnapshot {
+            leader,
+            index,
+            keeps_suffix,
+            is_witness: self.is_witness(),
+        });
         if keeps_suffix {
             let mark = self.save_snapshot(snapshot.clone(), turn);
             self.log.compact(index, mark);

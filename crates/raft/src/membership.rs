@@ -53,6 +53,8 @@ pub enum ChangeRefusal {
     NotCaughtUp,
     /// A leadership transfer is in progress.
     TransferUnderWay,
+    /// Only witnesses would vote, and none of them can lead.
+    OnlyWitnessesLeft,
 }
 
 impl Membership {

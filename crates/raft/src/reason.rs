@@ -368,6 +368,8 @@ pub enum Reason {
         index: LogIndex,
         /// Whether it keeps its own entries after that index.
         keeps_suffix: bool,
+        /// Whether it is a witness, which keeps none of the data.
+        is_witness: bool,
     },
     /// It ignored a snapshot because everything in it is already committed here.
     IgnoredOldSnapshot {

@@ -333,7 +333,9 @@ impl Server {
         by_hand && sticks && self.hears_leader(now)
     }
 
-    fn hears_leader(&self, now: Time) -> bool {
+    /// Whether it has heard from a leader within the shortest election timeout, or as a leader from a majority (thesis 4.2.3).
+    #[must_use]
+    pub fn hears_leader(&self, now: Time) -> bool {
         let within = self.state.config.election_timeout_min;
         match &self.role {
             Role::Leader(leader) => leader.has_recent_quorum(&self.state, now, within),
@@ -401,7 +403,7 @@ impl Server {
     fn ask_leader(&mut self, input: Input, turn: &mut Turn<'_>) {
         let known = self.leader();
         let transferring = match &self.role {
-            Role::Leader(leader) => leader.transferring_to(),
+            Role::Leader(leader) => leader.transferring_to().or_else(|| leader.successor(&self.state)),
             _ => None,
         };
         match (input, &mut self.role) {

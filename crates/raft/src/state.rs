@@ -337,7 +337,10 @@ impl State {
             return false;
         };
         self.last_applied = entry.index;
-        turn.explain(Reason::Applied { index: entry.index, term: entry.term });
+        // A witness has no state machine.
+        if !self.is_witness() {
+            turn.explain(Reason::Applied { index: entry.index, term: entry.term });
+        }
         let answers = leads && entry.term == self.current_term;
         match entry.command {
             Command::Noop | Command::Unknown | Command::Configure(_) => {

@@ -473,6 +473,7 @@ impl<'a> View<'a> {
             },
             ServerFact::Value(key, ..) | ServerFact::NoValue(key) => match host.key_value().get(key) {
                 Some(value) => format!("{id}'s value of {key} is {value}"),
+                None if host.is_witness() => format!("{id} is a witness, so it has no values"),
                 None => format!("{id}'s value of {key} is none"),
             },
             ServerFact::Votes => {

@@ -95,7 +95,10 @@ impl Lookahead {
             self.step(&mut world, &mut record)?;
         }
         let timeout = world.setup().of(server).config.election_timeout_max;
-        let deadline = world.now() + Duration::from_micros(timeout.as_micros() * Lookahead::MAX_TIMEOUTS);
+        // A slow clock makes each of them longer.
+        let rate = world.host(server).map_or(1_000, |host| host.clock_rate().get().min(1_000));
+        let timeout = timeout.as_micros() * 1_000 / u64::from(rate);
+        let deadline = world.now() + Duration::from_micros(timeout * Lookahead::MAX_TIMEOUTS);
         while let Some(running) = world.server(server) {
             if running.is_leader() {
                 return Ok(true);

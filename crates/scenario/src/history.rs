@@ -56,6 +56,12 @@ impl From<&Action> for Instruction {
 impl From<&ClusterAction> for Instruction {
     fn from(action: &ClusterAction) -> Instruction {
         match *action {
+            ClusterAction::ForceNewCluster(voters) => {
+                Instruction::Servers(sim::ServerAction::ForceNewCluster, Servers::These(voters))
+            }
+            ClusterAction::Restore(voters) => {
+                Instruction::Servers(sim::ServerAction::Restore, Servers::These(voters))
+            }
             ClusterAction::SpreadTimers => Instruction::SpreadTimers,
             ClusterAction::LineUpTimers => Instruction::LineUpTimers,
             ClusterAction::Partition(ref groups) => {

@@ -2,7 +2,8 @@
 
 use raft::{Change, Role, ServerId, ServerSet};
 use sim::{
-    Action, ClusterAction, Endpoint, Flight, Links, MessageAction, MessageId, MessagePattern, Packet, World,
+    Action, ClusterAction, Endpoint, Flight, Links, MessageAction, MessageId, MessagePattern, Packet,
+    ServerAction, World,
 };
 
 use crate::conditions::membership;
@@ -40,7 +41,21 @@ impl Instruction {
         let one = match self {
             Instruction::Servers(action, servers) => {
                 let servers = servers.find(world)?;
-                return Ok(servers.iter().map(|server| Action::Server(server, action.clone())).collect());
+                let is_one_cluster = 1 < servers.len() && world.setup().safeguards;
+                match action {
+                    ServerAction::ForceNewCluster if is_one_cluster => {
+                        Action::Cluster(ClusterAction::ForceNewCluster(servers))
+                    }
+                    ServerAction::Restore if is_one_cluster => {
+                        Action::Cluster(ClusterAction::Restore(servers))
+                    }
+                    _ => {
+                        return Ok(servers
+                            .iter()
+                            .map(|server| Action::Server(server, action.clone()))
+                            .collect());
+                    }
+                }
             }
             Instruction::Message(action, pick) => return pick.find(*action, world),
             Instruction::Links(action, route) => Action::Links(route.find(world)?, *action),

@@ -3,6 +3,8 @@
 use raft::{DiskWrite, Duration, LogIndex, ServerId};
 use sim::{EventKind, ServerAction};
 
+use crate::narrate::words::list;
+
 /// An action that needs nothing but servers, and at most one value.
 pub(crate) struct Verb {
     pub(crate) operand: Operand,
@@ -54,7 +56,7 @@ macro_rules! verbs {
 }
 
 /// The warning about a cluster that is started by force.
-const NO_MAJORITY: &str = "No majority has agreed to this, so Raft guarantees nothing. If the other servers return, there are two clusters.";
+pub(crate) const NO_MAJORITY: &str = "No majority has agreed to this, so Raft guarantees nothing. If the other servers return, there are two clusters.";
 
 verbs! {
     TimeOut = ["timeout", ""], ["'s election timer expires", ""];
@@ -87,7 +89,9 @@ verbs! {
         "Its timers run out late. As a leader, it sends no heartbeat for that long, and trusts a lease that has ended."];
     Corrupt(Entry) = ["corrupt", ""], ["'s disk can no longer read",
         "The server only notices when it needs the entry: it stops if it has to send it, and it can't start again."];
-    Repair = ["repair", ""], ["'s corrupt entry can be read again", "It is the same entry as before, so nothing is lost."];
+    CorruptSnapshot = ["corrupt", "snapshot"], ["'s disk can no longer read its snapshot",
+        "The server only notices when it needs the snapshot: it stops if it has to send it, and it can't start again."];
+    Repair = ["repair", ""], ["'s disk can be read again", "It holds the same as before, so nothing is lost."];
     Truncate = ["truncate", ""], ["'s log is cut off at its corrupt entry",
         "It forgets entries that it acknowledged, and can vote for a server that lacks them. Raft assumes that this never happens."];
     Resign = ["resign", ""], [" is told to resign", ""];
@@ -112,12 +116,17 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
                 written(write)
             ),
         )),
-        EventKind::CouldNotRead { server, index } => Some((
+        EventKind::CouldNotRead { server, is_snapshot: true, .. } => Some((
+            server,
+            format!("{server} stops, because it can't read its snapshot"),
+            "A follower needs entries that only the snapshot has, so another server must lead.".to_owned(),
+        )),
+        EventKind::CouldNotRead { server, index, .. } => Some((
             server,
             format!("{server} stops, because it can't read entry {index}"),
             "A follower needs that entry. Sending later ones without it would leave a gap in that log, so another server must lead.".to_owned(),
         )),
-        EventKind::StartedNewCluster { server, kept, missing, lost } => {
+        EventKind::StartedNewCluster { server, voters, kept, missing, lost } => {
             let lacks = match missing {
                 None => "No other server has a newer log.".to_owned(),
                 Some((first, last)) if first == last => format!("It lacks entry {last} of the newest log."),
@@ -130,7 +139,11 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
             };
             let data =
                 if kept.0 == 0 { "no data".to_owned() } else { format!("the data up to entry {kept}") };
-            Some((server, format!("{server} is the only voter of a new cluster, with {data}"), format!("{lacks} {loss}")))
+            let who = match voters.len() {
+                1 => format!("{server} is the only voter"),
+                _ => format!("{} are the voters", list(voters)),
+            };
+            Some((server, format!("{who} of a new cluster, with {data}"), format!("{lacks} {loss}")))
         }
         _ => None,
     }

@@ -97,6 +97,10 @@ pub enum ClusterAction {
     /// End the replay of a trace, and change nothing else. From now on, the servers follow Raft, with the same state
     /// and the same messages in flight.
     FollowRaft,
+    /// Restart these servers as the voters of one new cluster. Each gets the most up-to-date of their logs.
+    ForceNewCluster(ServerSet),
+    /// Restart these servers as the voters of one new cluster, each with the backup instead of its own data.
+    Restore(ServerSet),
 }
 
 /// The links from each server of one set to each server of another.

@@ -138,6 +138,8 @@ describe! {
     DiskTail(Option<Duration>) = "disk-tail", Duration, (MS, 10 * S), "", "one write in a hundred takes longer than this";
     ApplyTime(Option<Duration>) = "apply-time", Duration, (MS, 10 * S), "§5.3",
         "how long the state machine takes for each entry; answers and reads wait for it";
+    Safeguards(bool) = "safeguards", Switch, (1, 1), "", "a new cluster has its own ID, and witnesses aren't left without data";
+    ForceTruncates(bool) = "force-truncates", Switch, (1, 1), "", "a forced cluster drops the entries after its commit index";
 }
 
 impl SettingKind {

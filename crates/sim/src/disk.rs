@@ -15,7 +15,7 @@ pub struct Disk {
     before: Option<BeforeWrite>,
     /// When the last pending write will complete.
     pub(crate) busy_until: Time,
-    /// The entry that can't be read.
+    /// The entry that can't be read, or the last one in such a snapshot.
     pub(crate) corrupt: Option<LogIndex>,
 }
 
@@ -74,10 +74,16 @@ impl Disk {
         self.torn.as_ref()
     }
 
-    /// The entry that can't be read, if there is one.
+    /// The entry that can't be read, if there is one. If that is the snapshot, its last entry.
     #[must_use]
     pub fn corrupt(&self) -> Option<LogIndex> {
         self.corrupt
+    }
+
+    /// Whether it is the snapshot that can't be read.
+    #[must_use]
+    pub fn has_corrupt_snapshot(&self) -> bool {
+        self.corrupt.is_some() && self.corrupt == self.held.snapshot.as_ref().map(Snapshot::index)
     }
 
     /// `index`, or by default the last index, if the disk has an entry there.
@@ -86,14 +92,18 @@ impl Disk {
         log.entry(index.unwrap_or(log.last_index())).map(|entry| entry.index)
     }
 
-    /// Clears `corrupt` once that entry is deleted or covered by a snapshot.
-    fn recheck_corrupt(&mut self) {
-        self.corrupt = self.corrupt.and_then(|index| self.entry_at(Some(index)));
+    /// Changes the contents, and clears `corrupt` once that entry is deleted or covered, or that snapshot is replaced.
+    fn change(&mut self, change: impl FnOnce(&mut Recovered)) {
+        let was_snapshot = self.has_corrupt_snapshot();
+        change(&mut self.held);
+        if !(was_snapshot && self.has_corrupt_snapshot()) {
+            self.corrupt =
+                self.corrupt.filter(|_| !was_snapshot).and_then(|index| self.entry_at(Some(index)));
+        }
     }
 
     fn store(&mut self, write: DiskWrite) {
-        self.held.write(write);
-        self.recheck_corrupt();
+        self.change(|held| held.write(write));
     }
 
     pub(crate) fn truncate_at_corrupt(&mut self) {
@@ -177,15 +187,15 @@ impl Disk {
 
     /// Loses the last write that was reported as durable.
     pub(crate) fn lose_last_write(&mut self) {
-        match self.before.take() {
+        let before = self.before.take();
+        self.change(|held| match before {
             Some(BeforeWrite::Fewer { current_term, voted_for, entries }) => {
-                (self.held.current_term, self.held.voted_for) = (current_term, voted_for);
-                self.held.entries.truncate(entries);
+                (held.current_term, held.voted_for) = (current_term, voted_for);
+                held.entries.truncate(entries);
             }
-            Some(BeforeWrite::Other(held)) => self.held = *held,
+            Some(BeforeWrite::Other(other)) => *held = *other,
             None => {}
-        }
-        self.recheck_corrupt();
+        });
     }
 
     /// Discards the torn record when the server restarts.

@@ -45,6 +45,9 @@ pub struct Host {
     is_witness: bool,
     /// Whether a new cluster was started. With an empty disk, it then waits to be added.
     pub(crate) is_left_over: bool,
+    /// Whether its disk was ever wiped.
+    pub(crate) was_wiped: bool,
+    pub(crate) cluster: Option<u32>,
 }
 
 /// The status of a server.
@@ -133,12 +136,14 @@ pub enum ServerAction {
     /// Make an entry on its disk unreadable; the last one if none is given. It stops when it has to send that entry, and can't
     /// start.
     Corrupt(Option<LogIndex>),
-    /// Make the corrupt entry readable again.
+    /// Make the corrupt entry or snapshot readable again.
     Repair,
     /// Delete the corrupt entry of a crashed server, and all after it. Raft does not tolerate this in general.
     Truncate,
     /// Make the leader step down, without a successor (thesis 3.10).
     Resign,
+    /// Make the snapshot on its disk unreadable. It stops when it has to send it, and can't start.
+    CorruptSnapshot,
 }
 
 /// A server state that is set by hand, such as one from the paper's figures.
@@ -172,6 +177,7 @@ impl ServerAction {
                 | ClockForward(_)
                 | ClockBack(_)
                 | Corrupt(_)
+                | CorruptSnapshot
                 | Resign
         )
     }
@@ -184,7 +190,7 @@ impl ServerAction {
             Crash | CrashSynced | CrashTorn | CrashLossy => Some(Restart),
             Pause => Some(Resume),
             FillDisk => Some(FreeDisk),
-            Corrupt(_) => Some(Repair),
+            Corrupt(_) | CorruptSnapshot => Some(Repair),
             _ => None,
         }
     }
@@ -216,7 +222,10 @@ impl Host {
         let has_room = unless(self.is_disk_full, "'s disk is full: make room first");
         let is_readable = unless(
             self.disk.corrupt.is_some(),
-            "'s disk has a corrupt entry: repair it, or remove the server and wipe its disk",
+            match self.disk.has_corrupt_snapshot() {
+                true => "'s snapshot is corrupt: repair it, or remove the server and wipe its disk",
+                false => "'s disk has a corrupt entry: repair it, or remove the server and wipe its disk",
+            },
         );
         let is_corrupt = unless(self.disk.corrupt.is_none(), "'s disk has no corrupt entry");
         match *action {
@@ -263,7 +272,11 @@ impl Host {
             ServerAction::Corrupt(index) => {
                 is_readable.and(unless(self.disk.entry_at(index).is_none(), "'s disk has no such entry"))
             }
+            ServerAction::CorruptSnapshot => {
+                is_readable.and(unless(self.disk.held().snapshot.is_none(), "'s disk has no snapshot"))
+            }
             ServerAction::Repair => is_corrupt,
+            ServerAction::Truncate if self.disk.has_corrupt_snapshot() => is_readable,
             ServerAction::Truncate => is_corrupt.and(needs(self.server.is_none(), Refused::IsRunning)),
             ServerAction::Resign => unless(!self.awake()?.is_leader(), " is not the leader"),
             ServerAction::SetState(_) | ServerAction::Set(_) => Ok(()),
@@ -285,7 +298,8 @@ impl Host {
             ServerAction::Pause => self.paused = true,
             ServerAction::Resume => self.paused = false,
             ServerAction::WipeDisk => {
-                self.is_witness = false;
+                (self.is_witness, self.was_wiped) = (false, true);
+                self.cluster = self.cluster.filter(|_| !self.is_left_over);
                 self.disk =
                     Disk::empty(if self.is_left_over { Membership::default() } else { self.membership });
             }
@@ -298,6 +312,9 @@ impl Host {
             ServerAction::ClockForward(by) => self.clock = self.clock.set(now, self.local_time(now) + by),
             ServerAction::ClockBack(by) => self.clock = self.clock.set(now, self.local_time(now) - by),
             ServerAction::Corrupt(index) => self.disk.corrupt = self.disk.entry_at(index),
+            ServerAction::CorruptSnapshot => {
+                self.disk.corrupt = self.disk.held().snapshot.as_ref().map(Snapshot::index)
+            }
             ServerAction::Repair => self.disk.corrupt = None,
             ServerAction::Truncate => self.disk.truncate_at_corrupt(),
             ServerAction::SetDiskLatency(span) => self.disk_latency = Some(span),
@@ -370,6 +387,8 @@ impl Host {
             is_preferred: false,
             is_witness: false,
             is_left_over: false,
+            was_wiped: false,
+            cluster: Some(0),
         }
     }
 
@@ -475,6 +494,11 @@ impl Host {
         self.reads.iter().any(|(c, s, _)| (*c, *s) == (client, serial))
     }
 
+    /// The messages that wait for a write.
+    pub fn unsent(&self) -> impl Iterator<Item = &Message> {
+        self.outbox.iter().map(|(_, message)| message)
+    }
+
     /// The server's own disk latency, if it differs from the default.
     #[must_use]
     pub fn disk_latency(&self) -> Option<Span> {
@@ -491,6 +515,12 @@ impl Host {
     #[must_use]
     pub fn is_witness(&self) -> bool {
         self.is_witness
+    }
+
+    /// The ID of its cluster: 0 for the first, and the next number for each new one. None while it waits to be added.
+    #[must_use]
+    pub fn cluster(&self) -> Option<u32> {
+        self.cluster
     }
 
     /// Whether the server's disk is full.

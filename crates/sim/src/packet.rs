@@ -23,6 +23,8 @@ pub struct Flight {
     pub waits: bool,
     /// Whether the network will lose it.
     pub doomed: bool,
+    /// The ID of the sender's cluster, if it is a server that has one.
+    pub cluster: Option<u32>,
 }
 
 /// A message of any kind.

@@ -1,6 +1,6 @@
 //! The record of events.
 
-use raft::{ClientId, DiskWrite, Entry, LogIndex, Mark, Reason, ServerId, Time};
+use raft::{ClientId, DiskWrite, Entry, LogIndex, Mark, Reason, ServerId, ServerSet, Time};
 
 use crate::{Action, Answer, Interception, MessageId, Mistake, Operation, Packet};
 
@@ -132,9 +132,11 @@ pub enum EventKind {
         /// The write that failed.
         write: DiskWrite,
     },
-    /// A server became the only voter of a new cluster.
+    /// A new cluster was started.
     StartedNewCluster {
+        /// The voter whose data all voters have.
         server: ServerId,
+        voters: ServerSet,
         /// The last entry that it kept.
         kept: LogIndex,
         /// The first and the last entry of the most up-to-date log that it is missing.
@@ -142,8 +144,9 @@ pub enum EventKind {
         /// The latest committed entry, if it is missing that.
         lost: Option<LogIndex>,
     },
-    /// A leader stopped, as in a crash, because it couldn't read an entry that it had to send.
-    CouldNotRead { server: ServerId, index: LogIndex },
+    /// A leader stopped, as in a crash, because it couldn't read an entry that it had to send, or its snapshot, which ends
+    /// at that index.
+    CouldNotRead { server: ServerId, index: LogIndex, is_snapshot: bool },
 }
 
 impl EventKind {
@@ -181,4 +184,6 @@ pub enum LossCause {
     Chance,
     /// A rule dropped it.
     Intercepted,
+    /// The receiver belongs to another cluster.
+    OtherCluster,
 }

@@ -69,6 +69,10 @@ pub enum Setting {
     DiskTail(Option<Duration>),
     /// [`Setup::apply_time`](crate::Setup::apply_time).
     ApplyTime(Option<Duration>),
+    /// [`Setup::safeguards`](crate::Setup::safeguards).
+    Safeguards(bool),
+    /// [`Setup::force_truncates`](crate::Setup::force_truncates).
+    ForceTruncates(bool),
 }
 
 impl Setting {
@@ -86,6 +90,8 @@ impl Setting {
                 | Setting::ClientAttempts(_)
                 | Setting::LoadInterval(_)
                 | Setting::InOrder(_)
+                | Setting::Safeguards(_)
+                | Setting::ForceTruncates(_)
         )
     }
 

@@ -26,6 +26,11 @@ pub struct Setup {
     pub client_latency: Option<Span>,
     /// Whether messages between two servers arrive in the order in which they were sent, as over TCP.
     pub in_order: bool,
+    /// Whether a new cluster has an ID of its own and can have several voters, and whether witnesses always keep a voter with
+    /// data ([`Config::guards_data`]). Runs that were stored without these rules replay with this off.
+    pub safeguards: bool,
+    /// Whether a forced cluster drops the entries after its commit index, as in etcd, which saves that index.
+    pub force_truncates: bool,
     /// How long a client waits for an answer before it tries another server.
     pub client_patience: Duration,
     /// How many attempts a client makes before it gives up. If none, it never does.
@@ -57,6 +62,8 @@ impl Default for Setup {
             apply_time: None,
             client_latency: None,
             in_order: false,
+            safeguards: true,
+            force_truncates: false,
             client_patience: Duration::from_millis(300),
             client_attempts: None,
             load_interval: None,
@@ -76,6 +83,7 @@ impl Setup {
     /// Makes the servers and their connections those of etcd.
     pub fn make_like_etcd(&mut self) {
         (self.config, self.in_order) = (Config { flaws: self.config.flaws, ..Config::like_etcd() }, true);
+        self.force_truncates = true;
     }
 
     /// Changes a setting for all servers, including those with a value of their own.
@@ -109,6 +117,8 @@ impl Setup {
             Setting::LeaderWaits(on) => config.leader_waits = on,
             Setting::LatePreVotes(on) => config.late_pre_votes = on,
             Setting::InOrder(on) => self.in_order = on,
+            Setting::Safeguards(on) => self.safeguards = on,
+            Setting::ForceTruncates(on) => self.force_truncates = on,
             Setting::ClientLatency(latency) => self.client_latency = latency,
             Setting::DiskTail(tail) => self.disk_tail = tail,
             Setting::ApplyTime(time) => self.apply_time = time,
@@ -146,6 +156,8 @@ impl Setup {
             SettingKind::LeaderWaits => switch(config.leader_waits)?,
             SettingKind::LatePreVotes => switch(config.late_pre_votes)?,
             SettingKind::InOrder => switch(self.in_order)?,
+            SettingKind::Safeguards => switch(self.safeguards)?,
+            SettingKind::ForceTruncates => switch(self.force_truncates)?,
             SettingKind::ClientLatency => self.client_latency?.into(),
             SettingKind::DiskTail => self.disk_tail?.into(),
             SettingKind::ApplyTime => self.apply_time?.into(),

@@ -51,6 +51,10 @@ pub struct World {
     backup: Option<Snapshot>,
     /// The latest entry that a leader has committed. It outlasts all disks, so that a new cluster can tell whether it is lost.
     committed: Option<(raft::Term, LogIndex)>,
+    /// The highest commit index that each server has known since it got its disk. etcd saves it.
+    known_commits: [LogIndex; Setup::MAX_SERVERS as usize],
+    /// The ID of the newest cluster.
+    newest_cluster: u32,
     /// Reused between steps to avoid allocations.
     effects: Vec<Effect>,
 }
@@ -103,6 +107,8 @@ impl World {
             guests: None,
             backup: None,
             committed: None,
+            known_commits: Default::default(),
+            newest_cluster: 0,
             effects: Vec::new(),
             setup,
         };
@@ -442,9 +448,7 @@ impl World {
     // ── Helpers ──
 
     fn record(&mut self, kind: EventKind, out: &mut Vec<Event>) {
-        if let EventKind::Explained { reason: raft::Reason::Committed { index, entry_term, .. }, .. } = kind {
-            self.committed = self.committed.max(Some((entry_term, index)));
-        }
+        self.note_commit(&kind);
         let event = Event { at: self.now, step: self.events, kind };
         self.digest.add(&event);
         out.push(event);

@@ -24,7 +24,9 @@ fn group(command: &Command) -> usize {
         | Reconnect
         | Do(Pause | Resume | ClockForward(_) | ClockBack(_))
         | Set(ServerSetting::Clock) => 1,
-        Read | Do(Compact | WipeDisk | FillDisk | FreeDisk | Corrupt(_) | Repair | Truncate) | Set(_) => 2,
+        Read
+        | Do(Compact | WipeDisk | FillDisk | FreeDisk | Corrupt(_) | CorruptSnapshot | Repair | Truncate)
+        | Set(_) => 2,
         Do(CrashSynced | CrashTorn | CrashLossy) => 3,
         Do(ForceNewCluster | BackUp | Restore) => 4,
         _ => 0,
@@ -66,6 +68,7 @@ fn is_relevant(action: &ServerAction, host: &Host, world: &World) -> bool {
         Pause | Resume => host.is_paused() == (*action == Resume),
         FillDisk | FreeDisk => host.is_disk_full() == (*action == FreeDisk),
         Prefer | StopPreferring => host.is_preferred() == (*action == StopPreferring),
+        CorruptSnapshot => host.disk().corrupt().is_none() && host.snapshot().is_some(),
         Corrupt(_) | Repair | Truncate => host.disk().corrupt().is_some() == action.cure().is_none(),
         Restore => world.backup().is_some(),
         Resign => host.leading().is_some(),

@@ -51,7 +51,10 @@ pub(crate) fn server_card(cx: &FeatureContext<State>, host: &Host, on: &Callback
         (host.is_paused(), " · paused"),
         (is_cut_off(world, id), " · cut off"),
         (host.is_disk_full(), " · disk full"),
-        (host.disk().corrupt().is_some(), " · corrupt entry"),
+        (
+            host.disk().corrupt().is_some(),
+            if host.disk().has_corrupt_snapshot() { " · corrupt snapshot" } else { " · corrupt entry" },
+        ),
         (host.is_witness(), " · witness"),
         (host.is_preferred(), " · preferred"),
     ];

@@ -87,8 +87,10 @@ pub(super) const SERVER_ACTIONS: &[(ServerAction, Control)] = &[
         .help("Let its clock jump back by 500 ms. Its timers run out late, and so does its lease")),
     (ServerAction::Corrupt(None), button("corrupt", "Corrupt entry", "Corrupt its last entry")
         .help("Make the last entry on its disk unreadable. It stops if it has to send it, and can't start again")),
-    (ServerAction::Repair, button("repair", "Repair entry", "Repair the corrupt entry")
-        .help("Make the corrupt entry readable again")),
+    (ServerAction::CorruptSnapshot, button("corrupt-snapshot", "Corrupt snapshot", "Corrupt its snapshot")
+        .help("Make its snapshot unreadable. It stops if it has to send it, and can't start again")),
+    (ServerAction::Repair, button("repair", "Repair disk", "Repair what is corrupt")
+        .help("Make the corrupt entry or snapshot readable again")),
     (ServerAction::Truncate, button("truncate", "Truncate log", "Cut the log off at the corrupt entry")
         .help("Delete the corrupt entry and all after it. Raft does not protect against this")),
 ];

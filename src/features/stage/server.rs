@@ -143,7 +143,10 @@ fn notes(host: &Host, world: &World) -> Vec<String> {
         notes.push(format!("disk {}", text::millis(latency.max)));
     }
     notes.extend(host.is_preferred().then(|| "preferred".to_owned()));
-    notes.extend(host.disk().corrupt().map(|index| format!("entry {index} corrupt")));
+    notes.extend(host.disk().corrupt().map(|index| match host.disk().has_corrupt_snapshot() {
+        true => "snapshot corrupt".to_owned(),
+        false => format!("entry {index} corrupt"),
+    }));
     notes
 }
 

@@ -55,7 +55,7 @@ fn where_lost(cause: LossCause) -> u64 {
         LossCause::Intercepted => 100,
         LossCause::LinkCut | LossCause::Dropped => 420,
         LossCause::Chance => LOST_AFTER,
-        LossCause::ReceiverCrashed => 1_000,
+        LossCause::ReceiverCrashed | LossCause::OtherCluster => 1_000,
     }
 }
 

@@ -40,6 +40,7 @@ const STATEMENTS: &[(&str, &[&str])] = &[
     ("clock S1 forward 2s", &["clock-forward"]),
     ("clock S1 back 1ms", &["clock-back"]),
     ("corrupt S1 entry 1", &["corrupt"]),
+    ("corrupt S1 snapshot", &["corrupt-snapshot"]),
     ("repair S1", &["repair"]),
     ("truncate S1", &["truncate"]),
     ("timeout S2", &["time-out"]),

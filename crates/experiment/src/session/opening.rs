@@ -3,8 +3,8 @@
 use std::vec;
 
 use raft::Time;
-use scenario::{Director, Instruction};
-use sim::{BranchId, Moment, Target};
+use scenario::{Director, Instruction, Statement};
+use sim::{BranchId, Moment, ServerAction, Target};
 
 use super::{SavedBranch, Session, SessionError};
 use crate::{Arrival, Destination, Experiment, Ran};
@@ -25,14 +25,23 @@ pub struct Opening {
     /// The number of events replayed, and the total.
     done: u64,
     all: u64,
-    /// Whether lines of the scenario can take effect in part, as in earlier versions.
-    in_parts: bool,
+    /// The rules of earlier versions that are still to be tried, the last ones first.
+    earlier: Vec<Rules>,
     /// Whether actions are replayed at their times instead of their events.
     by_time: bool,
     /// For each branch, the actions up to its end: the event count then, and the moment now.
     moved: Vec<Vec<(u64, Moment)>>,
     has_changed: bool,
     skipped: Vec<(Time, Instruction)>,
+}
+
+/// How earlier versions differ.
+#[derive(Clone, Copy, Default)]
+struct Rules {
+    /// Lines of the scenario can take effect in part.
+    in_parts: bool,
+    /// There are no [safeguards](sim::Setup::safeguards).
+    unguarded: bool,
 }
 
 /// A step of restoring a session. Branches are given by their indexes.
@@ -64,14 +73,14 @@ impl Opening {
             return Err(SessionError::TakesTooLong(all));
         }
         Ok(Opening {
-            experiment: session.begin(false)?,
+            experiment: session.begin(Rules::default())?,
             tasks: session.tasks().into_iter(),
+            earlier: session.earlier_rules(),
             session,
             task: None,
             branches: Vec::new(),
             done: 0,
             all,
-            in_parts: false,
             by_time: false,
             moved: Vec::new(),
             has_changed: false,
@@ -190,10 +199,11 @@ impl Opening {
 
     // ── Replay by time ──
 
-    /// Restarts the replay: first with lines that can take effect in part, as in earlier versions, and then by time.
+    /// Restarts the replay: first with the rules of earlier versions, and then by time.
     fn restart(&mut self) -> Result<bool, SessionError> {
-        (self.in_parts, self.by_time) = (!self.in_parts, self.in_parts);
-        self.experiment = self.session.begin(self.in_parts)?;
+        let rules = self.earlier.pop();
+        self.by_time = rules.is_none();
+        self.experiment = self.session.begin(rules.unwrap_or_default())?;
         self.tasks = self.session.tasks().into_iter();
         self.done = 0;
         self.branches.clear();
@@ -308,8 +318,27 @@ fn just_before(time: Time) -> Time {
 }
 
 impl Session {
-    fn begin(&self, in_parts: bool) -> Result<Experiment, SessionError> {
-        let director = Director::new(self.scenario.clone());
+    /// The rules that it may have been saved with, the least likely first.
+    fn earlier_rules(&self) -> Vec<Rules> {
+        let in_scenario = self.scenario.lines.iter().filter_map(|line| match &line.statement {
+            Statement::Do(instruction) | Statement::Try(instruction) => Some(instruction),
+            _ => None,
+        });
+        let by_hand =
+            self.branches.iter().flat_map(|branch| &branch.actions).map(|(_, _, instruction)| instruction);
+        let is_guarded = in_scenario.chain(by_hand).any(|instruction| {
+            use ServerAction::{ForceNewCluster, MakeWitness, Restore};
+            matches!(instruction, Instruction::Servers(ForceNewCluster | Restore | MakeWitness, _))
+        });
+        let all = [(true, true), (true, false), (false, true)]
+            .map(|(in_parts, unguarded)| Rules { in_parts, unguarded });
+        all.into_iter().filter(|rules| is_guarded || !rules.unguarded).collect()
+    }
+
+    fn begin(&self, Rules { in_parts, unguarded }: Rules) -> Result<Experiment, SessionError> {
+        let mut scenario = self.scenario.clone();
+        scenario.setup.safeguards &= !unguarded;
+        let director = Director::new(scenario);
         let director = if in_parts { director.in_parts() } else { director };
         Experiment::directed(director).map_err(|_| SessionError::LeadsElsewhere)
     }

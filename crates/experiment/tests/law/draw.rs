@@ -33,6 +33,10 @@ pub(super) const FULL_DISKS: u64 = 1 << 32;
 /// From this seed on, there are also the faults and cures of operators.
 pub(super) const OPERATORS: u64 = 1 << 33;
 
+/// From this seed on, the cluster is like etcd, or has some of its options. A snapshot can be corrupt, and a new cluster can have
+/// several voters.
+pub(super) const LIKE_ETCD: u64 = 1 << 34;
+
 /// The lines of a scenario. It ends at the moment that the questions are about.
 pub(super) fn scenario(seed: u64) -> Vec<String> {
     let dice = &mut Dice::keyed(seed, &[61]);
@@ -55,6 +59,24 @@ pub(super) fn scenario(seed: u64) -> Vec<String> {
             lines.push(format!("option {option}"));
         }
     }
+    let etcd = &mut Dice::keyed(seed, &[64]);
+    if LIKE_ETCD <= seed {
+        lines.retain(|line| !line.contains("lease-reads") && !line.contains("complete"));
+        let options = [
+            "ticks on",
+            "quorum-windows on",
+            "leader-waits on",
+            "late-pre-votes on",
+            "in-order on",
+            "force-truncates on",
+        ];
+        match etcd.below(2) {
+            0 => lines.insert(2, "option like-etcd".to_owned()),
+            _ => lines.extend(
+                options.iter().filter(|_| etcd.below(3) != 0).map(|option| format!("option {option}")),
+            ),
+        }
+    }
     if servers == 5 && dice.below(3) == 0 {
         lines.extend(pick(dice, &PASTS).iter().map(|state| format!("state {state}")));
     }
@@ -72,6 +94,16 @@ pub(super) fn scenario(seed: u64) -> Vec<String> {
                 "try {}",
                 pick(operator, &OPERATIONS).replace('#', &format!("S{}", 1 + operator.below(servers)))
             ));
+        }
+        if LIKE_ETCD <= seed && etcd.below(6) == 0 {
+            let rare = [
+                "try corrupt leader snapshot",
+                "try restore S1 S2",
+                "try force-new-cluster S2 S3",
+                "wait 1s",
+                "wait 1500ms",
+            ];
+            lines.push(pick(etcd, &rare).to_owned());
         }
         if dice.below(3) != 0 {
             lines.push(format!("wait {}ms", pick(dice, &[3, 10, 25, 60, 150, 400])));

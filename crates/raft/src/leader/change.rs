@@ -2,7 +2,7 @@
 
 use super::Leader;
 use crate::turn::Turn;
-use crate::{Change, ChangeRefusal, Command, Flaw, Membership, Reason, State};
+use crate::{Change, ChangeRefusal, Command, Flaw, Membership, Reason, ServerId, State};
 
 impl Leader {
     /// Starts a configuration change, if it is allowed now.
@@ -31,6 +31,9 @@ impl Leader {
             return Err(ChangeRefusal::NoCommitInTerm);
         }
         let next = membership.after(change)?;
+        if state.config.guards_data && next.voters.difference(state.config.witnesses).is_empty() {
+            return Err(ChangeRefusal::OnlyWitnessesLeft);
+        }
         // A learner that lags behind could leave the cluster unable to commit once it votes (thesis 4.2.1).
         if let Change::AddVoter(server) = change
             && membership.learners.contains(server)
@@ -66,6 +69,24 @@ impl Leader {
 
     /// A leader that is not in C-new "steps down once it has committed the C-new log entry" (§6).
     pub(super) fn has_left(&self, state: &State) -> bool {
-        state.log.membership_index() <= state.commit_index && !state.membership().is_voter(state.id)
+        state.log.membership_index() <= state.commit_index
+            && !state.membership().is_voter(state.id)
+            && self
+                .successor(state)
+                .and_then(|to| self.known(to))
+                .is_none_or(|progress| progress.match_index == state.log.last_index())
+    }
+
+    /// The voter with data that must have the whole log before this leader may leave. If a witness were ahead of all such
+    /// voters, it would refuse each of them, and no server could ever lead again.
+    #[must_use]
+    pub fn successor(&self, state: &State) -> Option<ServerId> {
+        let (voters, witnesses) = (state.membership().all_voters(), state.config.witnesses);
+        if !state.config.guards_data || voters.contains(state.id) || voters.intersection(witnesses).is_empty()
+        {
+            return None;
+        }
+        let with_data = self.followers().filter(|(server, _)| voters.difference(witnesses).contains(*server));
+        with_data.max_by_key(|(_, progress)| progress.match_index).map(|(server, _)| server)
     }
 }

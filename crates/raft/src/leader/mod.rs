@@ -113,6 +113,9 @@ impl Leader {
         self.serve_reads(state, turn);
         self.leave_joint(state, turn);
         if self.has_left(state) {
+            if let Some(to) = self.successor(state).filter(|_| self.transferring_to().is_none()) {
+                self.transfer_to(state, to, turn);
+            }
             let index = state.log.membership_index();
             turn.explain(Reason::LeftCluster { term: state.current_term, index });
             return false;

@@ -6,7 +6,7 @@ use sim::{Action, ClusterAction, LinkAction, Links, MessageAction, MessageId, Se
 use super::words::{client_name, list, millis, operation_phrase};
 use super::{Sentence, interception, membership, plain};
 use crate::Instruction;
-use crate::servers::{OperandValue, Verb};
+use crate::servers::{NO_MAJORITY, OperandValue, Verb};
 
 pub(super) fn describe(action: &Action) -> Sentence {
     let (server, headline, detail) = match action {
@@ -61,6 +61,12 @@ pub(super) fn describe(action: &Action) -> Sentence {
         }
         Action::Cluster(ClusterAction::TransferLeadership { to, .. }) => {
             (Some(*to), format!("Leadership transfer to {to} requested"), "")
+        }
+        Action::Cluster(ClusterAction::ForceNewCluster(voters)) => {
+            (None, format!("{} are forced to start a new cluster", list(*voters)), NO_MAJORITY)
+        }
+        Action::Cluster(ClusterAction::Restore(voters)) => {
+            (None, format!("{} start a new cluster from the backup", list(*voters)), NO_MAJORITY)
         }
         Action::Cluster(ClusterAction::SpreadTimers) => {
             (None, "The election timers will expire one after the other".to_owned(), "")

@@ -40,6 +40,7 @@ pub(super) fn why_change_refused(because: ChangeRefusal) -> &'static str {
             "It has not committed an entry of its own term yet, so a previous leader's change may still be pending."
         }
         ChangeRefusal::NothingToChange => "There is nothing to change.",
+        ChangeRefusal::OnlyWitnessesLeft => "Only witnesses would vote, and a witness can't lead.",
         ChangeRefusal::NoVoterLeft => "No voter would be left.",
         ChangeRefusal::NotCaughtUp => "As far as it knows, that server still lacks committed entries.",
         ChangeRefusal::TransferUnderWay => "It is transferring leadership.",

@@ -132,6 +132,9 @@ fn narrate_loss(MessageId(id): MessageId, packet: &Packet, cause: LossCause) -> 
         LossCause::ReceiverCrashed => "The receiver has crashed.",
         LossCause::LinkCut => "The link is cut.",
         LossCause::Chance => "The link drops some messages at random.",
+        LossCause::OtherCluster => {
+            "The receiver refuses it, because its cluster has another ID. To join the other cluster, a server needs a wiped disk."
+        }
         LossCause::Intercepted => "A rule drops all messages of this kind.",
     };
     let (server, to) = match packet.to() {

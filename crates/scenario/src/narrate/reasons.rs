@@ -275,8 +275,11 @@ fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
             snapshots::stored(s, leader, bytes),
             format!("The snapshot covers the log up to entry {index}. {s} waits for the rest."),
         ),
-        Reason::InstalledSnapshot { leader, index, keeps_suffix } => without_term(
-            format!("{s} installs {leader}'s snapshot up to entry {index}"),
+        Reason::InstalledSnapshot { leader, index, keeps_suffix, is_witness } => without_term(
+            match is_witness {
+                true => format!("{s}, a witness, notes that {leader}'s snapshot ends at entry {index}"),
+                false => format!("{s} installs {leader}'s snapshot up to entry {index}"),
+            },
             if keeps_suffix {
                 "Its own entry there is the same, so it keeps the entries after it."
             } else {

@@ -88,6 +88,7 @@ pub fn narrate_change_refusal(because: ChangeRefusal) -> String {
         ChangeRefusal::ChangeUnderWay => "Wait until it is.",
         ChangeRefusal::NoCommitInTerm => "Send it a request, so that it commits one.",
         ChangeRefusal::NothingToChange => "The configuration would stay the same.",
+        ChangeRefusal::OnlyWitnessesLeft => "Add a voter with data first.",
         ChangeRefusal::NoVoterLeft => "Keep at least one.",
         ChangeRefusal::NotCaughtUp => "Wait until it has them.",
         ChangeRefusal::TransferUnderWay => "Wait until that is done.",

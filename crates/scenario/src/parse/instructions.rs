@@ -63,7 +63,7 @@ impl Words<'_> {
         };
         let plain = |words: &mut Self| {
             let endings = names::words_of(&endings(verb.words[0]));
-            if endings.is_empty() || words.at_end() {
+            if endings.is_empty() || words.at_end() || !matches!(verb.operand, Operand::None(_)) {
                 words.operand(verb)
             } else {
                 Err(words.expected(&endings))

@@ -174,7 +174,9 @@ fn at_the_server(world: &World, client: &Client, call: Call) -> Sentence {
         );
     }
     let headline = match (server.role(), server.leader()) {
-        (Role::Leader(leader), _) if leader.transferring_to().is_some() => {
+        (Role::Leader(leader), _)
+            if leader.transferring_to().or(leader.successor(server.state())).is_some() =>
+        {
             return because(
                 Rule::Transfer,
                 format!("{asks} is transferring leadership"),

@@ -474,6 +474,12 @@ fn why_not_counted(world: &World, state: &State, leader: &Leader, index: LogInde
         let text = format!("the disk is still writing, and {l} waits for the answer before it sends more");
         return Clause::new(text, [disk]);
     }
+    if world
+        .host(l)
+        .is_some_and(|own| own.unsent().any(|message| message.to == of && carries(&message.body, index)))
+    {
+        return format!("{l} sends it once its own disk has finished writing").into();
+    }
     let answers = |body: &Body| matches!(body, Body::AppendEntriesReply(_));
     let answer = format!("the answer that {l} waits for");
     if let Some(clause) = first_in_flight(world, [of, l], &answer, &answers) {

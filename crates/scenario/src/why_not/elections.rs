@@ -17,11 +17,13 @@ use crate::narrate::{Sentence, Source, plain};
 pub(super) fn why_no_leader(world: &World, s: ServerId) -> Vec<Sentence> {
     let Some(host) = world.host(s) else { return Vec::new() };
     let Some(server) = host.server() else {
-        let detail =
-            host.disk().corrupt().map_or(
-                "It must restart first, and every server restarts as a follower.".to_owned(),
-                |index| format!("It can't restart, because entry {index} on its disk is corrupt."),
-            );
+        let detail = host.disk().corrupt().map_or(
+            "It must restart first, and every server restarts as a follower.".to_owned(),
+            |index| match host.disk().has_corrupt_snapshot() {
+                true => "It can't restart, because its snapshot is corrupt.".to_owned(),
+                false => format!("It can't restart, because entry {index} on its disk is corrupt."),
+            },
+        );
         let crashed = because(Rule::PersistentState, format!("{s} has crashed"), detail);
         let mut sentences = vec![crashed.predicting([Prediction::Rests(s)])];
         sentences.extend(not_electable(world, host));
@@ -303,9 +305,7 @@ fn is_from_leader(body: &Body) -> bool {
 /// The leader that a server heard from less than an election timeout ago.
 fn recent_leader(world: &World, host: &Host) -> Option<ServerId> {
     let server = host.server()?;
-    let heard = server.state().leader_heard()?;
-    let since = host.local_time(world.now()).since(heard);
-    server.leader().filter(|_| since < server.state().config().election_timeout_min)
+    server.leader().filter(|_| !server.is_leader() && server.hears_leader(host.local_time(world.now())))
 }
 
 // ── Whether it could win ──
@@ -365,6 +365,7 @@ fn refusing(world: &World, host: &Host) -> ServerSet {
 pub(super) fn could_lead(world: &World, host: &Host) -> bool {
     let membership = host.membership();
     let willing = membership.all().difference(refusing(world, host));
+    let willing = willing.iter().filter(|voter| !world.are_in_two_clusters(host.id(), *voter)).collect();
     // One that is being removed has an election timer, too. After a restart, it doesn't know that its removal is committed.
     let id = host.id();
     let voted = |entry: &Entry| matches!(&entry.command, Command::Configure(earlier) if earlier.is_voter(id));

@@ -3,7 +3,7 @@
 //! All explanations ask here who reaches whom, so that none of them forgets a part of the world. `could.rs` tries out in a
 //! copy of the world what this says about elections, and a test compares the two.
 
-use raft::{Body, Duration, LogIndex, Server, ServerId, ServerSet, Term, Time};
+use raft::{Body, Duration, LogIndex, Message, Server, ServerId, ServerSet, Term, Time};
 use sim::{
     Endpoint, Flight, Host, HostLog, Interception, MessageId, MessageKind, MessagePattern, Packet, World,
 };
@@ -39,6 +39,7 @@ enum Obstacle {
     SlowDisk,
     /// It stops instead of storing a vote or entries.
     FullDisk,
+    OtherCluster,
     Cut(Direction),
     Lossy(Direction),
     Dropped(Direction),
@@ -54,11 +55,12 @@ enum Direction {
 
 impl Obstacle {
     /// All obstacles, in the order in which a sentence lists them.
-    const ALL: [Obstacle; 12] = [
+    const ALL: [Obstacle; 13] = [
         Obstacle::Crashed,
         Obstacle::Paused,
         Obstacle::SlowDisk,
         Obstacle::FullDisk,
+        Obstacle::OtherCluster,
         Obstacle::Cut(Direction::Outbound),
         Obstacle::Cut(Direction::Inbound),
         Obstacle::Lossy(Direction::Outbound),
@@ -92,6 +94,9 @@ impl Obstacle {
             Obstacle::FullDisk => {
                 format!("the {} of {} {} full", several("disk", "disks"), list(others), several("is", "are"))
             }
+            Obstacle::OtherCluster => {
+                format!("{} {} in a cluster with another ID", list(others), several("is", "are"))
+            }
             Obstacle::Cut(direction) => {
                 format!("the {} {}", several("link", "links"), ends(direction))
                     + several(" is cut", " are cut")
@@ -119,6 +124,9 @@ fn stopped(
     let link = world.link(from, to);
     if link.cut {
         return Some(Obstacle::Cut(direction));
+    }
+    if world.are_in_two_clusters(from, to) {
+        return Some(Obstacle::OtherCluster);
     }
     if link.loss.get() == 1_000 {
         return Some(Obstacle::Lossy(direction));
@@ -247,6 +255,19 @@ fn is_slow(world: &World, candidate: ServerId, voter: &Host) -> bool {
     if voter.vote() == Some(candidate.id()) && candidate.term() < voter.term() {
         return false;
     }
+    // A candidate that has lost its term can reach it again, just when an old vote arrives.
+    let flying = world.flights().filter_map(|(_, flight)| {
+        if let Packet::Raft(message) = &flight.packet { Some(message) } else { None }
+    });
+    let is_old_vote = |message: &Message| {
+        let grants = matches!(message.body, Body::RequestVoteReply(reply) if reply.vote_granted);
+        grants
+            && (message.from, message.to) == (voter.id(), candidate.id())
+            && candidate.term() < message.term
+    };
+    if voter.unsent().chain(flying).any(is_old_vote) {
+        return false;
+    }
     let timeout = world.setup().of(candidate.id()).config.election_timeout_max;
     let timeout = timeout.as_micros() * 1_000 / u64::from(candidate.clock_rate().get());
     let latency = voter.disk_latency().unwrap_or(world.setup().disk_latency);
@@ -295,7 +316,7 @@ pub(super) fn silence(world: &World, leader: ServerId, to: ServerId) -> Option<C
             .into(),
         ),
         Some(_) if host.disk().corrupt().is_some() && stops_at(world, leader).is_some() => {
-            Some(format!("{leader} will stop, because it can't read an entry").into())
+            Some(format!("{leader} will stop, because it can't read its disk").into())
         }
         Some(_) if stops(MessageKind::Heartbeat).is_none() => stops_at(world, to)
             .filter(|_| world.host(to).is_some_and(Host::is_disk_full))
@@ -362,9 +383,11 @@ pub(super) fn fate(world: &World, flight: &Flight) -> Fate {
         Endpoint::Server(server) => world.host(server),
         Endpoint::Client(_) => None,
     };
+    let is_foreign =
+        matches!(flight.packet, Packet::Raft(Message { to, .. }) if !world.accepts(to, flight.cluster));
     if flight.held.is_some() {
         Fate::Held
-    } else if flight.doomed || is_cut || receiver.is_some_and(|host| host.server().is_none()) {
+    } else if flight.doomed || is_cut || is_foreign || receiver.is_some_and(|host| host.server().is_none()) {
         Fate::Lost
     } else if flight.waits || receiver.is_some_and(Host::is_paused) {
         Fate::Waits

@@ -64,10 +64,23 @@ impl World {
             ServerAction::Restore if self.backup.is_none() => {
                 Err(Refused::Unfit(server, " has no backup to start from: make one first"))
             }
+            ServerAction::MakeWitness if self.setup.safeguards && self.is_last_with_data(server) => {
+                Err(Refused::Unfit(
+                    server,
+                    " is the last voter with data, and a witness can't lead: add another voter first",
+                ))
+            }
             ServerAction::SetState(ref state) => self.check_state(server, state),
             ServerAction::Set(setting) => self.check_setting(setting, |setup| setup.set_own(server, setting)),
             _ => Ok(()),
         }
+    }
+
+    /// Whether all other voters are witnesses, in its own configuration or in the leader's.
+    fn is_last_with_data(&self, server: ServerId) -> bool {
+        let others = self.config_of(server).witnesses;
+        let hosts = [Some(server), self.leader()].into_iter().flatten().filter_map(|id| self.host(id));
+        hosts.map(|host| host.membership().voters.difference(others)).any(|voters| voters.iter().eq([server]))
     }
 
     fn do_to_server(&mut self, server: ServerId, action: ServerAction, out: &mut Vec<Event>) {
@@ -88,12 +101,9 @@ impl World {
             ServerAction::Resign => self.input(server, Input::Resign, out),
             ServerAction::MakeWitness if was_running => self.restart(server, out),
             ServerAction::BackUp => self.back_up(server),
-            ServerAction::Restore => self.restore_backup(server, out),
+            ServerAction::Restore => self.restore_backup([server].into_iter().collect(), out),
             ServerAction::SetState(state) => self.set_state(server, &state, out),
-            ServerAction::ForceNewCluster => {
-                let held = self.host_mut(server).disk().held().clone();
-                self.start_new_cluster(server, held, out);
-            }
+            ServerAction::ForceNewCluster => self.force_new_cluster([server].into_iter().collect(), out),
             ServerAction::Set(setting) => {
                 self.setup.set_own(server, setting);
                 self.reconfigure(server);
@@ -189,7 +199,21 @@ impl World {
                 self.existing(to).map(|_| ())
             }
             ClusterAction::FollowRaft => require_change(self.is_replaying()),
+            ClusterAction::ForceNewCluster(voters) => self.check_each(voters, &ServerAction::ForceNewCluster),
+            ClusterAction::Restore(voters) => self.check_each(voters, &ServerAction::Restore),
         }
+    }
+
+    fn check_each(&self, servers: ServerSet, action: &ServerAction) -> Result<(), Refused> {
+        require_change(!servers.is_empty())?;
+        servers.iter().try_for_each(|server| self.check_server(server, action))
+    }
+
+    /// Stops the voters of a new cluster.
+    fn prepare_each(&mut self, servers: ServerSet, action: &ServerAction) {
+        let now = self.now;
+        servers.iter().for_each(|server| self.host_mut(server).apply(action, now));
+        self.reconfigure_all();
     }
 
     fn do_to_cluster(&mut self, action: ClusterAction, out: &mut Vec<Event>) {
@@ -208,14 +232,30 @@ impl World {
                 self.request(client, via, operation, out);
             }
             ClusterAction::ChangeMembership { via, change } => {
+                let cluster = self.asked(via).ok().and_then(|asked| self.host(asked)?.cluster());
                 for server in self.newcomers(change).iter() {
                     self.hosts.push(Host::new(server, Membership::default(), self.setup.seed));
+                    let is_left_over = self.has_new_cluster();
+                    let host = self.host_mut(server);
+                    (host.cluster, host.is_left_over) = (None, is_left_over);
                     self.restart(server, out);
+                }
+                for server in added(change).iter() {
+                    let host = self.host_mut(server);
+                    host.cluster = host.cluster.or(cluster);
                 }
                 self.ask_server(via, Input::ChangeMembership(change), out);
             }
             ClusterAction::TransferLeadership { via, to } => {
                 self.ask_server(via, Input::TransferLeadership(to), out);
+            }
+            ClusterAction::ForceNewCluster(voters) => {
+                self.prepare_each(voters, &ServerAction::ForceNewCluster);
+                self.force_new_cluster(voters, out);
+            }
+            ClusterAction::Restore(voters) => {
+                self.prepare_each(voters, &ServerAction::Restore);
+                self.restore_backup(voters, out);
             }
             // Every action ends the replay.
             ClusterAction::FollowRaft => {}
@@ -324,13 +364,7 @@ impl World {
 
     /// The servers that a change names and that do not exist yet.
     fn newcomers(&self, change: Change) -> ServerSet {
-        let named: ServerSet = match change {
-            Change::AddLearner(server) | Change::AddVoter(server) => [server].into_iter().collect(),
-            Change::Replace(servers) => servers,
-            Change::Reconfigure { voters, learners } => voters.union(learners),
-            Change::Remove(_) | Change::Demote(_) => ServerSet::EMPTY,
-        };
-        named.difference(ServerSet::first(self.hosts.len() as u8))
+        added(change).difference(ServerSet::first(self.hosts.len() as u8))
     }
 
     fn check_setting(&self, setting: Setting, set: impl FnOnce(&mut Setup)) -> Result<(), Refused> {
@@ -481,6 +515,16 @@ impl Flight {
             self.sent = self.sent + stood;
             self.arrives = (self.arrives + stood).max(now);
         }
+    }
+}
+
+/// The servers that a change may add.
+fn added(change: Change) -> ServerSet {
+    match change {
+        Change::AddLearner(server) | Change::AddVoter(server) => [server].into_iter().collect(),
+        Change::Replace(servers) => servers,
+        Change::Reconfigure { voters, learners } => voters.union(learners),
+        Change::Remove(_) | Change::Demote(_) => ServerSet::EMPTY,
     }
 }
 

@@ -1,9 +1,9 @@
 //! How messages are sent, delivered and lost.
 
-use raft::{ClientCommand, ClientId, Input, ServerId, SessionId, Time};
+use raft::{ClientCommand, ClientId, Input, Message, ServerId, SessionId, Time};
 
 use super::World;
-use crate::{Ask, Endpoint, Event, EventKind, Flight, Interception, LossCause, MessageId, Packet};
+use crate::{Ask, Endpoint, Event, EventKind, Flight, Host, Interception, LossCause, MessageId, Packet};
 
 impl World {
     /// Sends a packet. Depending on the link, it may be duplicated or lost.
@@ -43,8 +43,20 @@ impl World {
         copy_of: Option<MessageId>,
         out: &mut Vec<Event>,
     ) -> MessageId {
-        let flight =
-            Flight { packet: packet.clone(), sent: self.now, arrives, held: None, waits: false, doomed };
+        let cluster = match (copy_of.and_then(|id| self.flight(id)), packet.from()) {
+            (Some(original), _) => original.cluster,
+            (None, Endpoint::Server(server)) => self.host(server).and_then(Host::cluster),
+            (None, Endpoint::Client(_)) => None,
+        };
+        let flight = Flight {
+            packet: packet.clone(),
+            sent: self.now,
+            arrives,
+            held: None,
+            waits: false,
+            doomed,
+            cluster,
+        };
         let id = self.network.send(flight);
         self.schedule_arrival(arrives, id);
         let how = self.network.rules.effect_on(&packet);
@@ -100,6 +112,13 @@ impl World {
 
     /// Delivers the message, regardless of its link.
     pub(super) fn deliver(&mut self, id: MessageId, out: &mut Vec<Event>) {
+        if let Some(&Flight { packet: Packet::Raft(Message { to, .. }), cluster, .. }) = self.flight(id) {
+            if !self.accepts(to, cluster) {
+                return self.lose(id, LossCause::OtherCluster, out);
+            }
+            let host = self.host_mut(to);
+            host.cluster = host.cluster.or(cluster);
+        }
         let Some(Flight { packet, .. }) = self.network.take(id) else {
             return;
         };

@@ -1,10 +1,14 @@
 //! Starting a new cluster when a majority is gone for ever. This is not Raft: it is what operators do with etcd's
 //! `--force-new-cluster`, the `peers.json` of hashicorp/raft, dqlite's `raft_recover`, or `etcdutl snapshot restore`.
 
-use raft::{Command, DiskWrite, Entry, LogIndex, Membership, Recovered, ServerId, Snapshot, SnapshotMeta};
+use raft::{
+    Command, DiskWrite, Entry, LogIndex, Membership, Reason, Recovered, ServerId, ServerSet, Snapshot,
+    SnapshotMeta,
+};
 
 use super::World;
-use crate::{Event, EventKind, Host, HostLog};
+use crate::trace::slot;
+use crate::{Action, Event, EventKind, Host, HostLog, ServerAction};
 
 impl World {
     pub(super) fn back_up(&mut self, server: ServerId) {
@@ -32,30 +36,108 @@ impl World {
         self.hosts.iter().any(|host| host.is_left_over)
     }
 
-    pub(super) fn restore_backup(&mut self, server: ServerId, out: &mut Vec<Event>) {
-        let held = Recovered { snapshot: self.backup.clone(), ..Recovered::empty(Membership::default()) };
-        self.start_new_cluster(server, held, out);
+    /// Whether a server takes a message from a server of this cluster. One that waits to be added takes those of the newest.
+    #[must_use]
+    pub fn accepts(&self, server: ServerId, cluster: Option<u32>) -> bool {
+        let newest = self.newest_cluster;
+        let own = self.host(server).and_then(Host::cluster);
+        !self.setup.safeguards || own.unwrap_or(newest) == cluster.unwrap_or(newest)
     }
 
-    /// Restarts a server with this disk, as the only voter. The commit index isn't on disk, so it keeps its whole log.
-    pub(super) fn start_new_cluster(&mut self, server: ServerId, mut held: Recovered, out: &mut Vec<Event>) {
-        let (now, kept) = (self.now, HostLog::OnDisk(&held).last_index());
-        let log = HostLog::OnDisk(&held);
-        let missing = self.missing_in(log);
+    /// Whether one server refuses all messages of the other, because their clusters have different IDs.
+    #[must_use]
+    pub fn are_in_two_clusters(&self, one: ServerId, other: ServerId) -> bool {
+        !self.accepts(one, self.host(other).and_then(Host::cluster))
+    }
+
+    /// Remembers what is committed, which the servers forget in a crash.
+    pub(super) fn note_commit(&mut self, event: &EventKind) {
+        match *event {
+            EventKind::Explained { server, reason: Reason::Committed { index, entry_term, .. } } => {
+                self.committed = self.committed.max(Some((entry_term, index)));
+                self.known_commits[slot(server)] = index;
+            }
+            EventKind::Explained { server, reason: Reason::LearnedCommit { commit_index, .. } } => {
+                let known = &mut self.known_commits[slot(server)];
+                *known = commit_index.max(*known);
+            }
+            EventKind::Acted(Action::Server(server, ServerAction::WipeDisk)) => {
+                self.known_commits[slot(server)] = LogIndex::ZERO
+            }
+            EventKind::Acted(Action::Server(server, ServerAction::SetState(ref state))) => {
+                self.known_commits[slot(server)] = state.commit
+            }
+            _ => {}
+        }
+    }
+
+    /// Starts a new cluster from the backup. Its voters must be crashed.
+    pub(super) fn restore_backup(&mut self, voters: ServerSet, out: &mut Vec<Event>) {
+        let held = Recovered { snapshot: self.backup.clone(), ..Recovered::empty(Membership::default()) };
+        if let Some(first) = voters.iter().next() {
+            self.start_new_cluster(first, voters, held, out);
+        }
+    }
+
+    /// Starts a new cluster from the most up-to-date log of its voters, which must be crashed.
+    pub(super) fn force_new_cluster(&mut self, voters: ServerSet, out: &mut Vec<Event>) {
+        let own = |server: ServerId| {
+            let mut held = self.hosts[slot(server)].disk().held().clone();
+            // In Raft, the commit index isn't on disk.
+            let log = HostLog::OnDisk(&held);
+            let last = self.known_commits[slot(server)].max(log.base_index());
+            if self.setup.force_truncates && last < log.last_index() {
+                held.write(DiskWrite::Truncate(last.next()));
+            }
+            (server, held)
+        };
+        if let Some((server, held)) =
+            voters.iter().map(own).max_by_key(|(_, held)| HostLog::OnDisk(held).end())
+        {
+            self.start_new_cluster(server, voters, held, out);
+        }
+    }
+
+    /// Restarts the voters with copies of this disk, which comes from `server` or from the backup.
+    fn start_new_cluster(
+        &mut self,
+        server: ServerId,
+        voters: ServerSet,
+        mut held: Recovered,
+        out: &mut Vec<Event>,
+    ) {
+        let (now, log) = (self.now, HostLog::OnDisk(&held));
+        let (kept, missing) = (log.last_index(), self.missing_in(log));
         let is_lost =
             |(term, index): &(_, LogIndex)| log.base_index() < *index && log.term_at(*index) != Some(*term);
         let lost = self.committed.filter(is_lost).map(|(_, index)| index);
         // The terms of the two clusters have nothing to do with each other. With a term that is new to all, the new
         // cluster's entries can't be mistaken for any that exist.
-        let term =
-            self.hosts.iter().map(Host::term).fold(HostLog::OnDisk(&held).last_term(), Ord::max).next();
-        let command = Command::Configure(Membership::of([server].into_iter().collect()));
+        let term = self.hosts.iter().map(Host::term).fold(log.last_term(), Ord::max).next();
+        let command = Command::Configure(Membership::of(voters));
         held.write(DiskWrite::Vote { term, voted_for: Some(server) });
         held.write(DiskWrite::Entries(Entry { index: kept.next(), term, command }.into()));
-        self.host_mut(server).disk_mut().replace(held, now);
-        self.hosts.iter_mut().for_each(|host| host.is_left_over = true);
-        self.record(EventKind::StartedNewCluster { server, kept, missing, lost }, out);
-        self.restart(server, out);
+        self.newest_cluster += 1;
+        let mut restarted = voters;
+        for host in &mut self.hosts {
+            host.is_left_over = true;
+            if voters.contains(host.id()) {
+                host.cluster = Some(self.newest_cluster);
+                host.disk_mut().replace(held.clone(), now);
+                self.known_commits[slot(host.id())] = kept.next();
+            } else if self.setup.safeguards && host.was_wiped && host.is_blank() {
+                // With the old configuration, empty servers would elect a leader of their own.
+                if host.server().is_some() {
+                    restarted.insert(host.id());
+                    host.crash(now);
+                }
+                let waiting = Recovered { membership: Membership::default(), ..host.disk().held().clone() };
+                host.disk_mut().replace(waiting, now);
+                host.cluster = None;
+            }
+        }
+        self.record(EventKind::StartedNewCluster { server, voters, kept, missing, lost }, out);
+        restarted.iter().for_each(|server| self.restart(server, out));
     }
 
     /// The first and the last entry of the most up-to-date log that `own` is missing. Any of them may be committed

@@ -381,7 +381,15 @@ impl World {
         let packet = Packet::Raft(Message { from, to: letter.to, term: letter.term, body });
         let (sent, doomed) = (self.now, letter.arrives.is_none());
         let arrives = letter.arrives.unwrap_or(sent + LOST_AFTER);
-        let flight = Flight { packet: packet.clone(), sent, arrives, held: None, waits: false, doomed };
+        let flight = Flight {
+            packet: packet.clone(),
+            sent,
+            arrives,
+            held: None,
+            waits: false,
+            doomed,
+            cluster: Some(0),
+        };
         let id = self.network.send(flight);
         if doomed {
             self.schedule_arrival(arrives, id);

@@ -28,7 +28,13 @@ impl World {
         let such = |is: fn(&Host) -> bool| self.hosts.iter().filter(|host| is(host)).map(Host::id).collect();
         let (own, preferred, witnesses) =
             (self.setup_of(server), such(Host::is_preferred), such(Host::is_witness));
-        Config { preferred, witnesses, slow_apply: own.apply_time.is_some(), ..own.config }
+        Config {
+            preferred,
+            witnesses,
+            guards_data: own.safeguards,
+            slow_apply: own.apply_time.is_some(),
+            ..own.config
+        }
     }
 
     /// Passes an input to a server and carries out the effects. Guests read what happens in the events.
@@ -56,7 +62,9 @@ impl World {
         if let Some(running) = host.server_mut() {
             step(running, local, &mut effects);
         }
-        let unread = host.disk().corrupt().and_then(|index| Some((index, reads(&effects, index)?)));
+        let is_snapshot = host.disk().has_corrupt_snapshot();
+        let unread =
+            host.disk().corrupt().and_then(|index| Some((index, reads(&effects, index, is_snapshot)?)));
         if let Some((_, position)) = unread {
             effects.truncate(position);
         }
@@ -70,7 +78,7 @@ impl World {
         self.effects = effects;
         if let Some((index, _)) = unread {
             self.host_mut(server).crash(now);
-            return self.record(EventKind::CouldNotRead { server, index }, out);
+            return self.record(EventKind::CouldNotRead { server, index, is_snapshot }, out);
         }
         match written {
             // A trace doesn't tell how long a disk took.
@@ -165,9 +173,11 @@ impl World {
     }
 }
 
-/// The first effect for which a server has to read an entry from its disk.
-fn reads(effects: &[Effect], index: LogIndex) -> Option<usize> {
-    effects.iter().position(|effect| {
-        matches!(effect, Effect::Explain(Reason::SentEntries { first, last, .. }) if (first..=last).contains(&&index))
+/// The first effect for which a server has to read an entry or its snapshot from its disk.
+fn reads(effects: &[Effect], index: LogIndex, is_snapshot: bool) -> Option<usize> {
+    effects.iter().position(|effect| match effect {
+        Effect::Explain(Reason::SentEntries { first, last, .. }) => (first..=last).contains(&&index),
+        Effect::Explain(Reason::SentSnapshot { index: sent, .. }) => is_snapshot && *sent == index,
+        _ => false,
     })
 }

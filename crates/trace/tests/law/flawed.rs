@@ -1,4 +1,5 @@
 //! Runs with a flaw, whose logs lack what real logs lack. With `--nocapture`, the tests print their counts.
+#![expect(clippy::print_stdout, reason = "the counts say how well the reader does")]
 
 use std::ops::Range;
 

@@ -139,6 +139,7 @@ fn why(cause: LossCause) -> &'static str {
         LossCause::ReceiverCrashed => "the receiver has crashed",
         LossCause::LinkCut => "the link is cut",
         LossCause::Chance => "the link is unreliable",
+        LossCause::OtherCluster => "the receiver is in another cluster",
         LossCause::Intercepted => "a rule drops it",
     }
 }

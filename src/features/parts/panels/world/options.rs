@@ -8,7 +8,7 @@ use crate::features::shared::draw::switch;
 use crate::features::world;
 
 /// The switches, in their order on the page.
-const OPTIONS: [SettingKind; 12] = [
+const OPTIONS: [SettingKind; 14] = [
     PreVote,
     CheckQuorum,
     LeaderStickiness,
@@ -21,6 +21,8 @@ const OPTIONS: [SettingKind; 12] = [
     LeaderWaits,
     LatePreVotes,
     InOrder,
+    ForceTruncates,
+    Safeguards,
 ];
 
 /// The section with Raft's options.

@@ -1,0 +1,168 @@
+//! What operators do when a majority is gone, and what keeps a witness from ending a cluster.
+
+use experiment::{Opening, Outcome, Session, run};
+use scenario::Scenario;
+
+/// Three servers that have x = 1, and a backup of that.
+const BEGINNING: &str =
+    "servers 3\nOPTION\noption no-op on\nelect S1\nrequest set x 1\nuntil all value x 1\nbackup S1\n";
+
+/// The outcome of a scenario, and all its sentences.
+fn played(text: &str) -> (Outcome, String) {
+    let scenario = Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors}\n{text}"));
+    let mut said = String::new();
+    let outcome = run(&scenario, &mut |_, item| {
+        if let Some(sentence) = item.sentence() {
+            said += &format!("{}. {}\n", sentence.headline, sentence.detail);
+        }
+    });
+    (outcome.expect("a setup that was parsed can work"), said)
+}
+
+#[track_caller]
+fn passes(text: &str) -> String {
+    let (outcome, said) = played(text);
+    assert!(outcome.failures.is_empty(), "{:?}\n{text}", outcome.failures);
+    said
+}
+
+#[track_caller]
+fn after_backup(option: &str, rest: &str) -> String {
+    passes(&(BEGINNING.replace("OPTION", option) + rest))
+}
+
+#[test]
+fn two_clusters_refuse_each_others_messages_with_a_reason() {
+    for start in ["restore S3", "force-new-cluster S3"] {
+        let rest = "wait 3s\nexpect S3 leads and S3 voters S3 and S1 leads term 1 and S2 term 1";
+        let said = after_backup("", &format!("{start}\n{rest}"));
+        assert!(said.contains("its cluster has another ID"), "{start}");
+    }
+}
+
+#[test]
+fn an_old_server_joins_the_new_cluster_only_with_a_wiped_disk() {
+    after_backup(
+        "",
+        "crash S1 S2\nforce-new-cluster S3\nuntil S3 leads and S3 commit >= 4\nrestart S1\nadd S1 learner\nwait 1s\n\
+         expect S1 log 2\ncrash S1\nwipe S1\nrestart S1\nuntil S1 commit >= 5\nexpect S1 value x 1",
+    );
+}
+
+#[test]
+fn wiped_servers_wait_whenever_they_were_wiped() {
+    for order in [
+        "wipe all\nrestore S2\nrestart S1 S3",
+        "restore S2\nwipe S1 S3\nrestart S1 S3",
+        "wipe all\nrestart S1 S3\nrestore S2",
+    ] {
+        let rest =
+            "wait 3s\nexpect S2 leads and S1 S3 term 0\nadd S1\nuntil S1 value x 1\nexpect no violation";
+        after_backup("", &format!("crash all\n{order}\n{rest}"));
+    }
+}
+
+#[test]
+fn a_backup_is_restored_on_several_members_as_one_cluster() {
+    let rest = "crash all\nrestore all\nwait 3s\nexpect one leader and voters S1 S2 S3 and all value x 1 and no violation";
+    assert!(after_backup("", rest).contains("S1, S2 and S3 are the voters of a new cluster"));
+}
+
+#[test]
+fn several_survivors_begin_with_the_most_up_to_date_of_their_logs() {
+    for (behind, ahead) in [("S2", "S3"), ("S3", "S2")] {
+        after_backup(
+            "",
+            &format!(
+                "crash {behind}\nrequest set x 2\nuntil {ahead} value x 2\ncrash S1\nforce-new-cluster S2 S3\n\
+                 until S2 S3 value x 2\nexpect voters S2 S3 and no violation"
+            ),
+        );
+    }
+}
+
+#[test]
+fn like_etcd_a_forced_cluster_drops_the_entries_after_its_commit_index() {
+    let rest = "request set x 2\nuntil S2 log 3\nintercept drop from S1 AppendEntries\nuntil C1 answered\n\
+                expect S2 commit 2\ncrash all\nforce-new-cluster S2\nuntil S2 leads and S2 commit >= 4\n";
+    let said = after_backup(
+        "option like-etcd",
+        &format!(
+            "{rest}expect S2 value x 1 and violation leader-completeness and violation state-machine-safety"
+        ),
+    );
+    assert!(said.contains("Entry 3 was committed, and is lost"));
+    after_backup("", &format!("{rest}expect S2 value x 2 and no violation"));
+}
+
+#[test]
+fn the_first_entry_of_a_new_cluster_counts_for_log_matching() {
+    let rest = "force-new-cluster S3\ncampaign S2\nwait 1s\nexpect S2 S3 entry 3 term 2 and violation log-matching and violation state-machine-safety";
+    after_backup("", rest);
+}
+
+#[test]
+fn a_server_with_an_unreadable_snapshot_stops_when_it_has_to_send_it() {
+    let said = after_backup(
+        "",
+        "expect refused corrupt S1 snapshot\ncrash S3\nrequest set x 2\nuntil S1 S2 value x 2\ncompact S1\nwait 20ms\n\
+         corrupt S1 snapshot\nrestart S3\nuntil S1 is crashed\nexpect refused restart S1\n\
+         expect refused truncate S1\nrepair S1\nrestart S1\nuntil all value x 2\nexpect no violation",
+    );
+    assert!(said.contains("S1 stops, because it can't read its snapshot"));
+}
+
+#[test]
+fn a_newer_snapshot_replaces_an_unreadable_one() {
+    after_backup(
+        "",
+        "compact S2\nwait 20ms\ncorrupt S2 snapshot\nrequest set x 2\nuntil all value x 2\nwait 20ms\ncrash S2\nexpect refused restart S2\n\
+         compact S3\nwait 20ms\ncorrupt S3 snapshot\nrequest set x 3\nuntil S3 value x 3\ncompact S3\nwait 20ms\ncrash S3\nrestart S3",
+    );
+}
+
+#[test]
+fn the_last_voter_with_data_stays_one() {
+    for last in ["remove S1", "demote S1", "replace S3", "witness S1"] {
+        after_backup("", &format!("witness S3\nremove S2\nwait 200ms\nexpect refused {last}"));
+    }
+}
+
+#[test]
+fn a_leader_that_removes_itself_under_load_leaves_a_server_with_data_that_can_win() {
+    for seed in 1..=40 {
+        passes(&format!(
+            "servers 3\nseed {seed}\noption no-op on\noption load-interval 10ms\nwitness S3\nelect S1\nwait 300ms\n\
+             remove S1\nuntil S2 leads within 2s\nexpect no violation"
+        ));
+    }
+}
+
+#[test]
+fn no_sentence_says_that_a_witness_has_data() {
+    let text = "servers 3\noption compact-after 1\nwitness S3\nelect S1\ncrash S3\nrequest set x 1\nuntil S2 value x 1\nrestart S3\n\
+                request set x 2\nuntil S3 applied 2\nrequest set x 3\nuntil S3 value x 3 within 1s";
+    let (outcome, said) = played(text);
+    assert!(
+        said.contains("S3, a witness, notes")
+            && !said.contains("S3 applies")
+            && !said.contains("S3 installs"),
+        "{said}"
+    );
+    assert!(outcome.failures[0].to_string().contains("S3 is a witness"));
+}
+
+#[test]
+fn a_session_from_before_cluster_ids_opens_as_it_was() {
+    let text = "raft-session 1\nsum d4f85de8\n[shown 1] digest 519241ce5d352077 observed\nat       1.367404s event 120\n[view]\ntab why\n\
+                speed 1/50\nscene simple\n[scenario]\nservers  3\noption   compact-after 250\n[branch 1] the first run\n\
+                at       140.545ms event 0\ncampaign S1\nat       167.404ms event 7\nrequest  set x 1\nat       367.404ms event 38\n\
+                backup   S1\nat       367.404ms event 39\nrestore  S3\nat       1.367404s event 120\n";
+    let mut opening = Opening::new(Session::parse(text).expect("it is whole")).expect("it is short");
+    while !opening.go_on(1_000).expect("it leads there") {}
+    let experiment = opening.finish();
+    assert_eq!(
+        (experiment.world().digest(), experiment.world().setup().safeguards),
+        (0x5192_41ce_5d35_2077, false)
+    );
+}
