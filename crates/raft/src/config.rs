@@ -56,7 +56,8 @@ pub struct Config {
     /// The servers that vote and store entries without their commands, and so never lead, as in Dragonboat. The
     /// witness of thesis 11.7.2 stores whole entries.
     pub witnesses: ServerSet,
-    /// No change leaves only witnesses as voters, and a leader that removes itself first brings a voter with data up to date.
+    /// No change leaves only witnesses as voters, a leader that removes itself first brings a voter with data up to date, and a
+    /// witness that every majority needs gets no entry before it is on the leader's disk.
     pub guards_data: bool,
     /// The state machine is slow: an entry is only applied with [`Input::Apply`](crate::Input::Apply).
     pub slow_apply: bool,

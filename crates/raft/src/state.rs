@@ -297,7 +297,17 @@ impl State {
     pub(crate) fn send(&self, to: ServerId, body: Body, turn: &mut Turn<'_>) {
         let earlier = Mark(self.written.0 - u64::from(turn.has_written));
         let after = if self.config.leader_waits { earlier.max(self.vote_written) } else { self.vote_written };
+        // An entry that a crash leaves on the witness alone would make it refuse every candidate.
+        let after = if self.needs_witness(to) { self.written } else { after };
         self.send_after(after, to, body, turn);
+    }
+
+    /// Whether a server is a witness, and the voters with data are no majority without the witnesses.
+    fn needs_witness(&self, server: ServerId) -> bool {
+        let Config { witnesses, guards_data, .. } = self.config;
+        guards_data
+            && witnesses.contains(server)
+            && !self.membership().is_quorum(self.membership().all().difference(witnesses))
     }
 
     /// Sends a reply, once everything written so far is durable (Figure 2: "Updated on stable storage before

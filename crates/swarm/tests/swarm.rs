@@ -87,6 +87,27 @@ fn the_options_of_etcd_violate_nothing_alone_or_together_and_the_cluster_recover
     }
 }
 
+/// In these, only a witness was left with the latest entry, or a leader that removed itself could commit nothing.
+#[test]
+fn a_cluster_with_a_witness_recovers_after_its_members_have_changed() {
+    for seed in [2_020, 6_396, 6_736, 7_076, 7_195, 7_961, 8_704, 9_157] {
+        assert_eq!(Plan::new(seed).run().failure, None, "seed {seed}");
+    }
+}
+
+#[test]
+fn later_seeds_send_cas() {
+    let swaps = |seed| {
+        plan(seed).run().deeds.iter().any(|deed| {
+            matches!(
+                deed.action,
+                Action::Cluster(sim::ClusterAction::Request { operation: sim::Operation::Swap { .. }, .. })
+            )
+        })
+    };
+    assert!(!(0..5).any(swaps) && (1_500..1_505).any(swaps));
+}
+
 #[test]
 fn a_seed_determines_the_outcome() {
     assert_eq!(plan(7).run(), plan(7).run());

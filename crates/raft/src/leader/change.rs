@@ -82,7 +82,11 @@ impl Leader {
     #[must_use]
     pub fn successor(&self, state: &State) -> Option<ServerId> {
         let (voters, witnesses) = (state.membership().all_voters(), state.config.witnesses);
-        if !state.config.guards_data || voters.contains(state.id) || voters.intersection(witnesses).is_empty()
+        // Its removal can only be committed with an entry of its own term (§5.4.2).
+        if state.log.last_term() < state.current_term
+            || !state.config.guards_data
+            || voters.contains(state.id)
+            || voters.intersection(witnesses).is_empty()
         {
             return None;
         }
