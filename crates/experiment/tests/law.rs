@@ -256,7 +256,11 @@ fn no_run_with_the_faults_and_cures_of_operators_refutes_an_explanation() {
 
 #[test]
 fn no_run_with_the_options_of_etcd_refutes_an_explanation() {
-    let (checked, false_claims) = check((draw::LIKE_ETCD..).take(700));
+    let (checked, false_claims) = check(
+        (draw::LIKE_ETCD..)
+            .take(700)
+            .chain([1_583, 2_588, 2_624, 2_718, 6_048, 13_960, 25_730].map(|later| draw::LIKE_ETCD + later)),
+    );
     assert!(
         false_claims.is_empty(),
         "{} false explanations:\n\n{}",

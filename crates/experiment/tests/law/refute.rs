@@ -224,6 +224,8 @@ pub(super) fn find_missing(world: &World, server: ServerId, sentences: &[Sentenc
     let is_unclear = |host: &Host| {
         host.disk_latency().is_some_and(|latency| shortest <= latency.max)
             || host.is_disk_full() && host.vote() == Some(server) && term < host.term()
+            // A leader with a corrupt disk may stop before or after it has voted.
+            || host.disk().corrupt().is_some() && host.status() == Status::Leader
             || host.status() == Status::Candidate
             || host.membership() != membership
             || host.membership().is_joint()

@@ -383,6 +383,10 @@ fn counted(state: &State, leader: &Leader, index: LogIndex, name: &str) -> Sente
     let headline = format!("{} counts {held} for entry {index}: {missing}", state.id());
     let more = majority(membership.voters).saturating_sub(holders.intersection(membership.voters).len());
     let leader = state.id();
+    if state.config().leader_waits && state.log().durable_index() < index {
+        let detail = format!("As far as {name} knows, {}. It also waits for its own disk.", held_by(holders));
+        return because(Rule::Leaders4, headline, detail);
+    }
     let needs = if membership.is_joint() {
         Prediction::NeedsBoth { leader, index }
     } else {
@@ -457,10 +461,9 @@ fn why_not_counted(world: &World, state: &State, leader: &Leader, index: LogInde
     let Some((_, Progress { next_index, pace, .. })) =
         leader.followers().find(|(follower, _)| *follower == of)
     else {
-        return Clause::new(
-            format!("{l} sends nothing to it"),
-            [Prediction::HearsNothing { server: of, from: l }],
-        );
+        let is_final = world.host(l).is_some_and(|own| own.unsent().all(|message| message.to != of));
+        let nothing = is_final.then_some(Prediction::HearsNothing { server: of, from: l });
+        return Clause::new(format!("{l} sends nothing to it"), nothing);
     };
     if let Pace::Snapshot { index, offset, .. } = pace {
         return format!("it first gets the snapshot up to entry {index}, and has {offset} bytes of it")

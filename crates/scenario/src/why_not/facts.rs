@@ -297,7 +297,9 @@ fn has_in_flight(world: &World, [from, to]: [ServerId; 2], Rpc(asks, answers, _)
 pub(super) fn silence(world: &World, leader: ServerId, to: ServerId) -> Option<Clause> {
     let host = world.host(leader)?;
     let nothing = Prediction::HearsNothing { server: to, from: leader };
-    let part = |text: String| Some(Clause::new(text, [nothing]));
+    // What waits for the disk is still sent.
+    let is_final = host.is_paused() || host.unsent().all(|message| message.to != to);
+    let part = |text: String| Some(Clause::new(text, is_final.then_some(nothing)));
     let stops = |kind| stopped(world, [leader, to], kind, Direction::Outbound);
     match host.leading() {
         _ if world.host(to).is_some_and(Host::is_paused) => part(format!("{to} is paused")),
@@ -318,6 +320,9 @@ pub(super) fn silence(world: &World, leader: ServerId, to: ServerId) -> Option<C
         Some(_) if host.disk().corrupt().is_some() && stops_at(world, leader).is_some() => {
             Some(format!("{leader} will stop, because it can't read its disk").into())
         }
+        Some(_) if waits_for_disk(world, host, to) => {
+            Some(format!("{leader} sends nothing while it waits for its own disk").into())
+        }
         Some(_) if stops(MessageKind::Heartbeat).is_none() => stops_at(world, to)
             .filter(|_| world.host(to).is_some_and(Host::is_disk_full))
             .map(|_| format!("{to}'s full disk will stop it").into()),
@@ -335,6 +340,15 @@ pub(super) fn silence(world: &World, leader: ServerId, to: ServerId) -> Option<C
             _ => Some(format!("a rule drops the heartbeats from {leader} to {to}").into()),
         },
     }
+}
+
+/// Whether a leader's messages to a server wait for writes that take longer than a heartbeat interval.
+fn waits_for_disk(world: &World, leader: &Host, to: ServerId) -> bool {
+    leader.server().map(|server| server.state().config()).is_some_and(|config| {
+        let waits = config.leader_waits || leader.unsent().any(|message| message.to == to);
+        let next_write = leader.disk_latency().unwrap_or(world.setup().disk_latency).min;
+        waits && config.heartbeat_interval < leader.disk().busy_until().since(world.now()).max(next_write)
+    })
 }
 
 /// How long it takes until a leader's next heartbeat, if that is longer than the interval.
