@@ -45,6 +45,8 @@ pub(crate) struct TraceEvidence {
     pub(super) elections: TraceElections,
     /// The reports with an entry that has the wrong command.
     other_commands: BTreeMap<usize, Mistake>,
+    /// Whether any report has the members, so that they may change.
+    pub(super) logs_members: bool,
     /// The voters, if all servers were there from the start.
     initial_members: Option<Membership>,
 }
@@ -63,6 +65,7 @@ impl TraceEvidence {
             leaders: BTreeMap::new(),
             elections: TraceElections::default(),
             other_commands: other_commands(&trace, servers),
+            logs_members: trace.reports().iter().any(|report| report.after.members.is_some()),
             initial_members: None,
             trace: trace.clone(),
         };

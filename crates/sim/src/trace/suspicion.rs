@@ -150,7 +150,7 @@ impl TraceEvidence {
         let report = &self.trace.reports()[position];
         let members = match report.after.members {
             Some(_) => self.members(report.server, position)?,
-            None if self.trace.reports().iter().any(|report| report.after.members.is_some()) => return None,
+            None if self.logs_members => return None,
             None => Membership::of(ServerSet::first(self.servers)),
         };
         let helps = |other: &ServerId| *other == report.server || known.contains(*other) || may_help(*other);

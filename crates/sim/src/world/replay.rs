@@ -399,7 +399,9 @@ impl World {
 
     fn body(&self, from: ServerId, letter: &Letter) -> Body {
         let round = Round::default();
-        let append = |prev_log_index, prev_log_term, sent, leader_commit| {
+        let append = |prev_log_index: LogIndex, prev_log_term, sent, leader_commit| {
+            // No log is that long, and the entries after it still need indexes.
+            let prev_log_index = prev_log_index.min(LogIndex(u64::MAX / 2));
             let entries = self.entries(from, prev_log_index, sent);
             Body::AppendEntries(AppendEntries {
                 prev_log_index,
