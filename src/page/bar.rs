@@ -177,10 +177,10 @@ fn verdict(player: &Player, on: &Callback<Command>) -> Html {
         let list = if wrong.moment <= run.moment() { &mut broken } else { &mut later };
         list.insert(0, decided(&wrong));
     }
+    let doubt = doubt(player).filter(|_| broken.is_empty());
     let (class, short) = match (broken.first(), later.first()) {
         (Some(first), _) => ("broken", format!("✕ {}", first.short)),
-        // Nothing can be wrong in a log without decisions.
-        (None, _) if is_unread(player) => ("unread", "? nothing checked".to_owned()),
+        (None, _) if let Some((short, _)) = doubt => ("unread", short.to_owned()),
         (None, Some(_)) => ("safe", "✓ safe so far".to_owned()),
         (None, None) => ("safe", "✓ safe".to_owned()),
     };
@@ -197,8 +197,8 @@ fn verdict(player: &Player, on: &Callback<Command>) -> Html {
     let events = text::count(player.world().events(), "event", "events");
     let details = html! {
         <ul>
-            if class == "unread" {
-                <li>{ "The events of this log have no decision, so there is nothing to check." }</li>
+            if let Some((_, why)) = doubt {
+                <li>{ why }</li>
             } else if broken.is_empty() {
                 // In the bar itself, this number would cause a new layout of the page several times a second.
                 <li><b>{ "✓ All guarantees hold so far" }</b>{ format!(", after {events}") }</li>
@@ -216,10 +216,22 @@ fn verdict(player: &Player, on: &Callback<Command>) -> Html {
     menu(classes!("verdict", class), name, details)
 }
 
-/// Whether the page shows a log in which no decision was read.
-fn is_unread(player: &Player) -> bool {
+/// Why a log can't be called safe although nothing is proven: in short, and as a sentence.
+fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
     let world = player.world();
-    world.is_replaying() && world.setup().trace.as_ref().is_some_and(|trace| !trace.has_decisions())
+    let trace = world.setup().trace.as_ref().filter(|_| world.is_replaying())?;
+    let is_in_file =
+        player.log().is_some_and(|(log, shown)| matches!(log.suspicions.get(shown), Some(Some(_))));
+    if is_in_file || !world.suspicions().is_empty() {
+        return Some((
+            "? suspicious",
+            "A decision is wrong, unless something happened that the log doesn't show.",
+        ));
+    }
+    (!trace.has_decisions()).then_some((
+        "? nothing checked",
+        "The events of this log have no decision, so there is nothing to check.",
+    ))
 }
 
 /// *✓ Election Safety, §5.2*. For some keys, the answers to clients can't be checked.

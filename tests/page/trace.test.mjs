@@ -66,6 +66,18 @@ test("a file with several tests shows the failed one first", async () => {
   await close();
 });
 
+test("a log without a proven mistake opens at its suspicious line, and says what would settle it", async () => {
+  const { page, errors, close } = await open("?seed=1");
+  await bring(page, "drop", "test.log", await log("vote-lost-in-crash"));
+  await page.getByText("Line 4 is suspicious: S1 restarts in term 4").waitFor();
+  await page.getByText("unless the reply in line 3 never left. To settle it").waitFor();
+  await holds(page, (state) => state.now_us > 0 && state.servers[0].term === 4);
+  assert.equal(await page.getByText("Every decision follows Raft.").count(), 0);
+  assert.equal(await page.locator('[data-verdict="safe"]').count(), 0);
+  assert.deepEqual(errors, []);
+  await close();
+});
+
 test("a log with events that aren't understood says which", async () => {
   const { page, close } = await open("?seed=1");
   await bring(page, "drop", "test.log", '{"server":"n1","event":"VoteRequest"}\n');

@@ -136,6 +136,12 @@ fn notes(host: &Host, world: &World) -> Vec<String> {
         (false, true) if membership.is_joint() => notes.push("new".to_owned()),
         (false, _) => {}
     }
+    let is_old = |other: &Host| {
+        other.server().is_some() && other.cluster().is_some() && other.cluster() < host.cluster()
+    };
+    if world.setup().safeguards && world.hosts().iter().any(is_old) {
+        notes.push("new cluster".to_owned());
+    }
     if host.clock_rate() != ClockRate::TRUE {
         notes.push(format!("clock ×{}", text::decimal(host.clock_rate().get().into())));
     }

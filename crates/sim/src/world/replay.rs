@@ -347,7 +347,20 @@ impl World {
             };
             match mistakes.iter().find(is_proven) {
                 Some(&mistake) => self.record(EventKind::Mistook { server, line: report.line, mistake }, out),
-                None => self.suspect(report, &mistakes),
+                None => {
+                    self.suspect(report, &mistakes);
+                    // Our own server has started with what this one has lost.
+                    for event in &mut out[begun..] {
+                        if let EventKind::Explained {
+                            reason: Reason::Started { term, voted_for, last_index },
+                            ..
+                        } = &mut event.kind
+                        {
+                            let last = LogIndex(observed.keeps.0 + observed.entries.len() as u64);
+                            (*term, *voted_for, *last_index) = (observed.term, observed.voted_for, last);
+                        }
+                    }
+                }
             }
         }
         if let Some(replay) = &mut self.replay {
