@@ -135,3 +135,16 @@ test("while the cluster is paused, the logs can be scrolled back and to the end 
   assert.deepEqual(errors, []);
   await close();
 });
+
+test("the rows keep their names in sight when all servers have a snapshot", async () => {
+  const { page, close } = await open("?seed=1&load=0ms", { viewport: { width: 1366, height: 650 } });
+  await holds(page, aLeader);
+  for (const line of ["request set x 1", "wait 300ms", "compact all"]) {
+    await page.evaluate((line) => document.querySelector("raft-playground").run(line), line);
+  }
+  await shows(page, (root) => {
+    const left = (selector) => root.querySelector(selector)?.getBoundingClientRect().left;
+    return left(".logs .scroller") <= left(".logs tbody th") && left(".logs tbody th") < left(".logs td.base");
+  });
+  await close();
+});

@@ -112,8 +112,8 @@ impl Table {
             view
         };
         // In free play, the table starts with empty columns, so that it does not grow from nothing.
-        let last = end.max(start + view.capacity - 1);
-        let from = view.from.unwrap_or(last + 1 - view.capacity).clamp(start, last);
+        let last = end.max(start + if is_whole { view.capacity } else { room(view, start) } - 1);
+        let from = view.from.unwrap_or((last + 1).saturating_sub(view.capacity)).clamp(start, last);
         let overscan = if extent == Extent::Whole { OVERSCAN } else { 0 };
         let first = from.saturating_sub(overscan).max(start);
         let until = (from + view.capacity + overscan).min(last);
@@ -143,7 +143,7 @@ impl Table {
 
     /// Whether there are more columns than fit.
     pub(crate) fn scrolls(&self) -> bool {
-        self.columns.start + self.view.capacity <= self.columns.last
+        self.columns.start + room(self.view, self.columns.start) <= self.columns.last
     }
 
     /// The cell that a key moves to, if any. The state machine is to the right of the last index.
@@ -180,6 +180,11 @@ impl Row {
     pub(crate) fn cell(&self, first: u64, index: u64) -> Option<&Cell> {
         self.cells.get(index.checked_sub(first.max(self.base + 1))? as usize)
     }
+}
+
+/// The number of entries that fit without scrolling. The column for what is in all snapshots takes the room of two.
+fn room(view: LogView, start: u64) -> u64 {
+    view.capacity.saturating_sub(if 1 < start { 2 } else { 0 }).max(1)
 }
 
 fn cells(player: &Player, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> Vec<Cell> {
