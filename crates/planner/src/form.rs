@@ -7,6 +7,9 @@ use crate::{ping, regions};
 /// The round trip inside a region, between its zones.
 const LOCAL_ROUND_TRIP: u64 = 1_000;
 
+/// The limit of each field.
+const MAX_BYTES: usize = 1_000_000;
+
 /// A field of the form.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FormField {
@@ -104,6 +107,9 @@ impl PlanForm {
     ///
     /// The first field that is wrong, and what to write there.
     pub fn read(&self) -> Result<Blueprint, (FormField, String)> {
+        if let Some(field) = FormField::ALL.into_iter().find(|field| MAX_BYTES < self.entered(*field).len()) {
+            return Err((field, "this is longer than 1 MB: keep only the lines that matter".to_owned()));
+        }
         let name = self.value(FormField::Product);
         let product = Product::ALL.into_iter().find(|product| product.name().eq_ignore_ascii_case(name));
         let product = product.ok_or_else(|| {

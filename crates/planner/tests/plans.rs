@@ -208,3 +208,9 @@ fn the_table_has_a_round_trip_for_each_pair_of_regions() {
         assert!((5_000..400_000).contains(&round_trip), "{one}, {two}");
     }
 }
+
+#[test]
+fn a_field_of_more_than_a_megabyte_is_refused_with_the_limit() {
+    let form = PlanForm::default().with(FormField::Ping, "1 ".repeat(500_001));
+    assert!(form.read().is_err_and(|(field, why)| field == FormField::Ping && why.contains("1 MB")));
+}
