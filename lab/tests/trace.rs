@@ -221,9 +221,15 @@ fn a_suspicious_decision_names_its_excuse_and_fails_only_with_strict() {
     );
     assert!(
         told.contains("Persistent state")
-            && told.contains("unless the reply in line 3 never left. To settle it, log"),
+            && told.contains("unless the reply in line 3 never left. To settle it"),
         "{told}"
     );
+
+    // The line that it asks for does settle it.
+    let mut lines: Vec<String> = log.lines().map(str::to_owned).collect();
+    let (request, _) = lines[2].split_once(r#","state""#).expect("it has a state");
+    lines.insert(3, request.replace(r#""server":"a""#, r#""server":"b","from":"a""#) + "}");
+    assert_eq!(trace(&[], &lines.join("\n")).0, Some(1));
 
     let (status, told) = trace(&["--json", "--strict"], log);
     let run: Value = serde_json::from_str(&told).expect("it is JSON");

@@ -29,7 +29,8 @@ pub fn membership(world: &World) -> Membership {
 
 /// The leader's configuration, or else this server's.
 pub fn membership_for(host: &Host, world: &World) -> Membership {
-    world.leader().and_then(|leader| world.host(leader)).unwrap_or(host).membership()
+    let leader = world.leader().filter(|leader| !world.are_in_two_clusters(host.id(), *leader));
+    leader.and_then(|leader| world.host(leader)).unwrap_or(host).membership()
 }
 
 /// The sets of servers that can reach each other; none if all can.

@@ -56,7 +56,7 @@ macro_rules! verbs {
 }
 
 /// The warning about a cluster that is started by force.
-pub(crate) const NO_MAJORITY: &str = "No majority has agreed to this, so Raft guarantees nothing. If the other servers return, there are two clusters.";
+pub(crate) const NO_MAJORITY: &str = "No majority has agreed to this, so Raft guarantees nothing. If the other servers still run or return, there are two clusters.";
 
 verbs! {
     TimeOut = ["timeout", ""], ["'s election timer expires", ""];
@@ -126,7 +126,7 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
             format!("{server} stops, because it can't read entry {index}"),
             "A follower needs that entry. Sending later ones without it would leave a gap in that log, so another server must lead.".to_owned(),
         )),
-        EventKind::StartedNewCluster { server, voters, kept, missing, lost } => {
+        EventKind::StartedNewCluster { server, voters, has_id, kept, missing, lost } => {
             let lacks = match missing {
                 None => "No other server has a newer log.".to_owned(),
                 Some((first, last)) if first == last => format!("It lacks entry {last} of the newest log."),
@@ -139,11 +139,12 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
             };
             let data =
                 if kept.0 == 0 { "no data".to_owned() } else { format!("the data up to entry {kept}") };
+            let id = if has_id { " The cluster has a new ID, so other servers can only join it with a wiped disk." } else { "" };
             let who = match voters.len() {
                 1 => format!("{server} is the only voter"),
                 _ => format!("{} are the voters", list(voters)),
             };
-            Some((server, format!("{who} of a new cluster, with {data}"), format!("{lacks} {loss}")))
+            Some((server, format!("{who} of a new cluster, with {data}"), format!("{lacks} {loss}{id}")))
         }
         _ => None,
     }

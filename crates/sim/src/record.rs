@@ -137,6 +137,8 @@ pub enum EventKind {
         /// The voter whose data all voters have.
         server: ServerId,
         voters: ServerSet,
+        /// Whether it has an ID of its own ([`Setup::safeguards`](crate::Setup::safeguards)).
+        has_id: bool,
         /// The last entry that it kept.
         kept: LogIndex,
         /// The first and the last entry of the most up-to-date log that it is missing.

@@ -72,7 +72,7 @@ pub(super) const SERVER_ACTIONS: &[(ServerAction, Control)] = &[
     (ServerAction::BackUp, button("back-up", "Back up", "Back up its data")
         .help("Keep a copy of what it has applied, outside the cluster")),
     (ServerAction::Restore, button("restore-backup", "Restore backup", "Start a new cluster from the backup")
-        .help("Make it the only voter, with the data of the backup. All later writes are lost")),
+        .help("Make it the only voter, with the data of the backup. All later writes are lost. For several voters, type restore all in the console")),
     (ServerAction::Resign, button("resign", "Resign", "Resign as leader")
         .help("Make it step down without a successor. The cluster has no leader for an election timeout (thesis 3.10)")),
     (ServerAction::Prefer, button("prefer", "Prefer as leader", "Prefer it as the leader")

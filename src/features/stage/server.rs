@@ -136,10 +136,8 @@ fn notes(host: &Host, world: &World) -> Vec<String> {
         (false, true) if membership.is_joint() => notes.push("new".to_owned()),
         (false, _) => {}
     }
-    let is_old = |other: &Host| {
-        other.server().is_some() && other.cluster().is_some() && other.cluster() < host.cluster()
-    };
-    if world.setup().safeguards && world.hosts().iter().any(is_old) {
+    let is_apart = |other: &Host| other.server().is_some() && world.are_in_two_clusters(id, other.id());
+    if Some(0) < host.cluster() && world.hosts().iter().any(is_apart) {
         notes.push("new cluster".to_owned());
     }
     if host.clock_rate() != ClockRate::TRUE {

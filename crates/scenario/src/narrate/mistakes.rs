@@ -25,22 +25,21 @@ pub fn narrate_mistake(server: ServerId, mistake: Mistake) -> Sentence {
 /// What would excuse a suspicious decision, and what to log to settle it. `line` names a line of the log, as in *line 6*.
 #[must_use]
 pub fn narrate_excuse(excuse: Excuse, line: impl Fn(u32) -> String) -> (String, &'static str) {
-    const REPLIES: &str =
-        "To settle it, log each start and the handling of each reply, with “from” and “number”.";
+    const ALL: &str = "To settle it, log every request and every reply from term 0 on, with “number” and the whole state (docs/trace.md).";
+    const REPLIES: &str = "To settle it, save before you log, and let callers log each reply that they handle, with “event”, “args”, “reply” and “from” (docs/trace.md).";
     match excuse {
         Excuse::UnsentReply { line: number } => {
             (format!("unless the reply in {} never left", line(number)), REPLIES)
         }
         Excuse::UnsavedState { line: number } => {
-            (format!("unless it crashed before it saved or sent what {} shows", line(number)), REPLIES)
+            (format!("unless it crashed before it saved or sent what {} shows", line(number)), ALL)
         }
-        Excuse::MissingEvent { server, since } => (
-            format!("unless an event of {server} is missing after {}", line(since)),
-            "To settle it, log every kind of event from the start, with “number” and the whole state, including the terms in “log”.",
-        ),
+        Excuse::MissingEvent { server, since } => {
+            (format!("unless an event of {server} is missing after {}", line(since)), ALL)
+        }
         Excuse::MissingSupport => (
             "unless more servers agreed than the lines show, or the cluster has other members".to_owned(),
-            "To settle it, log every request and reply on all servers from the start, with “number” and the whole state.",
+            ALL,
         ),
     }
 }

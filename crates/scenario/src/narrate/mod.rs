@@ -141,7 +141,8 @@ fn narrate_loss(MessageId(id): MessageId, packet: &Packet, cause: LossCause) -> 
         Endpoint::Server(server) => (Some(server), format!(" for {server}")),
         Endpoint::Client(_) => (None, String::new()),
     };
-    Some(Sentence { server, ..plain(format!("Message {id}{to} is lost"), detail) })
+    let fate = if cause == LossCause::OtherCluster { "refused" } else { "lost" };
+    Some(Sentence { server, ..plain(format!("Message {id}{to} is {fate}"), detail) })
 }
 
 fn narrate_answer(client: ClientId, serial: u64, operation: Operation, value: Option<i64>) -> Sentence {

@@ -85,7 +85,9 @@ pub fn narrate_refusal(refused: Refused) -> String {
 #[must_use]
 pub fn narrate_change_refusal(because: ChangeRefusal) -> String {
     let remedy = match because {
-        ChangeRefusal::ChangeUnderWay => "Wait until it is.",
+        ChangeRefusal::ChangeUnderWay => {
+            "Wait until it is. A new leader without no-op needs a request for that."
+        }
         ChangeRefusal::NoCommitInTerm => "Send it a request, so that it commits one.",
         ChangeRefusal::NothingToChange => "The configuration would stay the same.",
         ChangeRefusal::OnlyWitnessesLeft => "Add a voter with data first.",

@@ -136,7 +136,17 @@ impl World {
                 host.cluster = None;
             }
         }
-        self.record(EventKind::StartedNewCluster { server, voters, kept, missing, lost }, out);
+        self.record(
+            EventKind::StartedNewCluster {
+                server,
+                voters,
+                has_id: self.setup.safeguards,
+                kept,
+                missing,
+                lost,
+            },
+            out,
+        );
         restarted.iter().for_each(|server| self.restart(server, out));
     }
 
