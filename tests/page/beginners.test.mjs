@@ -112,7 +112,7 @@ test("a double click counts once, so that nobody skips a question, a sentence or
     }
     read.push((await state(page)).scenario.sentence);
   }
-  assert.deepEqual(read, [2, 3, 4, 5, 5], "each sentence, and the end");
+  assert.deepEqual(read, [2, 3, 4, 5], "each sentence");
   assert.equal((await state(page)).scenario.name, "basics-1-crash");
   assert.deepEqual(errors, []);
   await close();

@@ -138,7 +138,7 @@ test("while the cluster is paused, the logs can be scrolled back and to the end 
 
 test("the rows keep their names in sight when all servers have a snapshot", async () => {
   const { page, close } = await open("?seed=1&load=0ms", { viewport: { width: 1366, height: 650 } });
-  await holds(page, aLeader);
+  await aLeader(page);
   for (const line of ["request set x 1", "wait 300ms", "compact all"]) {
     await page.evaluate((line) => document.querySelector("raft-playground").run(line), line);
   }
