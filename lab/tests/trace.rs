@@ -212,7 +212,7 @@ fn a_harmless_mistake_is_listed_last_and_hides_no_other() {
 
 #[test]
 fn a_suspicious_decision_names_its_excuse_and_fails_only_with_strict() {
-    let log = include_str!("../../tests/trace/vote-lost-in-crash.jsonl");
+    let log = include_str!("../../tests/trace/by-hand/vote-lost-in-crash.jsonl");
     let (status, told) = trace(&[], log);
     let expected = "  no mistake is proven, but this is suspicious:\n  line 4: a restarts in term 4, but was in term 5\n";
     assert!(

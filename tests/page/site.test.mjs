@@ -170,13 +170,13 @@ test("Enter on a server moves the focus into its menu, and Escape back", async (
 });
 
 test("the last step of a lesson isn't called its end before it is", async () => {
-  const { page, close } = await open("learn/basics-1-crash/", FIRST);
+  const { page, close } = await open("learn/log-figure-8/", FIRST);
   const labels = new Set();
   while (!(await page.locator(".known").count())) {
     labels.add(await step(page));
     await page.locator('[data-control="show-answer"], [data-control="next-sentence"]').first().click();
     await holds(page, ({ playing }) => !playing);
   }
-  assert.deepEqual([[...labels].at(-1), await step(page)], ["Step 5 of 5", "The end"]);
+  assert.deepEqual([[...labels].at(-1), await step(page)], ["Step 7 of 7", "The end"]);
   await close();
 });

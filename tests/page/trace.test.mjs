@@ -68,7 +68,7 @@ test("a file with several tests shows the failed one first", async () => {
 
 test("a log without a proven mistake opens at its suspicious line, and says what would settle it", async () => {
   const { page, errors, close } = await open("?seed=1");
-  await bring(page, "drop", "test.log", await log("vote-lost-in-crash"));
+  await bring(page, "drop", "test.log", await log("by-hand/vote-lost-in-crash"));
   await page.getByText("Line 4 is suspicious: S1 restarts in term 4").waitFor();
   await page.getByText("unless the reply in line 3 never left. To settle it").waitFor();
   await holds(page, (state) => state.now_us > 0 && state.servers[0].term === 4);

@@ -45,7 +45,7 @@ fn a_log_opens_at_its_first_wrong_decision() {
 
 #[test]
 fn a_log_without_a_mistake_opens_at_its_suspicious_decision() {
-    let suspicious = include_str!("../../../tests/trace/vote-lost-in-crash.jsonl");
+    let suspicious = include_str!("../../../tests/trace/by-hand/vote-lost-in-crash.jsonl");
     let log = format!("{{\"run\":\"right\"}}\n{RIGHT}{{\"run\":\"odd\"}}\n{suspicious}");
     let page = open(&log, log.len());
     assert_eq!(

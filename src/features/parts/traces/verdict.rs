@@ -239,7 +239,7 @@ mod tests {
 
     #[test]
     fn a_link_to_a_log_names_a_suspicion_that_is_still_to_come() {
-        let log = include_str!("../../../../tests/trace/vote-lost-in-crash.jsonl");
+        let log = include_str!("../../../../tests/trace/by-hand/vote-lost-in-crash.jsonl");
         check(log, &["Line 4 is suspicious: S1 restarts in term 4", "unless the reply in line 3 never left"]);
     }
 
