@@ -91,6 +91,10 @@ pub enum Mistake {
     },
     /// It refused a repeated request of the candidate that has its vote.
     RefusedVoteAgain { candidate: ServerId, term: Term },
+    /// It refused an AppendEntries, but changed entries that the request doesn't show to be in conflict.
+    ChangedLogOnRefusal { leader: ServerId, from: LogIndex },
+    /// It refused a vote that it must refuse, but recorded it as given.
+    RecordedRefusedVote { candidate: ServerId, term: Term, because: Refusal },
 }
 
 /// The first mistake of its kind that [is harmless](Mistake::is_harmless).
@@ -170,6 +174,8 @@ impl Mistake {
             Mistake::KeptVote { .. } => "KeptVote",
             Mistake::OtherCommand { .. } => "OtherCommand",
             Mistake::RefusedVoteAgain { .. } => "RefusedVoteAgain",
+            Mistake::ChangedLogOnRefusal { .. } => "ChangedLogOnRefusal",
+            Mistake::RecordedRefusedVote { .. } => "RecordedRefusedVote",
         }
     }
 
@@ -193,6 +199,7 @@ impl Mistake {
             Mistake::GrantedVote { .. }
             | Mistake::RefusedVote { .. }
             | Mistake::RefusedVoteAgain { .. }
+            | Mistake::RecordedRefusedVote { .. }
             | Mistake::ChangedVote { .. }
             | Mistake::KeptVote { .. } => Rule::RequestVote2,
             Mistake::IgnoredTerm { .. } | Mistake::IgnoredReply { .. } | Mistake::TermWentBack { .. } => {
@@ -204,7 +211,9 @@ impl Mistake {
             Mistake::StayedCandidate { .. } => Rule::Candidates3,
             Mistake::ObeyedStaleLeader { .. } => Rule::AppendEntries1,
             Mistake::SkippedCheck { .. } | Mistake::RefusedEntries { .. } => Rule::AppendEntries2,
-            Mistake::DeletedEntries { .. } | Mistake::KeptConflict { .. } => Rule::AppendEntries3,
+            Mistake::DeletedEntries { .. }
+            | Mistake::KeptConflict { .. }
+            | Mistake::ChangedLogOnRefusal { .. } => Rule::AppendEntries3,
             Mistake::LostNewEntries { .. } => Rule::AppendEntries4,
             Mistake::RewroteOwnLog { .. } => Rule::Leaders2,
             Mistake::CommittedWithoutMajority { .. } | Mistake::CommittedOldTerm { .. } => Rule::Leaders4,

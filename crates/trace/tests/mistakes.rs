@@ -109,6 +109,19 @@ fn an_entry_of_an_earlier_term_is_not_committed_alone_even_if_its_replies_are_lo
 }
 
 #[test]
+fn an_entry_of_an_earlier_term_may_be_committed_if_every_server_has_it() {
+    let confirms = |server| {
+        let event = r#""event":"AppendEntries","args":{"term":2,"leaderId":1,"prevLogIndex":1,"prevLogTerm":1,"entries":[],"leaderCommit":0},"reply":{"term":2,"success":true},"currentTerm":2,"log":[1],"commitIndex":0"#;
+        let handled = format!("{{\"server\":1,\"from\":{server},\"state\":\"leader\",{event}}}");
+        format!("{{\"server\":{server},\"state\":\"follower\",{event}}}\n{handled}\n")
+    };
+    let commits = r#"{"server":1,"state":"leader","currentTerm":2,"votedFor":1,"log":[1],"commitIndex":1}"#;
+    let found = |replies: &str| first_mistake_in("log", &format!("{OLD_ENTRY}{replies}{commits}"));
+    assert!(matches!(found(&confirms(2)), Some((_, Mistake::CommittedOldTerm { .. }))));
+    assert_eq!(found(&(confirms(2) + &confirms(3))), None);
+}
+
+#[test]
 fn a_server_may_crash_before_it_can_log_what_it_wrote() {
     let lines = [
         r#"1,"event":"start","state":"follower","currentTerm":0,"votedFor":null,"log":[]"#,
@@ -337,6 +350,15 @@ fn a_restart_with_an_empty_log_is_no_snapshot_if_the_lines_show_that() {
     after(&[(2, &empty)], "");
     after(&[(2, &empty), (2, &goes_on)], "");
     after(&[(2, &told), (2, &goes_on)], "");
+}
+
+#[test]
+fn a_server_that_refuses_is_not_said_to_accept() {
+    let (takes, counted) =
+        (accepts(1, 1, (0, "[]", 0), r#""log":[]"#), accepts(1, 1, (0, "[]", 0), r#""from":2"#));
+    let stores = accepts(1, 1, (1, "[1]", 0), r#""log":[1]"#).replace("true", "false");
+    let events = [(2, &*takes), (1, &*counted), (1, r#""log":[1,1]"#), (2, &*stores)];
+    check_after_election(&events, "8: ChangedLogOnRefusal { leader: S1, from: i1 }");
 }
 
 #[test]

@@ -57,6 +57,14 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
             format!("{s} has voted for {candidate} in term {term}, but refuses when it is asked again"),
             "A server grants its vote if votedFor is null or already this candidate. This does no harm, because the second request could have been lost.".to_owned(),
         ),
+        Mistake::RecordedRefusedVote { candidate, term, because } => (
+            format!("{s} refuses {candidate} in term {term}, but records a vote for it"),
+            granted(candidate, because),
+        ),
+        Mistake::ChangedLogOnRefusal { leader, from } => (
+            format!("{s} refuses entries from {leader}, but changes its log from entry {from} on"),
+            "A server that refuses stores nothing, and deletes only entries that conflict with the leader's.".to_owned(),
+        ),
         Mistake::ChangedVote { term, old, new: None } => (
             format!("{s} forgets its vote in term {term}"),
             format!("It voted for {old}. That vote counts until the term ends, so it must not vote again."),
@@ -148,7 +156,7 @@ fn text(s: ServerId, mistake: Mistake) -> (String, String) {
         Mistake::CommittedOldTerm { index, entry_term, term } => (
             format!("{s} commits entry {index} of an earlier term"),
             format!(
-                "The entry is of term {entry_term}, and {s} leads term {term}. A majority has it, but another leader could still replace it (Figure 8). {s} must first commit an entry of its own term."
+                "The entry is of term {entry_term}, and {s} leads term {term}. Copies on a majority are not enough: another leader can replace such an entry (Figure 8). {s} must first commit an entry of its own term."
             ),
         ),
         Mistake::CommittedTooMuch { index, allowed } => (

@@ -50,7 +50,8 @@ impl TraceEvidence {
             {
                 true
             }
-            Mistake::GrantedVote { candidate, term, because } => {
+            Mistake::GrantedVote { candidate, term, because }
+            | Mistake::RecordedRefusedVote { candidate, term, because } => {
                 let shows = after.term == Some(term) && after.voted_for == Some(Some(candidate));
                 let is_forbidden = match because {
                     Refusal::StaleTerm { .. } => {
@@ -163,6 +164,8 @@ impl TraceEvidence {
                 });
                 obeys && after.role == Some(SeenRole::Candidate) && after.term == Some(term)
             }
+            // A line that is missing may have changed the log.
+            Mistake::ChangedLogOnRefusal { .. } => false,
             // The trace alone shows these.
             Mistake::KeptTerm { .. } | Mistake::KeptVote { .. } | Mistake::OtherCommand { .. } => true,
         }

@@ -86,11 +86,13 @@ impl World {
             }
         }
         let term = observed.term;
-        // That is wrong with and without a majority, which may only show in a later line.
-        if entry_term < term {
+        let membership = raft.state().membership();
+        // That is wrong with and without a majority, which may only show in a later line. It is safe if the leader knows
+        // that the entry is "stored on every server" (§5.4.2).
+        let is_everywhere = logs_replies && membership.all().difference(holders).is_empty();
+        if entry_term < term && !is_everywhere {
             return Some(Mistake::CommittedOldTerm { index, entry_term, term });
         }
-        let membership = raft.state().membership();
         if !membership.is_quorum(holders) {
             let needed = majority(membership.voters);
             return Some(Mistake::CommittedWithoutMajority { index, holders, needed });
@@ -166,10 +168,19 @@ impl Case<'_> {
             Reason::RefusedVote { candidate, term: refused, because, .. }
                 if refused == term && new == Some(candidate) && self.raft.state().voted_for() != new =>
             {
-                Some(Mistake::GrantedVote { candidate, term, because })
+                Some(if self.refuses() {
+                    Mistake::RecordedRefusedVote { candidate, term, because }
+                } else {
+                    Mistake::GrantedVote { candidate, term, because }
+                })
             }
             _ => None,
         }
+    }
+
+    /// Whether the reported reply is a no.
+    fn refuses(&self) -> bool {
+        matches!(self.report.told, Told::Handle { grants: Some(false), .. })
     }
 
     /// "If votes received from majority of servers: become leader" (§5.2).
@@ -205,10 +216,22 @@ impl Case<'_> {
             return (*keeps < last).then_some(Mistake::RewroteOwnLog { from, last });
         }
         match (self.decided?, raft.term_at(from)) {
-            (refusal @ (Reason::RefusedMismatch { .. } | Reason::RefusedStaleLeader { .. }), _)
-                if *keeps < last || own_term.is_some() =>
+            // The request shows that this entry conflicts, so it may go with all that follow (§5.3).
+            (Reason::RefusedMismatch { prev_log_index, .. }, _)
+                if prev_log_index <= from && own_term.is_none() =>
             {
-                accepted(refusal)
+                None
+            }
+            (
+                refusal
+                @ (Reason::RefusedMismatch { leader, .. } | Reason::RefusedStaleLeader { leader, .. }),
+                _,
+            ) if *keeps < last || own_term.is_some() => {
+                if self.refuses() {
+                    Some(Mistake::ChangedLogOnRefusal { leader, from })
+                } else {
+                    accepted(refusal)
+                }
             }
             (Reason::MatchedLeader { .. } | Reason::AppendedEntries { .. }, leader_term) => {
                 match (own_term, leader_term) {
