@@ -212,7 +212,7 @@ mod tests {
     fn try_passes_everything_after_two_hyphens_to_the_program() {
         let (program, faults) = (split("node --help -- -x"), Some(split("disks clocks")));
         let options =
-            r#try::Options { program, servers: 3, seeds: 200, from: 1, seconds: 10, faults, fields: None };
+            r#try::Options { program, servers: None, seeds: 200, from: 1, seconds: 10, faults, fields: None };
         let line = "try --faults disks,clocks -- node --help -- -x";
         assert_eq!(valid(line), Command::Portable(Portable::Try(options)));
     }

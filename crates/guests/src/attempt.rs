@@ -3,7 +3,7 @@
 use raft::{ClientId, Duration, Time};
 use scenario::Instruction;
 use sim::{Setup, World};
-use swarm::{Cluster, Deed, Kind, Plan, TrialFailure, TrialOutcome, Visit};
+use swarm::{Attack, Cluster, Deed, Kind, Plan, TrialFailure, TrialOutcome, Visit};
 
 use crate::cluster::{GuestCluster, Programs};
 use crate::{Findings, Wrong, findings};
@@ -73,6 +73,12 @@ pub fn start(setup: &Setup, programs: &mut dyn Programs) -> Result<bool, String>
 pub fn attempt(plan: &Plan, programs: &mut dyn Programs) -> Attempt {
     let visit = plan.visit(GuestCluster::new(plan.setup.clone(), programs));
     finish(&plan.setup, visit)
+}
+
+/// Runs the programs against the adversary with the [attack of this seed](Attack::of), and judges the run.
+pub fn attack(seed: u64, servers: u8, programs: &mut dyn Programs) -> Attempt {
+    let setup = Plan::for_guests(seed, servers, &[]).setup;
+    finish(&setup, Attack::of(seed).visit(GuestCluster::new(setup.clone(), programs)))
 }
 
 /// Runs a cluster with these actions, and repairs nothing. An action that isn't possible at its time is left out.

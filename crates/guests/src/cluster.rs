@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use raft::{ClientId, Duration, ServerId, Time};
+use raft::{ClientId, Duration, ServerId, ServerSet, Time};
 use sim::{
     Action, Answer, Ask, ClusterAction, Event, EventKind, MessageId, Operation, Packet, Refused,
     ServerAction, Setup, World,
 };
-use swarm::Cluster;
+use swarm::{Cluster, Watched};
 
 use crate::line::{self, GuestLine};
 use crate::log::GuestLog;
@@ -22,8 +22,8 @@ pub trait Programs {
     /// A run begins, so nothing of the one before may be left: no process, no file, and no time.
     fn begin_run(&mut self) {}
 
-    /// Whether each event is a JSON object that begins with `{"server":`, calls the servers by their numbers from 1, and has
-    /// no `time` and no `number`. Such lines need not be parsed twice.
+    /// Whether each event is a JSON object that begins with `{"server":`, calls the servers by their numbers from 1, has its
+    /// `state` in lower case, and no `time` and no `number`. Such lines need not be parsed twice.
     fn logs_plainly(&self) -> bool {
         false
     }
@@ -199,6 +199,7 @@ impl<'a> GuestCluster<'a> {
         match action {
             ServerAction::Crash | ServerAction::CrashSynced => {
                 self.programs.stop(server);
+                self.log.roles.set(server, false);
                 let Guest { disk, writing, .. } = std::mem::take(self.guest(server));
                 let written = writing.filter(|_| *action == ServerAction::CrashSynced).map(|(text, _)| text);
                 self.guest(server).disk = written.unwrap_or(disk);
@@ -263,6 +264,7 @@ impl<'a> GuestCluster<'a> {
             match line {
                 GuestLine::Message { to, text, caller } if to.number() as usize <= self.guests.len() => {
                     self.note_reply(server, to, &text);
+                    self.log.roles.note_message(server, &text);
                     if let Some(caller) = caller {
                         self.log.names.note_sent(server, to, caller);
                     }
@@ -311,7 +313,10 @@ impl<'a> GuestCluster<'a> {
                     }
                     self.world.wake_guest_in(server, wait.max(Duration::from_micros(1)));
                 }
-                GuestLine::Event(text) => self.log.add_plain(now, &text),
+                GuestLine::Event(text) => {
+                    self.log.roles.note_plain_event(server, &text);
+                    self.log.add_plain(now, &text);
+                }
                 GuestLine::Log(text) => self.log.add_line(now, server, &text),
             }
         }
@@ -397,6 +402,12 @@ impl Cluster for GuestCluster<'_> {
 
     fn is_broken(&self) -> bool {
         self.error.is_some()
+    }
+}
+
+impl Watched for GuestCluster<'_> {
+    fn leaders(&self) -> ServerSet {
+        self.log.roles.leaders
     }
 }
 

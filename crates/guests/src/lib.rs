@@ -2,7 +2,7 @@
 //! for our own servers.
 //!
 //! Each server is a program that reads and writes lines (`docs/own-raft.md`). [`Programs`] runs them, because this crate
-//! knows no processes and no wall clock. [`attempt`] tries a plan and judges what the servers logged and what the clients
+//! knows no processes and no wall clock. [`attempt`] tries a plan, or [`attack`] an adversary, and judges what the servers logged and what the clients
 //! saw; [`shorten`] looks for a shorter run that fails in the same way.
 //!
 //! The servers are *guests* of a [`sim::World`]. The world records what happens to them, and this crate passes it on to
@@ -15,6 +15,7 @@
 //! | `line` | parses and writes the lines of the protocol |
 //! | `log` | collects the trace |
 //! | `names` | learns what servers call themselves from what each program writes, so a saved log calls them S1, S2, … |
+//! | `roles` | sees who leads, for the adversary |
 //! | `verdict` | replays the trace, and finds the first mistake |
 
 mod attempt;
@@ -22,8 +23,11 @@ mod cluster;
 mod line;
 mod log;
 mod names;
+mod roles;
 mod verdict;
 
-pub use attempt::{Attempt, FAULTS, attempt, plan, play, repeats, shorten, start, with_fewer_actions};
+pub use attempt::{
+    Attempt, FAULTS, attack, attempt, plan, play, repeats, shorten, start, with_fewer_actions,
+};
 pub use cluster::Programs;
 pub use verdict::{Findings, Wrong, findings, judge};

@@ -6,6 +6,7 @@ use serde_json::{Map, Value, json};
 use sim::{Action, Answer, ClusterAction, EventKind};
 
 use crate::names::{self, GuestNames};
+use crate::roles::Roles;
 
 /// The log of a run.
 #[derive(Clone, Debug, Default)]
@@ -16,6 +17,7 @@ pub(crate) struct GuestLog {
     plain: String,
     /// What the servers call each other in their logs.
     pub(crate) names: GuestNames,
+    pub(crate) roles: Roles,
     /// The number of events that the servers have logged.
     events: u64,
     /// When the first event was logged.
@@ -39,6 +41,7 @@ impl GuestLog {
         self.events += 1;
         event.insert("number".to_owned(), (self.events + self.damaged).into());
         self.names.note_logged(server, &event);
+        self.roles.note_event(server, &event);
         self.lines.push((now, Some(server), event));
     }
 

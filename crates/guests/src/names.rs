@@ -134,7 +134,7 @@ fn text(value: &Value) -> Option<String> {
 }
 
 /// Whether a field has one of these names, which are written without `_` and in lower case.
-fn is_one_of(field: &str, names: &[&str]) -> bool {
+pub(crate) fn is_one_of(field: &str, names: &[&str]) -> bool {
     let chars = || field.chars().filter(|c| !"_- ".contains(*c)).map(|c| c.to_ascii_lowercase());
     names.iter().any(|name| chars().eq(name.chars()))
 }

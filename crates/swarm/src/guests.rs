@@ -73,7 +73,7 @@ impl<C: Cluster> Visit<C> {
 }
 
 impl<C: Cluster> ClusterTrial<C> {
-    fn into_visit(mut self, faults: &Result<(), Broken>, heal: Option<Time>) -> Visit<C> {
+    pub(crate) fn into_visit(mut self, faults: &Result<(), Broken>, heal: Option<Time>) -> Visit<C> {
         let count = self.deeds.len();
         let healed = heal.filter(|_| faults.is_ok() && self.heal().is_ok());
         Visit { cluster: self.cluster, deeds: self.deeds, faults: count, healed }

@@ -8,11 +8,12 @@
 //! of faults that cause harm only together (`Mixture`). `generator` turns a plan into actions, and `operator` adds the
 //! dangerous recovery actions, with the precautions that make them safe. `trial` runs them while `observer` checks the
 //! world. `shrink` reduces a failure, and `story` prints it as a short scenario. `guests` runs plans on other
-//! implementations.
+//! implementations, and `adversary` aims faults at them.
 //!
 //! Results depend only on the seed, not on a clock or on threads. To use several cores, give each its own
 //! seeds.
 
+mod adversary;
 mod generator;
 mod guests;
 mod hunt;
@@ -25,6 +26,7 @@ mod story;
 mod trial;
 mod trouble;
 
+pub use adversary::{Attack, Watched};
 pub use guests::Visit;
 pub use hunt::Hunt;
 pub use outcome::{Deed, TrialFailure, TrialOutcome, kind_of};

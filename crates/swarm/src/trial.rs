@@ -156,13 +156,13 @@ impl<C: Cluster> ClusterTrial<C> {
         self.run_until(until)
     }
 
-    fn run_until(&mut self, until: Time) -> Result<(), Broken> {
+    pub(crate) fn run_until(&mut self, until: Time) -> Result<(), Broken> {
         self.cluster.run(until);
         self.verdict()
     }
 
     /// Applies an action if it is possible now.
-    fn act(&mut self, action: Action) -> Result<(), Broken> {
+    pub(crate) fn act(&mut self, action: Action) -> Result<(), Broken> {
         let deed = Deed::now(self.world(), action.clone());
         if self.cluster.act(action).is_err() {
             return Ok(());
@@ -171,7 +171,7 @@ impl<C: Cluster> ClusterTrial<C> {
         self.verdict()
     }
 
-    fn verdict(&self) -> Result<(), Broken> {
+    pub(crate) fn verdict(&self) -> Result<(), Broken> {
         if self.cluster.is_broken() { Err(Broken) } else { Ok(()) }
     }
 

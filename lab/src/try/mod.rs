@@ -4,13 +4,14 @@ mod launch;
 mod programs;
 mod report;
 
+use std::ops::Range;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use clap::builder::PossibleValuesParser;
 use clap::{ArgAction, Args, value_parser};
 use guests::{Attempt, FAULTS};
-use swarm::Plan;
+use swarm::{Attack, Plan};
 
 use crate::platform::{Launch, Platform};
 use crate::terminal::{Style, Terminal, sanitize};
@@ -24,6 +25,7 @@ It starts a cluster of your program in a simulated world, with faults, and looks
 that Raft doesn't allow. docs/own-raft.md tells what your program needs.
 
 The faults are crashes, pauses, partitions, messages (late, lost, doubled or reordered), disks and clocks.
+The fault adversary adds a run to every fifth seed, in which faults aim at known bugs, such as Figure 8.
 The default is all of them, and for a program without an adapter only partitions.
 
 It shortens the failed run and writes it to seed-N.jsonl. Drop that file onto the playground to see it.
@@ -31,6 +33,10 @@ It shortens the failed run and writes it to seed-N.jsonl. Drop that file onto th
 Ctrl-C ends the search or the shortening, and prints what was found.
 
 The exit status is 0 if nothing went wrong, 1 if something did, 2 for an invalid command, and 130 after Ctrl-C.";
+
+const ADVERSARY: &str = "adversary";
+/// It shares no factor with the number of attacks, so each gets its turn.
+const SEEDS_PER_ATTACK: u64 = 5;
 
 /// How long to look for a shorter run.
 const SHRINK_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(45);
@@ -42,9 +48,9 @@ pub(crate) struct Options {
     /// Your program and its arguments, after `--`, as in `raft-lab try -- python3 my_raft.py`.
     #[arg(last = true, required = true)]
     pub(crate) program: Vec<String>,
-    /// The number of servers, from 1 to 9.
-    #[arg(long, value_name = "N", default_value_t = 3, value_parser = value_parser!(u8).range(1..=9))]
-    pub(crate) servers: u8,
+    /// The number of servers, from 1 to 9. The default is 3, and 5 against the adversary.
+    #[arg(long, value_name = "N", value_parser = value_parser!(u8).range(1..=9))]
+    pub(crate) servers: Option<u8>,
     /// The number of runs. It stops at the first one that goes wrong.
     #[arg(long, value_name = "N", default_value_t = 200)]
     #[arg(value_parser = value_parser!(u64).range(1..=1_000_000_000))]
@@ -58,7 +64,7 @@ pub(crate) struct Options {
     pub(crate) seconds: u64,
     /// Which faults there can be, joined with commas, or `none`.
     #[arg(long, value_name = "NAMES", action = ArgAction::Set, value_delimiter = ',', hide_possible_values = true)]
-    #[arg(value_parser = PossibleValuesParser::new(FAULTS.iter().map(|(name, _)| *name).chain(["none"])))]
+    #[arg(value_parser = PossibleValuesParser::new(FAULTS.iter().map(|(name, _)| *name).chain([ADVERSARY, "none"])))]
     pub(crate) faults: Option<Vec<String>>,
     /// What your program calls its variables, if the adapter can't tell: currentTerm=term,votedFor=vote.
     #[arg(long, value_name = "NAMES", value_parser = parse_fields)]
@@ -76,13 +82,23 @@ fn parse_fields(fields: &str) -> Result<String, &'static str> {
 }
 
 impl Options {
-    fn plan(&self, seed: u64, is_simulated: bool) -> Plan {
+    fn all_seeds(&self) -> Range<u64> {
+        self.from..self.from + self.seeds
+    }
+
+    fn has_fault(&self, name: &str, is_simulated: bool) -> bool {
         // A program for Maelstrom expects no other faults, and has no disk to survive a crash.
-        let is_default = |name: &str| is_simulated || name == "partitions";
-        let is_chosen = |name: &str| {
-            self.faults.as_ref().map_or(is_default(name), |chosen| chosen.iter().any(|fault| fault == name))
-        };
-        guests::plan(seed, self.servers, self.seconds, is_chosen)
+        let is_default = is_simulated || name == "partitions";
+        self.faults.as_ref().map_or(is_default, |chosen| chosen.iter().any(|fault| fault == name))
+    }
+
+    fn plan(&self, seed: u64, is_simulated: bool) -> Plan {
+        guests::plan(seed, self.servers.unwrap_or(3), self.seconds, |name| self.has_fault(name, is_simulated))
+    }
+
+    /// Whether the seed has a second run, against the adversary.
+    fn attacks(&self, seed: u64, is_simulated: bool) -> bool {
+        seed.is_multiple_of(SEEDS_PER_ATTACK) && self.has_fault(ADVERSARY, is_simulated)
     }
 }
 
@@ -102,10 +118,16 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
         platform.announce(NO_ADAPTER);
     }
     let (has_events, remarks) = (AtomicBool::new(false), SeedRemarks::default());
-    let first_failure = Mutex::new(None::<(u64, Attempt)>);
-    platform.test_seeds(options.from..options.from + options.seeds, &|seed| {
-        let attempt =
-            guests::attempt(&options.plan(seed, is_simulated), &mut ServerProcesses::new(&launch, platform));
+    let first_failure = Mutex::new(None::<(u64, Attempt, bool)>);
+    platform.test_seeds(options.all_seeds(), &|seed| {
+        let programs = &mut ServerProcesses::new(&launch, platform);
+        let mut attempt = guests::attempt(&options.plan(seed, is_simulated), programs);
+        let is_attack = attempt.outcome.failure.is_none() && options.attacks(seed, is_simulated);
+        if is_attack {
+            remarks.add(seed, &attempt, platform);
+            // Most attacks need five servers.
+            attempt = guests::attack(seed, options.servers.unwrap_or(5), programs);
+        }
         // Ctrl-C also ends the servers, which isn't their fault.
         if platform.is_interrupted() {
             return false;
@@ -121,22 +143,30 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
             return true;
         }
         let mut first_failure = first_failure.lock().expect("a panic aborts");
-        if first_failure.as_ref().is_none_or(|(known, _)| seed < *known) {
-            *first_failure = Some((seed, attempt));
+        if first_failure.as_ref().is_none_or(|(known, ..)| seed < *known) {
+            *first_failure = Some((seed, attempt, is_attack));
         }
         false
     });
     let first_failure = first_failure.into_inner().expect("a panic aborts");
     let is_success = first_failure.is_none();
-    if let Some((seed, attempt)) = first_failure {
+    if let Some((seed, attempt, is_attack)) = first_failure {
+        let servers = attempt.outcome.setup.servers;
         let shrunk = shrink_and_report(seed, attempt, &launch, platform, terminal);
+        if is_attack {
+            let attack = Attack::of(seed).description();
+            terminal.print(&format!("  This run has {servers} servers, and an adversary that {attack}."));
+        }
         remarks.add(seed, &shrunk, platform);
     } else if platform.is_interrupted() {
         terminal.print("interrupted: nothing has gone wrong so far");
     } else {
         let verdict = terminal.paint(Style::Success, "nothing went wrong");
         let seconds = (platform.now() - start_time).as_secs_f64();
-        terminal.print(&format!("{verdict} in {} runs ({seconds:.1} s)", options.seeds));
+        let attacks = options.all_seeds().filter(|seed| options.attacks(*seed, is_simulated)).count();
+        let more =
+            if attacks == 0 { String::new() } else { format!(", nor in {attacks} against the adversary") };
+        terminal.print(&format!("{verdict} in {} runs{more} ({seconds:.1} s)", options.seeds));
     }
     SeedRemarks::print(platform, terminal);
     if !has_events.into_inner() && !platform.is_interrupted() {
@@ -199,7 +229,7 @@ mod tests {
         let with = |faults: Option<Vec<&'static str>>, is_simulated| {
             let options = Options {
                 program: Vec::new(),
-                servers: 3,
+                servers: None,
                 seeds: 1,
                 from: 1,
                 seconds: 1,

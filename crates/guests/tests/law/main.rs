@@ -2,8 +2,9 @@
 //! bug is found within a few seeds. And no nonsense that a program writes causes a panic or a hang.
 //!
 //! The programs are small Rafts with the habits and bugs of students (`students`), and Rafts with corrupted output
-//! (`nonsense`).
+//! (`nonsense`). `adversary` has the same laws for aimed faults.
 
+mod adversary;
 #[path = "../../../trace/tests/law/damage.rs"]
 mod damage;
 mod nonsense;
@@ -299,6 +300,7 @@ fn by_hand_millions_of_runs_accuse_nobody() {
         check_damaged(start..start + BATCH / 4);
         check_unsaved(start..start + BATCH / 2);
         check_hidden_snapshots(start..start + BATCH / 10);
+        adversary::check_correct(start..start + BATCH);
     });
 }
 

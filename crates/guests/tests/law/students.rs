@@ -103,6 +103,12 @@ pub(crate) enum Bug {
     LosesLog,
     /// A candidate needs only half of the votes.
     HalfIsEnough,
+    /// A leader counts a reply to a request of an earlier term.
+    CountsLateReply,
+    /// A leader commits an entry of an earlier term by counting.
+    CommitsOldTerm,
+    /// A follower deletes all that follows the entries of a request.
+    CutsAfterNewEntries,
 }
 
 /// Whether the log has an entry in front of the first one.
@@ -429,7 +435,9 @@ impl Raft {
         let (_, last) = self.last();
         for index in (self.commit + 1..=last).rev() {
             let count = 1 + self.matched.values().filter(|matched| index <= **matched).count();
-            if self.term_at(index) == Some(self.term) && self.peers.len() + 1 < 2 * count {
+            if (self.term_at(index) == Some(self.term) || self.has(Bug::CommitsOldTerm))
+                && self.peers.len() + 1 < 2 * count
+            {
                 self.commit = index;
                 self.apply();
                 self.trace(json!({}));
@@ -549,6 +557,9 @@ impl Raft {
                 self.log.push(entry);
             }
         }
+        if self.has(Bug::CutsAfterNewEntries) {
+            self.log.truncate(last_new.max(self.commit).saturating_sub(self.start) as usize);
+        }
         self.persist();
         self.commit = self.commit.max(number(&args["leaderCommit"]).min(last_new));
         self.apply();
@@ -578,7 +589,10 @@ impl Raft {
         if kind == "RequestVote" && is_asking && is_good {
             self.votes.insert(peer.to_owned());
             self.count_votes();
-        } else if kind != "RequestVote" && self.role == Role::Leader && is_current {
+        } else if kind != "RequestVote"
+            && self.role == Role::Leader
+            && (is_current || is_good && self.has(Bug::CountsLateReply))
+        {
             let next = self.next.get_mut(peer).expect("it is a peer");
             let previous = number(&args["prevLogIndex"]);
             if !is_good {
@@ -588,7 +602,7 @@ impl Raft {
             let matched = self.matched.get_mut(peer).expect("it is a peer");
             let last = number(&args["lastIncludedIndex"]).max(previous + list(&args["entries"]).len() as u64);
             *matched = last.max(*matched);
-            *next = *matched + 1;
+            *next = (*matched).min(self.start + self.log.len() as u64) + 1;
             self.advance();
         }
     }
