@@ -13,11 +13,12 @@ use catch::Level;
 
 use crate::number::NumberMatch;
 use crate::written::checked_after_run;
-use crate::{Checked, Code, Number, Past, Problem, Reply, Task};
+use crate::{Checked, Code, Number, Past, Problem, Reply, RunVerdict, Task};
 use table::ClassTable;
 
 const VALID: &str = "valid";
 const UNFINISHED: &str = "unfinished";
+const OUTDATED: &str = "had passed when the code was made, but today's stricter check refuses it";
 const MISSING: &str = "missing";
 /// The most rows that the column *same* names.
 const MAX_SAME: usize = 50;
@@ -32,6 +33,8 @@ struct ClassRow {
     checked: Result<Checked, Problem>,
     /// Whether the code has the student's number.
     fit: NumberMatch,
+    /// Whether its JavaScript passes only the check of earlier versions.
+    is_outdated: bool,
 }
 
 /// The checked codes of a class.
@@ -66,9 +69,16 @@ impl Class {
 
     /// Records whether each text of [`Class::to_run`] passes its check, in the same order.
     pub fn take_results(&mut self, results: impl IntoIterator<Item = bool>) {
-        for (row, passes) in self.rows.iter_mut().filter(|row| row.is_not_run()).zip(results) {
+        let verdict = |passes| if passes { RunVerdict::Passes } else { RunVerdict::Fails };
+        self.take_verdicts(results.into_iter().map(verdict));
+    }
+
+    /// Like [`Class::take_results`], also for texts that pass only the check of earlier versions.
+    pub fn take_verdicts(&mut self, verdicts: impl IntoIterator<Item = RunVerdict>) {
+        for (row, verdict) in self.rows.iter_mut().filter(|row| row.is_not_run()).zip(verdicts) {
             let text = row.code.as_ref().ok().and_then(Code::written).unwrap_or_default().1;
-            row.checked = checked_after_run(text, passes);
+            row.checked = checked_after_run(text, verdict != RunVerdict::Fails);
+            row.is_outdated = verdict == RunVerdict::PassedEarlier;
         }
     }
 
@@ -197,7 +207,7 @@ impl ClassRow {
             self.student.clone(),
             number,
             lesson,
-            self.result(),
+            if self.is_outdated && self.is_valid() { format!("{VALID}: {OUTDATED}") } else { self.result() },
             count(Checked::questions),
             count(Checked::right),
             checked.map_or(Vec::new(), feedback).join(" | "),

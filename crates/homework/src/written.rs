@@ -9,6 +9,17 @@ use crate::{Checked, Code, Number, Problem, Task};
 /// Stands before the task, where other codes have a lesson.
 const WRITE: &str = "write-";
 
+/// What the sandbox says about a student's text.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RunVerdict {
+    /// It passes no check.
+    Fails,
+    /// It passes today's check.
+    Passes,
+    /// Today's check refuses it, but the page has made codes for it before the check had an adversary. It keeps its point.
+    PassedEarlier,
+}
+
 impl Code {
     /// The code for a task, such as `3` or `all`, with the student's JavaScript.
     #[must_use]
@@ -73,5 +84,14 @@ mod tests {
         class.take_results([true, false]);
         assert_eq!(class.grades()[1..], [["1", "1", "1", ""], ["2", "0", "0", "write-7: invalid"]]);
         assert_eq!(class.summary(), "2 codes, 1 valid");
+    }
+
+    #[test]
+    fn a_text_that_passed_only_an_earlier_check_keeps_its_point_with_a_note() {
+        let mut class = Class::check(format!("1,{}\n", code("1", TEXT)).as_bytes());
+        class.take_verdicts([RunVerdict::PassedEarlier]);
+        let note = "had passed when the code was made, but today's stricter check refuses it";
+        assert_eq!(class.grades()[1], ["1", "1", "1", &format!("write-7: {note}")]);
+        assert_eq!(class.results().nth(1).unwrap()[4], format!("valid: {note}"));
     }
 }

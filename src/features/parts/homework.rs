@@ -1,6 +1,6 @@
 //! What `homework.js`, `check.js` and *Write Raft* ask about completion codes.
 
-use homework::{Class, Code, Number, Past, Review};
+use homework::{Class, Code, Number, Past, Review, RunVerdict};
 use player::ANSWER_SEPARATOR;
 
 use crate::features::shared::part::entry;
@@ -23,7 +23,12 @@ entry! {
 
 fn check_codes(file: Vec<u8>, past: &str, passes: &[u8], separator: char) -> Result<String, String> {
     let mut class = Class::check_with(&homework::table_of(file)?, Past::new(past));
-    class.take_results(passes.iter().map(|passes| *passes != 0));
+    // As in `www/write/grading.js`.
+    class.take_verdicts(passes.iter().map(|verdict| match verdict {
+        0 => RunVerdict::Fails,
+        2 => RunVerdict::PassedEarlier,
+        _ => RunVerdict::Passes,
+    }));
     let to_run: Vec<Vec<String>> = class.to_run().map(|(task, text)| vec![task.to_owned(), text]).collect();
     let results: Vec<Vec<String>> = class.results().map(Vec::from).collect();
     let lines: Vec<String> = class.grade_lines_with(separator).collect();

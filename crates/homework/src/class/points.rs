@@ -3,7 +3,7 @@
 use lessons::LESSONS;
 
 use super::students::students;
-use super::{ClassRow, MISSING, UNFINISHED};
+use super::{ClassRow, MISSING, OUTDATED, UNFINISHED};
 use crate::{Checked, Problem, Task};
 
 /// A table with a row for each student, and `right/questions` for each lesson.
@@ -36,6 +36,7 @@ pub(super) fn grades(rows: &[ClassRow]) -> Vec<Vec<String>> {
         for name in &lessons {
             let (points, note) = match result(student, name) {
                 Ok(done) if !done.is_finished => (done.points(), Some(UNFINISHED)),
+                Ok(done) if is_outdated(student, done) => (done.points(), Some(OUTDATED)),
                 Ok(done) => (done.points(), (done.task == Some(Task::Shown)).then_some("solution shown")),
                 Err(why) => (0, Some(why)),
             };
@@ -70,4 +71,8 @@ fn result<'a>(student: &[&'a ClassRow], lesson: &str) -> Result<&'a Checked, &'s
     let why = if codes().next().is_some() || is_damaged { "invalid" } else { MISSING };
     let why = if codes().any(|row| row.is_not_run()) { "not run" } else { why };
     counted().find(|done| done.is_finished).or_else(|| counted().next_back()).ok_or(why)
+}
+
+fn is_outdated(student: &[&ClassRow], done: &Checked) -> bool {
+    student.iter().any(|row| row.is_outdated && row.counted().is_some_and(|own| std::ptr::eq(own, done)))
 }

@@ -60,6 +60,7 @@ pub(super) fn rows(table: &[Vec<String>], past: Past<'_>) -> Vec<ClassRow> {
                 checked: code.as_ref().map_err(Clone::clone).and_then(|code| check_with(code, past)),
                 code,
                 fit: if is_unknown || student.is_empty() { NumberMatch::Yes } else { fit },
+                is_outdated: false,
             });
         }
     }

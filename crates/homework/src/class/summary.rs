@@ -20,10 +20,14 @@ pub(super) fn of(rows: &[ClassRow]) -> String {
     let unfinished = codes.iter().filter(|row| row.counted().is_some()).count() - valid;
     let also = |count, what| if count == 0 { String::new() } else { format!(", {count} {what}") };
     let mut lines = vec![format!(
-        "{} code{}, {} valid{}{}{}",
+        "{} code{}, {} valid{}{}{}{}",
         codes.len(),
         if codes.len() == 1 { "" } else { "s" },
         valid,
+        also(
+            rows.iter().filter(|row| row.is_outdated && row.is_valid()).count(),
+            "of them refused by today's stricter check"
+        ),
         also(unfinished, "unfinished"),
         also(
             rows.iter().filter(|row| row.is_not_run()).count(),
