@@ -1,4 +1,4 @@
-//! The interface for `www/write/runner.js`, in the sandbox of *Write Raft*.
+//! The interface for `www/write/judge`, in the sandbox of *Write Raft*.
 
 use wasm_bindgen::prelude::*;
 
@@ -25,7 +25,7 @@ pub async fn open_simulation() -> Result<Simulation, JsValue> {
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Tries the servers for some seconds, under random faults with these names.
+    /// Tries the servers for some seconds, under random faults with these names, or against the `adversary`.
     pub fn attempt(&self, servers: &LearnersServers, seed: u32, faults: &str, seconds: u32) -> JudgedRun {
         JudgedRun((self.0.attempt)(servers, seed, faults, seconds))
     }
@@ -48,14 +48,9 @@ impl Simulation {
 
 #[wasm_bindgen]
 impl JudgedRun {
-    /// The first wrong decision or broken guarantee as JSON, or `null`. Mistakes that do no harm count if it is strict.
-    pub fn verdict(&self, is_strict: bool) -> String {
-        self.0.verdict(is_strict)
-    }
-
-    /// Whether no client got an answer after everything was repaired.
-    pub fn is_stuck(&self) -> bool {
-        self.0.is_stuck()
+    /// What went wrong as JSON: `Verdict` in `www/write/judge/types.d.ts`.
+    pub fn verdict(&self) -> String {
+        self.0.verdict()
     }
 
     /// The run with as few actions as can be found with this many calls.
@@ -66,11 +61,6 @@ impl JudgedRun {
     /// Its actions up to its end, for [`Simulation::play`].
     pub fn acts(&self) -> String {
         self.0.acts()
-    }
-
-    /// When it went wrong, or else ended, in microseconds.
-    pub fn end(&self) -> f64 {
-        self.0.end()
     }
 
     /// Its log, for the picture.

@@ -38,7 +38,7 @@ async function check(table) {
     const [{ check_codes }, past] = await loadOnce();
     // The browser shows the words above first.
     await new Promise((resolve) => setTimeout(resolve, 20));
-    const checked = async (passes) => JSON.parse(await check_codes(bytes, past + own, Uint8Array.from(passes), SEPARATOR));
+    const checked = async (verdicts) => JSON.parse(await check_codes(bytes, past + own, Uint8Array.from(verdicts), SEPARATOR));
     const first = await checked([]);
     const [summary, grades, results, , lines] = first[3].length ? await checked(await run(first[3], table)) : first;
     if (last !== table) return;
@@ -55,15 +55,15 @@ async function check(table) {
   }
 }
 
-/** Whether the students' JavaScript passes its tasks. It runs in the sandbox of Write Raft. */
+/** The verdicts on the students' JavaScript. It runs in the sandbox of Write Raft. */
 async function run(written, table) {
-  const { NAMES, Sandbox, passes } = await import("./write/view.js");
+  const { Sandbox, verdictOn } = await import("./write/grading.js");
   const [sandbox, results] = [new Sandbox(document.body), []];
   try {
     for (const [task, text] of written) {
       if (last !== table) break;
       say(`Running the students' code: ${results.length + 1} of ${written.length} …`);
-      results.push(NAMES.includes(task) && (await passes(sandbox, task, text)));
+      results.push(await verdictOn(sandbox, task, text));
     }
   } finally {
     sandbox.remove();

@@ -2,6 +2,7 @@
 // after another. Everything stays in their browser until they hand in the code.
 import { load as loadProgram } from "./files.js";
 import { pack, unpack } from "./write/packed.js";
+import { storeOf } from "./write/store.js";
 
 /** The controls that lead away from the homework. The code of a single lesson isn't handed in. */
 const LOCKED = "-play-lesson -show-library -free-play -copy-code";
@@ -58,7 +59,7 @@ async function copy(text, button) {
 
 async function choose() {
   show("choose");
-  const [{ lessons, review }, { NAMES, taskOf }] = await Promise.all([loadProgram(), import("./write/view.js")]);
+  const [{ lessons, review }, { NAMES, taskOf }] = await Promise.all([loadProgram(), import("./write/tasks.js")]);
   const all = [...lessons(), ...NAMES.flatMap((name) => ["Write Raft", WRITE + name, taskOf(name).title])];
   for (let at = 0; at < all.length; at += 3) {
     const [topic, name, title] = all.slice(at, at + 3);
@@ -205,10 +206,13 @@ class Homework {
   }
 
   /** A link with everything that the student has done. */
-  link() {
+  async link() {
     const { codes, answers } = this.work;
+    const unfinished = this.lessons.slice(codes.length).flatMap((lesson) => (lesson.startsWith(WRITE) ? [lesson.slice(WRITE.length)] : []));
+    const written = storeOf(this.number).export(unfinished);
     const settings = [...this.lessons.map((lesson) => ["do", lesson]), ["number", this.number], ...codes.map((code) => ["code", code])];
-    return link([...settings, ...(this.like ? [["like", this.like]] : []), ...(answers ? [["answers", answers]] : [])]);
+    const more = Object.entries({ like: this.like, answers, written: written && (await pack(written)) });
+    return link([...settings, ...more.filter(([, value]) => value)]);
   }
 
   #read() {
@@ -322,7 +326,13 @@ async function handInEarly(homework) {
   by("code").focus();
 }
 
-function study(homework) {
+async function study(homework, written) {
+  let news = "";
+  try {
+    if (written && homework.number) storeOf(homework.number).import(await unpack(written, LONGEST_SCENARIO));
+  } catch {
+    news = ". Your unfinished code didn't come along, because the link is damaged. Copy it again on the other computer";
+  }
   by("who").querySelector("form").addEventListener("submit", (event) => {
     event.preventDefault();
     const number = typedIn("number");
@@ -343,19 +353,19 @@ function study(homework) {
     handInEarly(homework).catch(({ message }) => refuse("state", `Can't make the code: ${message}. Reload the page.`));
   });
   by("copy").addEventListener("click", ({ target }) => copy(by("code").value, target));
-  by("elsewhere").addEventListener("click", ({ target }) => copy(homework.link(), target));
+  by("elsewhere").addEventListener("click", async ({ target }) => copy(await homework.link(), target));
   by("another").addEventListener("click", () => {
     homework.begin(null);
     ask(homework);
   });
   // A phone freezes hidden tabs, so they miss what happens in the storage.
   for (const type of ["storage", "visibilitychange"]) addEventListener(type, () => follow(homework));
-  if (homework.number) work(homework);
+  if (homework.number) work(homework, news);
   else ask(homework);
 }
 
 const settings = new URLSearchParams(location.hash.slice(1));
 addEventListener("hashchange", () => location.reload());
 if (settings.has("present")) present(settings);
-else if (settings.has("do")) study(new Homework(settings));
+else if (settings.has("do")) study(new Homework(settings), settings.get("written"));
 else choose().catch(({ message }) => refuse("made", `Can't load the lessons: ${message}. Reload the page.`));

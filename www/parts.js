@@ -71,18 +71,21 @@ export function startWithParts(initSync, { module, parts }) {
  * Makes the function with which the program asks for a part.
  *
  * @param {string[]} names the files of the part: its own, and the large chunks that it shares with others
+ * @param {boolean} [isStyled] whether it needs tools.css
  * @returns {(callback: number, data: number) => Promise<void>}
  */
-export const loaderOf = (names) => async (callback, data) => {
-  const modules = Promise.all(source ? names.map(compileOnce) : []);
-  const isLinked = await Promise.all([modules, loadStyle()])
-    .then(([all]) => all.forEach(link))
-    .then(
-      () => true,
-      () => false,
-    );
-  firstFile.__indirect_function_table.get(callback)(data, isLinked);
-};
+export const loaderOf =
+  (names, isStyled = true) =>
+  async (callback, data) => {
+    const modules = Promise.all(source ? names.map(compileOnce) : []);
+    const isLinked = await Promise.all([modules, isStyled && loadStyle()])
+      .then(([all]) => all.forEach(link))
+      .then(
+        () => true,
+        () => false,
+      );
+    firstFile.__indirect_function_table.get(callback)(data, isLinked);
+  };
 
 /** Workers draw nothing. */
 function loadStyle() {

@@ -1,9 +1,11 @@
 // Bundles and minifies scripts and styles with esbuild.
 import { createRequire } from "node:module";
 import { relative, resolve, sep } from "node:path";
+import { fileURLToPath } from "node:url";
 
 /** @type {typeof import("esbuild")} */
 const esbuild = createRequire(new URL("../tests/page/", import.meta.url))("esbuild");
+const PACKAGES = fileURLToPath(new URL("../tests/page/node_modules", import.meta.url));
 /** The oldest browsers in which the page runs: see docs/embedding.md. */
 const COMMON = { minify: true, target: ["chrome112", "firefox121", "safari16.5"] };
 /** wasm-bindgen's glue code has the same key for each import of a module. */
@@ -41,11 +43,11 @@ export async function bundle(folder, entry, { modules = {}, isWhole = false, opt
   const plugin = {
     name: "modules",
     setup(build) {
-      build.onResolve({ filter: /./ }, ({ kind, path, resolveDir }) =>
-        (kind === "dynamic-import" && !isWhole) || options?.external?.includes(path)
-          ? { external: true }
-          : { path: resolve(resolveDir, path) },
-      );
+      build.onResolve({ filter: /./ }, ({ kind, path, resolveDir }) => {
+        if ((kind === "dynamic-import" && !isWhole) || options?.external?.includes(path)) return { external: true };
+        const isPackage = kind !== "entry-point" && !path.startsWith(".");
+        return isPackage ? undefined : { path: resolve(resolveDir, path) };
+      });
       build.onLoad({ filter: /./ }, ({ path }) => (nameOf(path) in modules ? { contents: modules[nameOf(path)] } : undefined));
     },
   };
@@ -55,6 +57,7 @@ export async function bundle(folder, entry, { modules = {}, isWhole = false, opt
     logOverride: QUIET,
     ...options,
     absWorkingDir: root,
+    nodePaths: [PACKAGES],
     entryPoints: [entry],
     bundle: true,
     plugins: [plugin],

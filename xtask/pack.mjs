@@ -22,6 +22,8 @@ const ENTRIES = [
   "homework.js",
   "check.js",
   "write/view.js",
+  "write/tasks.js",
+  "write/grading.js",
 ];
 const STYLES = ["playground.css", "panels.css"];
 /** The style of the first picture. */
@@ -73,8 +75,10 @@ async function program() {
   const version = digest([first, ...others]).slice(0, 6);
   /** @param {string} stem */
   const nameOf = (stem) => `playground-${stem.replace(/^split_/, "").replace("_", "-")}.${version}.wasm`;
+  // Write Raft has a style of its own.
   const loaders = Object.entries(parts).map(
-    ([part, stems]) => `export const __wasm_split_load_${part} = loaderOf(${JSON.stringify(stems.map(nameOf))});`,
+    ([part, stems]) =>
+      `export const __wasm_split_load_${part} = loaderOf(${JSON.stringify(stems.map(nameOf))}${part === "sandbox" ? ", false" : ""});`,
   );
   const modules = {
     "bindgen.js": glue,

@@ -3,7 +3,7 @@
 //     node xtask/size.mjs DIRECTORY PARTS
 //
 // PARTS has the output of xtask/split.
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress } from "node:zlib";
@@ -28,7 +28,7 @@ const rows = [
   ),
   [
     "scripts of Write Raft",
-    [join(app, "playground-sandbox.js"), ...readdirSync(join(dist, "write")).map((name) => join(dist, "write", name))],
+    [join(app, "playground-sandbox.js"), ...["view.js", "judge.js", "frame.html", "write.css"].map((name) => join(dist, "write", name))],
   ],
 ];
 const paths = [...new Set(rows.flatMap(([, files]) => files))];

@@ -13,7 +13,7 @@ const ts = createRequire(PACKAGES)("typescript");
 /** @type {Record<string, import("typescript").CompilerOptions>} */
 const GLOBALS = {
   browser: { lib: ["lib.es2023.d.ts", "lib.dom.d.ts", "lib.dom.iterable.d.ts", "lib.dom.asynciterable.d.ts"], types: [] },
-  node: { lib: ["lib.es2023.d.ts"], types: ["node"], typeRoots: [`${PACKAGES}@types`], paths: { "*": [`${PACKAGES}*`] } },
+  node: { lib: ["lib.es2023.d.ts"], types: ["node"], typeRoots: [`${PACKAGES}@types`] },
 };
 
 const [platform, ...files] = process.argv.slice(2);
@@ -26,6 +26,7 @@ const options = {
   target: ts.ScriptTarget.ES2023,
   module: ts.ModuleKind.ESNext,
   moduleResolution: ts.ModuleResolutionKind.Bundler,
+  paths: { "*": [`${PACKAGES}*`] },
   ...GLOBALS[platform],
 };
 const host = ts.createCompilerHost(options);

@@ -1,4 +1,4 @@
-//! The servers that a learner has written in JavaScript (`www/write/server.js`).
+//! The servers that a learner has written in JavaScript (`www/write/judge/cluster.js`).
 
 use wasm_bindgen::prelude::*;
 

@@ -1,25 +1,36 @@
 // On a phone, code is hard to type. So the lines of the solution stand there to choose from, mixed with wrong ones.
 import { button, fill, make } from "./dom.js";
+/** @import { Exercise } from "./types.js" */
 
-const linesOf = (text) => text.split("\n").map((line) => line.trim()).filter(Boolean);
+const linesOf = (/** @type {string} */ text) =>
+  text
+    .split("\n")
+    .map((line) => line.trim())
+    .filter(Boolean);
 
-/** The lines with their indentation. */
+/** The lines with their indentation. @param {string[]} lines @param {number} depth */
 function indented(lines, depth) {
-  return lines.map((line) => {
-    depth -= Number(/^[})]/.test(line));
-    const text = "  ".repeat(Math.max(depth, 0)) + line;
-    depth += Number(/[{(]$/.test(line));
-    return text;
-  }).join("\n");
+  return lines
+    .map((line) => {
+      depth -= Number(/^[})]/.test(line));
+      const text = "  ".repeat(Math.max(depth, 0)) + line;
+      depth += Number(/[{(]$/.test(line));
+      return text;
+    })
+    .join("\n");
 }
 
-/** `text` reads the learner's part, and `set` replaces it. */
+/**
+ * @param {Exercise} exercise
+ * @param {() => string} text reads the learner's part
+ * @param {(text: string) => void} set replaces it
+ */
 export function choicesOf({ solution, start, mistakes }, text, set) {
   const wrong = mistakes.map(({ change }) => solution.replace(...change));
   // In the order of the alphabet, which gives nothing away.
   const all = [...new Set([solution, ...wrong].flatMap(linesOf))].sort();
   const chosen = () => (text() === start ? [] : linesOf(text()));
-  const put = (lines) => set(lines.length ? indented(lines, Number(solution.startsWith(" "))) : start);
+  const put = (/** @type {string[]} */ lines) => set(lines.length ? indented(lines, Number(solution.startsWith(" "))) : start);
   return fill(
     make("div", { className: "choices", role: "group", "aria-label": "Lines to choose from" }),
     make("p", {}, "Tap the lines that you need, in their order."),

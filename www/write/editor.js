@@ -1,70 +1,193 @@
-// A file in which one part can be edited. That part is a text area, on top of the same text in colours.
-import { fill, make } from "./dom.js";
-import { tokens } from "./tokens.js";
-
-/** A longer file wouldn't fit into a link. */
-export const LONGEST_CODE = 20_000;
-
-/** The lines of a text, in colours. */
-export const coloured = (text) => tokens(text).map((line) => make("div", {}, line.map(({ text, kind }) => (kind ? make("span", { className: kind }, text) : text))));
+// A file in which one piece can be edited. Only that piece is in CodeMirror, so selecting, undo and screen readers stay within it.
+import { colored, highlighter } from "./colors.js";
+import { completionsBetween } from "./completion.js";
+import { make } from "./dom.js";
+import {
+  acceptCompletion,
+  autocompletion,
+  bracketMatching,
+  closeBrackets,
+  closeBracketsKeymap,
+  defaultKeymap,
+  EditorState,
+  EditorView,
+  history,
+  historyKeymap,
+  indentNodeProp,
+  indentOnInput,
+  indentWithTab,
+  isolateHistory,
+  javascriptLanguage,
+  keymap,
+  lineNumbers,
+  search,
+  searchKeymap,
+  syntaxHighlighting,
+  tooltips,
+} from "./libraries.js";
+import { LONGEST_CODE } from "./link.js";
+import { markLines, marks } from "./marks.js";
+import { functionAround } from "./program.js";
+import { joined } from "./raft.js";
+/** @import { Piece } from "./types.js" */
 
 /**
- * @param file its pieces, as in tasks.js
- * @param {{ label: string, changed: (text: string) => void, run: () => void }} how
+ * @typedef {object} EditorOptions
+ * @property {string} label
+ * @property {Document | ShadowRoot} root where it will stand
+ * @property {(text: string) => void} changed hears of the learner's changes
+ * @property {(length: number) => void} refused hears of a change that would make the text too long
+ * @property {() => void} run
  */
-export function editorOf(file, { label, changed, run }) {
-  const drawn = make("div", { "aria-hidden": "true" });
-  const area = make("textarea", { maxLength: LONGEST_CODE, spellcheck: false, autocapitalize: "off", autocomplete: "off", "aria-label": label, "aria-describedby": "keys" });
-  const open = make("div", { className: "open" }, drawn, area);
-  const draw = () => fill(drawn, coloured(area.value));
-  const given = ({ text, isOwn, exercise }) => make("div", isOwn ? { className: "own", title: `Your part from exercise ${exercise}` } : {}, coloured(text));
-  const element = make("div", { className: "file", tabIndex: 0, role: "group", "aria-label": "The code of each server" }, file.map((piece) => (piece.isOpen ? open : given(piece))));
-  const lines = () => [...element.querySelectorAll(":scope > :not(.open) > div, .open > div > div")];
-  /** Only within the file, and never the page around it. */
-  const reveal = (part, above = 1 / 3) => (element.scrollTop += part.getBoundingClientRect().top - element.getBoundingClientRect().top - element.clientHeight * above);
 
-  area.value = file.find(({ isOpen }) => isOpen).text;
-  draw();
-  area.addEventListener("input", () => {
-    draw();
-    changed(area.value);
-  });
-  area.addEventListener("keydown", (event) => {
-    if (event.isComposing) return;
-    if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) run();
-    else if (!indent(area, event.key, file.length === 1 ? "" : "  ")) return;
-    event.preventDefault();
-  });
+export class Editor {
+  #view;
+  /** @type {HTMLElement[]} The given lines above the open piece. */
+  #above;
+  /** @type {HTMLElement[]} */
+  #below;
+  #isSetting = false;
 
-  return {
-    element,
-    focus: () => area.focus({ preventScroll: true }),
-    showOpen: () => 1 < file.length && reveal(open, Math.max(0.2, (1 - open.clientHeight / element.clientHeight) / 2)),
-    showLine: (number) => lines()[number - 1] && reveal(lines()[number - 1]),
-    mark(numbers) {
-      for (const [at, line] of lines().entries()) line.classList.toggle("wrong", numbers.includes(at + 1));
-    },
-    /** Replaces the text. If it was typed, Ctrl+Z brings it back. */
-    set(text, isTyped = false) {
-      if (isTyped) {
-        area.focus();
-        area.select();
-        if (document.execCommand(text ? "insertText" : "delete", false, text)) return;
-      }
-      area.value = text;
-      draw();
-      changed(text);
-    },
-  };
+  /** @param {Piece[]} file @param {EditorOptions} options */
+  constructor(file, { label, root, changed, refused, run }) {
+    const at = file.findIndex(({ isOpen }) => isOpen);
+    const [before, after] = [file.slice(0, at), file.slice(at + 1)];
+    [this.#above, this.#below] = [before.flatMap(givenLines), after.flatMap(givenLines)];
+    const open = make("div", { className: "open" });
+    const scroller = make("div", { className: "file" }, ...folded(this.#above, true), open, ...folded(this.#below, false));
+    /** Popups stand outside of what scrolls. */
+    this.element = make("div", { className: "editor", role: "group", "aria-label": "The code of each server" }, scroller);
+    const indent = functionAround(file, at) ? 2 : 0;
+    const runNow = () => {
+      run();
+      return true;
+    };
+    const commands = [...["Mod-Enter", "Ctrl-Enter"].map((key) => ({ key, run: runNow })), { key: "Tab", run: acceptCompletion }];
+    this.#view = new EditorView({
+      doc: file[at].text,
+      parent: open,
+      root,
+      extensions: [
+        javascriptLanguage.configure({ props: [indentNodeProp.add({ Script: () => indent })] }),
+        syntaxHighlighting(highlighter),
+        lineNumbers({ formatNumber: (line) => String(line + this.#above.length) }),
+        EditorView.lineWrapping,
+        EditorView.contentAttributes.of({ "aria-label": label, "aria-describedby": "keys" }),
+        EditorView.domEventHandlers({ beforeinput: typeOver }),
+        EditorState.tabSize.of(2),
+        [history(), indentOnInput(), bracketMatching(), closeBrackets(), search({ top: true }), marks],
+        autocompletion({ icons: false, override: [completionsBetween(`${joined(before)}\n`, `\n${joined(after)}`)] }),
+        tooltips({ parent: this.element }),
+        keymap.of([...commands, indentWithTab, ...closeBracketsKeymap, ...defaultKeymap, ...searchKeymap, ...historyKeymap]),
+        EditorState.transactionFilter.of((change) => {
+          const { length } = change.newDoc;
+          if (this.#isSetting || length <= Math.max(LONGEST_CODE, change.startState.doc.length)) return change;
+          refused(length);
+          return [];
+        }),
+        EditorView.updateListener.of(({ docChanged, state }) => {
+          if (!docChanged) return;
+          this.#number();
+          if (!this.#isSetting) changed(String(state.doc));
+        }),
+      ],
+    });
+    this.#number();
+  }
+
+  /** Replaces the text, without `changed`. Ctrl+Z brings the old one back. @param {string} text */
+  set(text) {
+    this.#isSetting = true;
+    const changes = { from: 0, to: this.#view.state.doc.length, insert: text };
+    this.#view.dispatch({ changes, annotations: isolateHistory.of("full"), effects: markLines.of({ lines: [] }) });
+    this.#isSetting = false;
+  }
+
+  /** @param {number[]} lines of the whole file @param {string} [note] */
+  mark(lines, note) {
+    for (const line of [...this.#above, ...this.#below]) line.classList.toggle("wrong", lines.includes(Number(line.dataset.line)));
+    const own = lines.map((line) => line - this.#above.length).filter((line) => 1 <= line && line <= this.#view.state.doc.lines);
+    this.#view.dispatch({ effects: markLines.of({ lines: own, note }) });
+  }
+
+  /** @param {number} line of the whole file */
+  goTo(line) {
+    const given = [...this.#above, ...this.#below].find(({ dataset }) => Number(dataset.line) === line);
+    if (given) {
+      given.closest("details")?.setAttribute("open", "");
+      given.tabIndex = -1;
+      given.scrollIntoView({ block: "center" });
+      return given.focus();
+    }
+    const { doc } = this.#view.state;
+    const { from, text } = doc.line(Math.max(1, Math.min(line - this.#above.length, doc.lines)));
+    const anchor = from + text.length - text.trimStart().length;
+    this.#view.focus();
+    this.#view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: "center" }) });
+  }
+
+  /** Scrolls to the open piece: only within the file, and never the page around it. */
+  showOpen() {
+    const [scroller, open] = [this.element.children[0], this.#view.dom];
+    const room = Math.max(scroller.clientHeight * 0.25, (scroller.clientHeight - open.clientHeight) / 2);
+    if (this.#above.length) scroller.scrollTop += open.getBoundingClientRect().top - scroller.getBoundingClientRect().top - room;
+  }
+
+  destroy() {
+    this.#view.destroy();
+  }
+
+  #number() {
+    const first = this.#above.length + this.#view.state.doc.lines + 1;
+    for (const [at, line] of this.#above.entries()) line.dataset.line = String(at + 1);
+    for (const [at, line] of this.#below.entries()) line.dataset.line = String(first + at);
+  }
 }
 
-/** Keeps the indentation after Enter, and takes one step back for a closing bracket. Tab is left alone, so that it leaves. */
-function indent(area, key, least) {
-  const before = area.value.slice(0, area.selectionStart).split("\n").at(-1);
-  // Unlike a new value, this can be undone.
-  const type = (text) => document.execCommand("insertText", false, text);
-  if (key === "Enter") return type(`\n${before.match(/^ */)[0] || least}${/[{([]\s*$/.test(before) ? "  " : ""}`);
-  if (key !== "}" || !/^ {2,}$/.test(before) || before === least || area.selectionStart !== area.selectionEnd) return false;
-  area.selectionStart -= 2;
-  return type(key);
+/**
+ * Replaces a selection with what is typed, and inserts several lines. Chromium would keep the colors in style attributes, which a strict policy reports.
+ *
+ * @param {InputEvent} event
+ * @param {import("@codemirror/view").EditorView} view
+ */
+function typeOver({ inputType, data }, view) {
+  if (inputType !== "insertText" || !data) return false;
+  // The editor hears of a selection a moment after the browser has it.
+  const { anchorNode, anchorOffset, focusNode, focusOffset, isCollapsed } =
+    /** @type {Partial<Document>} */ (view.root).getSelection?.() ?? {};
+  if (view.state.selection.main.empty && anchorNode && focusNode && !isCollapsed) {
+    view.dispatch({ selection: { anchor: view.posAtDOM(anchorNode, anchorOffset), head: view.posAtDOM(focusNode, focusOffset) } });
+  }
+  const { from, to } = view.state.selection.main;
+  if (from === to && !data.includes("\n")) return false;
+  const typed = () =>
+    view.state.update(view.state.replaceSelection(data), { userEvent: data.length === 1 ? "input.type" : "input", scrollIntoView: true });
+  // A bracket goes around the selection.
+  if (!view.state.facet(EditorView.inputHandler).some((handle) => handle(view, from, to, data, typed))) view.dispatch(typed());
+  return true;
+}
+
+/** @param {Piece} piece */
+const givenLines = ({ text, isOwn, exercise }) =>
+  colored(text).map((line) =>
+    Object.assign(line, isOwn ? { className: "given own", title: `Your part from exercise ${exercise}` } : { className: "given" }),
+  );
+
+/**
+ * Given lines that can be folded, except for those next to the open piece, up to an empty line.
+ *
+ * @param {HTMLElement[]} lines
+ * @param {boolean} isAbove
+ */
+function folded(lines, isAbove) {
+  const isEmpty = (/** @type {HTMLElement} */ line) => !line.textContent;
+  const edge = isAbove ? lines.findLastIndex(isEmpty) + 1 : lines.findIndex(isEmpty);
+  const [near, far] = isAbove
+    ? [lines.slice(edge), lines.slice(0, edge)]
+    : edge < 0
+      ? [lines, []]
+      : [lines.slice(0, edge), lines.slice(edge)];
+  const fold =
+    0 < far.length && make("details", { open: true }, make("summary", {}, `${far.length} given lines ${isAbove ? "above" : "below"}`), far);
+  return isAbove ? [fold, near] : [near, fold];
 }

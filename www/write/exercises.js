@@ -1,12 +1,10 @@
 // The exercises, in the order in which Raft can be built. raft.js has the rest of the file.
-//
-// `start` is what stands in the gap at first. A mistake has the `sign` that a run with it shows, and `when` tells mistakes with
-// the same sign apart by the call that went wrong. Its `change` of the solution is only an example: the tests try it, and
-// a phone offers its line as a wrong choice.
+/** @import { Exercise } from "./types.js" */
 
 const NETWORK = "partitions messages";
 export const ALL_FAULTS = "crashes pauses partitions messages disks clocks";
 
+/** @type {Exercise[]} */
 export const EXERCISES = [
   {
     title: "One vote in each term",
@@ -45,9 +43,10 @@ export const EXERCISES = [
     title: "A newer term",
     why: "A server that was cut off may have missed several elections. Every message carries its sender's term, so the first one tells the server that it is out of date.",
     task: "Write `seeTerm`. It may change `currentTerm`, `votedFor` and `state`.",
-    figure: "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower. votedFor: candidateId that received vote in current term (or null if none).",
+    figure:
+      "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower. votedFor: candidateId that received vote in current term (or null if none).",
     source: "All Servers, and State",
-    hint: "Do nothing unless `term` is higher. If it is, three things change: the term, the vote, which was for the old term, and the state, which becomes \"follower\".",
+    hint: 'Do nothing unless `term` is higher. If it is, three things change: the term, the vote, which was for the old term, and the state, which becomes "follower".',
     faults: NETWORK,
     start: "",
     solution: `\
@@ -64,7 +63,7 @@ export const EXERCISES = [
       },
       {
         change: ['    state = "follower";\n', ""],
-        sign: /LedWithoutMajority|StayedCandidate|ChangedVote|GrantedVote|KeptTerm/,
+        sign: /KeptRole|LedWithoutMajority|StayedCandidate|ChangedVote|GrantedVote|KeptTerm/,
         when: ({ after }) => after.state !== "follower",
         reply: "It was a leader or a candidate in the old term, and that doesn't count in the new one. Set `state`, too.",
       },
@@ -79,8 +78,9 @@ export const EXERCISES = [
   {
     title: "Start an election",
     why: "No server is in charge at first. Each waits for a random time, and the first one whose timer elapses becomes a candidate.",
-    task: "Write `onElectionTimeout`. Ask each of `peers` with `send(peer, \"RequestVote\", { term, candidateId, lastLogIndex, lastLogTerm })`. Replace `votes` with a new set that has only this server. The timer restarts by itself.",
-    figure: "On conversion to candidate, start election: increment currentTerm, vote for self, reset election timer, send RequestVote RPCs to all other servers.",
+    task: 'Write `onElectionTimeout`. Ask each of `peers` with `send(peer, "RequestVote", { term, candidateId, lastLogIndex, lastLogTerm })`. Replace `votes` with a new set that has only this server. The timer restarts by itself.',
+    figure:
+      "On conversion to candidate, start election: increment currentTerm, vote for self, reset election timer, send RequestVote RPCs to all other servers.",
     source: "Candidates",
     hint: "Set `state`, `currentTerm`, `votedFor` and `votes = new Set([me])`. Then loop over `peers`. `lastIndex()` and `lastTerm()` describe the log.",
     faults: NETWORK,
@@ -104,7 +104,7 @@ export const EXERCISES = [
       },
       {
         change: ["  votedFor = me;\n", ""],
-        sign: /ChangedVote|KeptVote|GrantedVote|LedWithoutMajority/,
+        sign: /NoOwnVote|ChangedVote|KeptVote|GrantedVote|LedWithoutMajority/,
         when: ({ name, before, after }) => (name === "onElectionTimeout" ? after : before).votedFor !== after.me,
         reply: "A candidate counts its own vote, so it must not give that vote to another server. Set `votedFor`.",
       },
@@ -165,7 +165,8 @@ export const EXERCISES = [
     title: "Follow a leader",
     why: "A leader sends a message to every server each 100 ms, even if it has nothing to say. As long as these heartbeats arrive, no election is needed.",
     task: "Write `follow`. If the leader's term isn't over, this server is its follower, and calls `restartElectionTimer()`.",
-    figure: "Reply false if term < currentTerm. If AppendEntries RPC received from new leader: convert to follower. If election timeout elapses without receiving AppendEntries RPC from current leader …: convert to candidate.",
+    figure:
+      "Reply false if term < currentTerm. If AppendEntries RPC received from new leader: convert to follower. If election timeout elapses without receiving AppendEntries RPC from current leader …: convert to candidate.",
     source: "AppendEntries RPC, Candidates, and Followers",
     hint: "Refuse an older term first. Otherwise set `state`, because this server may be a candidate that has lost, restart the timer, and return true.",
     faults: NETWORK,
@@ -179,8 +180,10 @@ export const EXERCISES = [
       {
         change: ["  if (term < currentTerm) return false;\n", ""],
         sign: /./,
-        when: ({ name, args, before }) => name === "AppendEntries" && args.term < before.currentTerm,
-        reply: "A leader that was cut off doesn't know that its term is over, and keeps sending. Refuse it: your reply tells it the new term.",
+        when: ({ args, before, after, result }) =>
+          args.term < before.currentTerm && (Boolean(result.success) || after.state !== before.state),
+        reply:
+          "A leader that was cut off doesn't know that its term is over, and keeps sending. Refuse it: your reply tells it the new term.",
       },
       {
         change: ['  state = "follower";\n', ""],
@@ -189,7 +192,7 @@ export const EXERCISES = [
       },
       {
         change: ["  restartElectionTimer();\n", ""],
-        sign: /Restless/,
+        sign: /TimerNotRestarted|Restless/,
         reply: "A heartbeat must postpone the next election. Call `restartElectionTimer()`.",
       },
     ],
@@ -198,7 +201,8 @@ export const EXERCISES = [
     title: "Send entries",
     why: "The leader adds each command to its log, and copies the log to the others. `nextIndex[peer]` is the first entry that it believes a follower lacks.",
     task: "Change `sendEntries`, which sends only heartbeats. Send all entries from `nextIndex[peer]` on, the index and term of the entry before them, and the leader's `commitIndex`. Without new entries, the same message is the heartbeat.",
-    figure: "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex. prevLogIndex: index of log entry immediately preceding new ones.",
+    figure:
+      "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex. prevLogIndex: index of log entry immediately preceding new ones.",
     source: "Leaders, and AppendEntries RPC",
     hint: "`log.slice(i)` has the entries from index `i` on. The entry before them has the index `nextIndex[peer] - 1`, and `log[0]` stands for the empty log.",
     faults: NETWORK,
@@ -269,7 +273,8 @@ export const EXERCISES = [
     title: "Entries in conflict",
     why: "An old leader may have left entries that were never committed. The current leader's log is the one that counts, so a follower replaces them.",
     task: "Change `store`, which never replaces an entry. `log.length = index` deletes the entry at `index` and all that follow.",
-    figure: "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and all that follow it. Append any new entries not already in the log.",
+    figure:
+      "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and all that follow it. Append any new entries not already in the log.",
     source: "AppendEntries RPC",
     hint: "For each entry, look at what the log has at its index. If that has the same term, leave everything alone. Otherwise cut the log there, and push the entry.",
     faults: NETWORK,
@@ -285,6 +290,8 @@ export const EXERCISES = [
     log.length = index;
     log.push(entry);
   }`,
+    // A leader that goes back one entry at a time always has a conflict at the start of its message.
+    around: { 9: ["Math.max(matchIndex[peer] + 1, args.prevLogIndex);", "matchIndex[peer] + 1; // all that isn't confirmed"] },
     mistakes: [
       {
         change: ["    if (log[index]?.term === entry.term) continue;\n", ""],
@@ -307,7 +314,8 @@ export const EXERCISES = [
         change: ["]?.term", "].term"],
         sign: /Thrown/,
         when: ({ args, before }, { headline }) => /undefined/.test(headline) && before.log.length < args.prevLogIndex + args.entries.length,
-        reply: "The message has an entry that is new for this server, so the log has nothing at its index yet. `log[index]?.term` allows for that.",
+        reply:
+          "The message has an entry that is new for this server, so the log has nothing at its index yet. `log[index]?.term` allows for that.",
       },
     ],
   },
@@ -315,7 +323,8 @@ export const EXERCISES = [
     title: "Find the place in a follower's log",
     why: "A new leader guesses that every follower has its whole log. The replies correct it: `matchIndex[peer]` is the last entry that a follower has confirmed, and `nextIndex[peer]` the next one to send.",
     task: "Finish `onAppended`. `args` is the request that this reply answers. The leader may have sent others since.",
-    figure: "If successful: update nextIndex and matchIndex for follower. If AppendEntries fails because of log inconsistency: decrement nextIndex and retry.",
+    figure:
+      "If successful: update nextIndex and matchIndex for follower. If AppendEntries fails because of log inconsistency: decrement nextIndex and retry.",
     source: "Leaders",
     hint: "A yes confirms the entries up to `args.prevLogIndex + args.entries.length`. A no means that entry `args.prevLogIndex` doesn't match, so the next message begins with that one.",
     faults: NETWORK,
@@ -338,7 +347,8 @@ export const EXERCISES = [
         change: ["= Math.max(matchIndex[peer] + 1, args.prevLogIndex)", "-= 1"],
         sign: /Thrown/,
         when: ({ before }) => Object.values(before.nextIndex ?? {}).some((next) => next < 1),
-        reply: "`nextIndex` has fallen below 1. Several requests can be rejected at the same place, and after each, the next one should begin with entry `args.prevLogIndex`.",
+        reply:
+          "`nextIndex` has fallen below 1. Several requests can be rejected at the same place, and after each, the next one should begin with entry `args.prevLogIndex`.",
       },
       {
         change: ["args.prevLogIndex + args.entries.length", "nextIndex[peer]"],
@@ -357,7 +367,8 @@ export const EXERCISES = [
     title: "Commit",
     why: "An entry is committed when no future leader can lack it. Only then is it applied, and its client answered.",
     task: "Write `commit`. It runs on the leader after each reply. `matchIndex[peer]` is the last entry that a follower has.",
-    figure: "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N.",
+    figure:
+      "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N.",
     source: "Leaders",
     hint: "Try each `n` from `commitIndex + 1` to `lastIndex()`. Count the peers that have it, and the leader itself. Don't forget the last condition in Figure 2.",
     faults: NETWORK,
@@ -383,7 +394,8 @@ export const EXERCISES = [
       {
         change: ["    if (log[n].term !== currentTerm) continue;\n", ""],
         sign: /CommittedOldTerm/,
-        reply: "You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of `currentTerm`: the earlier ones are committed with them.",
+        reply:
+          "You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of `currentTerm`: the earlier ones are committed with them.",
       },
     ],
   },
@@ -391,7 +403,8 @@ export const EXERCISES = [
     title: "Who may lead",
     why: "A leader never takes entries from others, so it must have every committed entry when it is elected. A majority has each of them, and so one of its voters can say no.",
     task: "Write `isUpToDate`. `lastTerm()` and `lastIndex()` describe this server's own log.",
-    figure: "If … candidate's log is at least as up-to-date as receiver's log, grant vote. §5.4.1: If the logs have last entries with different terms, then the log with the later term is more up-to-date. If the logs end with the same term, then whichever log is longer is more up-to-date.",
+    figure:
+      "If … candidate's log is at least as up-to-date as receiver's log, grant vote. §5.4.1: If the logs have last entries with different terms, then the log with the later term is more up-to-date. If the logs end with the same term, then whichever log is longer is more up-to-date.",
     source: "RequestVote RPC",
     hint: "If the last terms differ, they decide alone. Otherwise the lengths do, and the same length is enough.",
     faults: `${NETWORK} crashes`,
@@ -403,13 +416,14 @@ export const EXERCISES = [
       {
         change: ["!== lastTerm()) return lastLogTerm > lastTerm()", "> lastTerm()) return true"],
         sign: /GrantedVote LogBehind/,
-        when: ({ args, before }) => before.log.length <= args.lastLogIndex && args.lastLogTerm < before.log.at(-1),
+        when: ({ args, before }) => before.log.length <= args.lastLogIndex && args.lastLogTerm < (before.log.at(-1) ?? 0),
         reply: "A long log can be full of entries that were never committed. Compare the terms of the last entries first.",
       },
       {
         change: [">= lastIndex()", "> lastIndex()"],
         sign: /RefusedVote|NoLeader/,
-        when: (call) => !call || call.args.lastLogIndex === call.before.log.length && call.args.lastLogTerm === (call.before.log.at(-1) ?? 0),
+        when: (call) =>
+          !call || (call.args.lastLogIndex === call.before.log.length && call.args.lastLogTerm === (call.before.log.at(-1) ?? 0)),
         reply: "The two logs are the same, and “at least as up-to-date” includes that.",
       },
       {
@@ -449,7 +463,8 @@ export const EXERCISES = [
         change: ['"log"', '"log", "state"'],
         sign: /Thrown/,
         when: ({ before }) => before.state === "leader",
-        reply: "A leader that restarts has lost `nextIndex`, and may have been replaced. Every server starts as a follower, so `state` isn't saved.",
+        reply:
+          "A leader that restarts has lost `nextIndex`, and may have been replaced. Every server starts as a follower, so `state` isn't saved.",
       },
     ],
   },

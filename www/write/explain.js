@@ -1,150 +1,249 @@
 // What went wrong, in the words of the learner's code: its function, its variable and its line.
-import { tokens } from "./tokens.js";
+import { Outline } from "./syntax.js";
+/** @import { DescribedCall, Fact, Piece, Task, Wrong } from "./types.js" */
 
-/** The variable that a wrong decision is about, by the first sign that matches. */
+/**
+ * Texts with `code` in backticks.
+ *
+ * @typedef {object} Explanation
+ * @property {string} headline
+ * @property {string} [detail]
+ * @property {string} [reply] to a typical mistake
+ * @property {string} [aside] about a slip that JavaScript doesn't notice
+ * @property {string} [where]
+ * @property {Fact[]} facts
+ * @property {number[]} lines to mark
+ */
+
+/** With these signs, the code didn't get as far as a decision. */
+export const ERRORS = ["Syntax", "Unsupported", "Thrown", "Endless", "Storm", "Misuse", "NoResult", "Broken"];
+
+/** @type {[RegExp, string][]} The variable that a wrong decision is about, by the first sign that matches. */
 const VARIABLES = [
   [/^Forgot/, "onDisk"],
   [/Vote/, "votedFor"],
   [/^Committed/, "commitIndex"],
   [/Term|IgnoredReply/, "currentTerm"],
-  [/LedWithout|StayedCandidate/, "state"],
-  [/Entries|Conflict|OtherCommand|OwnLog|SkippedCheck/, "log"],
+  [/LedWithout|StayedCandidate|KeptRole/, "state"],
+  [/Entries|Conflict|OtherCommand|OwnLog|SkippedCheck|ChangedLog/, "log"],
 ];
+/** The functions that the server calls. */
+const HANDLERS = ["onElectionTimeout", "RequestVote", "onVote", "onCommand", "onHeartbeat", "AppendEntries", "onAppended"];
 
-/** For a cluster that gets nothing done: what happens, why, and the function that is to do it. */
-const SYMPTOMS = {
-  NoElection: () => ["No server ever asks for votes", "The election timers elapse, but nothing happens. Without a leader, no client gets an answer.", "onElectionTimeout"],
-  NoCandidate: () => ["Servers ask for votes, but none becomes a candidate", "So no server wins, and no client gets an answer.", "onElectionTimeout"],
-  NoLeader: () => ["There are elections, but no leader", "Candidates keep asking for votes, and no client gets an answer.", "onVote"],
-  Restless: ({ number }) => [`The servers hold ${number} elections in three seconds`, "They start one although their leader sends heartbeats.", "AppendEntries"],
-  NoHeartbeat: ({ number }) => [`The servers hold ${number} elections in three seconds`, "Their leader doesn't send a message every 100 ms, so they give up on it.", "onHeartbeat"],
-  NoEntry: ({ leader }) => [`S${leader} leads, but its log stays empty`, "Clients send it commands, and get no answer.", "onCommand"],
-  Behind: ({ server, leader, number }) => [`S${server} never gets entry ${number}`, `S${leader} leads, has the entry, and can reach S${server}.`, "onHeartbeat"],
-  NoCommit: ({ server, number, running }) => [`S${server} never commits entry ${number}`, `${running} of the 5 servers have it, but its client gets no answer.`, "onAppended"],
-  Uninformed: ({ server, leader, number }) => [`S${server} never learns that entry ${number} is committed`, `S${leader} has committed it. A follower learns this from \`leaderCommit\`.`, "AppendEntries"],
-  NoAnswer: () => ["No client gets an answer", "The cluster had 20 seconds without any fault.", "onCommand"],
-};
-
-/** A text from the sandbox. */
-const text = (value, longest = 400) => (["string", "number"].includes(typeof value) ? String(value).slice(0, longest) : "");
-
-/** A value as it would be written in the code. */
-const written = (value) =>
-  text(JSON.stringify(value, (_, part) => (Array.isArray(part) && 8 < part.length ? [`${part.length - 6} earlier`, ...part.slice(-6)] : part)))
-    .replace(/"(\w+)":/g, "$1: ").replaceAll(",", ", ").replace(/^\{(.+)\}$/, "{ $1 }").replace(/"(\d+ earlier)"/, "($1)").replace("entries:", "entries (terms):");
-
-/** Each line of a file with its number, whether the learner has written it, and its code without comments and texts. */
-function linesOf(file) {
-  const lines = file.flatMap(({ text, isOpen, isOwn }) => tokens(text).map((line) => ({ isOpen, isOwn: isOpen || isOwn, line })));
-  const code = (line) => line.filter(({ kind }) => kind !== "comment" && kind !== "string").map(({ text }) => text).join("");
-  return lines.map(({ line, ...whose }, at) => ({ ...whose, number: at + 1, code: code(line) }));
+/** A text from the sandbox. @param {unknown} value */
+function text(value, longest = 600) {
+  const whole = ["string", "number"].includes(typeof value) ? String(value) : "";
+  return longest < whole.length ? `${whole.slice(0, longest)} …` : whole;
 }
 
-/** A browser notices a missing bracket only lines later, where the learner has written nothing. */
-function unbalanced(open) {
-  const all = open.map(({ code }) => code).join("");
-  for (const [begins, ends] of ["{}", "()", "[]"]) {
-    const more = all.split(begins).length - all.split(ends).length;
-    if (more) return `Your code has more \`${0 < more ? begins : ends}\` than \`${0 < more ? ends : begins}\`.`;
-  }
-  return "";
-}
+/** @param {number[]} lines */
+const numbers = (lines) => `${lines.length === 1 ? "line" : "lines"} ${new Intl.ListFormat("en-GB").format(lines.map(String))}`;
 
-/** The one slip that JavaScript doesn't notice. */
-function shadowed(lines, isWhole) {
-  for (const { code, number, isOwn } of lines) {
-    const [, before, name] = code.match(/^(.*?)\b(?:let|const|var)\s+(currentTerm|votedFor|log|state|commitIndex|votes|nextIndex|matchIndex)\b/) ?? [];
-    // All of Raft has the first one, too.
-    if (name && isOwn && (!isWhole || /^\s/.test(before))) return `Line ${number} declares a second \`${name}\`, which hides the server's. Without \`let\` or \`const\`, it changes the real one.`;
+/** A file with the numbers of its lines. */
+class File {
+  /** @param {Piece[]} pieces */
+  constructor(pieces) {
+    const whose = pieces.flatMap((piece) => piece.text.split("\n").map(() => piece));
+    const lines = whose.map((_, at) => at + 1);
+    this.open = lines.filter((line) => whose[line - 1].isOpen);
+    this.own = lines.filter((line) => whose[line - 1].isOwn);
+    this.isWhole = pieces.length === 1;
+    this.part = whose[this.open[0] - 1].text;
+    this.outline = new Outline(pieces.map((piece) => piece.text).join("\n"));
   }
-  return "";
-}
-
-/** What a call got, what it returned, and how the variables changed. */
-function factsOf({ name, peer, args, reply, result, before, after, printed }, variable) {
-  const facts = Object.entries({ peer, args, reply, returned: result }).filter(([, value]) => value !== undefined).map(([label, value]) => [label, written(value)]);
-  for (const own of ["state", "currentTerm", "votedFor", "log", "commitIndex", "nextIndex", "matchIndex"]) {
-    const [old, now] = [before?.[own], (after ?? before)?.[own]].map((value) => value !== undefined && written(value));
-    const matters = own === variable || ["state", "currentTerm"].includes(own) || (!after && own !== "matchIndex") || (own === "matchIndex" && variable === "commitIndex");
-    const label = own === "log" ? "log (terms)" : own;
-    if (old && now && old !== now) facts.push([label, `${old} → ${now}`]);
-    else if (now && matters && name !== "start") facts.push([label, now]);
-  }
-  return [...facts, ...[printed].flat().slice(0, 5).filter(Boolean).map((line) => ["console.log", text(line)])];
 }
 
 /**
- * @param {object} wrong from the sandbox, so it may be anything
- * @returns {{ headline, detail, reply, where, facts, lines }} texts with `code` in backticks, and the lines to mark
+ * What keeps a file from running here, although it is JavaScript.
+ *
+ * @param {Piece[]} file
+ * @returns {Wrong | undefined}
  */
-export function explain(wrong, task, file) {
-  try {
-    return explained(wrong, task, linesOf(file));
-  } catch {
-    return { headline: "The sandbox's answer makes no sense", detail: "Does your code change what JavaScript has built in?", facts: [], lines: [] };
-  }
-}
-
-function explained(wrong, task, lines) {
-  const { call } = wrong;
-  const sign = text(wrong.sign);
-  const [open, own] = [lines.filter(({ isOpen }) => isOpen), lines.filter(({ isOwn }) => isOwn)];
-  const isWhole = open.length === lines.length;
-  const lineOf = (name) => lines.find(({ code }) => code.includes(`function ${name}(`) || code.startsWith(`const ${name} =`))?.number;
-  const part = isWhole ? [] : open.map(({ number }) => number);
-  const told = (headline, detail, more) => ({ headline, detail, facts: [], lines: [], ...more });
-
-  if (sign === "Broken") return told("Your code can't run here", text(wrong.headline));
-  if (sign === "Syntax") {
-    const line = open.find(({ number }) => number === wrong.line)?.number;
-    const place = line ?? open.at(-1).number;
-    return told(`Line ${place}: ${text(wrong.headline)}`, unbalanced(open) || (line ? "" : "Something before the end of this line is not finished."), { lines: [place] });
-  }
-  if (sign === "Endless") {
-    // In an exercise, the function that we have called is often a given one.
-    const name = isWhole && text(wrong.name).replace("start", "");
-    const loops = own.filter(({ code }) => /\b(while|for|do)\b/.test(code)).map(({ number }) => number);
-    const where = loops.length ? `Look at the loop in ${numbers(loops)}.` : "";
-    return told(name ? `\`${name}\` never returns` : "Your code never comes to its end", `It was stopped. ${where}`, { lines: loops });
-  }
-
-  const fits = ({ sign: known, when }) => {
-    try {
-      return known.test(sign) && (!when || when(call, wrong));
-    } catch {
-      // This run has no such call.
-      return false;
+export function unsupportedIn(file) {
+  const [first] = new File(file).outline.unsupported;
+  return (
+    first && {
+      sign: "Unsupported",
+      headline: `Line ${first.line}: \`${first.word}\` can't work here`,
+      detail: first.instead,
+      lines: [first.line],
     }
-  };
-  const isUnchanged = open.map(({ code }) => code).join("\n") === linesOf([{ text: task.start }]).map(({ code }) => code).join("\n");
-  const reply = shadowed(lines, isWhole) || (isUnchanged ? "" : (task.mistakes.find(fits)?.reply ?? ""));
-  if (Object.hasOwn(SYMPTOMS, sign)) {
-    const counts = Object.fromEntries(["server", "leader", "number", "running"].map((name) => [name, Number(wrong[name])]));
-    const [headline, detail, name] = SYMPTOMS[sign](counts);
-    const line = isWhole && lineOf(name);
-    return told(headline, `${detail} ${text(wrong.about)}`, { reply, where: line ? `Begin with \`${name}\`, in line ${line}.` : "", lines: line ? [line] : [] });
-  }
-
-  const name = text(call?.name);
-  const server = `S${Number(call?.server)}`;
-  const inCall = !call ? "" : name === "start" ? `When ${server} starts` : `On ${server}, in \`${name}\`${lineOf(name) ? ` (line ${lineOf(name)})` : ""}`;
-  if (wrong.stack !== undefined) {
-    // The innermost line of the learner's own code says the most.
-    const stack = wrong.lines ?? [];
-    const line = stack.find((number) => lines[number - 1].isOwn) ?? stack[0];
-    const given = line && !lines[line - 1].isOwn ? "This line is given. It fails because of a value that comes from your part." : "";
-    const missing = sign === "NoResult" && !isWhole ? "Does your function return true or false in every case?" : "";
-    const facts = call ? factsOf(call) : [];
-    return told(`${line ? `Line ${line}: ` : ""}${text(wrong.headline)}`, given || missing, { reply, where: facts.length ? `${inCall}:` : "", facts, lines: line ? [line] : part });
-  }
-  const variable = VARIABLES.find(([known]) => known.test(sign))?.[1];
-  const changes = new RegExp(`\\b${variable}(\\[.*\\]|\\.length)?\\s*([-+?]*=[^=]|\\+\\+|--)|\\b${variable}\\.(push|splice|pop)\\(`);
-  // The first value of a variable is rarely the mistake.
-  const setting = (isWhole ? own : open).filter(({ code }) => changes.test(code) && !code.startsWith("let ")).map(({ number }) => number);
-  const where = [setting.length && !isUnchanged && `You set \`${variable}\` in ${numbers(setting)}.`, inCall && `${inCall}:`].filter(Boolean).join(" ");
-  const source = text(wrong.section) && ` (${text(wrong.section)})`;
-  const marked = setting.length ? setting : isWhole ? [lineOf(name)].filter(Boolean) : part;
-  return told(text(wrong.headline), text(wrong.detail).replace(/([Tt])he trace/g, "$1his run") + source, { reply, where, facts: call ? factsOf(call, variable) : [], lines: marked });
+  );
 }
 
-const numbers = (lines) => `${lines.length === 1 ? "line" : "lines"} ${new Intl.ListFormat("en-GB").format(lines.map(String))}`;
+/**
+ * @param {Wrong} wrong from the sandbox, so it may be anything
+ * @param {Task} task
+ * @param {Piece[]} pieces
+ * @returns {Explanation}
+ */
+export function explain(wrong, task, pieces) {
+  try {
+    const file = new File(pieces);
+    const told = { headline: text(wrong.headline), detail: text(wrong.detail), facts: [], lines: [] };
+    if (wrong.sign === "Broken") return { ...told, headline: "Your code can't run here", detail: told.headline };
+    if (wrong.sign === "Unsupported") return { ...told, lines: (wrong.lines ?? []).map(Number) };
+    if (wrong.sign === "Syntax") return { ...told, ...syntaxError(wrong, file) };
+    if (wrong.sign === "Endless") return { ...told, ...endless(wrong, file) };
+    const isUnchanged = file.part === task.start;
+    const reply = isUnchanged ? "" : task.mistakes.find((mistake) => fits(mistake, wrong))?.reply;
+    const variable = text(wrong.variable) || VARIABLES.find(([sign]) => sign.test(wrong.sign))?.[1];
+    const source = text(wrong.section) && `(${text(wrong.section)})`;
+    const detail = [told.detail.replace(/([Tt])he trace/g, "$1his run"), source, text(wrong.about)].filter(Boolean).join(" ");
+    const found = { ...told, detail, reply, aside: hidden(wrong, file, variable) ?? sortsAsText(file, variable) };
+    return wrong.call
+      ? located(found, wrong, wrong.call, file, isUnchanged ? undefined : variable)
+      : { ...found, ...beginning(wrong, file) };
+  } catch {
+    return {
+      headline: "The sandbox's answer makes no sense",
+      detail: "Does your code change what JavaScript has built in?",
+      facts: [],
+      lines: [],
+    };
+  }
+}
+
+/** @param {Task["mistakes"][number]} mistake @param {Wrong} wrong */
+function fits({ sign, when }, wrong) {
+  try {
+    return sign.test(wrong.sign) && (!when || when(/** @type {Required<DescribedCall>} */ (wrong.call), wrong));
+  } catch {
+    return false;
+  }
+}
+
+/** A browser notices a missing bracket only lines later, where the learner has written nothing. @param {Wrong} wrong @param {File} file */
+function syntaxError(wrong, { open, part }) {
+  const lonely = new Outline(part).lonelyBracket;
+  if (lonely) {
+    const { bracket, partner, isOpening } = lonely;
+    const line = open[lonely.line - 1];
+    const headline = isOpening
+      ? `A \`${partner}\` is missing: the \`${bracket}\` in line ${line} is never closed`
+      : `Line ${line}: this \`${bracket}\` has no \`${partner}\` to close`;
+    return { headline, lines: [line] };
+  }
+  const line = open.find((number) => number === wrong.lines?.[0]);
+  const last = open[open.length - 1];
+  if (line) return { headline: `Line ${line}: ${text(wrong.headline)}`, lines: [line] };
+  // The browser would name a token of ours.
+  const headline = /Unexpected|Invalid|unterminated|missing|expected/i.test(wrong.headline)
+    ? `Something before the end of line ${last} is not finished`
+    : text(wrong.headline);
+  return { headline, lines: [last] };
+}
+
+/** @param {Wrong} wrong @param {File} file */
+function endless({ cause }, { outline, own, isWhole }) {
+  // In an exercise, the function that we have called is often a given one.
+  const called = isWhole ? outline.find(text(cause)) : undefined;
+  const loops = outline.loops.filter((line) => own.includes(line));
+  const headline = called ? `\`${called.name}\` never returns` : "Your code never comes to its end";
+  const where = loops.length === 1 ? "Look at the loop" : "Your loops are";
+  return { headline, detail: `It was stopped. ${loops.length ? `${where} in ${numbers(loops)}.` : ""}`, lines: loops };
+}
+
+/**
+ * A variable that hides one of the server's, if that can be the cause.
+ *
+ * @param {Wrong} wrong
+ * @param {File} file
+ * @param {string} [variable]
+ */
+function hidden({ sign, headline }, { outline, own }, variable) {
+  const found = outline.hiding.find(
+    ({ name, line, isRead }) =>
+      own.includes(line) && (!isRead || name === variable || (sign === "Thrown" && headline.includes(`'${name}'`))),
+  );
+  return (
+    found &&
+    `Line ${found.line} declares a second \`${found.name}\`, which hides the server's. To change that one, leave out \`${found.keyword}\`.`
+  );
+}
+
+/** @param {File} file @param {string} [variable] */
+function sortsAsText({ part, open }, variable) {
+  const at = part.split("\n").findIndex((line) => /^[^/]*\.(sort|toSorted)\(\)/.test(line));
+  return variable === "commitIndex" && 0 <= at
+    ? `Line ${open[at]} sorts numbers as texts, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`
+    : undefined;
+}
+
+/**
+ * Where to begin in a cluster that gets nothing done: with the cause, or with a function that is still empty.
+ *
+ * @param {Wrong} wrong
+ * @param {File} file
+ */
+function beginning({ cause, suspects = [] }, { outline, isWhole }) {
+  const isEmpty = (/** @type {string} */ name) => {
+    const body = outline.find(name)?.body;
+    return body?.name === "Block" && !body.getChild("Statement");
+  };
+  const found = isWhole && outline.find(cause ?? suspects.find(isEmpty) ?? "");
+  return found ? { where: `Begin with \`${found.name}\`, in line ${found.line}.`, lines: [found.line] } : {};
+}
+
+/**
+ * Adds the call that went wrong, and the learner's lines that have a part in it.
+ *
+ * @param {Explanation} told
+ * @param {Wrong} wrong
+ * @param {DescribedCall} call
+ * @param {File} file
+ * @param {string} [variable]
+ * @returns {Explanation}
+ */
+function located(told, { lines: stack = [] }, call, { outline, open, own, isWhole }, variable) {
+  const [name, server] = [text(call.name), `S${Number(call.server)}`];
+  const begins = outline.find(name)?.line;
+  const inCall = name === "start" ? `When ${server} starts:` : `On ${server}, in \`${name}\`${begins ? ` (line ${begins})` : ""}:`;
+  const facts = factsOf(call, variable);
+  // The innermost line of the learner's own code says the most.
+  const line = stack.find((line) => own.includes(line)) ?? stack[0];
+  if (line) {
+    const detail = own.includes(line) ? told.detail : "This line is given. It fails because of a value that comes from your part.";
+    return { ...told, headline: `Line ${Number(line)}: ${told.headline}`, detail, where: facts.length ? inCall : "", facts, lines: [line] };
+  }
+  const isBlank = !isWhole && call.facts.some(([label, value]) => label === "returned" && /(voteGranted|success): undefined/.test(value));
+  const aside = told.aside ?? (isBlank ? "Your function has returned nothing here, which counts as no." : undefined);
+  const declared = outline.find(variable ?? "");
+  const isElsewhere = (/** @type {number} */ line) =>
+    HANDLERS.some((other) => {
+      const body = other !== name && outline.find(other)?.body;
+      return body && outline.lineAt(body.from) <= line && line <= outline.lineAt(body.to);
+    });
+  const isDeclared = name === "start" || variable === "onDisk";
+  const setting = isDeclared ? [declared?.line ?? 0] : [...new Set(declared?.changedIn)].filter((line) => !isElsewhere(line));
+  const lines = setting.filter((line) => open.includes(line));
+  const where = `${lines.length ? `You set \`${variable}\` in ${numbers(lines)}. ` : ""}${facts.length ? inCall : ""}`;
+  return { ...told, aside, where, facts, lines: lines.length ? lines : isWhole ? [begins ?? []].flat() : open };
+}
+
+/**
+ * What a call got, what it returned, and how the variables changed.
+ *
+ * @param {DescribedCall} call
+ * @param {string} [variable]
+ * @returns {Fact[]}
+ */
+function factsOf({ name, facts, variables, before, after, printed }, variable) {
+  /** @type {Fact[]} */
+  const all = facts.map(([label, value]) => [text(label), text(value, 400)]);
+  for (const [own, ...values] of variables) {
+    const [old, now] =
+      own === "log" ? termsOf([before ?? after, after ?? before].map((seen) => seen?.log ?? [])) : values.map((value) => text(value, 200));
+    const isSuspect = own === "matchIndex" ? variable === "commitIndex" : !after && /^(votedFor|log|commitIndex|nextIndex)$/.test(own);
+    const label = own === "log" ? "log (terms)" : text(own);
+    if (old !== now) all.push([label, `${old} → ${now}`]);
+    else if ((isSuspect || [variable, "state", "currentTerm"].includes(own)) && name !== "start") all.push([label, now]);
+  }
+  return [...all, ...printed.map((line) => /** @type {Fact} */ (["console.log", text(line)]))];
+}
+
+/** Of long logs only the ends, from the same index on. @param {number[][]} logs */
+function termsOf(logs) {
+  const skipped = Math.max(Math.min(...logs.map(({ length }) => length)) - 6, 0);
+  return logs.map((terms) => text(`[${skipped ? `(${skipped} earlier), ` : ""}${terms.slice(skipped).join(", ")}]`, 200));
+}

@@ -2,5 +2,5 @@
 
 export const style = new URL("./write.css", import.meta.url);
 export const frame = new URL("./frame.html", import.meta.url);
-/** What the worker runs between the program and the learner's code, in this order. */
-export const scripts = [new URL("./server.js", import.meta.url), new URL("./runner.js", import.meta.url)];
+/** What the worker runs besides the program and the learner's code. xtask/write.mjs makes it of the folder judge. */
+export const judge = new URL("./judge.js", import.meta.url);

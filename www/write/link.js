@@ -1,10 +1,17 @@
 // Code in a link, after `#code=`.
-import { LONGEST_CODE } from "./editor.js";
 import { pack, unpack } from "./packed.js";
 
+/** A longer text wouldn't fit into a link. */
+export const LONGEST_CODE = 20_000;
+
+/** @type {(page: string, name: string, text: string) => Promise<string>} */
 export const linkTo = async (page, name, text) => `${page}?write=${name}#code=${await pack(text)}`;
 
-/** The code in the fragment of an address; undefined if it has none. Throws if it is damaged. */
+/**
+ * The code in the fragment of an address; undefined if it has none. Throws if it is damaged.
+ *
+ * @param {string} fragment
+ */
 export async function codeIn(fragment) {
   const [, packed] = fragment.match(/^#code=([\w-]*)/) ?? [];
   return packed === undefined ? undefined : unpack(packed, LONGEST_CODE);

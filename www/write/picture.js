@@ -1,6 +1,7 @@
 // The learner's servers in a playground. It replays a run from the sandbox. A click there adds an action to that run, which is
 // simulated again: everything before the action stays the same, so the picture goes on from the same moment.
-import { make } from "./dom.js";
+/** @import { RaftPlaygroundElement } from "../raft-playground.js" */
+/** @import { Film, News } from "./types.js" */
 
 /** What the sandbox can do to a cluster, and all that only moves through time. */
 const CONTROLS = `play pause next-event previous-event beginning end speed faster slower scrub choose-server enter-card open-logs
@@ -8,59 +9,145 @@ const CONTROLS = `play pause next-event previous-event beginning end speed faste
 const SECOND = 1_000_000;
 /** How far a run is simulated ahead, when that is done again, and where it ends. */
 const [AHEAD, NEAR, LONGEST] = [8 * SECOND, 2 * SECOND, 60 * SECOND];
+const WATCH_MS = 300;
 
-const isFilm = (film) => Number.isInteger(film?.seed) && Number.isFinite(film.end) && Array.isArray(film.acts) && film.acts.every((act) => typeof act === "string");
+/** @param {Film | undefined} film from the sandbox @returns {film is Film} */
+const isFilm = (film) =>
+  Number.isInteger(film?.seed) &&
+  Number.isFinite(film?.end) &&
+  Array.isArray(film?.acts) &&
+  film.acts.every((act) => typeof act === "string");
 
 /**
- * @param {object} how
- * @param {(film: object) => Promise<object | null>} how.play simulates a run
- * @param {(news: object) => void} how.changed hears of the run after a click
+ * @typedef {object} PictureOptions
+ * @property {string} tag of the playground's element
+ * @property {string} theme
+ * @property {(element: HTMLElement) => Promise<{ show_guests: Function }>} programOf
+ * @property {(film: Film) => Promise<News | null>} play simulates a run
+ * @property {(news: News | null) => void} changed hears of the run after a click
  */
-export function pictureOf({ tag, theme, programOf, play, changed }) {
-  const element = make(tag, { className: "servers" });
-  const settings = { loading: "eager", panels: "caption card logs transport tape", controls: CONTROLS.replace(/\s+/g, " "), speed: "1/5", autoplay: "false", theme };
-  for (const [name, value] of Object.entries(settings)) element.setAttribute(name, value);
-  /** The run that is shown: its seed, its actions, and its end. */
-  let film = null;
-  let isComing = false;
 
-  /** Without a time, it stops at the first wrong decision. */
-  async function show(news, at, plays = false) {
-    if (!isFilm(news?.film) || typeof news.log !== "string") return;
+export class Picture {
+  /** Hears of each run that is shown. */
+  onOpen = (/** @type {unknown} */ _moments) => {};
+  /** Hears that another moment may be shown. */
+  onMove = () => {};
+  /** Hears of a server that gets a click or the focus. */
+  onServer = (/** @type {number} */ _server, /** @type {boolean} */ _isClicked) => {};
+
+  #options;
+  /** @type {(Film & { isOver?: boolean }) | null} The run that is shown. */
+  #film = null;
+  #isComing = false;
+  #watching = setInterval(() => this.#goOn(), WATCH_MS);
+
+  /** @param {PictureOptions} options */
+  constructor(options) {
+    this.#options = options;
+    this.element = /** @type {RaftPlaygroundElement} */ (document.createElement(options.tag));
+    const panels = "caption card logs transport tape";
+    const settings = {
+      class: "servers",
+      loading: "eager",
+      panels,
+      controls: CONTROLS.replace(/\s+/g, " "),
+      speed: "1/5",
+      autoplay: "false",
+      theme: options.theme,
+    };
+    for (const [name, value] of Object.entries(settings)) this.element.setAttribute(name, value);
+    this.element.addEventListener("change", () => this.onMove());
+    const touch = (/** @type {Event} */ event) => {
+      const [target] = event.composedPath();
+      const server = target instanceof Element && target.closest("[data-server]")?.getAttribute("data-server");
+      if (server) this.onServer(Number(server), event.type === "click");
+    };
+    for (const type of ["click", "keyup"]) this.element.addEventListener(type, touch, true);
+  }
+
+  /** In microseconds. */
+  get now() {
+    return (this.#film && this.element.state?.now_us) ?? -1;
+  }
+
+  /** @param {number} server */
+  isRunning(server) {
+    return this.element.state?.servers[server - 1]?.running ?? true;
+  }
+
+  /** @param {number} at in microseconds */
+  seek(at) {
+    return this.element.seek(`${at / 1_000}ms`).catch(() => {});
+  }
+
+  async watch() {
+    await this.element.seek("start");
+    await this.element.play();
+  }
+
+  /**
+   * @param {News | null} news
+   * @param {number} [at] without it, the picture stops at the first wrong decision
+   */
+  async show(news, at, plays = false) {
+    if (!isFilm(news?.film) || typeof news?.log !== "string") return;
     const shown = { ...news.film, isOver: news.isOver };
-    film = shown;
-    const playground = await programOf(element).catch(() => null);
-    if (shown !== film) return;
+    this.#film = shown;
+    const playground = await this.#options.programOf(this.element).catch(() => null);
+    if (shown !== this.#film) return;
     if (!playground) {
       // The element says that its download has failed, and offers to try again.
-      element.addEventListener("ready", () => shown === film && show(news, at, plays), { once: true });
-      return element.classList.add("there");
+      this.element.addEventListener("ready", () => shown === this.#film && this.show(news, at, plays), { once: true });
+      return this.element.classList.add("there");
     }
-    const isThere = await playground.show_guests(news.log, Number.isFinite(at) ? Math.max(at, 0) : undefined, plays, act).then(() => true, () => false);
-    element.classList.toggle("there", isThere);
+    const showing = playground.show_guests(
+      news.log,
+      Number.isFinite(at) ? Math.max(Number(at), 0) : undefined,
+      plays,
+      this.#act.bind(this),
+    );
+    const isThere = await showing.then(
+      () => true,
+      () => false,
+    );
+    this.element.classList.toggle("there", isThere);
+    this.onOpen(news.moments);
+    this.onMove();
   }
 
-  /** What came later belonged to another future. */
-  async function act(now, statements, plays) {
-    if (!film) return;
+  stop() {
+    clearInterval(this.#watching);
+  }
+
+  /**
+   * What came later belonged to another future.
+   *
+   * @param {number} now
+   * @param {string} statements
+   * @param {boolean} plays
+   */
+  async #act(now, statements, plays) {
+    if (!this.#film) return;
     const at = now + 1;
-    const acts = [...film.acts.filter((act) => parseInt(act, 10) < at), ...statements.split("\n").map((statement) => `${at} ${statement}`)];
-    film = { ...film, acts, end: at + AHEAD };
-    const news = await play(film);
-    await show(news, at, plays);
-    changed(news);
+    const acts = [
+      ...this.#film.acts.filter((act) => parseInt(act, 10) < at),
+      ...statements.split("\n").map((statement) => `${at} ${statement}`),
+    ];
+    this.#film = { ...this.#film, acts, end: at + AHEAD };
+    const news = await this.#options.play(this.#film);
+    await this.show(news, at, plays);
+    this.#options.changed(news);
   }
 
-  async function goOn() {
-    const { playing, now_us: now } = (film && !isComing && element.state) || {};
-    if (!playing || now + NEAR < film.end) return;
-    if (film.isOver || LONGEST < film.end) return film.end <= now && element.pause();
-    isComing = true;
-    const before = film;
-    const news = await play({ ...film, end: now + AHEAD }).finally(() => (isComing = false));
-    if (film === before) await (news ? show(news, element.state.now_us, element.state.playing) : element.pause());
+  async #goOn() {
+    const film = this.#film;
+    const state = film && !this.#isComing ? this.element.state : null;
+    if (!film || !state?.playing) return;
+    this.onMove();
+    if (state.now_us + NEAR < film.end) return;
+    if (film.isOver || LONGEST < film.end) return film.end <= state.now_us && this.element.pause();
+    this.#isComing = true;
+    const news = await this.#options.play({ ...film, end: state.now_us + AHEAD }).finally(() => (this.#isComing = false));
+    if (film === this.#film) await (news ? this.show(news, this.now, this.element.state?.playing) : this.element.pause());
   }
-  const watching = setInterval(goOn, 300);
-
-  return { element, show, stop: () => clearInterval(watching), watch: () => element.seek("start").then(() => element.play()) };
 }

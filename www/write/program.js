@@ -1,30 +1,49 @@
-// The script that the sandbox runs: our part, and after it the learner's file. Then the browser itself names the line of a
-// syntax error, and no parser is needed.
-
-const FUNCTIONS = ["onElectionTimeout", "RequestVote", "onVote", "onCommand", "onHeartbeat", "AppendEntries", "onAppended"];
-const VARIABLES = ["currentTerm", "votedFor", "log", "state", "commitIndex"];
-const ifThere = (name) => `${name}: typeof ${name} === "undefined" ? undefined : ${name}`;
+// The script that the sandbox runs: our part, and after it the learner's file. So the browser itself names the line of an error.
+import { Outline } from "./syntax.js";
+/** @import { Piece } from "./types.js" */
 
 /**
  * A worker in a frame without an origin can only be a script, but `cargo xtask serve` has the module that wasm-bindgen writes.
- * It gets a scope of its own.
+ *
+ * @param {string} glue
  */
-const asScript = (glue) => `const { initSync, open_simulation } = (() => {
+export const asScript = (glue) => `(() => {
 ${glue.replace(/^export (\{.*\};)?/gm, "").replace(/import\.meta\.url/g, '""')}
-return { initSync, open_simulation }; })();`;
+return { initSync, open_simulation }; })()`;
 
 /**
- * @param {string[]} ours the glue code of the program, server.js and runner.js
+ * The name of the function that a piece of a file is in, if any.
+ *
+ * @param {Piece[]} file
+ * @param {number} at
+ */
+export const functionAround = (file, at) => file[at - 1]?.text.match(/^function (\w+)\(.*(\n .*)*$(?![^])/m)?.[1];
+
+/**
+ * A file as an expression of the type `Create` (judge/types.d.ts), with its lines in their places. Each start of a server runs
+ * it again, so its variables are new.
+ *
+ * @param {Piece[]} file
+ */
+export function asFunction(file) {
+  const texts = file.map(({ text }, at) => {
+    // If a learner has pasted the whole function into its body, that one is called.
+    const name = file[at - 1]?.isOwn && functionAround(file, at - 1);
+    return name && new Outline(file[at - 1].text).find(name)?.body ? `;return ${name}(...arguments);${text}` : text;
+  });
+  const code = texts.join("\n");
+  const names = new Set(new Outline(code).top.map(({ name }) => name));
+  const accessors = [...names].map((name) => `get ${name}() { return ${name}; }, set ${name}(${name}$) { ${name} = ${name}$; }`);
+  // In a function of its own, the file may also use the names of these parameters.
+  return `function (me, peers, send, restartElectionTimer, console) { "use strict"; return (() => {\n${code}\n;return { ${accessors} }; })(); }`;
+}
+
+/**
+ * @param {string[]} ours the glue code of the program, and judge.js
+ * @param {Piece[]} file
  * @returns the script, and the number of lines before the learner's first one
  */
-export function programOf([glue, ...ours], code) {
-  // Each start of a server runs the file again, so its variables are new.
-  const before = `(() => { "use strict";\n${asScript(glue)}\n${ours.join("\n")}\nreturn (file) => { learner = file; };\n})()(function (me, peers, send, restartElectionTimer, console) { "use strict";\n`;
-  const after = `
-return {
-  functions: { ${FUNCTIONS.map(ifThere)} },
-  read: () => ({ ${[...VARIABLES, "onDisk", "nextIndex", "matchIndex"].map(ifThere)} }),
-  setters: { __proto__: null, ${VARIABLES.map((name) => `${name}: ($) => (${name} = $)`)} },
-}; });`;
-  return { program: before + code + after, offset: before.split("\n").length - 1 };
+export function programOf([glue, judge], file) {
+  const before = `(() => { "use strict";\n${judge}\nconst program = ${asScript(glue)};\nreturn (file) => judge.start(program, file); })()(`;
+  return { program: `${before}${asFunction(file)});`, offset: before.split("\n").length };
 }

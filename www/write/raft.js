@@ -1,4 +1,5 @@
 // The Raft that the exercises are parts of, and the empty file for the real thing.
+/** @import { Piece } from "./types.js" */
 
 /** A line with `«3»` is the place of exercise 3. */
 const GIVEN = `\
@@ -127,6 +128,8 @@ export const EMPTY = `\
 //   peers                   the numbers of the other four
 //   send(peer, name, args)  sends "RequestVote" or "AppendEntries"
 //   restartElectionTimer()  with a new random time, 300 to 600 ms
+// Requests and replies can be lost, come late, or arrive twice. They and the
+// entries may have fields of your own.
 // When commitIndex rises, the entries are applied and the clients answered.
 
 let currentTerm = 0, votedFor = null;
@@ -167,13 +170,13 @@ function onAppended(peer, args, reply) {
 `;
 
 /**
- * The whole file, in pieces.
+ * The whole file.
  *
- * @param {(exercise: number) => string} part the text for each exercise
- * @returns {{ text: string, exercise?: number }[]}
+ * @param {(exercise: number) => Piece} part the piece for each exercise
+ * @returns {Piece[]}
  */
 export const pieces = (part) =>
-  GIVEN.split(/\n«(\d+)»\n/).map((text, at) => (at % 2 ? { text: part(Number(text)), exercise: Number(text) } : { text }));
+  GIVEN.split(/\n«(\d+)»\n/).map((text, at) => (at % 2 ? { ...part(Number(text)), exercise: Number(text) } : { text }));
 
-/** The text of such pieces. */
-export const joined = (pieces) => pieces.map(({ text }) => text).join("\n");
+/** @param {Piece[]} file */
+export const joined = (file) => file.map(({ text }) => text).join("\n");

@@ -1,60 +1,84 @@
-// What stands below the code after a run.
-import { button, fill, make, paragraph, worded } from "./dom.js";
-import { coloured } from "./editor.js";
+// What the tab Result shows after a run.
+import { colored } from "./colors.js";
+import { button, copying, factList, fill, make, paragraph, worded } from "./dom.js";
 import { proudPicture, summary, survived } from "./proud.js";
+/** @import { GoTo, Part } from "./dom.js" */
+/** @import { Explanation } from "./explain.js" */
+/** @import { Counts, Exercise } from "./types.js" */
 
-const title = (sign, text, className) => make("h3", { className }, make("span", { "aria-hidden": "true" }, `${sign} `), worded(text));
+/** @type {(sign: string, text: string, className: string, goTo?: GoTo) => Part} */
+const title = (sign, text, className, goTo) =>
+  make("h3", { className }, make("span", { "aria-hidden": "true" }, `${sign} `), worded(text, goTo));
 
-/** A wrong decision or an error, from explain.js. `before` says which code it is about. */
-export const wrongResult = ({ headline, detail, reply, where, facts }, before) => [
+/**
+ * A wrong decision or an error.
+ *
+ * @param {Explanation} told
+ * @param {string} before says which code it is about
+ * @param {GoTo} goTo
+ */
+export const wrongResult = ({ headline, detail, reply, aside, where, facts }, before, goTo) => [
   paragraph(before, "before"),
-  title("✕", headline, "broken"),
+  title("✕", headline, "broken", goTo),
   paragraph(reply, "reply"),
-  paragraph(detail),
-  paragraph(where, "where"),
-  0 < facts.length && make("dl", {}, facts.map(([name, value]) => make("div", {}, make("dt", {}, name), make("dd", {}, value)))),
+  paragraph(detail, "", goTo),
+  paragraph(aside, "remark", goTo),
+  paragraph(where, "where", goTo),
+  factList(facts),
 ];
 
-export const solutionOf = ({ solution }, words) => make("details", {}, make("summary", {}, words), make("div", { className: "solution" }, coloured(solution)));
+/** @param {Exercise} exercise @param {string} words */
+export const solutionOf = ({ solution }, words) =>
+  make("details", {}, make("summary", {}, words), make("div", { className: "solution" }, colored(solution)));
 
-export const passedResult = (task, runs, next) => [
-  title("✓", `Your servers followed Raft in all ${runs} runs`, "safe"),
-  paragraph("The cluster is running your code. Click a server to crash it, or cut the network."),
+/** @param {string[]} remarks */
+const remarked = (remarks) => remarks.map((remark) => paragraph(remark, "remark"));
+
+export const followed = (/** @type {number} */ runs) => `Your servers followed Raft in all ${runs} runs`;
+
+/** @type {(exercise: Exercise, runs: number, remarks: string[], next: Part) => Part[]} */
+export const passedResult = (exercise, runs, remarks, next) => [
+  title("✓", followed(runs), "safe"),
+  ...remarked(remarks),
+  paragraph("The cluster is running your code. Click a server to see its variables or to crash it, or cut the network."),
   next,
-  solutionOf(task, "Compare with our solution"),
+  solutionOf(exercise, "Compare with our solution"),
 ];
 
-/** A button that copies what `text` promises, and says so. */
-function copying(words, text, className = "") {
-  const copy = async ({ target }) => {
-    const copied = await text();
-    try {
-      await navigator.clipboard.writeText(copied);
-      target.textContent = "Copied";
-      setTimeout(() => (target.textContent = words), 2_000);
-    } catch {
-      prompt("Copy this:", copied);
-    }
-  };
-  return button(words, copy, { className });
-}
-
-/** `link` promises a link to the code, if there is a page for it, and `codeFor` a student's completion code. */
-export function proudResult({ runs, counts, lines, link, codeFor }) {
-  const picture = proudPicture(runs, counts, lines);
+/**
+ * @param {object} proud
+ * @param {number} proud.runs
+ * @param {Counts | undefined} proud.counts
+ * @param {string[]} proud.remarks
+ * @param {string} proud.text
+ * @param {false | ((student: string) => Promise<string | undefined>)} proud.codeFor makes a completion code
+ */
+export function proudResult({ runs, counts, remarks, text, codeFor }) {
+  const picture = proudPicture(runs, counts, text.split("\n").filter((line) => !/^\s*(\/\/|$)/.test(line)).length);
   const save = () => make("a", { href: picture.toDataURL(), download: "my-raft.png" }).click();
   const number = make("input", { autocomplete: "off", size: 10 });
   const code = make("output", { className: "code" });
-  const onsubmit = async (event) => {
+  const onsubmit = async (/** @type {Event} */ event) => {
     event.preventDefault();
-    const made = await codeFor(number.value.trim());
-    fill(code, made ? [make("code", {}, made), copying("Copy code", () => made)] : "A number has letters from A to Z, digits and - . _ @, but no spaces.");
+    const made = codeFor && (await codeFor(number.value.trim()));
+    fill(
+      code,
+      made
+        ? [make("code", {}, made), copying("Copy code", () => made)]
+        : "A number has letters from A to Z, digits and - . _ @, but no spaces.",
+    );
   };
+  const form = make(
+    "form",
+    { className: "acts", onsubmit },
+    make("label", {}, "Your student number ", number),
+    make("button", {}, "Make the code"),
+  );
   return [
     title("★", survived(runs), "safe"),
     paragraph(`${summary(counts)}, without one wrong decision.`),
-    make("div", { className: "proud" }, picture, make("div", { className: "acts" }, link && copying("Copy link", link, "main"), button("Save picture", save))),
-    codeFor && make("details", {}, make("summary", {}, "Hand it in as homework"),
-      make("form", { className: "acts", onsubmit }, make("label", {}, "Your student number ", number), make("button", {}, "Make the code")), code),
+    ...remarked(remarks),
+    make("div", { className: "proud" }, picture, button("Save picture", save, { className: "main" })),
+    codeFor && make("details", {}, make("summary", {}, "Hand it in as homework"), form, code),
   ];
 }

@@ -3,8 +3,22 @@
 import { SANDBOX, fetchFile } from "../files.js";
 import * as files from "./files.js";
 import { programOf } from "./program.js";
+import { joined } from "./raft.js";
+/** @import { Job, News, Piece, Wrong } from "./types.js" */
 
-/** The worker says something after each run. A busy computer has needed two seconds for one. */
+/**
+ * @typedef {object} Worker
+ * @property {Piece[]} file
+ * @property {MessagePort} port
+ * @property {Map<number | undefined, { hear: (news: News) => void, end: (news: News | null) => void }>} jobs those that wait for it
+ * @property {number} offset the lines of its script before the learner's first one
+ * @property {Promise<void>} [started]
+ * @property {Wrong | null} [wrong] why it has ended
+ * @property {string} [calling] the learner's function that it has called last, if it tells
+ * @property {number} [deadline]
+ */
+
+/** The worker says something after each run, and during a long one. A busy computer has needed two seconds for one. */
 const SILENCE_MS = 4_000;
 /** The frame has loaded, and only has to say so. */
 const GREETING_MS = 1_500;
@@ -13,51 +27,70 @@ const LONGEST_NEWS = 20_000_000;
 const NO_FRAME =
   "The sandbox for your code can't start, because this page doesn't allow its frame. The author of the page can allow it with frame-src in its Content Security Policy.";
 
+/** @param {Response} answer */
 function checked(answer) {
   if (!answer.ok) throw new Error(`${answer.url}: ${answer.status} ${answer.statusText}`);
   return answer;
 }
 
+/** @param {URL | string} address */
 export async function fetched(address) {
   // These files belong together, so none may be older than the others.
   const answer = checked(await fetch(address, { cache: "no-cache" }));
   // The playground in a single file has them compressed.
   const isPacked = String(address).startsWith("data:application/gzip");
-  return isPacked ? new Response(answer.body.pipeThrough(new DecompressionStream("gzip"))) : answer;
+  return isPacked ? new Response(answer.body?.pipeThrough(new DecompressionStream("gzip"))) : answer;
+}
+
+/**
+ * The lines of the learner's file in a stack trace.
+ *
+ * @param {string} stack
+ * @param {number} offset
+ * @param {Piece[]} file
+ */
+function linesIn(stack, offset, file) {
+  const last = joined(file).split("\n").length;
+  return [...stack.matchAll(/:(\d+):\d+\)?$/gm)].map(([, line]) => Number(line) - offset).filter((line) => 0 < line && line <= last);
 }
 
 export class Sandbox {
   #parent;
-  /** Promises of our scripts, and of the frame. */
+  /** @type {Promise<[string[], ArrayBuffer[]]> | null} Our scripts, and the files of the program. */
   #ours = null;
+  /** @type {Promise<HTMLIFrameElement> | null} */
   #frame = null;
-  /** The worker for the latest code: its port, and the jobs that wait for it. */
+  /** @type {Worker | null} That for the latest code. */
   #worker = null;
   #jobs = 0;
 
-  /** The frame becomes a child of `parent`. */
+  /** The frame becomes a child of `parent`. @param {Element} parent */
   constructor(parent) {
     this.#parent = parent;
   }
 
-  /** Starts a worker with this code, instead of the one before. */
-  load(code) {
+  /** Starts a worker with this file, instead of the one before. @param {Piece[]} file */
+  load(file) {
     this.stop();
     const [work, control] = [new MessageChannel(), new MessageChannel()];
-    const worker = { code, port: work.port1, jobs: new Map(), offset: 0, wrong: null };
+    /** @type {Worker} */
+    const worker = { file, port: work.port1, jobs: new Map(), offset: 0 };
     this.#worker = worker;
-    const fail = (wrong) => this.#fail(worker, wrong);
+    const fail = (/** @type {Wrong} */ wrong) => this.#fail(worker, wrong);
     work.port1.onmessage = ({ data }) => this.#hear(worker, data);
     control.port1.onmessage = ({ data: { message, line } }) => {
       const headline = String(message || "This browser can't start a worker in the sandbox.").replace(/^Uncaught /, "");
-      fail({ sign: worker.offset < line ? "Syntax" : "Broken", headline, line: line - worker.offset });
+      fail({ sign: worker.offset < line ? "Syntax" : "Broken", headline, lines: [line - worker.offset] });
     };
-    worker.started = this.#prepare().then(([ours, frame]) => {
-      if (worker !== this.#worker) return;
-      const { program, offset } = programOf(ours, code);
-      worker.offset = offset;
-      frame.contentWindow.postMessage({ program }, "*", [work.port2, control.port2]);
-    }, ({ message }) => fail({ sign: "Broken", headline: message, isUnavailable: true }));
+    worker.started = this.#prepare().then(
+      ([ours, frame]) => {
+        if (worker !== this.#worker) return;
+        const { program, offset } = programOf(ours, file);
+        worker.offset = offset;
+        frame.contentWindow?.postMessage({ program }, "*", [work.port2, control.port2]);
+      },
+      ({ message }) => fail({ sign: "Broken", headline: message, isUnavailable: true }),
+    );
   }
 
   /** Ends the worker. Its jobs end with `null`. */
@@ -66,19 +99,27 @@ export class Sandbox {
     if (!worker) return;
     this.#fail(worker, null);
     this.#worker = null;
-    this.#frame?.then((frame) => frame.contentWindow?.postMessage({}, "*"), () => {});
+    this.#frame?.then(
+      (frame) => frame.contentWindow?.postMessage({}, "*"),
+      () => {},
+    );
   }
 
   remove() {
     this.stop();
-    this.#frame?.then((frame) => frame.remove(), () => {});
+    this.#frame?.then(
+      (frame) => frame.remove(),
+      () => {},
+    );
     this.#frame = null;
   }
 
   /**
-   * Does a job of runner.js. `hear` gets the news on the way.
+   * Does a job of judge/worker.js.
    *
-   * @returns {Promise<object | null>} the last news; null if it was stopped
+   * @param {Job} job
+   * @param {(news: News) => void} hear gets the news on the way
+   * @returns {Promise<News | null>} the last news; null if it was stopped
    */
   async do(job, hear = () => {}) {
     const worker = this.#worker;
@@ -86,6 +127,7 @@ export class Sandbox {
     if (!worker || worker !== this.#worker) return null;
     if (worker.wrong) return { wrong: worker.wrong };
     const id = ++this.#jobs;
+    /** @type {News | null} */
     const last = await new Promise((end) => {
       worker.jobs.set(id, { hear, end });
       worker.port.postMessage({ id, ...job });
@@ -95,28 +137,31 @@ export class Sandbox {
     // A frame whose worker is stuck may be stuck, too.
     this.remove();
     if (job.isLoud) return last;
-    this.load(worker.code);
+    this.load(worker.file);
     return this.do({ ...job, isLoud: true }, hear);
   }
 
+  /** @param {Worker} worker */
   #expect(worker) {
     clearTimeout(worker.deadline);
     const ms = worker.calling ? SILENCE_MS / 2 : SILENCE_MS;
-    if (worker.jobs.size) worker.deadline = setTimeout(() => this.#fail(worker, { sign: "Endless", name: worker.calling }), ms);
+    if (worker.jobs.size)
+      worker.deadline = setTimeout(() => this.#fail(worker, { sign: "Endless", headline: "", cause: worker.calling }), ms);
   }
 
+  /** @param {Worker} worker @param {string} text */
   #hear(worker, text) {
-    let news;
+    /** @type {News} */
+    let news = {};
     try {
-      news = text.length < LONGEST_NEWS && JSON.parse(text);
+      if (text.length < LONGEST_NEWS) news = { ...JSON.parse(text) };
     } catch {
-      // It isn't from runner.js.
+      // It isn't from the judge.
     }
-    const job = worker.jobs.get(news?.id);
+    const job = worker.jobs.get(news.id);
     if (!job) return;
     if (news.wrong?.stack) {
-      const lines = [...String(news.wrong.stack).matchAll(/:(\d+):\d+\)?$/gm)].map(([, line]) => line - worker.offset);
-      news.wrong.lines = lines.filter((line) => 0 < line && line <= worker.code.split("\n").length);
+      news.wrong.lines = linesIn(String(news.wrong.stack), worker.offset, worker.file);
     }
     worker.calling = news.calling ?? worker.calling;
     if (news.isDone) worker.jobs.delete(news.id);
@@ -124,6 +169,7 @@ export class Sandbox {
     if (!news.calling) (news.isDone ? job.end : job.hear)(news);
   }
 
+  /** @param {Worker} worker @param {Wrong | null} wrong */
   #fail(worker, wrong) {
     clearTimeout(worker.deadline);
     worker.wrong ??= wrong;
@@ -135,7 +181,7 @@ export class Sandbox {
   #prepare() {
     // The sandbox runs the playground's own program, so the browser downloads most of it only once.
     this.#ours ??= Promise.all([
-      Promise.all([fetchFile("sandbox.js").then(checked), ...files.scripts.map(fetched)].map(async (answer) => (await answer).text())),
+      Promise.all([fetchFile("sandbox.js").then(checked), fetched(files.judge)].map(async (answer) => (await answer).text())),
       Promise.all(SANDBOX.map(async (name) => checked(await fetchFile(name)).arrayBuffer())),
     ]).catch(({ message }) => {
       this.#ours = null;
@@ -143,7 +189,7 @@ export class Sandbox {
     });
     this.#frame ??= Promise.all([this.#open(), this.#ours]).then(
       ([frame, [, bytes]]) => {
-        frame.contentWindow.postMessage({ bytes }, "*");
+        frame.contentWindow?.postMessage({ bytes }, "*");
         return frame;
       },
       (error) => {
@@ -155,6 +201,7 @@ export class Sandbox {
     return Promise.all([this.#ours.then(([scripts]) => scripts), this.#frame]);
   }
 
+  /** @returns {Promise<HTMLIFrameElement>} */
   async #open() {
     const frame = Object.assign(document.createElement("iframe"), { hidden: true, title: "Sandbox" });
     // Never allow-same-origin.
@@ -166,12 +213,18 @@ export class Sandbox {
     const listening = new AbortController();
     try {
       return await new Promise((resolve, reject) => {
-        const hear = ({ source, data }) => source === frame.contentWindow && data === "raft-sandbox" && resolve(frame);
+        const hear = (/** @type {MessageEvent} */ { source, data }) =>
+          source === frame.contentWindow && data === "raft-sandbox" && resolve(frame);
         addEventListener("message", hear, { signal: listening.signal });
         const refuse = () => reject(new Error(NO_FRAME));
         frame.addEventListener("load", () => setTimeout(refuse, GREETING_MS));
         // Firefox doesn't load a frame that the policy forbids.
-        addEventListener("securitypolicyviolation", ({ effectiveDirective, disposition }) => effectiveDirective === "frame-src" && disposition === "enforce" && setTimeout(refuse, GREETING_MS), { signal: listening.signal });
+        addEventListener(
+          "securitypolicyviolation",
+          ({ effectiveDirective, disposition }) =>
+            effectiveDirective === "frame-src" && disposition === "enforce" && setTimeout(refuse, GREETING_MS),
+          { signal: listening.signal },
+        );
         this.#parent.append(frame);
       });
     } finally {

@@ -1,34 +1,77 @@
 // What a learner has written. It stays in this browser (docs/write.md).
 
-/** For each task `text`, as it is now, and `solved`, the latest text that has passed. A student's homework has a key of its own. */
+/**
+ * @typedef {object} Stored
+ * @property {string} [text] as it is now
+ * @property {number} [savedAt] when that was written, in milliseconds since 1970
+ * @property {boolean} [isFromLink] whether it came with a link, and hasn't been run here
+ * @property {string} [solved] the latest text that has passed
+ * @property {string[]} [others] texts that were replaced as a whole, the latest first
+ */
+
+const MOST_OTHERS = 5;
+
+/** @typedef {ReturnType<typeof storeOf>} Store */
+
+/** A student's homework has a key of its own. @param {string | null} [student] */
 export function storeOf(student) {
   const key = `raft-playground write${student ? ` ${student}` : ""}`;
-  /** The tasks whose last write has failed. They last until the page is closed. */
+  /** @type {Record<string, Stored>} The tasks whose last write has failed. They last until the page is closed. */
   const unsaved = {};
-  const read = () => {
+  /** @returns {Record<string, Stored>} */
+  const readAll = () => {
     try {
-      return { ...JSON.parse(localStorage.getItem(key)) };
+      return { ...JSON.parse(localStorage.getItem(key) ?? "{}") };
     } catch {
       // The browser blocks the storage, or something else has written there.
       return {};
     }
   };
-  const field = (name, field) => {
-    const value = (unsaved[name] ?? read()[name])?.[field];
-    return typeof value === "string" ? value : undefined;
-  };
+  const read = (/** @type {string} */ name) => unsaved[name] ?? readAll()[name] ?? {};
+  const asText = (/** @type {unknown} */ value) => (typeof value === "string" ? value : undefined);
+  const others = (/** @type {string} */ name) => [read(name).others].flat().flatMap((text) => asText(text) ?? []);
+
+  /**
+   * Returns whether it will still be there tomorrow. It reads first, because other tabs write, too.
+   *
+   * @param {string} name
+   * @param {Stored} fields
+   */
+  function save(name, fields) {
+    unsaved[name] = { ...read(name), ...("text" in fields && { savedAt: Date.now(), isFromLink: undefined }), ...fields };
+    try {
+      localStorage.setItem(key, JSON.stringify({ ...readAll(), [name]: unsaved[name] }));
+      return delete unsaved[name];
+    } catch {
+      return false;
+    }
+  }
+
+  /** Keeps a text that is about to be replaced. @param {string} name @param {string | undefined} text */
+  const keep = (name, text) => text && save(name, { others: [...new Set([text, ...others(name)])].slice(0, MOST_OTHERS) });
+
   return {
-    text: (name) => field(name, "text"),
-    solved: (name) => field(name, "solved"),
-    /** Returns whether it will still be there tomorrow. It reads first, because other tabs write, too. */
-    save(name, fields) {
-      const all = read();
-      unsaved[name] = all[name] = { ...all[name], ...unsaved[name], ...fields };
-      try {
-        localStorage.setItem(key, JSON.stringify(all));
-        return delete unsaved[name];
-      } catch {
-        return false;
+    text: (/** @type {string} */ name) => asText(read(name).text),
+    solved: (/** @type {string} */ name) => asText(read(name).solved),
+    isFromLink: (/** @type {string} */ name) => Boolean(read(name).isFromLink),
+    others,
+    save,
+    keep,
+
+    /** The texts of these tasks, for another computer. Empty if there are none. @param {string[]} names */
+    export(names) {
+      const begun = names.flatMap((name) => (asText(read(name).text) ? [[name, read(name).text, read(name).savedAt ?? 0]] : []));
+      return begun.length ? JSON.stringify(begun) : "";
+    },
+
+    /** Of two texts, the newer one counts, and the other one is kept. Throws if they are damaged. @param {string} exported */
+    import(exported) {
+      for (const [name, text, savedAt] of JSON.parse(exported)) {
+        const own = read(String(name));
+        if (typeof text !== "string" || text === own.text) continue;
+        const isNewer = own.text === undefined || (own.savedAt ?? 0) < savedAt;
+        keep(String(name), isNewer ? asText(own.text) : text);
+        if (isNewer) save(String(name), { text, savedAt: Math.min(savedAt, Date.now()), isFromLink: true });
       }
     },
   };

@@ -1,101 +1,147 @@
 // Write Raft: the view that the element shows instead of a playground if it has the setting `write` (docs/write.md). It is
 // JavaScript because it is about JavaScript, and because none of it may add to the page's program.
 //
-// 1. sandbox.js starts a worker in frame.html, with one script (program.js): the glue code of the program, server.js, runner.js,
-//    and then the learner's file. The worker runs the page's own first file with the part `sandbox`, so the simulation and the
+// 1. sandbox.js starts a worker in frame.html, with one script (program.js): the glue code of the program, the folder judge, and
+//    then the learner's file. The worker runs the page's own first file with the part `sandbox`, so the simulation and the
 //    reader for logs are downloaded once for both.
-// 2. server.js makes five guests of that file, and crates/guests runs and judges them. runner.js chooses the runs.
+// 2. judge/server.js makes five guests of that file, and crates/guests runs and judges them. judge/check.js chooses the runs.
 // 3. explain.js words the result. It recognizes a typical mistake (exercises.js) by the call that went wrong.
 // 4. picture.js gives the run's log to an inner playground, which replays it (player/src/opening/guests.rs). A click there adds
 //    an action, and the whole run is simulated again. Runs are deterministic, so the past stays the same.
 import { markSection, shareAddress } from "../site.js";
+import { dividerOf } from "./divider.js";
 import { button, fill, make, paragraph } from "./dom.js";
 import { style } from "./files.js";
 import { codeIn } from "./link.js";
-import { pictureOf } from "./picture.js";
-import { Sandbox, fetched } from "./sandbox.js";
+import { Pane } from "./pane.js";
+import { Picture } from "./picture.js";
+import { fetched, Sandbox } from "./sandbox.js";
 import { storeOf } from "./store.js";
-import { NAMES, WHOLE, passes, taskOf } from "./tasks.js";
-import { workOn } from "./work.js";
-
-// For homework.html and check.html.
-export { NAMES, Sandbox, passes, taskOf };
+import { NAMES, taskOf, WHOLE } from "./tasks.js";
+import { Work } from "./work.js";
+/** @import { PictureOptions } from "./picture.js" */
+/** @import { Surroundings } from "./work.js" */
 
 /** The view's style sheet. */
 export const sheet = async () => new CSSStyleSheet().replace(await (await fetched(style)).text());
 
 /**
+ * @typedef {object} Place
+ * @property {string | null} asked the value of the setting: a task, or nothing for the first one that isn't solved
+ * @property {boolean} ownsAddress whether it is the whole page, with all tasks
+ */
+
+/**
  * Shows the view in `place`.
  *
- * @param {object} how
- * @param {string} how.asked the value of the setting: a task, or nothing for the first one that isn't solved
- * @param {boolean} how.ownsAddress whether it is the whole page, with all tasks
+ * @param {HTMLElement} place
+ * @param {Place & Pick<Surroundings, "student" | "page" | "codeFor" | "tell"> & Pick<PictureOptions, "tag" | "theme" | "programOf">} how
  * @returns the playground with the learner's servers, and a function that cleans up
  */
 export async function mount(place, { asked, ownsAddress, student, theme, page, tag, programOf, codeFor, tell }) {
   const store = storeOf(student);
   const sandbox = new Sandbox(place);
-  const isSolved = (name) => store.solved(name) !== undefined;
+  const isSolved = (/** @type {string} */ name) => store.solved(name) !== undefined;
+  /** @type {Work | undefined} */
+  let work;
+  const picture = new Picture({
+    tag,
+    theme,
+    programOf,
+    play: async (film) => (await work?.play(film)) ?? null,
+    changed: (news) => work?.changed(news),
+  });
+  const pane = new Pane(picture);
+  const root = /** @type {Document | ShadowRoot} */ (place.getRootNode());
+
   const nav = make("nav", { "aria-label": "Exercises" });
   const notice = make("div", { className: "notice", role: "alert" });
-  const left = make("div", { className: "left" });
-  let work = null;
-  const picture = pictureOf({ tag, theme, programOf, play: (film) => work.play(film), changed: (news) => work.changed(news) });
+  const elsewhere = make("a", { href: `${page}?at=test/`, className: "elsewhere" }, "Test your own Raft");
+  const parts = make("div", { className: "work" });
+  const left = make("div", { className: "left" }, ownsAddress && make("header", {}, make("b", {}, "Write Raft"), nav, elsewhere), parts);
+  const stage = make("div", { className: "shown" }, make("p", {}, "Your five servers appear here when your code runs."), picture.element);
+  const divider = dividerOf("Height of the result", "--pane", { isVertical: false, percent: 33 });
+  const right = make("div", { className: "right" }, pane.element, divider, stage);
+  const main = make(
+    "div",
+    { className: "halves" },
+    left,
+    dividerOf("Width of the code", "--left", { isVertical: true, percent: 52 }),
+    right,
+  );
 
+  /** @param {string} here */
   function list(here) {
-    const link = (name) => {
+    const link = (/** @type {string} */ name) => {
       const label = `${name === WHOLE ? "" : `${name}. `}${taskOf(name).title}${isSolved(name) ? ", solved" : ""}`;
-      const onclick = (event) => {
+      const onclick = (/** @type {MouseEvent} */ event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey) return;
         event.preventDefault();
         go(name);
       };
       const properties = { href: `?write=${name}`, title: label, className: isSolved(name) ? "solved" : "", onclick };
-      return make("a", { ...properties, "aria-label": label, "aria-current": name === here ? "page" : undefined }, name === WHOLE ? "★" : name);
+      return make(
+        "a",
+        { ...properties, "aria-label": label, "aria-current": name === here ? "page" : undefined },
+        name === WHOLE ? `★ ${taskOf(name).title}` : name,
+      );
     };
     fill(nav, NAMES.map(link));
+    // On a phone, the list scrolls.
+    const current = /** @type {HTMLElement} */ (nav.children[NAMES.indexOf(here)]);
+    nav.scrollLeft = current.offsetLeft - nav.offsetLeft - (nav.clientWidth - current.offsetWidth) / 2;
   }
 
+  /** @param {string} name @param {string} [linked] */
   function open(name, linked) {
     work?.end();
     const following = NAMES[NAMES.indexOf(name) + 1];
     const next = ownsAddress && following && button(`Next: ${taskOf(following).title}`, () => go(following), { className: "main" });
-    work = workOn(name, { store, sandbox, picture, student, linked, page, next, tell, codeFor, solved: () => list(name) });
+    work = new Work(
+      name,
+      { store, sandbox, picture, pane, root, student, page, tell, codeFor, solved: () => list(name) },
+      { linked, next },
+    );
     list(name);
     if (ownsAddress) document.title = `${taskOf(name).title} · Write Raft · Raft Playground`;
-    fill(left, work.element);
+    fill(parts, work.parts);
     work.begin();
   }
 
+  /** @param {string} name */
   function go(name) {
     history.pushState(null, "", `?write=${name}`);
     fill(notice);
     open(name);
-    work.focus();
+    work?.heading.focus({ preventScroll: true });
     main.scrollTop = 0;
   }
 
-  /** Opens what the setting or the address names. */
+  /** Opens what the setting or the address names. @param {string | null} asked */
   async function arrive(asked) {
-    const complain = (message) => {
+    const complain = (/** @type {string} */ message) => {
       fill(notice, paragraph(message));
       tell("error", { message });
+      return undefined;
     };
     fill(notice);
-    if (asked && !NAMES.includes(asked)) complain(`write=${asked.slice(0, 20)}: choose a number from 1 to ${NAMES.length - 1}, or ${WHOLE}.`);
-    const linked = await (ownsAddress && codeIn(location.hash).catch(() => void complain("The code in this link is damaged or too long. Ask for the link again.")));
-    open(NAMES.includes(asked) ? asked : (NAMES.find((name) => !isSolved(name)) ?? WHOLE), linked === false ? undefined : linked);
+    if (asked && !NAMES.includes(asked))
+      complain(`write=${asked.slice(0, 20)}: choose a number from 1 to ${NAMES.length - 1}, or ${WHOLE}.`);
+    const linked = ownsAddress
+      ? await codeIn(location.hash).catch(() => complain("The code in this link is damaged or too long. Ask for the link again."))
+      : undefined;
+    open(NAMES.find((name) => name === asked) ?? NAMES.find((name) => !isSolved(name)) ?? WHOLE, linked);
   }
 
-  const header = make("header", {}, make("b", {}, "Write Raft"), nav, make("a", { href: `${page}?at=test/`, className: "elsewhere" }, "Test your own Raft"));
-  const right = make("div", { className: "right" }, make("p", {}, "Your five servers appear here when your code runs."), picture.element);
-  const main = make("div", { className: "halves" }, left, right);
-  place.append(make("div", { className: "writing", role: "group", "aria-label": "Write Raft", lang: "en" }, ownsAddress && header, notice, main));
+  place.append(make("div", { className: "writing", role: "group", "aria-label": "Write Raft", lang: "en" }, notice, main));
   const listening = new AbortController();
-  if (ownsAddress) addEventListener("popstate", () => arrive(new URLSearchParams(location.search).get("write")), { signal: listening.signal });
+  const { signal } = listening;
+  // A phone freezes hidden tabs, so they miss what happens in the storage.
+  for (const type of ["storage", "visibilitychange"]) addEventListener(type, () => work?.follow(), { signal });
   if (ownsAddress) {
+    addEventListener("popstate", () => arrive(new URLSearchParams(location.search).get("write")), { signal });
     markSection("write");
-    shareAddress(listening.signal);
+    shareAddress(signal);
   }
   await arrive(asked);
 
@@ -103,7 +149,7 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
     servers: picture.element,
     stop() {
       listening.abort();
-      work.end();
+      work?.end();
       picture.stop();
       sandbox.remove();
     },

@@ -1,164 +1,319 @@
-// The work on one task: its words, its code, the result of the latest run, and the learner's servers.
+// The work on one task: its words, its code, and the runs of that code.
 import { choicesOf } from "./choices.js";
 import { button, fill, make, paragraph } from "./dom.js";
-import { editorOf } from "./editor.js";
-import { explain } from "./explain.js";
-import { linkTo } from "./link.js";
+import { Draft } from "./draft.js";
+import { Editor } from "./editor.js";
+import { ERRORS, explain, unsupportedIn } from "./explain.js";
+import { passes } from "./grading.js";
+import { survived } from "./proud.js";
 import { joined } from "./raft.js";
-import { passedResult, proudResult, solutionOf, wrongResult } from "./results.js";
-import { WHOLE, checkOf, fileOf, taskOf } from "./tasks.js";
+import { followed, passedResult, proudResult, solutionOf, wrongResult } from "./results.js";
+import { checkOf, exerciseOf, fileOf, taskOf } from "./tasks.js";
+/** @import { Part } from "./dom.js" */
+/** @import { Pane } from "./pane.js" */
+/** @import { Picture } from "./picture.js" */
+/** @import { Sandbox } from "./sandbox.js" */
+/** @import { Store } from "./store.js" */
+/** @import { Film, News, Piece, Wrong } from "./types.js" */
 
 /** A change runs after this pause in typing. */
 const PAUSE_MS = 900;
-/** With these, the code didn't get as far as a decision. */
-const ERRORS = ["Syntax", "Thrown", "Endless", "Misuse", "NoResult", "Broken"];
-const UNSAVED = "This browser doesn't keep your code. Copy it before you leave.";
 
 /**
- * @param {string} name the task
- * @param {object} around what view.js has for all tasks. `linked` is code that came with a link: it is never saved, and doesn't
- * run before the visitor has agreed.
+ * What all tasks share.
+ *
+ * @typedef {object} Surroundings
+ * @property {Store} store
+ * @property {Sandbox} sandbox
+ * @property {Picture} picture
+ * @property {Pane} pane
+ * @property {Document | ShadowRoot} root
+ * @property {string | null} student the number, in homework
+ * @property {string | null} page where links lead
+ * @property {(type: string, detail: object) => void} tell sends an event to the host page
+ * @property {(name: string, student: string, text: string) => Promise<string | undefined>} codeFor makes a completion code
+ * @property {() => void} solved
  */
-export function workOn(name, { store, sandbox, picture, student, linked, page, next, tell, codeFor, solved }) {
-  const [task, check] = [taskOf(name), checkOf(name)];
-  let text = linked ?? store.text(name) ?? task.start;
-  // Homework is checked with our solutions around it.
-  const file = () => fileOf(name, text, student || linked !== undefined ? undefined : store.solved);
-  let isAgreed = linked === undefined;
-  let [runs, pause] = [0, 0];
-  /** The file of the latest run. */
-  let ran = null;
 
-  const editor = editorOf(file(), { label: name === WHOLE ? "Your Raft" : "Your part of the code", changed, run: () => isAgreed && run() });
-  const result = make("div", { className: "result", tabIndex: 0, role: "group", "aria-label": "Result" });
-  const progress = make("span", { className: "progress" });
-  const spoken = make("p", { className: "unseen", role: "status" });
-  const runButton = button("Run", () => (isRunning() ? stop() : run()), { className: "run" });
-  const isRunning = () => runButton.textContent === "Stop";
-  const watch = button("Watch from the start", picture.watch, { hidden: true });
-  const reset = button("Start again", () => editor.set(task.start, true), { title: "Put back the code from the beginning. Ctrl+Z undoes this" });
+export class Work {
+  #name;
+  #around;
+  #next;
+  #draft;
+  #editor;
+  /** Code from a link doesn't run before the visitor has agreed. */
+  #isAgreed;
+  /** The learner's parts of earlier exercises. Homework is checked with our solutions around it. */
+  #solved;
+  /** @type {{ text: string, file: Piece[] } | undefined} The latest run. */
+  #ran;
+  #isRunning = false;
+  #pause = 0;
+  #runButton = button("Run", () => (this.#isRunning ? this.#stop() : this.#run()), { className: "run" });
+  #watch = button("Replay", () => this.#around.picture.watch(), { hidden: true, title: "Watch the run in the picture from its start" });
+  #progress = make("span", { className: "progress" });
+  #warning = make("p", { className: "warning", role: "alert" });
+  #spoken = make("p", { className: "unseen", role: "status" });
 
-  function changed(now) {
-    text = now;
-    if (linked === undefined && !store.save(name, { text })) progress.textContent = UNSAVED;
-    clearTimeout(pause);
-    if (isAgreed) pause = setTimeout(run, PAUSE_MS);
+  /**
+   * @param {string} name the task
+   * @param {Surroundings} around
+   * @param {{ linked?: string, next: Part }} how `next` leads to the next task
+   */
+  constructor(name, around, { linked, next }) {
+    const { store, student, page, root } = around;
+    const [task, exercise] = [taskOf(name), exerciseOf(name)];
+    this.#name = name;
+    this.#around = around;
+    this.#next = next;
+    this.#isAgreed = linked === undefined && !store.isFromLink(name);
+    // The editor shows them as they are now.
+    const solved = new Map(Array.from({ length: Number(name) }, (_, at) => [String(at), store.solved(String(at))]));
+    this.#solved = student || linked !== undefined ? undefined : (/** @type {string} */ name) => solved.get(name);
+    const draft = new Draft(name, {
+      store,
+      start: task.start,
+      linked,
+      // Homework has a link of its own.
+      page: student ? null : page,
+      replaced: (text, isOwnWish) => this.#replace(text, isOwnWish),
+      warn: (words) => fill(this.#warning, words),
+    });
+    this.#draft = draft;
+    this.#editor = new Editor(this.#file(), {
+      label: exercise ? "Your part of the code" : "Your Raft",
+      root,
+      changed: (text) => this.#type(text),
+      refused: (length) => draft.refuse(length),
+      run: () => void (this.#isAgreed && this.#run()),
+    });
+    const choose = (/** @type {string} */ text) => {
+      this.#editor.set(text);
+      this.#editor.showOpen();
+      this.#type(text);
+    };
+    const title = make("h2", {}, exercise && make("small", {}, `${name} `), task.title);
+    this.heading = make(
+      "div",
+      { className: exercise ? "task" : "task whole", tabIndex: -1 },
+      title,
+      exercise && wordsOf(exercise, !student),
+    );
+    const keys = make("small", { id: "keys" }, "Ctrl+Enter runs. Esc, then Tab, leaves.");
+    this.parts = [
+      this.heading,
+      this.#editor.element,
+      exercise && choicesOf(exercise, () => draft.text, choose),
+      this.#warning,
+      make("div", { className: "acts bar" }, this.#runButton, keys, this.#progress, this.#watch, draft.element),
+      this.#spoken,
+    ];
   }
 
-  function rest(words = "") {
-    runButton.textContent = "Run";
-    progress.textContent = words;
-    result.classList.remove("old");
+  /** Once it is on the page. */
+  begin() {
+    const { pane } = this.#around;
+    this.#editor.showOpen();
+    pane.reset();
+    if (this.#isAgreed) return void this.#run();
+    this.#runButton.classList.add("main");
+    const { isLinked } = this.#draft;
+    pane.show("", [
+      make("h3", {}, "This code came with a link"),
+      paragraph(
+        `It runs only if you choose Run, in a sandbox without any access to this page or the network.${isLinked ? " Your own code stays as it is." : ""}`,
+      ),
+      isLinked && make("a", { href: `?write=${this.#name}` }, "Go to your own code"),
+    ]);
   }
 
-  function stop() {
-    runs += 1;
-    sandbox.stop();
-    rest("Stopped.");
-    report("stopped", "Stopped");
+  /** Another tab may have changed the code. */
+  follow() {
+    this.#draft.follow();
   }
 
-  function report(result, message, more) {
-    // A new element is announced even if the text is the same.
-    fill(spoken, make("span", {}, [message, more].filter(Boolean).join(". ").replaceAll("`", "")));
-    tell("result", { exercise: name, result, message: message.replaceAll("`", ""), code: text });
+  /** Simulates the run in the picture, after a click. @param {Film} film */
+  async play(film) {
+    const [{ sandbox }, ran] = [this.#around, this.#ran];
+    const job = { film, isStrict: checkOf(this.#name).isStrict };
+    const news = await sandbox.do(job);
+    if (news || !ran || ran !== this.#ran) return news;
+    // After Stop, there is no worker.
+    sandbox.load(ran.file);
+    return sandbox.do(job);
   }
 
-  function showWrong(wrong, before = text === task.start ? (name === WHOLE ? "With the empty file:" : "Without your part:") : "") {
-    const told = explain(wrong, task, ran);
-    result.classList.remove("old");
-    fill(result, wrongResult(told, before));
+  /** Hears of the run after a click. @param {News | null} news */
+  changed(news) {
+    if (news?.wrong && !this.#isRunning) this.#report("wrong", this.#showWrong(news.wrong, "In the run with your clicks:").headline);
+  }
+
+  end() {
+    this.#ran = undefined;
+    clearTimeout(this.#pause);
+    this.#around.sandbox.stop();
+    this.#editor.destroy();
+  }
+
+  #file() {
+    return fileOf(this.#name, this.#draft.text, { solved: this.#solved });
+  }
+
+  /** @param {string} text */
+  #type(text) {
+    fill(this.#warning);
+    // The draft may answer with another text, which the editor can take only after this change.
+    queueMicrotask(() => this.#draft.change(text));
+    clearTimeout(this.#pause);
+    if (this.#isAgreed) this.#pause = setTimeout(() => this.#run(), PAUSE_MS);
+  }
+
+  /** @param {string} text @param {boolean} isOwnWish */
+  #replace(text, isOwnWish) {
+    this.#editor.set(text);
+    fill(this.#warning);
+    if (isOwnWish && this.#isAgreed) return void this.#run();
+    // The other tab runs it.
+    if (!isOwnWish && !this.#isRunning) this.#progress.textContent = "Changed in another tab.";
+  }
+
+  /** @param {boolean} isRunning @param {string} words */
+  #setRunning(isRunning, words) {
+    this.#isRunning = isRunning;
+    this.#runButton.textContent = isRunning ? "Stop" : "Run";
+    this.#runButton.classList.remove("main");
+    this.#progress.textContent = words;
+    this.#around.pane.result.classList.toggle("old", isRunning);
+  }
+
+  #stop() {
+    this.#ran &&= { ...this.#ran };
+    this.#around.sandbox.stop();
+    this.#setRunning(false, "Stopped.");
+    this.#report("stopped", "Stopped");
+  }
+
+  async #run() {
+    const { sandbox, picture, pane, store } = this.#around;
+    const check = checkOf(this.#name);
+    const ran = { text: this.#draft.text, file: this.#file() };
+    this.#ran = ran;
+    clearTimeout(this.#pause);
+    if (!this.#isAgreed && !this.#draft.isLinked) store.save(this.#name, { isFromLink: undefined });
+    this.#isAgreed = true;
+    this.#setRunning(true, "Running …");
+    const hear = (/** @type {News} */ news) => {
+      if (ran !== this.#ran) return;
+      if (news.film) {
+        picture.show(news, 0, true);
+        pane.show(
+          "",
+          paragraph(
+            `So far, so good: your servers elect a leader and commit entries. Now they get ${check.runs.toLocaleString("en")} runs with faults …`,
+          ),
+        );
+      }
+      if (news.wrong) this.#showWrong(news.wrong);
+      if (news.wrong || news.runs)
+        this.#progress.textContent = news.wrong
+          ? "Looking for a shorter run …"
+          : `${Number(news.runs)} of ${check.runs.toLocaleString("en")} runs`;
+    };
+    const unsupported = unsupportedIn(ran.file);
+    if (unsupported) sandbox.stop();
+    else sandbox.load(ran.file);
+    const last = unsupported ? { wrong: unsupported } : await sandbox.do({ check }, hear);
+    if (ran !== this.#ran || !last) return;
+    if (last.film || !last.wrong) this.#watch.hidden = false;
+    if (!last.wrong) return this.#pass(ran.text, last);
+    const { wrong } = last;
+    const told = this.#showWrong(wrong);
+    picture.show(last, wrong.isInLog ? undefined : wrong.at);
+    const isInOtherPart = await this.#passesAlone(wrong, ran);
+    if (ran !== this.#ran) return;
+    if (isInOtherPart)
+      return this.#pass(ran.text, {
+        remarks: [
+          `Your part is right, but not together with your parts of earlier exercises: ${told.headline}. The picture shows that run. Run those exercises again.`,
+        ],
+      });
+    this.#setRunning(false, "");
+    this.#report(ERRORS.includes(wrong.sign) ? "error" : "wrong", told.headline, told.reply || told.detail);
+  }
+
+  /**
+   * Whether a part that fails among the learner's earlier ones passes among ours.
+   *
+   * @param {Wrong} wrong
+   * @param {{ text: string, file: Piece[] }} ran
+   */
+  async #passesAlone({ sign }, { text, file }) {
+    const isOurs = joined(file) === joined(fileOf(this.#name, text));
+    if (isOurs || text === taskOf(this.#name).start || ["Syntax", "Unsupported", "Broken", "Endless"].includes(sign)) return false;
+    const { sandbox } = this.#around;
+    const ran = this.#ran;
+    const doesPass = await passes(sandbox, this.#name, text).catch(() => false);
+    // The picture needs the worker with the whole file.
+    if (ran === this.#ran) sandbox.load(file);
+    return doesPass;
+  }
+
+  /** @param {Wrong} wrong @param {string} [about] the run, if it isn't one of the check */
+  #showWrong(wrong, about) {
+    const [task, { store, pane }] = [taskOf(this.#name), this.#around];
+    const { text, file } = this.#ran ?? { text: this.#draft.text, file: this.#file() };
+    const told = explain(wrong, task, file);
+    const isStart = text === task.start;
+    const hasPassed = text === store.solved(this.#name) && !wrong.isUnavailable;
+    const first = exerciseOf(this.#name) ? "Without your part:" : `${task.task} With the empty file:`;
+    const before = about ?? (isStart ? first : hasPassed ? "This code has passed before, but today's check is stricter:" : "");
+    pane.show(
+      "✕",
+      wrongResult(told, before, (line) => this.#editor.goTo(line)),
+      Number(wrong.call?.server),
+    );
+    const note = ["Syntax", "Unsupported", "Thrown"].includes(wrong.sign) ? told.headline.replace(/^Line \d+: |`/g, "") : undefined;
     // The lines may have moved since.
-    if (joined(file()) === joined(ran)) editor.mark(before ? [] : told.lines);
+    if (text === this.#draft.text) this.#editor.mark(isStart || about ? [] : told.lines, note);
     return told;
   }
 
-  async function run() {
-    const mine = ++runs;
-    clearTimeout(pause);
-    isAgreed = true;
-    runButton.textContent = "Stop";
-    runButton.classList.remove("main");
-    result.classList.add("old");
-    progress.textContent = "Running …";
-    const tried = text;
-    ran = file();
-    sandbox.load(joined(ran));
-    const last = await sandbox.do({ check }, (news) => {
-      if (mine !== runs) return;
-      if (news.film) picture.show(news, 0, true);
-      if (news.wrong) showWrong(news.wrong);
-      if (news.runs) progress.textContent = news.wrong ? "Looking for a shorter run …" : `${Number(news.runs)} of ${check.runs.toLocaleString("en")} runs`;
-    });
-    if (mine !== runs || !last) return;
-    rest();
-    if (last.film || !last.wrong) watch.hidden = false;
-    if (!last.wrong) return pass(tried, last.counts);
-    const told = showWrong(last.wrong);
-    // The playground finds a wrong decision by itself, unless it does no harm.
-    picture.show(last, last.wrong.section && !last.wrong.isHarmless ? undefined : last.wrong.at);
-    report(ERRORS.includes(last.wrong.sign) ? "error" : "wrong", told.headline, told.reply || told.detail);
-  }
-
-  async function pass(tried, counts) {
-    editor.mark([]);
-    if (linked === undefined) {
-      store.save(name, { solved: tried });
+  /** @param {string} text @param {News} news */
+  async #pass(text, { counts, remarks: sent }) {
+    const { store, pane, student, codeFor, tell, solved } = this.#around;
+    const [name, exercise, { runs }] = [this.#name, exerciseOf(this.#name), checkOf(this.#name)];
+    const isMine = !this.#draft.isLinked;
+    const remarks = Array.isArray(sent) ? sent.slice(0, 5).map((remark) => String(remark).slice(0, 500)) : [];
+    this.#setRunning(false, "");
+    this.#editor.mark([]);
+    if (isMine) {
+      store.save(name, { solved: text });
       solved();
     }
-    const lines = tried.split("\n").filter((line) => !/^\s*(\/\/|$)/.test(line)).length;
-    const isMine = linked === undefined;
-    const proud = { runs: check.runs, counts, lines, link: page && (() => linkTo(page, name, tried)), codeFor: isMine && !student && ((number) => codeFor(name, number, tried)) };
-    fill(result, name === WHOLE ? proudResult(proud) : passedResult(task, check.runs, isMine && next));
-    report("passed", result.querySelector("h3").textContent.slice(2));
-    if (student) tell("complete", { code: await codeFor(name, student, tried), right: 0, questions: 0, task: "solved" });
+    const proud = {
+      runs,
+      counts,
+      remarks,
+      text,
+      codeFor: isMine && !student && ((/** @type {string} */ number) => codeFor(name, number, text)),
+    };
+    pane.show("✓", exercise ? passedResult(exercise, runs, remarks, isMine && this.#next) : proudResult(proud));
+    this.#report("passed", exercise ? followed(runs) : survived(runs), remarks.join(" "));
+    if (student) tell("complete", { code: await codeFor(name, student, text), right: 0, questions: 0, task: "solved" });
   }
 
-  const help = task.hint && make("details", {}, make("summary", {}, "Hint"), paragraph(task.hint), !student && solutionOf(task, "Show our solution"));
-  const element = make("div", { className: "work" },
-    make("div", { className: "task", tabIndex: -1 },
-      make("h2", {}, name !== WHOLE && make("small", {}, `${name} `), task.title),
-      paragraph(task.why, "reason"),
-      paragraph(task.task),
-      task.figure && make("blockquote", {}, make("cite", {}, `Figure 2, ${task.source}`), " ", task.figure),
-      help),
-    editor.element,
-    task.solution && choicesOf(task, () => text, (text) => {
-      editor.set(text);
-      editor.showOpen();
-    }),
-    make("div", { className: "acts bar" }, runButton, make("small", { id: "keys" }, "Ctrl+Enter runs it. Tab leaves the code."), progress, watch, reset),
-    result,
-    spoken);
-
-  return {
-    element,
-    /** Once it is on the page. */
-    begin() {
-      editor.showOpen();
-      if (isAgreed) return void run();
-      runButton.classList.add("main");
-      fill(result, make("h3", {}, "This code came with a link"), paragraph("It runs only if you choose Run, in a sandbox without any access to this page or the network. Your own code stays as it is."),
-        make("a", { href: `?write=${name}` }, "Go to your own code"));
-    },
-    focus: () => element.querySelector(".task").focus({ preventScroll: true }),
-    /** The run in the picture, after a click. */
-    async play(film) {
-      const job = { film, isStrict: check.isStrict };
-      // After Stop, there is no worker.
-      const mine = runs;
-      const news = await sandbox.do(job);
-      if (news || mine !== runs || !ran) return news ?? null;
-      sandbox.load(joined(ran));
-      return sandbox.do(job);
-    },
-    changed(news) {
-      if (news?.wrong && !isRunning()) report("wrong", showWrong(news.wrong, "In the run with your clicks:").headline);
-    },
-    end() {
-      runs += 1;
-      clearTimeout(pause);
-      sandbox.stop();
-    },
-  };
+  /** @param {string} result @param {string} message @param {string} [more] */
+  #report(result, message, more) {
+    // A new element is announced even if the text is the same.
+    fill(this.#spoken, make("span", {}, [message, more].filter(Boolean).join(". ").replaceAll("`", "")));
+    this.#around.tell("result", { exercise: this.#name, result, message: message.replaceAll("`", ""), code: this.#ran?.text });
+  }
 }
+
+/** @param {import("./types.js").Exercise} exercise @param {boolean} hasSolution */
+const wordsOf = (exercise, hasSolution) => [
+  paragraph(exercise.why, "reason"),
+  paragraph(exercise.task),
+  make("blockquote", {}, make("cite", {}, `Figure 2, ${exercise.source}`), " ", exercise.figure),
+  make("details", {}, make("summary", {}, "Hint"), paragraph(exercise.hint), hasSolution && solutionOf(exercise, "Show our solution")),
+];

@@ -31,7 +31,7 @@ struct Bench<'a> {
 
 /// Builds and measures everything and prints the results. A brief run uses the builds of the tests, and only shows that
 /// the benchmark works.
-pub fn bench(tools: &Toolbox, is_brief: bool) -> Result<()> {
+pub fn bench(tools: &mut Toolbox, is_brief: bool) -> Result<()> {
     setup::ensure_target(tools)?;
     node::ensure_node(tools)?;
     let target = run::target_directory();

@@ -19,7 +19,6 @@ use crate::Result;
 use crate::lab;
 use crate::lessons;
 use crate::needs;
-use crate::node;
 use crate::pages;
 use crate::run;
 use crate::setup::{self, Toolbox, WASM};
@@ -112,7 +111,6 @@ pub fn build_command(tools: &Toolbox) -> Command {
 
 fn build_for(tools: &mut Toolbox, url: Option<&str>) -> Result<()> {
     needs::install_missing(tools, &needs::TO_BUILD)?;
-    node::ensure_packages(tools)?;
     let build = ["build", "--release", "--offline=true", "--skip-version-check", "--dist", FOLDER];
     run::pass_through(tools.command("trunk").env(PACKED, "1").args(build).args(SPLIT))?;
     if let Some(url) = url {

@@ -85,7 +85,7 @@ Serve, test, measure and release Raft Playground
 --brief only shows that a command works.
 
 Missing tools are installed first: the wasm target with rustup; trunk, wasm-bindgen and the tools for tests in
-~/.cache/raft-playground, from conda-forge if you have conda; Chromium and Node.js from Debian's packages.
+~/.cache/raft-playground, from conda-forge if you have conda; Chromium, and without conda Node.js, from Debian's packages.
 ";
 
 fn main() -> ExitCode {
@@ -126,8 +126,8 @@ fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
         ["walk", options @ ..] => {
             exit_code(walk::walk(&mut Toolbox::new(), &walk::Options::parse(options, caller)?))
         }
-        ["bench"] => exit_code(bench::bench(&Toolbox::new(), false)),
-        ["bench", "--brief"] => exit_code(bench::bench(&Toolbox::new(), true)),
+        ["bench"] => exit_code(bench::bench(&mut Toolbox::new(), false)),
+        ["bench", "--brief"] => exit_code(bench::bench(&mut Toolbox::new(), true)),
         ["after-build"] => exit_code(after_build()),
         ["announce", port, parent] => exit_code(serve::announce(port, parent)),
         ["help" | "--help" | "-h"] => {
@@ -164,6 +164,7 @@ fn after_build() -> Result<()> {
     let folder =
         env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from).ok_or("only trunk runs `after-build`.")?;
     serve::allow_reload(&folder)?;
+    run::pass_through(Toolbox::new().command("node").arg("xtask/write.mjs").arg(&folder))?;
     pages::add_headers(&folder)?;
     if env::var_os(dist::PACKED).is_some() { Ok(()) } else { pages::add_places(&folder) }
 }

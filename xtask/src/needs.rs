@@ -37,14 +37,15 @@ pub enum Need {
     Chromium,
     /// Firefox and WebKit, with their drivers.
     OtherBrowsers,
-    /// The npm packages for the page tests and the lints.
+    /// The npm packages: the editor of *Write Raft*, and tools for the build, the page tests and the lints.
     NodePackages,
     /// Checks the crates that we depend on.
     CargoDeny,
 }
 
 /// The tools to build the page.
-pub const TO_BUILD: [Need; 4] = [Need::Target, Need::Crates, Need::WasmBindgen, Need::Trunk];
+pub const TO_BUILD: [Need; 5] =
+    [Need::Target, Need::Crates, Need::NodePackages, Need::WasmBindgen, Need::Trunk];
 
 /// Installs what is missing. That can take minutes, so it first prints an estimate, and then its progress.
 pub fn install_missing(tools: &mut Toolbox, needs: &[Need]) -> Result<()> {

@@ -3,6 +3,7 @@
 use std::fs;
 
 use crate::Result;
+use crate::conda;
 use crate::debian;
 use crate::run;
 use crate::setup::{self, Toolbox};
@@ -13,11 +14,12 @@ const LOCK: &str = "tests/page/package-lock.json";
 /// checkout.
 const STAMP: &str = "tests/page/node_modules/.installed-lock.json";
 const MIN_MAJOR_VERSION: u32 = 18;
+const CONDA_VERSION: u32 = 22;
 
 /// Makes sure that a recent Node.js is installed.
-pub fn ensure_node(tools: &Toolbox) -> Result<()> {
+pub fn ensure_node(tools: &mut Toolbox) -> Result<()> {
     if run::on_path("node").is_none() {
-        debian::install(tools, &["nodejs", "npm"], "Node.js")?;
+        install_node(tools)?;
     }
     let version = run::output_of(tools.command("node").arg("--version")).unwrap_or_default();
     match major(&version) {
@@ -29,13 +31,26 @@ pub fn ensure_node(tools: &Toolbox) -> Result<()> {
     }
 }
 
-/// Installs the packages that the release build, the page tests and the lints need.
-pub fn ensure_packages(tools: &Toolbox) -> Result<()> {
+/// From conda-forge, which needs no root, or else from Debian.
+fn install_node(tools: &mut Toolbox) -> Result<()> {
+    let folder = setup::cache()?.join("tools").join(format!("node-{CONDA_VERSION}"));
+    if !folder.join("bin/node").exists() {
+        let Some(mut install) = conda::install(tools, &format!("nodejs={CONDA_VERSION}"), &folder) else {
+            return debian::install(tools, &["nodejs", "npm"], "Node.js");
+        };
+        run::logged(&mut install, "downloading Node.js", &setup::log("node")?)?;
+    }
+    tools.prepend_to_path(folder.join("bin"));
+    Ok(())
+}
+
+/// Installs the packages that the build, the page tests and the lints need.
+pub fn ensure_packages(tools: &mut Toolbox) -> Result<()> {
     ensure_node(tools)?;
     if has_packages()? {
         return Ok(());
     }
-    if run::on_path("npm").is_none() {
+    if run::output_of(tools.command("npm").arg("--version")).is_none() {
         debian::install(tools, &["npm"], "npm")?;
     }
     let mut npm = tools.command("npm");

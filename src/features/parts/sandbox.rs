@@ -1,5 +1,5 @@
 //! What runs in the sandbox of *Write Raft*: it puts servers that are functions in JavaScript in the simulated world, and
-//! judges them. `www/write/server.js` has those servers, and `www/write/runner.js` decides what to run.
+//! judges them. `www/write/judge` has those servers, and decides what to run.
 
 use guests::{Attempt, Programs, Wrong};
 use raft::{ServerId, Time};
@@ -8,6 +8,7 @@ use serde_json::json;
 use swarm::{Plan, TrialFailure};
 use wasm_bindgen::JsValue;
 
+use crate::features::prelude::Player;
 use crate::features::shared::part::entry;
 use crate::platform::learner::LearnersServers;
 
@@ -23,16 +24,22 @@ type Play = fn(&LearnersServers, u32, &str, f64) -> Result<Box<dyn Judged>, Stri
 
 /// A run that is over.
 pub(crate) trait Judged {
-    fn verdict(&self, is_strict: bool) -> String;
-    fn is_stuck(&self) -> bool;
+    fn verdict(&self) -> String;
     fn shortened(self: Box<Self>, servers: &LearnersServers, calls: f64) -> Box<dyn Judged>;
     fn acts(&self) -> String;
-    fn end(&self) -> f64;
     fn log(&self) -> String;
 }
 
 entry! {
     pub(crate) fn runs() -> &'static SimulationCode, in sandbox { &SimulationCode { attempt, play } }
+}
+
+/// The type of [`Player::show_guests`].
+pub(crate) type ShowGuests = fn(&mut Player, &str, Option<Time>, bool) -> Result<(), String>;
+
+entry! {
+    /// Shows a run of those servers. It is in this part, which the page downloads for the sandbox anyway.
+    pub(crate) fn show_guests() -> ShowGuests, in sandbox { Player::show_guests }
 }
 
 struct JsServers<'a>(&'a LearnersServers);
@@ -69,6 +76,9 @@ impl Programs for JsServers<'_> {
 }
 
 fn attempt(servers: &LearnersServers, seed: u32, faults: &str, seconds: u32) -> Box<dyn Judged> {
+    if faults == "adversary" {
+        return Box::new(guests::attack(seed.into(), SERVERS, &mut JsServers(servers)));
+    }
     let plan =
         guests::plan(seed.into(), SERVERS, seconds.into(), |name| faults.split(' ').any(|one| one == name));
     Box::new(guests::attempt(&plan, &mut JsServers(servers)))
@@ -87,26 +97,27 @@ fn play(servers: &LearnersServers, seed: u32, acts: &str, end_us: f64) -> Result
 }
 
 impl Judged for Attempt {
-    fn verdict(&self, is_strict: bool) -> String {
-        let Attempt { wrong, harmless, log, .. } = self;
-        let first = wrong.as_ref().or(harmless.first().filter(|_| is_strict));
+    fn verdict(&self) -> String {
+        let Attempt { wrong, harmless, log, outcome, .. } = self;
         let to_json = |Wrong { at, line, headline, detail, rule, section, decision }: &Wrong| {
             json!({
                 "sign": decision.map_or(*rule, |(_, mistake)| mistake.code()),
                 "server": decision.map(|(server, _)| server.number()),
                 "event": line.and_then(|line| log.lines().nth(line as usize - 1)),
-                "isHarmless": wrong.is_none(),
                 "at": at.as_micros(),
                 "headline": headline,
                 "detail": detail,
                 "section": section,
             })
         };
-        json!(first.map(to_json)).to_string()
-    }
-
-    fn is_stuck(&self) -> bool {
-        matches!(self.outcome.failure, Some(TrialFailure::Stuck { .. }))
+        let verdict = json!({
+            "wrong": wrong.as_ref().map(to_json),
+            "harmless": harmless.iter().map(to_json).collect::<Vec<_>>(),
+            "isStuck": matches!(outcome.failure, Some(TrialFailure::Stuck { .. })),
+            "healed": outcome.healed.map(Time::as_micros),
+            "end": outcome.end.as_micros(),
+        });
+        verdict.to_string()
     }
 
     fn shortened(self: Box<Self>, servers: &LearnersServers, calls: f64) -> Box<dyn Judged> {
@@ -119,10 +130,6 @@ impl Judged for Attempt {
         actions
             .map(|timed| format!("{} {}\n", timed.at.as_micros(), Instruction::from(&timed.action)))
             .collect()
-    }
-
-    fn end(&self) -> f64 {
-        self.outcome.end.as_micros() as f64
     }
 
     fn log(&self) -> String {

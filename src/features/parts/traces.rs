@@ -3,7 +3,6 @@
 mod verdict;
 
 use crate::features::prelude::*;
-use crate::features::shared::part::entry;
 
 /// The verdict on a log. It has no state: the player has the log.
 #[derive(Default)]
@@ -27,12 +26,4 @@ impl CommandHandler<State> for Command {
         let Command::ShowRun(index) = self;
         player.choose_run(index);
     }
-}
-
-/// The type of [`Player::show_guests`].
-pub(crate) type ShowGuests = fn(&mut Player, &str, Option<Time>, bool) -> Result<(), String>;
-
-entry! {
-    /// Shows the run of a learner's servers in *Write Raft*.
-    pub(crate) fn show_guests() -> ShowGuests, in traces { Player::show_guests }
 }

@@ -1,0 +1,185 @@
+// Chooses the runs in which the learner's servers are tried, and plays single runs for the picture.
+import { momentsOf, wrongIn } from "./report.js";
+import { remarkOnWaste, symptom } from "./symptoms.js";
+/** @import { Run, Simulation, Verdict } from "./types.js" */
+/** @import { Check, Film, News, Wrong } from "../types.js" */
+/** @import { Cluster } from "./cluster.js" */
+
+const SECOND = 1_000_000;
+/** The search for a shorter run ends after this many calls, in about half a second. A time would give each computer another run. */
+const SHORTEN_CALLS = 12_000;
+/** How long a run goes on after what it shows. */
+const AFTERWARDS = 5 * SECOND;
+/** It shares no factor with the number of attacks, so each gets its turn. */
+const RUNS_PER_ATTACK = 3;
+
+/**
+ * A request every 400 ms.
+ *
+ * @param {number} from in milliseconds
+ * @param {number} until
+ */
+const requests = (from, until) =>
+  Array.from({ length: (until - from) / 400 + 1 }, (_, at) => `${(from + 400 * at) * 1_000} request C${1 + (at % 3)} set x ${at + 1}`);
+
+/** Runs in which a cluster must get something done by their `end`. */
+const SCENES = [
+  { about: "There are no faults in this run.", isCalm: true, acts: requests(1_000, 2_200), end: 3 * SECOND },
+  { about: "In this run, there is only one request.", isCalm: true, acts: requests(1_400, 1_400), end: 2.2 * SECOND },
+  // Two candidates in one term are rare otherwise.
+  {
+    about: "In this run, messages are slow at first.",
+    acts: ["0 latency 60ms", `${0.6 * SECOND} latency 5ms`, ...requests(1_600, 2_000)],
+    end: 2.6 * SECOND,
+  },
+  {
+    about: "In this run, no server can reach another in the first second.",
+    acts: ["0 partition S1 | S2 | S3 | S4", `${SECOND} heal`, ...requests(2_000, 2_400)],
+    end: 3 * SECOND,
+  },
+  { about: "In this run, S4 and S5 are down.", acts: ["0 crash S4", "0 crash S5", ...requests(1_000, 2_200)], end: 3 * SECOND },
+  {
+    about: "In this run, S5 misses some entries and an election, and then the network is healed.",
+    acts: [
+      "0 partition S5",
+      ...requests(1_000, 1_800),
+      `${2 * SECOND} partition S1 | S2 | S3 | S4`,
+      `${2.7 * SECOND} heal`,
+      ...requests(3_600, 4_400),
+    ],
+    end: 5.4 * SECOND,
+  },
+];
+
+/**
+ * Does something with a run, and frees its memory.
+ *
+ * @template T
+ * @param {Run} run
+ * @param {(verdict: Verdict, run: Run) => T} use
+ */
+function using(run, use) {
+  try {
+    return use(JSON.parse(run.verdict()), run);
+  } finally {
+    run.free();
+  }
+}
+
+export class Judge {
+  /** @param {Simulation} simulation @param {Cluster} cluster */
+  constructor(simulation, cluster) {
+    this.simulation = simulation;
+    this.cluster = cluster;
+  }
+
+  /**
+   * A run for the picture.
+   *
+   * @param {Film} film
+   * @param {boolean} isStrict
+   * @returns {News}
+   */
+  film({ seed, acts, end }, isStrict) {
+    const { cluster } = this;
+    cluster.isFilming = true;
+    const run = this.simulation.play(cluster, seed, acts.join("\n"), end);
+    cluster.isFilming = false;
+    return using(run, (verdict) => {
+      const log = run.log();
+      const moments = momentsOf(cluster, log);
+      const wrong = wrongIn(verdict, cluster, isStrict);
+      if (wrong?.stack !== undefined) wrong.at = moments.at(-1)?.at;
+      return { film: { seed, acts, end }, log, moments, wrong, isOver: Boolean(cluster.failure) };
+    });
+  }
+
+  /**
+   * Yields news after each run, so that other jobs can come in between. The last one `isDone`.
+   *
+   * @param {Check} check
+   * @returns {Generator<News>}
+   */
+  *check(check) {
+    const { cluster } = this;
+    const { faults, runs, seconds, isStrict, isBrief, isEarlier = false } = check;
+    cluster.isEarlier = isEarlier;
+    for (const scene of SCENES) {
+      const wrong = this.#inScene(scene, isStrict);
+      if (wrong) return yield* this.#fail(wrong, check, () => ({ seed: 1, acts: scene.acts, end: scene.end + AFTERWARDS }));
+      yield { runs: 0 };
+    }
+    if (!isBrief) yield { ...this.film({ seed: 1, acts: SCENES[0].acts, end: 2 * AFTERWARDS }, isStrict), wrong: undefined };
+    const counts = { elections: 0, starts: 0, commits: 0 };
+    for (let seed = 1; seed <= runs; seed += 1) {
+      const isAttack = seed % RUNS_PER_ATTACK === 0 && !isEarlier;
+      const attempt = () => this.simulation.attempt(cluster, seed, isAttack ? "adversary" : faults, seconds);
+      const wrong = using(attempt(), (verdict) => {
+        const wrong = wrongIn(verdict, cluster, isStrict);
+        return wrong && { about: isAttack ? "In this run, an adversary has chosen the faults." : undefined, ...wrong };
+      });
+      if (wrong) return yield* this.#fail(wrong, check, () => this.#shortFilm(seed, attempt(), wrong));
+      counts.elections += cluster.calls.filter(({ name }) => name === "onElectionTimeout").length;
+      counts.starts += cluster.calls.filter(({ name }) => name === "start").length - 5;
+      counts.commits += Math.max(...cluster.servers.flatMap((server) => server?.applied ?? []));
+      yield { runs: seed };
+    }
+    yield { runs, counts, remarks: [...cluster.remarks.values()], isDone: true };
+  }
+
+  /**
+   * Tells the verdict at once, and then again with a picture.
+   *
+   * @param {Wrong} wrong
+   * @param {Check} check
+   * @param {() => Film} film
+   * @returns {Generator<News>}
+   */
+  *#fail(wrong, { isBrief, isStrict }, film) {
+    // A picture couldn't show that many messages.
+    if (isBrief || wrong.sign === "Storm") return yield { wrong, isDone: true };
+    yield { wrong };
+    const shown = film();
+    const played = this.film(shown, isStrict);
+    // A symptom is seen only at the end of its run.
+    const isDecision = wrong.at !== undefined && played.wrong;
+    yield { ...played, wrong: isDecision ? { ...wrong, ...played.wrong } : { at: shown.end - AFTERWARDS, ...wrong }, isDone: true };
+  }
+
+  /**
+   * Elections take a random time, so a cluster that isn't done at the end of a scene gets more.
+   *
+   * @param {(typeof SCENES)[number]} scene
+   * @param {boolean} isStrict
+   */
+  #inScene({ about, acts, end, isCalm }, isStrict) {
+    const { cluster } = this;
+    /** @type {(acts: string[], end: number, isCalm?: boolean) => Wrong | undefined} */
+    const look = (acts, end, isCalm) =>
+      using(this.simulation.play(cluster, 1, acts.join("\n"), end), (verdict) => {
+        const wrong = wrongIn(verdict, cluster, isStrict);
+        const left = wrong ? undefined : symptom(cluster, isCalm);
+        return left ? { ...left, about } : wrong;
+      });
+    const wrong = look(acts, end, isCalm);
+    if (isCalm && !wrong) remarkOnWaste(cluster);
+    if (!wrong || wrong.at !== undefined || (isCalm && ["Restless", "NoHeartbeat", "NoCommit"].includes(wrong.sign))) return wrong;
+    const later = end / 1_000 + 400;
+    return look([...acts, ...requests(later, later + 2_000)], end + 4 * SECOND) && wrong;
+  }
+
+  /** @param {number} seed @param {Run} run @param {Wrong} wrong @returns {Film} */
+  #shortFilm(seed, run, wrong) {
+    return using(run.shortened(this.cluster, SHORTEN_CALLS), ({ healed, end }, short) => {
+      const acts = short.acts().split("\n").filter(Boolean);
+      if (wrong.at === undefined) {
+        // After the repair, clients ask as in the check.
+        const from = Math.ceil((healed ?? end) / 1_000) + 1_000;
+        return { seed, acts: [...acts, ...requests(from, from + 2_000)], end: (from + 3_000) * 1_000 + AFTERWARDS };
+      }
+      // A run goes on after a mistake that does no harm.
+      const until = wrong.isInLog || wrong.stack !== undefined ? end : wrong.at;
+      return { seed, acts: acts.filter((act) => parseInt(act, 10) <= until), end: until + AFTERWARDS };
+    });
+  }
+}

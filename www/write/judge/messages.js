@@ -1,0 +1,140 @@
+// The messages between the learner's servers. They may have any other fields, and other names than those of Figure 2.
+import { Fault } from "./fault.js";
+import { copy, isIndex, quoted } from "./values.js";
+/** @import { Anything, Message } from "./types.js" */
+/** @import { Args, Reply, Seen } from "../types.js" */
+/** @import { Server } from "./server.js" */
+
+/**
+ * The RPCs of Figure 2: the numbers in the request, the yes or no in the reply, and the function that gets the reply.
+ *
+ * @type {Map<string, { numbers: string[], answer: "voteGranted" | "success", onReply: string }>}
+ */
+const RPCS = new Map([
+  ["RequestVote", { numbers: ["term", "candidateId", "lastLogIndex", "lastLogTerm"], answer: "voteGranted", onReply: "onVote" }],
+  [
+    "AppendEntries",
+    { numbers: ["term", "leaderId", "prevLogIndex", "prevLogTerm", "leaderCommit"], answer: "success", onReply: "onAppended" },
+  ],
+]);
+const PRE_VOTE = /pre[_-]?(vote|elect)|^(is_?)?(pre|trial|probe|dry_?run)$/i;
+
+/**
+ * The request that a server passes to `send`.
+ *
+ * @param {Server} server
+ * @param {Anything} to
+ * @param {Anything} name
+ * @param {Anything} given
+ * @returns {Message}
+ */
+export function requestOf(server, to, name, given) {
+  const { me, peers, code } = server;
+  if (!peers.includes(to)) {
+    const why = peers.includes(Number(to)) ? " `for … in` and `Object.keys` give texts: use `for (const peer of peers)`." : "";
+    throw new Fault(`\`send\` needs one of \`peers\` first, but got ${quoted(to)}.${why}`);
+  }
+  if (!RPCS.has(name) && typeof code[name] !== "function") {
+    throw new Fault(
+      `\`send\` needs "RequestVote", "AppendEntries" or the name of another of your functions second, but got ${quoted(name)}.`,
+    );
+  }
+  const args = copy(given);
+  const numbers = RPCS.get(name)?.numbers ?? [];
+  for (const field of numbers) {
+    if (!isIndex(args?.[field]))
+      throw new Fault(`${name} needs \`${field}\`, a whole number from 0 on, but it is ${quoted(args?.[field])}.`);
+  }
+  const [, sender] = numbers;
+  if (sender && args[sender] !== me) throw new Fault(`\`${sender}\` must be \`me\`, which is ${me}, but it is ${args[sender]}.`);
+  if (name === "AppendEntries") checkEntries(server, args);
+  const marks = name === "RequestVote" ? Object.entries(args).filter(([field, value]) => value && !numbers.includes(field)) : [];
+  const isMarked = marks.flat().some((word) => typeof word === "string" && PRE_VOTE.test(word));
+  return { from: me, to, name, args, isPreVote: isMarked || PRE_VOTE.test(name) };
+}
+
+/**
+ * The judge would see only what follows from wrong entries, on another server.
+ *
+ * @param {Server} server
+ * @param {Anything} args
+ */
+function checkEntries({ code: { log }, cluster }, { entries, prevLogIndex }) {
+  if (!Array.isArray(entries)) throw new Fault(`AppendEntries needs \`entries\`, a list, but it is ${quoted(entries)}.`);
+  /** @param {number} first */
+  const isAt = (first) =>
+    entries.every(
+      (entry, at) =>
+        entry && entry.term === log[first + at]?.term && cluster.commandIn(entry.command) === cluster.commandIn(log[first + at].command),
+    );
+  if (isAt(prevLogIndex + 1)) return;
+  const first = [...log.keys()].findIndex(isAt);
+  const [what, sign] =
+    first < 0
+      ? ["are not those in its log", "Misuse"]
+      : [`begin with \`log[${first}]\``, first <= prevLogIndex ? "EarlyEntries" : "LateEntries"];
+  throw new Fault(`\`prevLogIndex\` is ${prevLogIndex}, but the entries in the message ${what}.`, { sign });
+}
+
+/**
+ * The judge takes a request for true, so it would blame the server that believes it. This is checked after the call, because the
+ * code may send first and change its variables afterwards.
+ *
+ * @param {Message} request
+ * @param {Seen} sender
+ */
+export function checkTruth({ name, args, isPreVote }, { state, currentTerm, commitIndex, log }) {
+  if (!RPCS.has(name)) return;
+  const termAt = (/** @type {number} */ index) => (index === 0 ? 0 : log[index - 1]);
+  if (name === "AppendEntries" && log.length < args.prevLogIndex) {
+    throw new Fault(`AppendEntries is sent with \`prevLogIndex: ${args.prevLogIndex}\`, but this server's log ends at ${log.length}.`);
+  }
+  const truth =
+    name === "RequestVote"
+      ? { term: isPreVote ? args.term : currentTerm, lastLogIndex: log.length, lastLogTerm: termAt(log.length) }
+      : { term: currentTerm, prevLogTerm: termAt(args.prevLogIndex), leaderCommit: Math.min(args.leaderCommit, commitIndex) };
+  for (const [field, value] of Object.entries(truth)) {
+    if (args[field] === value) continue;
+    const isAhead = name === "RequestVote" && field === "term" && args.term === currentTerm + 1 && state !== "leader";
+    const detail = isAhead ? "A candidate raises its term before it asks. If this is a pre-vote, add `preVote: true`." : undefined;
+    throw new Fault(`${name} is sent with \`${field}: ${args[field]}\`, but this server's is ${value}.`, { detail });
+  }
+}
+
+/**
+ * The function that gets the reply to a request with this name.
+ *
+ * @param {string} name
+ * @param {Record<string, Anything>} code
+ */
+export const replyHandlerOf = (name, code) => RPCS.get(name)?.onReply ?? (code[`on${name}Reply`] ? `on${name}Reply` : `on${name}`);
+
+/**
+ * What a request has of Figure 2. Undefined if it isn't one of its RPCs.
+ *
+ * @param {Message} message
+ * @returns {Args | undefined}
+ */
+export function argsOf({ name, args, isPreVote }) {
+  const numbers = RPCS.get(isPreVote ? "RequestVote" : name)?.numbers;
+  if (!numbers?.every((field) => isIndex(args?.[field]))) return undefined;
+  /** @type {Anything} */
+  const known = {};
+  for (const field of numbers) known[field] = args[field];
+  if (name === "AppendEntries") known.entries = args.entries.map((/** @type {Anything} */ entry) => entry.term);
+  return known;
+}
+
+/**
+ * What a reply has of Figure 2. Its yes or no counts as it would in an `if`.
+ *
+ * @param {Message} request
+ * @param {Anything} reply
+ * @returns {Reply | undefined}
+ */
+export function replyOf({ name, isPreVote }, reply) {
+  const answer = RPCS.get(isPreVote ? "RequestVote" : name)?.answer;
+  if (answer && isIndex(reply?.term) && answer in reply) return { term: reply.term, [answer]: Boolean(reply[answer]) };
+  if (!RPCS.has(name)) return undefined;
+  throw new Fault(`\`${name}\` must return \`{ term, ${answer} }\`, but it returned ${quoted(reply)}.`, { sign: "NoResult" });
+}

@@ -1,0 +1,296 @@
+// Everything around the learner's code that makes it a server: its timers, its disk, the key-value store, and the log that the
+// judge reads (docs/trace.md).
+import { consoleOf } from "./console.js";
+import { Fault } from "./fault.js";
+import { argsOf, checkTruth, replyHandlerOf, replyOf, requestOf } from "./messages.js";
+import { checkRules, LONGEST_TIMEOUT_US, SHORTEST_TIMEOUT_US } from "./rules.js";
+import { copy, isSame, quoted, refill } from "./values.js";
+import { look, Watcher } from "./variables.js";
+/** @import { Anything, Command, FinishedCall, Message, RecordedCall } from "./types.js" */
+/** @import { Call, Seen } from "../types.js" */
+/** @import { Cluster } from "./cluster.js" */
+
+const HEARTBEAT_US = 100_000;
+/** No correct server comes near this. */
+const MOST_SENT = 200;
+/** Maelstrom's codes. */
+const [NOT_LEADER, NO_SUCH_KEY, OTHER_VALUE] = [11, 20, 22];
+
+export class Server {
+  /** @type {Server | undefined} The one whose turn it is. */
+  static current;
+
+  /** @type {Seen | undefined} Its variables after the last call. */
+  seen;
+  /** @type {Anything[]} A copy of its log at that time. */
+  entries = [];
+  /** @type {RecordedCall | undefined} The latest call that must have restarted the election timer. */
+  postponing;
+  applied = 0;
+  /** @type {Map<number, number | undefined>} */
+  #values = new Map();
+  /** @type {Record<string, Anything>} Copies of the variables in `onDisk`. */
+  #disk = {};
+  #electionAt = 0;
+  #heartbeatAt = 0;
+  #callNumber = 0;
+
+  /**
+   * @param {Cluster} cluster
+   * @param {number} me
+   * @param {number} now
+   * @param {number} seed
+   * @param {Record<string, Anything> | null} disk
+   */
+  constructor(cluster, me, now, seed, disk) {
+    this.cluster = cluster;
+    this.me = me;
+    this.now = now;
+    this.random = seed;
+    this.peers = [1, 2, 3, 4, 5].filter((number) => number !== me);
+    this.call = this.#begin("start", {});
+    this.watcher = new Watcher(cluster);
+    const send = (/** @type {Anything[]} */ ...[to, name, args]) => {
+      if (!this.code) throw new Fault("`send` works only in your functions, not while the file starts.");
+      if (MOST_SENT < this.call.sent.length) throw new Fault(`One call sends more than ${MOST_SENT} messages.`);
+      this.call.sent.push(requestOf(this, to, name, args));
+    };
+    const restartElectionTimer = () => {
+      this.call.restartsTimer = true;
+      this.#restartTimer();
+    };
+    const console = consoleOf(
+      (line) => cluster.isFilming && this.call.printed.push(line()),
+      () => this.now,
+    );
+    /** @type {Record<string, Anything>} */
+    this.code = cluster.create(me, [...this.peers], send, restartElectionTimer, console);
+    this.onDisk = this.#namesOnDisk();
+    for (const [name, value] of Object.entries(disk ?? {})) {
+      try {
+        this.code[name] = copy(value);
+      } catch {
+        refill(this.code[name], copy(value));
+      }
+    }
+    this.#restartTimer();
+  }
+
+  /** @returns {string[]} */
+  #namesOnDisk() {
+    if (!this.code) throw new Fault("`return` belongs in a function.");
+    const names = this.code.onDisk instanceof Set ? [...this.code.onDisk] : this.code.onDisk;
+    const detail = 'It lists the variables that survive a crash by their names in quotes, such as `["commitIndex"]`.';
+    if (!Array.isArray(names)) throw new Fault(`\`onDisk\` must be a list, but it is ${quoted(names)}.`, { detail });
+    const at = names.findIndex((name) => typeof name !== "string" || !Object.hasOwn(this.code, name));
+    if (0 <= at) throw new Fault(`\`onDisk\` has ${quoted(names[at])}, which names no variable at the top level of the file.`, { detail });
+    return [...names];
+  }
+
+  /** The generator mulberry32. */
+  roll() {
+    this.random = (this.random + 0x6d2b79f5) | 0;
+    let mixed = Math.imul(this.random ^ (this.random >>> 15), 1 | this.random);
+    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
+    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
+  }
+
+  #restartTimer() {
+    this.#electionAt = this.now + Math.floor(SHORTEST_TIMEOUT_US + this.roll() * (LONGEST_TIMEOUT_US - SHORTEST_TIMEOUT_US));
+  }
+
+  get #isLeader() {
+    return this.seen?.state === "leader";
+  }
+
+  // ── What happens to it ──
+
+  /**
+   * One event, and everything that the server does in response.
+   *
+   * @param {{ now: number, message?: { src?: string, body: Anything } }} event
+   * @param {string[]} lines
+   */
+  turn({ now, message }, lines) {
+    this.now = now;
+    if (!this.seen) this.#finish(lines);
+    if (message?.src) this.#serve({ client: Number(message.src.slice(1)), ...message.body }, lines);
+    else if (message) this.#receive(this.cluster.kept[message.body.is], lines);
+    if (this.#isLeader && this.#heartbeatAt <= now) {
+      this.#heartbeatAt = now + HEARTBEAT_US;
+      this.#run("onHeartbeat", {});
+      this.#finish(lines);
+    } else if (!this.#isLeader && this.#electionAt <= now) {
+      this.#restartTimer();
+      this.#run("onElectionTimeout", {});
+      this.#finish(lines);
+    }
+    lines.push(`{"wait":${this.#isLeader ? this.#heartbeatAt : this.#electionAt}}`);
+  }
+
+  /** @param {Message} message @param {string[]} lines */
+  #receive(message, lines) {
+    const { from, name } = message;
+    const args = argsOf(message);
+    if ("reply" in message) {
+      const about = { message, peer: from, args, reply: replyOf(message, message.reply) };
+      this.#run(replyHandlerOf(name, this.code), about, from, copy(message.args), copy(message.reply));
+      return this.#finish(lines);
+    }
+    const returned = copy(this.#run(name, { message, args }, copy(message.args)));
+    this.call.returned = returned;
+    this.call.result = replyOf(message, returned);
+    // A pre-vote binds no server, so any answer is safe. The judge would hold a yes to the rules for a vote.
+    const isUnlogged = message.isPreVote && this.call.result?.voteGranted && !couldVote(this.call);
+    this.call.message = { ...message, isUnlogged };
+    this.#finish(lines, returned === undefined ? undefined : { ...this.call.message, from: this.me, to: from, reply: returned });
+  }
+
+  /** @param {Omit<Command, "id">} request @param {string[]} lines */
+  #serve(request, lines) {
+    if (!this.#isLeader) return void lines.push(answer(request, { type: "error", code: NOT_LEADER }));
+    const [command, length] = [this.cluster.addCommand(request), this.entries.length];
+    this.#run("onCommand", {}, { ...command });
+    this.#finish(lines);
+    const added = this.entries.slice(length);
+    if (added.length && !added.some((entry) => this.cluster.commandIn(entry.command))) {
+      const detail =
+        "Its field `command` must be what `onCommand` gets, or a copy: `{ term: currentTerm, command }`. Other fields may stand beside it.";
+      throw new Fault(`The new entry has no command to apply: it is ${quoted(added[0])}.`, { detail });
+    }
+  }
+
+  /** @param {string} name @param {Partial<RecordedCall>} about */
+  #begin(name, about) {
+    Server.current = this;
+    /** @type {RecordedCall} */
+    const call = {
+      name,
+      server: this.me,
+      now: this.now,
+      before: this.seen,
+      sent: [],
+      restartsTimer: false,
+      printed: [],
+      changes: [],
+      ...about,
+    };
+    this.#callNumber = this.cluster.record(call);
+    return call;
+  }
+
+  /** @param {string} name @param {Partial<RecordedCall>} about @param {unknown[]} values */
+  #run(name, about, ...values) {
+    this.call = this.#begin(name, about);
+    const handler = this.code[name];
+    if (typeof handler !== "function") throw new Fault(`There is no function \`${name}\`.`);
+    return handler(...values);
+  }
+
+  // ── After each call ──
+
+  /**
+   * Saves what has changed, and only then logs the event, sends the messages and applies what is committed.
+   *
+   * @param {string[]} lines
+   * @param {Message} [reply]
+   */
+  #finish(lines, reply) {
+    const { cluster, seen: before } = this;
+    if (cluster.isFilming) this.call.changes = this.watcher.changes(this.code);
+    const { seen, entries } = look(this);
+    const call = Object.assign(this.call, { after: seen });
+    const commands =
+      entries === this.entries ? "" : `"commands":[${entries.slice(1).map(({ command }) => cluster.commandIn(command)?.id ?? 0)}],`;
+    this.seen = seen;
+    this.entries = entries;
+    if (this.#isLeader !== (before?.state === "leader")) {
+      if (this.#isLeader) this.#heartbeatAt = this.now + HEARTBEAT_US;
+      else this.#restartTimer();
+    }
+    if (this.#save() && before) lines.push(`{"disk":"${cluster.keep(this.#disk)}"}`);
+    const { state, currentTerm, votedFor, commitIndex, log } = seen;
+    const variables = `"state":"${state}","currentTerm":${currentTerm},"votedFor":${votedFor},"log":[${log}],"commitIndex":${commitIndex}`;
+    lines.push(`{"server":${this.me},"call":${this.#callNumber},${eventOf(call)}${commands}${variables}}`);
+    for (const request of call.sent) checkTruth(request, seen);
+    checkLog(call);
+    if (!cluster.isEarlier) checkRules(this, call);
+    for (const message of reply ? [...call.sent, reply] : call.sent)
+      lines.push(`{"dest":"n${message.to}","body":{"is":${cluster.keep(message)}}}`);
+    for (; this.applied < commitIndex; this.applied += 1) this.#apply(cluster.commandIn(entries[this.applied + 1].command), lines);
+  }
+
+  /** Returns whether a variable in `onDisk` has changed. */
+  #save() {
+    const old = this.#disk;
+    for (const name of this.onDisk) {
+      if (name === "log" ? old.log === this.entries : name in old && isSame(old[name], this.code[name])) continue;
+      this.#disk = { ...this.#disk, [name]: name === "log" ? this.entries : copy(this.code[name]) };
+    }
+    return this.#disk !== old;
+  }
+
+  /** @param {Command | undefined} command @param {string[]} lines */
+  #apply(command, lines) {
+    if (!command) return;
+    const { type, key, value, from, to } = command;
+    const before = this.#values.get(key);
+    /** @type {object} */
+    let body = { type: `${type}_ok` };
+    if (type === "write") this.#values.set(key, value);
+    else if (before === undefined) body = { type: "error", code: NO_SUCH_KEY };
+    else if (type === "read") body = { ...body, value: before };
+    else if (before === from) this.#values.set(key, to);
+    else body = { type: "error", code: OTHER_VALUE };
+    if (this.#isLeader) lines.push(answer(command, body));
+  }
+}
+
+/** @param {Omit<Command, "id">} request @param {object} body */
+const answer = ({ client, msg_id }, body) => JSON.stringify({ dest: `c${client}`, body: { ...body, in_reply_to: msg_id } });
+
+/**
+ * The fields of the log that say what a call has handled.
+ *
+ * @param {FinishedCall} call
+ */
+function eventOf(call) {
+  const { name, message, peer, args, reply = call.result } = call;
+  if (name === "start") return '"event":"start",';
+  if (!message || message.isUnlogged || !args || !reply) return "";
+  const { isPreVote } = message;
+  const event = args.entries ? "AppendEntries" : "RequestVote";
+  const fields = `"event":"${event}","args":${JSON.stringify(isPreVote ? { ...args, preVote: true } : args)},"reply":${JSON.stringify(reply)},`;
+  return peer ? `"from":${peer},${fields}` : fields;
+}
+
+/** @param {Call} call */
+function couldVote({ args, before }) {
+  if (!args || !before) return false;
+  const lastTerm = before.log.at(-1) ?? 0;
+  return (
+    before.currentTerm < args.term &&
+    (lastTerm < args.lastLogTerm || (lastTerm === args.lastLogTerm && before.log.length <= args.lastLogIndex))
+  );
+}
+
+/**
+ * The judge would take entries that are missing for a snapshot.
+ *
+ * @param {FinishedCall} call
+ */
+function checkLog({ server, args, result, before, after: { log, commitIndex } }) {
+  if (result?.success && args && log.length < args.prevLogIndex) {
+    throw new Fault(`S${server} accepts entries that follow entry ${args.prevLogIndex}, but its log ends at ${log.length}`, {
+      sign: "Gap",
+    });
+  }
+  if (commitIndex <= log.length) return;
+  if (before && commitIndex <= before.commitIndex)
+    throw new Fault(`S${server} deletes entry ${commitIndex}, which is committed`, {
+      sign: "DeletedEntries",
+      detail: "A server deletes only entries that conflict with the leader's. A message may have fewer entries than it has.",
+      section: "§5.3",
+    });
+  throw new Fault(`\`commitIndex\` is ${commitIndex}, but the log ends at ${log.length}.`);
+}

@@ -1,0 +1,92 @@
+// What the files of the judge share, and the exports of src/sandbox.rs.
+import type { Call, Fact, Seen } from "../types.js";
+import type { Cluster } from "./cluster.js";
+
+/** A value from the learner's code. */
+// biome-ignore lint/suspicious/noExplicitAny: it can be anything, and the judge checks it where it matters.
+export type Anything = any;
+
+/** Runs the learner's file. The result has a getter and a setter for each name at its top level (program.js). */
+export type Create = (
+  me: number,
+  peers: number[],
+  send: (peer: Anything, name: Anything, args: Anything) => void,
+  restartElectionTimer: () => void,
+  console: object,
+) => Record<string, Anything>;
+
+/** A request, or a reply with its request. No server has a reference into it. */
+export interface Message {
+  from: number;
+  to: number;
+  name: string;
+  args: Anything;
+  reply?: Anything;
+  /** Whether it only asks if the sender would win (thesis 9.6). */
+  isPreVote: boolean;
+  /** Whether the log leaves out both the request and its reply. */
+  isUnlogged?: boolean;
+}
+
+/** A call with all that the judge knows about it. */
+export interface RecordedCall extends Call {
+  /** By the server's clock. */
+  now: number;
+  message?: Message;
+  returned?: Anything;
+  sent: Message[];
+  restartsTimer: boolean;
+  /** Only in a film. */
+  printed: string[];
+  changes: Fact[];
+}
+
+export type FinishedCall = RecordedCall & { after: Seen };
+
+/** A request of a client, as in Maelstrom. */
+export interface Command {
+  id: number;
+  client: number;
+  msg_id: number;
+  type: string;
+  key: number;
+  value?: number;
+  from?: number;
+  to?: number;
+}
+
+/** A wrong decision or a broken guarantee in the log of a run. */
+export interface Finding {
+  sign: string;
+  server: number | null;
+  /** The line that shows it. */
+  event: string | null;
+  at: number;
+  headline: string;
+  detail: string;
+  section: string;
+}
+
+export interface Verdict {
+  wrong: Finding | null;
+  /** Mistakes with the same effect as a lost message. */
+  harmless: Finding[];
+  /** Whether no client got an answer after everything was repaired. */
+  isStuck: boolean;
+  healed: number | null;
+  end: number;
+}
+
+export interface Run {
+  verdict(): string;
+  acts(): string;
+  log(): string;
+  /** Frees this run. */
+  shortened(cluster: Cluster, calls: number): Run;
+  free(): void;
+}
+
+export interface Simulation {
+  attempt(cluster: Cluster, seed: number, faults: string, seconds: number): Run;
+  play(cluster: Cluster, seed: number, acts: string, end: number): Run;
+}

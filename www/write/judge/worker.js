@@ -1,0 +1,57 @@
+// The script of the sandbox's worker: it does the jobs that sandbox.js sends. xtask/write.mjs bundles it as judge.js.
+import { Judge } from "./check.js";
+import { Cluster } from "./cluster.js";
+import { Server } from "./server.js";
+/** @import { Create, Simulation } from "./types.js" */
+/** @import { Job, News } from "../types.js" */
+
+/** A long run shows after this many calls that it isn't stuck. */
+const CALLS_PER_SIGN = 2_000;
+
+/** Lets other jobs in. */
+const pause = () =>
+  new Promise((resolve) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => resolve(port1.close());
+    port2.postMessage(null);
+  });
+
+/**
+ * @param {{ initSync: (modules: object) => void, open_simulation: () => Promise<Simulation> }} program what wasm-bindgen exports
+ * @param {Create} create the learner's file, which never sees the port
+ */
+export function start({ initSync, open_simulation }, create) {
+  // The same seed gives the same run, whatever the code uses.
+  Math.random = () => Server.current?.roll() ?? 0;
+  Date.now = performance.now = () => Math.floor((Server.current?.now ?? 0) / 1_000);
+  const begin = (/** @type {MessageEvent} */ event) => {
+    event.stopImmediatePropagation();
+    const [module, ...parts] = event.data;
+    initSync({ module, parts });
+    serve(event.ports[0], open_simulation(), new Cluster(create));
+  };
+  addEventListener("message", begin, { once: true });
+}
+
+/** @param {MessagePort} port @param {Promise<Simulation>} simulation @param {Cluster} cluster */
+function serve(port, simulation, cluster) {
+  port.onmessage = async (/** @type {MessageEvent<Job & { id: number }>} */ { data: job }) => {
+    const tell = (/** @type {News} */ news) => port.postMessage(JSON.stringify({ id: job.id, ...news }));
+    const listen = () => {
+      // After a silence, the page wants to know which function doesn't return.
+      cluster.beforeCall = (name) => (job.isLoud ? tell({ calling: name }) : cluster.work % CALLS_PER_SIGN || tell({}));
+    };
+    try {
+      const judge = new Judge(await simulation, cluster);
+      listen();
+      if ("film" in job) return tell({ ...judge.film(job.film, job.isStrict), isDone: true });
+      for (const news of judge.check(job.check)) {
+        tell(news);
+        await pause();
+        listen();
+      }
+    } catch (error) {
+      tell({ wrong: { sign: "Broken", headline: String(error instanceof Error ? error.message : error) }, isDone: true });
+    }
+  };
+}

@@ -1,0 +1,11 @@
+/*! CodeMirror and Lezer: copyright Marijn Haverbeke and others, MIT license (https://codemirror.net). */
+// What we use of them. xtask/write.mjs replaces this file with a bundle, so that the other modules run in a browser as they are.
+export { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
+export { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory } from "@codemirror/commands";
+export { javascriptLanguage } from "@codemirror/lang-javascript";
+export { bracketMatching, indentNodeProp, indentOnInput, syntaxHighlighting, syntaxTree } from "@codemirror/language";
+export { search, searchKeymap } from "@codemirror/search";
+export { EditorState, StateEffect, StateField } from "@codemirror/state";
+export { Decoration, EditorView, keymap, lineNumbers, tooltips } from "@codemirror/view";
+export { highlightCode, tagHighlighter, tags } from "@lezer/highlight";
+export { parser } from "@lezer/javascript";

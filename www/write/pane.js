@@ -1,0 +1,84 @@
+// The tabs beside the code: the result, the console, and the variables.
+import { Debugger } from "./debugger.js";
+import { button, fill, make } from "./dom.js";
+/** @import { Content } from "./dom.js" */
+/** @import { Picture } from "./picture.js" */
+
+const [RESULT, CONSOLE, VARIABLES] = [0, 1, 2];
+
+export class Pane {
+  result = make("div", { className: "result", tabIndex: 0, role: "group", "aria-label": "Result" });
+  #debugger;
+  #notes = [make("small"), make("small"), undefined];
+  #tabs = ["Result", "Console", "Variables"].map((name, at) =>
+    button([name, this.#notes[at]], () => this.#open(at), { role: "tab", id: `tab-${at}`, "aria-controls": `panel-${at}` }),
+  );
+  #panels;
+  #at = RESULT;
+
+  /** @param {Picture} picture */
+  constructor(picture) {
+    this.#debugger = new Debugger(picture);
+    this.#panels = [this.result, this.#debugger.console, this.#debugger.variables].map((content, at) =>
+      make("div", { role: "tabpanel", id: `panel-${at}`, "aria-labelledby": `tab-${at}` }, content),
+    );
+    const onkeydown = (/** @type {KeyboardEvent} */ { key }) => {
+      const by = { ArrowLeft: this.#tabs.length - 1, ArrowRight: 1 }[key];
+      if (!by) return;
+      this.#open((this.#at + by) % this.#tabs.length);
+      this.#tabs[this.#at].focus();
+    };
+    this.element = make(
+      "div",
+      { className: "pane" },
+      make("div", { role: "tablist", "aria-label": "The latest run", onkeydown }, this.#tabs),
+      this.#panels,
+    );
+    this.#open(RESULT);
+    picture.onMove = () => this.#debugger.draw();
+    picture.onOpen = (moments) => {
+      const lines = this.#debugger.open(moments);
+      this.#note(CONSOLE, lines ? lines.toLocaleString("en") : "");
+    };
+    picture.onServer = (server, isClicked) => {
+      if (isClicked) this.#open(VARIABLES);
+      this.#debugger.choose(server);
+    };
+  }
+
+  /**
+   * Shows a result. The console stays open, because whoever prints is waiting for that.
+   *
+   * @param {string} sign
+   * @param {Content} content
+   * @param {number} [server] the one that it is about
+   */
+  show(sign, content, server) {
+    fill(this.result, content).classList.remove("old");
+    this.result.scrollTop = 0;
+    this.#note(RESULT, sign);
+    if (this.#at !== CONSOLE) this.#open(RESULT);
+    if (server) this.#debugger.choose(server);
+  }
+
+  /** Another task begins. */
+  reset() {
+    this.#open(RESULT);
+    this.show("", []);
+  }
+
+  /** @param {number} at @param {string} note */
+  #note(at, note) {
+    Object.assign(this.#notes[at] ?? {}, { textContent: note && ` ${note}` });
+  }
+
+  /** @param {number} open */
+  #open(open) {
+    this.#at = open;
+    for (const [at, tab] of this.#tabs.entries()) {
+      Object.assign(tab, { ariaSelected: String(at === open), tabIndex: at === open ? 0 : -1 });
+      this.#panels[at].hidden = at !== open;
+    }
+    this.#debugger.draw();
+  }
+}

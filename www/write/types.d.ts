@@ -1,0 +1,189 @@
+// What the view and the judge in the sandbox tell each other, and what a task is made of.
+
+/** A run that can be repeated: its seed, its actions as in `2300000 crash S1`, and its end. Times are in microseconds. */
+export interface Film {
+  seed: number;
+  acts: string[];
+  end: number;
+}
+
+/** How a task is checked. */
+export interface Check {
+  /** The names of the random faults. */
+  faults: string;
+  runs: number;
+  seconds: number;
+  /** Whether a late reply's term must be looked at, too. Many correct programs drop such a reply first. */
+  isStrict: boolean;
+  /** Only the verdict is wanted, without a picture. */
+  isBrief?: boolean;
+  /** The check from before the adversary and judge/rules.js. Students have completion codes from it. */
+  isEarlier?: boolean;
+}
+
+export type Job = ({ check: Check } | { film: Film; isStrict: boolean }) & { isLoud?: boolean };
+
+/** A server's variables of Figure 2. `log` has the terms of the entries from 1 on. */
+export interface Seen {
+  me: number;
+  state: string;
+  currentTerm: number;
+  votedFor: number | null;
+  commitIndex: number;
+  log: number[];
+  nextIndex?: Record<string, number>;
+  matchIndex?: Record<string, number>;
+}
+
+/** The fields of Figure 2 in both requests. Each has only its own. */
+export interface Args {
+  term: number;
+  candidateId: number;
+  lastLogIndex: number;
+  lastLogTerm: number;
+  leaderId: number;
+  prevLogIndex: number;
+  prevLogTerm: number;
+  leaderCommit: number;
+  /** Their terms. */
+  entries: number[];
+}
+
+export interface Reply {
+  term: number;
+  voteGranted?: boolean;
+  success?: boolean;
+}
+
+/** A label, and a value as it would be written in the code. */
+export type Fact = [string, string];
+
+/** A call of one of the learner's functions. */
+export interface Call {
+  name: string;
+  server: number;
+  peer?: number;
+  args?: Args;
+  reply?: Reply;
+  result?: Reply;
+  before?: Seen;
+  /** Missing if the call didn't return. */
+  after?: Seen;
+}
+
+/** A call as the view gets it. */
+export interface DescribedCall extends Call {
+  /** What it got and returned, with the learner's own fields. */
+  facts: Fact[];
+  printed: string[];
+  /** Only from a film: each variable with its value before the call, and after it. */
+  variables: [string, string, string][];
+  /** The replies that its server has got since its last election began, other than pre-votes. */
+  heard: Required<Pick<Call, "name" | "peer" | "args" | "reply">>[];
+}
+
+/** What went wrong in a run, or kept it from beginning. */
+export interface Wrong {
+  /** A stable name, such as `KeptTerm`. */
+  sign: string;
+  headline: string;
+  detail?: string;
+  /** Of the paper. */
+  section?: string;
+  /** What is special about the run. */
+  about?: string;
+  at?: number;
+  call?: DescribedCall;
+  /** The variable whose value is wrong. */
+  variable?: string;
+  /** Whether the picture stops there by itself. */
+  isInLog?: boolean;
+  /** If a cluster gets nothing done: the functions that have a part in that, and the one that the run shows to be the cause. */
+  suspects?: string[];
+  cause?: string;
+  /** How many servers run. */
+  running?: number;
+  /** Of an exception. The view turns it into `lines` of the learner's file, innermost first. */
+  stack?: string;
+  lines?: number[];
+  /** Whether the sandbox couldn't start. */
+  isUnavailable?: boolean;
+}
+
+/** A call in the run that the picture shows. */
+export interface Moment {
+  at: number;
+  server: number;
+  name: string;
+  facts: Fact[];
+  /** The variables that have another value after it. */
+  changes: Fact[];
+  printed: string[];
+}
+
+export interface Counts {
+  elections: number;
+  starts: number;
+  commits: number;
+}
+
+/** What the judge says during a job. The learner's code shares its worker, so this may be anything. */
+export interface News {
+  id?: number;
+  isDone?: boolean;
+  /** How many runs are over. */
+  runs?: number;
+  /** The function that is being called, if the job `isLoud`. */
+  calling?: string;
+  wrong?: Wrong;
+  counts?: Counts;
+  /** About what is allowed, but wasteful or risky. */
+  remarks?: string[];
+  film?: Film;
+  /** The film as a trace. */
+  log?: string;
+  moments?: Moment[];
+  /** Whether the learner's code has ended the film. */
+  isOver?: boolean;
+}
+
+/** A typical mistake. */
+export interface Mistake {
+  /** The signs that a run with it shows. */
+  sign: RegExp;
+  /** Tells mistakes with the same sign apart. If it throws because the run has no such call, it doesn't fit. */
+  when?: (call: Required<DescribedCall>, wrong: Wrong) => boolean;
+  reply: string;
+}
+
+export interface Task {
+  title: string;
+  task: string;
+  /** What stands in the editor at first. */
+  start: string;
+  mistakes: Mistake[];
+}
+
+export interface Exercise extends Task {
+  why: string;
+  /** The rule in the paper's words, and where it stands. */
+  figure: string;
+  source: string;
+  hint: string;
+  faults: string;
+  solution: string;
+  /** `change` makes the mistake in the solution. The tests try it, and a phone offers its line as a wrong choice. */
+  mistakes: (Mistake & { change: [string, string] })[];
+  /** Changes to the solutions of other exercises, where ours would hide a mistake in this one. */
+  around?: Record<number, [string, string]>;
+}
+
+/** A piece of the file that the servers run. */
+export interface Piece {
+  text: string;
+  exercise?: number;
+  /** Whether it is in the editor. */
+  isOpen?: boolean;
+  /** Whether the learner has written it, in this exercise or an earlier one. */
+  isOwn?: boolean;
+}
