@@ -57,7 +57,9 @@ const JOURNEYS = {
     await resultHas(browser, "which Raft forbids");
     await browser.until(find, ".servers.there");
     const type = (code) => browser.run((value) => {
-      Object.assign(document.querySelector("raft-playground").shadowRoot.querySelector("textarea"), { value }).dispatchEvent(new Event("input"));
+      // The editor takes over what changes in its element.
+      const lines = value.split("\n").map((line) => Object.assign(document.createElement("div"), { textContent: line }));
+      document.querySelector("raft-playground").shadowRoot.querySelector(".cm-content").replaceChildren(...lines);
     }, code);
     const line = RAFT.split("\n").findIndex((line) => line.startsWith("function isUpToDate(")) + 2;
     for (const [code, words] of [

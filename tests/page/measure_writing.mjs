@@ -3,7 +3,7 @@
 //     node tests/page/measure_writing.mjs
 import { EXERCISES } from "../../www/write/exercises.js";
 import { start } from "./visit.mjs";
-import { RAFT, learner, plain, result, write } from "./writing.mjs";
+import { RAFT, editor, learner, plain, result, write } from "./writing.mjs";
 
 /** In the page: when the next Ctrl+Enter is pressed, when the words follow, and when the picture does. */
 function takeTimes() {
@@ -40,7 +40,7 @@ for (const [name, times, goal] of [["words", words, 300], ["picture", pictures, 
 for (const [task, code, runs] of [["12", EXERCISES[11].solution, 60], ["all", RAFT, 1_000]]) {
   const { page, close } = await learner(browser, `${site.url}?write=${task}`);
   await result(page);
-  await page.locator("textarea").evaluate((area) => area.addEventListener("keydown", ({ timeStamp }) => (window.pressed = timeStamp)));
+  await editor(page).evaluate((area) => area.addEventListener("keydown", ({ timeStamp }) => (window.pressed = timeStamp), true));
   const seconds = ((await write(page, code)).at - (await page.evaluate(() => window.pressed))) / 1_000;
   console.log(`write=${task}: ${runs} runs in ${seconds.toFixed(1)} s, ${Math.round(runs / seconds)} a second`);
   await close();

@@ -195,11 +195,13 @@ test("a lesson opens although its file was changed on the way, or the parts have
 
 test("in Write Raft, the learner can try again if the picture of the servers fails", async () => {
   const { page, close } = await newPage(browser, { realTime: true });
-  await page.route(fileOf("traces"), (route) => route.abort());
+  // The sandbox asks first.
+  let asked = 0;
+  await page.route(fileOf("sandbox"), (route) => (asked++ ? route.abort() : route.continue()));
   await page.goto(`${site.url}?write=1`);
   const again = page.getByRole("button", { name: "Try again" });
   await again.waitFor();
-  await page.unroute(fileOf("traces"));
+  await page.unroute(fileOf("sandbox"));
   await again.click();
   await page.locator(".servers [data-wrong]").waitFor();
   await close();

@@ -12,9 +12,24 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { launchServer } from "./serve.mjs";
 
 /** `cargo xtask test` runs these in a debug build. `cargo xtask test release` runs all others in the page as it ships. */
-const DEBUG = ["logs", "time", "why", "partition", "verbs", "message", "crash", "question", "tasks"];
+const DEBUG = ["logs", "time", "why", "partition", "verbs", "message", "crash", "question", "tasks", "write_sample"];
 /** These take longest, so they start first, in this order, and no processor is idle at the end. Each runs alone. */
-const LONG = ["commands", "layout", "write", "npm", "recipes", "axe", "course", "write_exercises", "share", "phone", "scorm", "walk"];
+const LONG = [
+  "commands",
+  "layout",
+  "write",
+  "write_mutants",
+  "npm",
+  "recipes",
+  "axe",
+  "course",
+  "write_exercises",
+  "write_judge",
+  "share",
+  "phone",
+  "scorm",
+  "walk",
+];
 const FILES_TOGETHER = 3;
 /** Far longer than any files take, even on a busy machine: one that waits in vain must not stop the others. */
 const TIMEOUT_MS = 1_800_000;

@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import { EXERCISES } from "../../www/write/exercises.js";
 import { DIST, serveDist } from "./serve.mjs";
 import { axeFindings, control, holds, saved, start, state } from "./visit.mjs";
-import { RAFT, learner, result, write } from "./writing.mjs";
+import { RAFT, editor, learner, result, textIn, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -30,22 +30,23 @@ test("it is one click from the start page, loads nothing before, and opens at wh
   await close();
 });
 
-test("by keyboard, a pause runs the code and Tab leaves it, and the code stays for the next exercise and the next day", async () => {
+test("by keyboard, a pause runs the code and Esc, then Tab, leaves it, and the code stays for the next exercise and the next day", async () => {
   const { page, errors, close } = await open("?write=7");
   await result(page);
-  const area = page.locator("textarea");
+  const area = editor(page);
   while (!(await area.evaluate((area) => area.matches(":focus")))) await page.keyboard.press("Tab");
   await page.keyboard.press("Control+a");
   const mine = "return prevLogIndex <= lastIndex() && log[prevLogIndex].term === prevLogTerm;";
   await page.keyboard.type(mine);
   await result(page, ({ result }) => result === "passed");
   assert.match(await page.locator(".work > [role=status]").textContent(), /^Your servers followed Raft/);
-  for (const _ of ["Run", "Watch", "Start again", "the result", "Next"]) await page.keyboard.press("Tab");
+  await page.keyboard.press("Escape");
+  for (const _ of ["the fold", "Run", "Replay", "Copy link", "Start again", "the divider", "the tabs", "the result", "Next"]) await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await page.waitForURL(/write=8/);
   assert.equal(await page.locator(".own").textContent(), mine);
   await page.goto(`${site.url}?write=7`);
-  assert.equal(await area.inputValue(), mine);
+  assert.equal(await textIn(page), mine);
   assert.deepEqual(errors, []);
   await close();
 });
@@ -55,9 +56,9 @@ test("an error in JavaScript names the learner's line, and so does an endless lo
   const first = RAFT.split("\n").findIndex((line) => line.startsWith("function vote(")) + 2;
   assert.match((await write(page, "\nreturn votedfor;")).message, new RegExp(`^Line ${first + 1}: .*votedfor`));
   assert.match((await write(page, "return 1 +* 2;")).message, new RegExp(`^Line ${first}: SyntaxError`));
-  assert.match((await write(page, "if (term) {\nreturn true;")).words, /more \{ than \}/);
+  assert.match((await write(page, "if (term) {\nreturn true;")).words, /A \} is missing/);
   assert.match((await write(page, "while (true) {}")).words, new RegExp(`never comes to its end[^]*loop in line ${first}`));
-  await page.locator("textarea").press("Control+Enter");
+  await editor(page).press("Control+Enter");
   await page.getByRole("button", { name: "Stop" }).click();
   assert.equal((await result(page)).result, "stopped");
   assert.equal((await write(page, "return false;")).result, "wrong", "it still works");
@@ -164,12 +165,14 @@ test("an exercise can be homework, and check.html runs the code again", async ()
   await write(page, solution(7));
   await page.locator("#next").click();
   const code = await page.locator("#code").inputValue();
-  const unsolved = await page.evaluate(async () => (await (await import("./files.js")).load()).written_code("7", "4712", "return true;"));
+  const codeFor = (...what) => page.evaluate(async (what) => (await (await import("./files.js")).load()).written_code("7", ...what), what);
+  const [unsolved, earlier] = [await codeFor("4712", "return true;"), await codeFor("4713", solution(7).replace("===", ">="))];
   await page.goto(`${site.url}check.html`);
-  await page.locator("#codes").fill(`4711,${code}\n4712,${unsolved}`);
+  await page.locator("#codes").fill(`4711,${code}\n4712,${unsolved}\n4713,${earlier}`);
   await page.getByRole("button", { name: "Check", exact: true }).click();
   await page.locator("#results").waitFor();
-  assert.deepEqual(await page.locator("#points td:nth-child(2)").allTextContents(), ["1", "0"]);
+  assert.deepEqual(await page.locator("#points td:nth-child(2)").allTextContents(), ["1", "0", "1"]);
+  assert.match(await page.locator("#points tr").last().innerText(), /had passed when the code was made, but today's stricter check refuses it/);
   assert.deepEqual(errors, []);
   await close();
 });
@@ -190,7 +193,7 @@ test("all of Raft begins with an empty file, and ends with a picture, a link and
   const other = await context.newPage();
   await other.goto(link);
   await other.getByText("This code came with a link").waitFor();
-  assert.equal(await other.locator("textarea").inputValue(), RAFT);
+  assert.equal(await textIn(other), RAFT);
   assert.deepEqual(errors, []);
   await close();
 });

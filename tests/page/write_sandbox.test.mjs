@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import { after, test } from "node:test";
 import { linkTo } from "../../www/write/link.js";
 import { start } from "./visit.mjs";
-import { learner, result, write } from "./writing.mjs";
+import { editor, learner, result, textIn, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -18,6 +18,7 @@ test("it reaches no server", async () => {
   await result(page);
   // It answers once every attempt has ended.
   await write(page, `
+    const { Promise } = globalThis;
     const ended = (source) => new Promise((resolve, reject) => Object.assign(source, { onopen: resolve, onerror: reject }));
     const ways = [
       () => fetch("http://${address}", { mode: "no-cors" }),
@@ -28,7 +29,7 @@ test("it reaches no server", async () => {
       () => ended(new Worker("http://${address}")),
       () => { const request = new XMLHttpRequest(); request.open("GET", "http://${address}", false); request.send(); },
     ];
-    globalThis.tried ??= Promise.allSettled(ways.map(async (way) => way()));`);
+    globalThis.tried ??= Promise.allSettled(ways.map((way) => Promise.resolve().then(way)));`);
   const worker = await workerWith(page, "tried");
   const ends = await worker.evaluate(async () => (await globalThis.tried).map(({ status }) => status));
   assert.deepEqual(ends, Array(7).fill("rejected"));
@@ -83,14 +84,14 @@ test("code from a link runs only after Run, and never replaces the visitor's own
   await page.goto("about:blank");
   await page.goto(await linkTo(site.url, "1", 'throw new Error("It has run");'));
   await page.getByText("This code came with a link").waitFor();
-  await page.locator("textarea").press("Control+Enter");
+  await editor(page).press("Control+Enter");
   assert.equal(await page.locator("iframe").count(), 0);
   await page.getByRole("button", { name: "Run", exact: true }).click();
   assert.match((await result(page)).message, /It has run/);
   await page.goto("about:blank");
   await page.goto(`${site.url}?write=1#code=damaged`);
   await page.getByText("The code in this link is damaged").waitFor();
-  assert.equal(await page.locator("textarea").inputValue(), "return false;");
+  assert.equal(await textIn(page), "return false;");
   assert.deepEqual(errors, []);
   await close();
 });

@@ -4,7 +4,7 @@ import { joined, pieces } from "../../www/write/raft.js";
 import { newPage } from "./visit.mjs";
 
 /** All of Raft, as the exercises build it. */
-export const RAFT = joined(pieces((exercise) => EXERCISES[exercise - 1].solution));
+export const RAFT = joined(pieces((exercise) => ({ text: EXERCISES[exercise - 1].solution })));
 
 /** In every page: keeps the results, and when each came. */
 function keepResults() {
@@ -31,11 +31,24 @@ export async function result(place, fits = () => true) {
   }
 }
 
+export const editor = (place) => place.getByRole("textbox", { name: /^Your (Raft|part of the code)$/ });
+
+/** The text in the editor, which draws only the lines in sight. */
+export const textIn = (place) =>
+  editor(place).evaluate((content) => {
+    const send = (type, more) => content.dispatchEvent(new type(more.name, { bubbles: true, cancelable: true, ...more }));
+    const clipboardData = new DataTransfer();
+    content.focus();
+    send(KeyboardEvent, { name: "keydown", key: "a", ctrlKey: true });
+    send(ClipboardEvent, { name: "copy", clipboardData });
+    return clipboardData.getData("text/plain");
+  });
+
 /** Types this instead of the learner's part, and runs it. The result has the words below the code, too. */
 export async function write(place, code) {
-  await place.locator(".file textarea").fill(code);
+  await editor(place).fill(code);
   await place.evaluate(() => (window.results.length = 0));
-  await place.locator(".file textarea").press("Control+Enter");
+  await editor(place).press("Control+Enter");
   return { ...(await result(place, (one) => one.code === code)), words: await place.locator(".result").innerText() };
 }
 

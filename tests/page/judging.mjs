@@ -1,0 +1,50 @@
+// The judge of Write Raft, right here in Node.js: a page would also play each run.
+import { readFile } from "node:fs/promises";
+import { mock } from "node:test";
+import { fileURLToPath } from "node:url";
+import { Judge } from "../../www/write/judge/check.js";
+import { Cluster } from "../../www/write/judge/cluster.js";
+import { checkOf, fileOf, taskOf } from "../../www/write/tasks.js";
+import { bundle } from "../../xtask/esbuild.mjs";
+import { DIST } from "./serve.mjs";
+import { plain } from "./writing.mjs";
+
+// These import the parser, which Node.js wouldn't find from their folder.
+const modules = { "entry.js": ["explain", "program", "syntax"].map((name) => `export * from "./${name}.js";`).join("") };
+const { code } = await bundle(fileURLToPath(new URL("../../www/write", import.meta.url)), "entry.js", { modules });
+const { ERRORS, Outline, asFunction, asScript, explain, unsupportedIn } = await import(
+  `data:text/javascript;base64,${Buffer.from(code).toString("base64")}`
+);
+export { ERRORS, Outline };
+
+const { SANDBOX, fetchFile } = await import(`${DIST}files.js`);
+// Node.js doesn't fetch files.
+const fetching = mock.method(globalThis, "fetch", (address) => readFile(address));
+const glue = String(await fetchFile("sandbox.js"));
+const [module, ...parts] = await Promise.all(SANDBOX.map((name) => fetchFile(name).then(WebAssembly.compile)));
+fetching.mock.restore();
+const program = new Function(`return ${asScript(glue)}`)();
+program.initSync({ module, parts });
+const simulation = await program.open_simulation();
+
+/**
+ * Checks the learner's text for a task. The result has what is wrong, if anything, and the words that the learner reads.
+ * `check` changes the task's check, and `film` is for a run of its own.
+ */
+export function judge(name, text, { film, ...check } = {}) {
+  const file = fileOf(name, text, check);
+  let [last, runs] = [{ wrong: unsupportedIn(file) }, 0];
+  let create;
+  try {
+    create = new Function(`return ${asFunction(file)}`)();
+  } catch (error) {
+    last = { wrong: { sign: "Syntax", headline: String(error) } };
+  }
+  const judge = new Judge(simulation, new Cluster(create));
+  if (film) return judge.film(film, true);
+  for (const news of last.wrong ? [] : judge.check({ ...checkOf(name), ...check })) [last, runs] = [news, news.runs ?? runs];
+  if (!last.wrong) return { ...last, words: plain(["It passes.", ...last.remarks].join("\n")) };
+  const { headline, reply, detail, aside, where, facts } = explain(last.wrong, taskOf(name), file);
+  const words = [headline, reply, detail, aside, where, ...facts.map((fact) => fact.join(" "))].filter(Boolean).join("\n");
+  return { ...last, runs, reply, words: plain(words) };
+}

@@ -1,0 +1,61 @@
+// Mutants of a program: each has one small change, which a parser has found the place for.
+import { parser } from "@lezer/javascript";
+
+const STATEMENTS = /^(Expression|If|Return|For|While|Continue|Break)Statement$/;
+/** Each comparison becomes its opposite, and an order also moves its boundary. */
+const FLIPS = { "===": ["!=="], "!==": ["==="], "<": [">=", "<="], "<=": [">", "<"], ">": ["<=", ">="], ">=": ["<", ">"] };
+/** The names of what holds an index, and of the functions that return one. */
+const INDEX = /([iI]ndex|leaderCommit|^lastNew|^last|^n|^i)(\[peer\]|\(\))?$|^(log|args\.entries|entries)\.length$/;
+const OTHER = { args: "reply", reply: "args" };
+
+const firstLine = (text) => text.split("\n", 1)[0];
+
+/** Whether a node is read as a whole: not assigned to, called, or the beginning of something longer. */
+function isRead({ parent, from }) {
+  return !(parent.from === from && /^(Assignment|Member|Call|Postfix)Expression$/.test(parent.name));
+}
+
+/**
+ * What may replace a node: a statement is dropped, and so is a condition or a part of one; a comparison is flipped; `args` and
+ * `reply` are swapped; a name is left out of a list; an index is shifted by one.
+ */
+function* changesAt(node, textOf) {
+  const [text, left, right] = [node, node.firstChild, node.lastChild].map((part) => part && textOf(part));
+  if (STATEMENTS.test(node.name)) yield ";";
+  if (node.name === "BinaryExpression" && node.getChild("LogicOp")) yield* [left, right];
+  if (node.name === "IfStatement") yield right;
+  if (node.name === "CompareOp") yield* FLIPS[text];
+  if (node.name === "UnaryExpression" && left === "!") yield right;
+  if (node.name === "VariableName" && OTHER[text]) yield OTHER[text];
+  if (node.name === "ArrayExpression") {
+    const names = node.getChildren("String").map(textOf);
+    yield* names.map((name) => `[${names.filter((other) => other !== name).join(", ")}]`);
+  }
+  const isValue = /^(VariableName|MemberExpression|CallExpression)$/.test(node.name) && isRead(node) && INDEX.test(text);
+  // As in `{ prevLogIndex }`, and in `matchIndex[peer] = 0`.
+  const isShort = node.name === "PropertyDefinition" && !node.nextSibling && INDEX.test(text);
+  const isFirst = node.name === "Number" && node.prevSibling?.name === "Equals" && INDEX.test(textOf(node.prevSibling.prevSibling));
+  if (isValue || isShort || isFirst) yield* ["+", "-"].map((sign) => `${isShort ? `${text}: ` : ""}(${text} ${sign} 1)`);
+}
+
+/**
+ * The mutants of a text. Each has a `name` that stays the same if other lines change: its function, and its line with the
+ * change. `from` and `to` are the place that `insert` replaces.
+ */
+export function mutantsOf(text) {
+  const textOf = ({ from, to }) => text.slice(from, to);
+  const mutants = [];
+  parser.parse(text).iterate({
+    enter({ node }) {
+      const { from, to } = node;
+      let outer = node;
+      while (outer.parent?.parent) outer = outer.parent;
+      const around = [text.slice(text.lastIndexOf("\n", from) + 1, from).trimStart(), firstLine(text.slice(to))];
+      for (const insert of changesAt(node, textOf)) {
+        const change = around.join(`⟦${firstLine(textOf(node))} → ${firstLine(insert)}⟧`).replace(/\s*\/\/.*/, "");
+        mutants.push({ name: `${textOf(outer.getChild("VariableDefinition"))}: ${change}`, from, to, insert });
+      }
+    },
+  });
+  return mutants;
+}
