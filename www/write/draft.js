@@ -1,6 +1,6 @@
 // The text of one task in this tab. Other tabs may change it, and no version of it is lost.
 import { button, copying, make } from "./dom.js";
-import { LONGEST_CODE, linkTo } from "./link.js";
+import { MAX_CODE, linkTo } from "./link.js";
 /** @import { Store } from "./store.js" */
 
 /**
@@ -63,7 +63,7 @@ export class Draft {
 
   /** @param {number} length */
   refuse(length) {
-    const [wanted, most] = [length, LONGEST_CODE].map((count) => count.toLocaleString("en"));
+    const [wanted, most] = [length, MAX_CODE].map((count) => count.toLocaleString("en"));
     this.#options.warn(
       `That wasn't inserted: your code would have ${wanted} characters, and it can have ${most}. Leave out comments or functions that you don't need.`,
     );

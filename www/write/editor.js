@@ -25,7 +25,7 @@ import {
   syntaxHighlighting,
   tooltips,
 } from "./libraries.js";
-import { LONGEST_CODE } from "./link.js";
+import { MAX_CODE } from "./link.js";
 import { markLines, marks } from "./marks.js";
 import { functionAround } from "./program.js";
 import { joined } from "./raft.js";
@@ -81,7 +81,7 @@ export class Editor {
         keymap.of([...commands, indentWithTab, ...closeBracketsKeymap, ...defaultKeymap, ...searchKeymap, ...historyKeymap]),
         EditorState.transactionFilter.of((change) => {
           const { length } = change.newDoc;
-          if (this.#isSetting || length <= Math.max(LONGEST_CODE, change.startState.doc.length)) return change;
+          if (this.#isSetting || length <= Math.max(MAX_CODE, change.startState.doc.length)) return change;
           refused(length);
           return [];
         }),

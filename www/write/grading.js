@@ -6,7 +6,7 @@ import { checkOf, fileOf, NAMES } from "./tasks.js";
 export { Sandbox } from "./sandbox.js";
 
 /** A check usually takes up to four seconds, and one student's code must not hold up the class. */
-const LONGEST_CHECK_MS = 120_000;
+const MAX_CHECK_MS = 120_000;
 /** As `RunVerdict` in src/features/parts/homework.rs. */
 const [FAILS, PASSES, PASSED_EARLIER] = [0, 1, 2];
 
@@ -22,7 +22,7 @@ export async function passes(sandbox, name, text, isEarlier = false) {
   const [check, file] = [checkOf(name), fileOf(name, text, { isEarlier })];
   if (!isEarlier && unsupportedIn(file)) return false;
   sandbox.load(file);
-  const deadline = setTimeout(() => sandbox.stop(), LONGEST_CHECK_MS);
+  const deadline = setTimeout(() => sandbox.stop(), MAX_CHECK_MS);
   const last = await sandbox.do({ check: { ...check, runs: Math.min(check.runs, 100), isBrief: true, isEarlier } });
   clearTimeout(deadline);
   // Only news from the worker has an id.

@@ -2,7 +2,7 @@
 import { pack, unpack } from "./packed.js";
 
 /** A longer text wouldn't fit into a link. */
-export const LONGEST_CODE = 20_000;
+export const MAX_CODE = 20_000;
 
 /** @type {(page: string, name: string, text: string) => Promise<string>} */
 export const linkTo = async (page, name, text) => `${page}?write=${name}#code=${await pack(text)}`;
@@ -14,5 +14,5 @@ export const linkTo = async (page, name, text) => `${page}?write=${name}#code=${
  */
 export async function codeIn(fragment) {
   const [, packed] = fragment.match(/^#code=([\w-]*)/) ?? [];
-  return packed === undefined ? undefined : unpack(packed, LONGEST_CODE);
+  return packed === undefined ? undefined : unpack(packed, MAX_CODE);
 }

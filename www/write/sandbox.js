@@ -22,7 +22,7 @@ import { joined } from "./raft.js";
 const SILENCE_MS = 4_000;
 /** The frame has loaded, and only has to say so. */
 const GREETING_MS = 1_500;
-const LONGEST_NEWS = 20_000_000;
+const MAX_NEWS = 20_000_000;
 
 const NO_FRAME =
   "The sandbox for your code can't start, because this page doesn't allow its frame. The author of the page can allow it with frame-src in its Content Security Policy.";
@@ -154,7 +154,7 @@ export class Sandbox {
     /** @type {News} */
     let news = {};
     try {
-      if (text.length < LONGEST_NEWS) news = { ...JSON.parse(text) };
+      if (text.length < MAX_NEWS) news = { ...JSON.parse(text) };
     } catch {
       // It isn't from the judge.
     }

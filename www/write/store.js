@@ -9,7 +9,7 @@
  * @property {string[]} [others] texts that were replaced as a whole, the latest first
  */
 
-const MOST_OTHERS = 5;
+const MAX_OTHERS = 5;
 
 /** @typedef {ReturnType<typeof storeOf>} Store */
 
@@ -48,7 +48,7 @@ export function storeOf(student) {
   }
 
   /** Keeps a text that is about to be replaced. @param {string} name @param {string | undefined} text */
-  const keep = (name, text) => text && save(name, { others: [...new Set([text, ...others(name)])].slice(0, MOST_OTHERS) });
+  const keep = (name, text) => text && save(name, { others: [...new Set([text, ...others(name)])].slice(0, MAX_OTHERS) });
 
   return {
     text: (/** @type {string} */ name) => asText(read(name).text),

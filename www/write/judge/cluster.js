@@ -5,9 +5,9 @@ import { Server } from "./server.js";
 /** @import { Anything, Command, Create, RecordedCall } from "./types.js" */
 
 /** A run of our solution has up to 6,000 calls. */
-const MOST_CALLS = 40_000;
+const MAX_CALLS = 40_000;
 /** The limit of the earlier check. */
-const MOST_CALLS_EARLIER = 200_000;
+const MAX_CALLS_EARLIER = 200_000;
 
 export class Cluster {
   /** The number of calls of the learner's functions, in all runs. */
@@ -86,7 +86,7 @@ export class Cluster {
   record(call) {
     this.work += 1;
     this.beforeCall(call.name);
-    if ((this.isEarlier ? MOST_CALLS_EARLIER : MOST_CALLS) < this.calls.length) throw this.#storm();
+    if ((this.isEarlier ? MAX_CALLS_EARLIER : MAX_CALLS) < this.calls.length) throw this.#storm();
     return this.calls.push(call) - 1;
   }
 
@@ -98,7 +98,7 @@ export class Cluster {
     const [[name]] = [...sent].sort(([, one], [, other]) => other - one);
     return new Fault("The servers send too many messages", {
       sign: "Storm",
-      detail: `One run was stopped after ${MOST_CALLS.toLocaleString("en")} calls, where a few thousand are enough. In the end, most requests came from \`${name}\`.`,
+      detail: `One run was stopped after ${MAX_CALLS.toLocaleString("en")} calls, where a few thousand are enough. In the end, most requests came from \`${name}\`.`,
       call: recent.findLast((call) => call.name === name && call.sent.length),
     });
   }

@@ -7,8 +7,8 @@ import { brief } from "./variables.js";
 /** @import { Cluster } from "./cluster.js" */
 
 /** A film keeps this many characters of what is printed, and as many of its variables. */
-const MOST_CHARACTERS = 3_000_000;
-const MOST_PRINTED = 5_000;
+const MAX_CHARACTERS = 3_000_000;
+const MAX_PRINTED = 5_000;
 
 /**
  * What went wrong first, if anything.
@@ -105,15 +105,15 @@ export function momentsOf(cluster, log) {
   const times = new Map(
     [...log.matchAll(/^\{"time":"([\d.]+)".*?"call":(\d+)/gm)].map(([, ms, call]) => [Number(call), Math.round(Number(ms) * 1_000)]),
   );
-  let [at, lines, printedLeft, otherLeft] = [0, 0, MOST_CHARACTERS, MOST_CHARACTERS];
+  let [at, lines, printedLeft, otherLeft] = [0, 0, MAX_CHARACTERS, MAX_CHARACTERS];
   return cluster.calls.map((call, number) => {
     // A call has no line if it has failed, or if its server has crashed before it saved.
     at = times.get(number) ?? at;
     const printed = call.printed.flatMap((line) => {
-      if (MOST_PRINTED < lines) return [];
+      if (MAX_PRINTED < lines) return [];
       printedLeft -= line.length;
-      lines = printedLeft < 0 ? MOST_PRINTED + 1 : lines + 1;
-      return lines <= MOST_PRINTED ? [line] : ["(The rest of this run's output is left out.)"];
+      lines = printedLeft < 0 ? MAX_PRINTED + 1 : lines + 1;
+      return lines <= MAX_PRINTED ? [line] : ["(The rest of this run's output is left out.)"];
     });
     /** @type {(fact: Fact) => Fact} */
     const limited = ([label, value]) => {

@@ -3,7 +3,7 @@ import { Fault } from "./fault.js";
 /** @import { FinishedCall } from "./types.js" */
 /** @import { Server } from "./server.js" */
 
-export const [SHORTEST_TIMEOUT_US, LONGEST_TIMEOUT_US] = [300_000, 600_000];
+export const [MIN_TIMEOUT_US, MAX_TIMEOUT_US] = [300_000, 600_000];
 /** Code that reads `Date.now()` rounds. */
 const LEEWAY_US = 2_000;
 
@@ -82,7 +82,7 @@ function checkTimer(server, call) {
   const { me, postponing } = server;
   /** @type {(headline: string, sign: string, detail: string) => Fault} */
   const fault = (headline, sign, detail) => new Fault(headline, { sign, detail, section: "§5.2" });
-  if (name === "onElectionTimeout" && call.sent.length && postponing && call.now - postponing.now < SHORTEST_TIMEOUT_US - LEEWAY_US) {
+  if (name === "onElectionTimeout" && call.sent.length && postponing && call.now - postponing.now < MIN_TIMEOUT_US - LEEWAY_US) {
     const what = postponing.name === "AppendEntries" ? "has heard from its leader" : "has voted";
     throw new Fault(`S${me} starts an election ${Math.round((call.now - postponing.now) / 1_000)} ms after it ${what}`, {
       sign: "TimerNotRestarted",

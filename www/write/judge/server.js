@@ -3,7 +3,7 @@
 import { consoleOf } from "./console.js";
 import { Fault } from "./fault.js";
 import { argsOf, checkTruth, replyHandlerOf, replyOf, requestOf } from "./messages.js";
-import { checkRules, LONGEST_TIMEOUT_US, SHORTEST_TIMEOUT_US } from "./rules.js";
+import { checkRules, MAX_TIMEOUT_US, MIN_TIMEOUT_US } from "./rules.js";
 import { copy, isSame, quoted, refill } from "./values.js";
 import { look, Watcher } from "./variables.js";
 /** @import { Anything, Command, FinishedCall, Message, RecordedCall } from "./types.js" */
@@ -12,7 +12,7 @@ import { look, Watcher } from "./variables.js";
 
 const HEARTBEAT_US = 100_000;
 /** No correct server comes near this. */
-const MOST_SENT = 200;
+const MAX_SENT = 200;
 /** Maelstrom's codes. */
 const [NOT_LEADER, NO_SUCH_KEY, OTHER_VALUE] = [11, 20, 22];
 
@@ -52,7 +52,7 @@ export class Server {
     this.watcher = new Watcher(cluster);
     const send = (/** @type {Anything[]} */ ...[to, name, args]) => {
       if (!this.code) throw new Fault("`send` works only in your functions, not while the file starts.");
-      if (MOST_SENT < this.call.sent.length) throw new Fault(`One call sends more than ${MOST_SENT} messages.`);
+      if (MAX_SENT < this.call.sent.length) throw new Fault(`One call sends more than ${MAX_SENT} messages.`);
       this.call.sent.push(requestOf(this, to, name, args));
     };
     const restartElectionTimer = () => {
@@ -96,7 +96,7 @@ export class Server {
   }
 
   #restartTimer() {
-    this.#electionAt = this.now + Math.floor(SHORTEST_TIMEOUT_US + this.roll() * (LONGEST_TIMEOUT_US - SHORTEST_TIMEOUT_US));
+    this.#electionAt = this.now + Math.floor(MIN_TIMEOUT_US + this.roll() * (MAX_TIMEOUT_US - MIN_TIMEOUT_US));
   }
 
   get #isLeader() {

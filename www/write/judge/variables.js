@@ -7,7 +7,7 @@ import { copy, isIndex, isSame, quoted, written } from "./values.js";
 /** @import { Server } from "./server.js" */
 
 /** No run has that many commands. */
-const MOST_ENTRIES = 2_000;
+const MAX_ENTRIES = 2_000;
 /** For Figure 2, a server that asks for pre-votes is a follower (thesis 9.6). */
 const PRE_CANDIDATE = /^pre[-_ ]?(candidate|vote)$/;
 const STATES = ["follower", "candidate", "leader"];
@@ -38,7 +38,7 @@ export function look({ me, peers, code, seen, entries: old }) {
     throw needs("votedFor", "null or the number of a server");
   if (!isIndex(commitIndex)) throw needs("commitIndex", "a whole number");
   if (!Array.isArray(log) || log[0]?.term !== 0) throw needs("log", "a list that begins with { term: 0 }");
-  if (MOST_ENTRIES < log.length) throw needs("log.length", "about the number of commands", log.length);
+  if (MAX_ENTRIES < log.length) throw needs("log.length", "about the number of commands", log.length);
   const isNew = !seen || !isSame(old, log);
   for (let at = 1; isNew && at < log.length; at += 1)
     if (!isIndex(log[at]?.term)) throw needs(`log[${at}]`, "an entry with a `term`", log[at]);
