@@ -41,6 +41,9 @@ pub fn narrate_exchange(exchange: &Exchange) -> String {
     let value = match exchange.answered {
         None => return format!("{name} asked to {} and got no answer", operation_phrase(operation)),
         Some((_, Answer::Done { value })) => value,
+        Some((_, Answer::Accepted)) => {
+            return format!("{name} asked to {} and was told that it succeeded", operation_phrase(operation));
+        }
         Some(_) => {
             return format!(
                 "{name} asked to {} and was told that it had no effect",
@@ -73,13 +76,13 @@ fn over(Exchange { client, operation, answered, .. }: &Exchange) -> String {
             Some(value) => format!("{name} had read {key} = {value}"),
             None => format!("{name} had found no value in {key}"),
         },
-        (Some((_, Answer::Done { .. })), Operation::Set { key, value }) => {
+        (Some((_, Answer::Done { .. } | Answer::Accepted)), Operation::Set { key, value }) => {
             format!("{name} had set {key} to {value}")
         }
-        (Some((_, Answer::Done { .. })), Operation::Add { key, by }) => {
+        (Some((_, Answer::Done { .. } | Answer::Accepted)), Operation::Add { key, by }) => {
             format!("{name} had added {by} to {key}")
         }
-        (Some((_, Answer::Done { .. })), Operation::Swap { .. }) => {
+        (Some((_, Answer::Done { .. } | Answer::Accepted)), Operation::Swap { .. }) => {
             format!("{name} had asked to {}", operation_phrase(*operation))
         }
         _ => format!("{name} was told that its request had no effect"),
@@ -157,6 +160,15 @@ mod tests {
         check(
             &[refused, exchange(3, "get x", 2, 3, Some(2))],
             "Client 2 asked to set x to 2 and was told that it had no effect, but no order of the operations explains that",
+        );
+        let accepted = Exchange { answered: Some((2, Answer::Accepted)), ..write };
+        assert_eq!(
+            narrate_exchange(&accepted),
+            "Client 2 asked to set x to 2 and was told that it succeeded"
+        );
+        check(
+            &[accepted, exchange(3, "get x", 3, 4, Some(1))],
+            "Client 3 read x = 1, but asked only after client 2 had set x to 2, and no operation since then could have made it 1",
         );
         let open = Exchange { answered: None, ..write };
         assert_eq!(narrate_exchange(&open), "Client 2 asked to set x to 2 and got no answer");
