@@ -30,19 +30,14 @@ impl Simulation {
         JudgedRun((self.0.attempt)(servers, seed, faults, seconds))
     }
 
-    /// Runs the cluster of this seed with these actions: lines such as `2300000 crash S1`, with the microseconds.
+    /// Runs the cluster of this seed for as long as `servers.nextStep()` returns a step, such as `2300000 crash S1`: the
+    /// microseconds, and perhaps an action.
     ///
     /// # Errors
     ///
-    /// If a line is no such action.
-    pub fn play(
-        &self,
-        servers: &LearnersServers,
-        seed: u32,
-        acts: &str,
-        end_us: f64,
-    ) -> Result<JudgedRun, String> {
-        (self.0.play)(servers, seed, acts, end_us).map(JudgedRun)
+    /// If it returns something else.
+    pub fn direct(&self, servers: &LearnersServers, seed: u32) -> Result<JudgedRun, String> {
+        (self.0.direct)(servers, seed).map(JudgedRun)
     }
 }
 
@@ -58,7 +53,12 @@ impl JudgedRun {
         JudgedRun(self.0.shortened(servers, calls))
     }
 
-    /// Its actions up to its end, for [`Simulation::play`].
+    /// If an answer isn't linearizable, the operations that contradict each other, as JSON.
+    pub fn contradiction(&self) -> String {
+        self.0.contradiction()
+    }
+
+    /// Its actions up to its end, as steps for [`Simulation::direct`].
     pub fn acts(&self) -> String {
         self.0.acts()
     }

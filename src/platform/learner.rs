@@ -15,6 +15,12 @@ extern "C" {
     pub(crate) fn tell(this: &LearnersServers, server: u8, line: &str) -> Result<String, JsValue>;
     #[wasm_bindgen(method)]
     pub(crate) fn stop(this: &LearnersServers, server: u8);
+    /// Whether they execute each command only once.
+    #[wasm_bindgen(method, getter, js_name = hasSessions)]
+    pub(crate) fn has_sessions(this: &LearnersServers) -> bool;
+    /// The next step of a run that JavaScript directs: microseconds, and perhaps an action.
+    #[wasm_bindgen(method, js_name = nextStep)]
+    pub(crate) fn next_step(this: &LearnersServers) -> Option<String>;
     /// How often the learner's functions were called, in all runs.
     #[wasm_bindgen(method, getter)]
     pub(crate) fn work(this: &LearnersServers) -> f64;

@@ -83,14 +83,25 @@ pub fn attack(seed: u64, servers: u8, programs: &mut dyn Programs) -> Attempt {
 
 /// Runs a cluster with these actions, and repairs nothing. An action that isn't possible at its time is left out.
 pub fn play(setup: &Setup, acts: &[(Time, Instruction)], end: Time, programs: &mut dyn Programs) -> Attempt {
+    let steps =
+        acts.iter().filter(|(at, _)| *at <= end).map(|(at, instruction)| (*at, Some(instruction.clone())));
+    direct(setup, &mut steps.chain([(end, None)]), programs)
+}
+
+/// Runs a cluster like [`play`], up to the time of each step, which may have an action. It takes a step only after the one before,
+/// so `steps` can react to the servers.
+pub fn direct(
+    setup: &Setup,
+    steps: &mut dyn Iterator<Item = (Time, Option<Instruction>)>,
+    programs: &mut dyn Programs,
+) -> Attempt {
     let mut cluster = GuestCluster::new(setup.clone(), programs);
-    for (at, instruction) in acts.iter().filter(|(at, _)| *at <= end) {
-        cluster.run(*at);
-        for action in instruction.actions(cluster.world()).unwrap_or_default() {
+    for (at, instruction) in steps {
+        cluster.run(at);
+        for action in instruction.and_then(|done| done.actions(cluster.world()).ok()).unwrap_or_default() {
             let _ = cluster.act(action);
         }
     }
-    cluster.run(end);
     finish(setup, Visit { cluster, deeds: Vec::new(), faults: 0, healed: None })
 }
 

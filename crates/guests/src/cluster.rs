@@ -16,6 +16,8 @@ use crate::log::GuestLog;
 const MAX_NOTES: usize = 10;
 /// With a turn in each microsecond, a run would take hours.
 const MAX_BUSY_TURNS: u32 = 10_000;
+/// How long a client with a session waits before it asks another server.
+const SESSION_PATIENCE: Duration = Duration::from_millis(500);
 
 /// Runs the programs of the servers.
 pub trait Programs {
@@ -25,6 +27,12 @@ pub trait Programs {
     /// Whether each event is a JSON object that begins with `{"server":`, calls the servers by their numbers from 1, has its
     /// `state` in lower case, and no `time` and no `number`. Such lines need not be parsed twice.
     fn logs_plainly(&self) -> bool {
+        false
+    }
+
+    /// Whether they execute a command only once, however often it arrives (§8). Then each request has its client's `serial`, a
+    /// client asks until it has an answer, and it also asks to `add`.
+    fn has_sessions(&self) -> bool {
         false
     }
 
@@ -89,8 +97,11 @@ pub(crate) struct GuestCluster<'a> {
 }
 
 impl<'a> GuestCluster<'a> {
-    pub(crate) fn new(setup: Setup, programs: &'a mut dyn Programs) -> GuestCluster<'a> {
+    pub(crate) fn new(mut setup: Setup, programs: &'a mut dyn Programs) -> GuestCluster<'a> {
         programs.begin_run();
+        if programs.has_sessions() {
+            (setup.client_attempts, setup.client_patience) = (None, SESSION_PATIENCE);
+        }
         let servers = setup.servers;
         let world = World::for_guests(setup).expect("a plan's setup is valid");
         let mut guests = GuestCluster {
@@ -167,7 +178,12 @@ impl<'a> GuestCluster<'a> {
                 // Programs may ignore a request whose number they know, so each attempt has a new one.
                 let requests = self.requests.entry(client).or_default();
                 requests.push(Some(serial));
-                self.payloads.insert(id, line::request(client, to, requests.len() as u64, operation));
+                let session = self.programs.has_sessions().then_some(serial);
+                self.payloads
+                    .insert(id, line::request(client, to, requests.len() as u64, session, operation));
+                if session.is_some() {
+                    self.log.add_attempt(self.world.now(), client, serial, to);
+                }
             }
             EventKind::Lost { id, .. } => drop(self.payloads.remove(&id)),
             EventKind::Arrived { id, packet: Packet::Raft(message) } => {

@@ -126,10 +126,16 @@ pub(crate) fn number(message: &str, field: &str) -> Option<u64> {
     serde_json::from_str::<Value>(message).ok()?["body"][field].as_u64()
 }
 
-/// A client's request as a message, with its `msg_id`.
-pub(crate) fn request(client: ClientId, to: ServerId, id: u64, operation: Operation) -> String {
+/// A client's request as a message, with its `msg_id`. In a session, each attempt has the same `serial`.
+pub(crate) fn request(
+    client: ClientId,
+    to: ServerId,
+    id: u64,
+    serial: Option<u64>,
+    operation: Operation,
+) -> String {
     let number = |key: Key| KEYS.iter().position(|name| *name == key.name()).unwrap_or_default();
-    let body = match operation {
+    let mut body = match operation {
         Operation::Get { key } => json!({ "type": "read", "msg_id": id, "key": number(key) }),
         Operation::Set { key, value } | Operation::Add { key, by: value } => {
             json!({ "type": "write", "msg_id": id, "key": number(key), "value": value })
@@ -138,6 +144,12 @@ pub(crate) fn request(client: ClientId, to: ServerId, id: u64, operation: Operat
             json!({ "type": "cas", "msg_id": id, "key": number(key), "from": expected, "to": value })
         }
     };
+    if let Some(serial) = serial {
+        body["serial"] = serial.into();
+        if matches!(operation, Operation::Add { .. }) {
+            body["type"] = "add".into();
+        }
+    }
     json!({ "src": format!("c{}", client.0), "dest": name(to), "body": body }).to_string()
 }
 

@@ -1,6 +1,6 @@
 //! Collects what the servers log, and what happens around them, as a trace (`docs/trace.md`).
 
-use raft::{ServerId, Time};
+use raft::{ClientId, ServerId, Time};
 use scenario::Instruction;
 use serde_json::{Map, Value, json};
 use sim::{Action, Answer, ClusterAction, EventKind};
@@ -115,6 +115,13 @@ impl GuestLog {
         }
         if let Value::Object(line) = line {
             self.inferred += &timed(now, line.clone());
+            self.lines.push((now, None, line));
+        }
+    }
+
+    /// Adds that a client sends a request, for the first time or again. The reader of traces skips this line.
+    pub(crate) fn add_attempt(&mut self, now: Time, client: ClientId, serial: u64, to: ServerId) {
+        if let Value::Object(line) = json!({ "client": client.0, "number": serial, "asks": to.number() }) {
             self.lines.push((now, None, line));
         }
     }

@@ -1,6 +1,6 @@
 //! Judges a log: the first decision that Raft doesn't allow, or the first broken guarantee.
 
-use check::{Judges, Verdict};
+use check::{Exchange, Judges, Verdict};
 use raft::{ServerId, Time};
 use scenario::Sentence;
 use sim::{Answer, EventKind, Mistake, Operation, World};
@@ -65,6 +65,34 @@ pub fn findings(log: &str) -> Result<Findings, String> {
     let remarks = run.remarks.iter().map(|remark| format!("line {}: {remark}", remark.line));
     let not_understood = unread.into_iter().chain(remarks).collect();
     Ok(Findings { wrong, harmless: harmless.collect(), not_understood })
+}
+
+/// The fewest operations in a log that contradict the answer at this time, and that answer's own. Empty if there are none.
+#[must_use]
+pub fn contradiction(log: &str, at: Time) -> Vec<Exchange> {
+    let trace = trace::read(log.as_bytes()).ok().and_then(|file| scenario::replayed(&file.runs[0]).trace);
+    let events = trace.iter().flat_map(sim::Trace::surroundings).take_while(|(time, _)| *time <= at);
+    let (mut exchanges, mut key) = (Vec::<Exchange>::new(), None);
+    for (event, (_, kind)) in (0..).zip(events) {
+        match *kind {
+            EventKind::Called { client, serial, operation } => {
+                exchanges.push(Exchange { client, serial, operation, called: event, answered: None });
+            }
+            EventKind::Returned { client, operation, answer, .. } => {
+                key = Some(operation.key());
+                if let Some(latest) = exchanges.iter_mut().rfind(|exchange| exchange.client == client) {
+                    latest.answered = Some((event, answer));
+                }
+            }
+            _ => {}
+        }
+    }
+    exchanges.retain(|exchange| Some(exchange.operation.key()) == key);
+    check::contradiction(&exchanges, None)
+        .unwrap_or_default()
+        .into_iter()
+        .map(|index| exchanges[index])
+        .collect()
 }
 
 /// Replays a log until something goes wrong.
@@ -139,6 +167,25 @@ mod tests {
         assert_eq!(found.len(), 2, "{found:?}");
         assert!(found[0].starts_with("no decision was read"), "{found:?}");
         assert!(found[1].starts_with("line 1: “Gossip” isn't a known event"), "{found:?}");
+    }
+
+    #[test]
+    fn a_stale_read_contradicts_only_the_latest_write_of_its_key() {
+        let log = r#"{"server":1,"time":0,"event":"start"}
+            {"client":1,"number":1,"done":"add x 1","time":1}
+            {"client":1,"number":1,"asks":1,"time":1}
+            {"client":1,"number":1,"done":"add x 1","time":2,"answer":1}
+            {"client":1,"number":2,"done":"add x 2","time":3}
+            {"client":1,"number":2,"done":"add x 2","time":4,"answer":3}
+            {"client":3,"number":1,"done":"add y 1","time":5}
+            {"client":2,"number":1,"done":"get x","time":6}
+            {"client":2,"number":1,"done":"get x","time":7,"answer":1}
+            {"server":1,"time":8}"#;
+        let at = judge(log).expect("it has events").expect("x was 3").at;
+        let found: Vec<_> =
+            contradiction(log, at).iter().map(|found| (found.client.0, found.serial)).collect();
+        assert_eq!(found, [(1, 2), (2, 1)]);
+        assert_eq!(contradiction(log, Time::from_micros(6_000)), []);
     }
 
     #[test]

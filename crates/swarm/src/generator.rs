@@ -411,9 +411,11 @@ impl ActionGenerator {
         self.value += 1;
         let value = self.value;
         let kinds = if SWAPS_FROM <= world.setup().seed && !world.has_guests() { 3 } else { 2 };
+        // Guests can add only if they have sessions. Then their clients never give up.
+        let can_add = !world.has_guests() || world.setup().client_attempts.is_none();
         let operation = match self.dice.below(kinds) {
             _ if read => Operation::Get { key },
-            0 if !world.has_guests() => Operation::Add { key, by: value },
+            0 if can_add => Operation::Add { key, by: value },
             0 | 2 => Operation::Swap { key, expected: self.latest[position], value },
             _ => Operation::Set { key, value },
         };

@@ -54,6 +54,19 @@ mod tests {
         {"time":9,"server":1,"state":"leader","currentTerm":1,"votedFor":1,"log":[],"commitIndex":0}"#;
 
     #[test]
+    fn a_logged_snapshot_counts_from_its_line_on() {
+        let log = r#"{"time":0,"server":1,"state":"leader","currentTerm":1,"logStart":0,"log":[1,1,1],"commitIndex":2}
+            {"time":2,"server":1,"state":"leader","currentTerm":1,"logStart":2,"log":[1],"commitIndex":2}
+            {"time":9,"server":1,"state":"leader","currentTerm":1,"logStart":2,"log":[1,1],"commitIndex":2}"#;
+        let mut player = Player::new(Setup::default());
+        let ends = [1_500, 5_000].map(|at| {
+            player.show_guests(log, Some(Time::from_micros(at)), false).unwrap();
+            player.world().snapshot_index(&player.world().hosts()[0])
+        });
+        assert_eq!(ends, [LogIndex::ZERO, LogIndex(2)]);
+    }
+
+    #[test]
     fn a_learners_run_opens_at_its_mistake_shows_what_they_committed_and_is_not_acted_on() {
         let (mut player, server) = (Player::new(Setup::default()), ServerId::new(1));
         player.show_guests(LOG, None, false).unwrap();

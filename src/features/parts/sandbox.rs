@@ -17,21 +17,22 @@ const SERVERS: u8 = 5;
 /// The functions behind the exports in `sandbox`, which describes them.
 pub(crate) struct SimulationCode {
     pub(crate) attempt: fn(&LearnersServers, u32, &str, u32) -> Box<dyn Judged>,
-    pub(crate) play: Play,
+    pub(crate) direct: Direct,
 }
 
-type Play = fn(&LearnersServers, u32, &str, f64) -> Result<Box<dyn Judged>, String>;
+type Direct = fn(&LearnersServers, u32) -> Result<Box<dyn Judged>, String>;
 
 /// A run that is over.
 pub(crate) trait Judged {
     fn verdict(&self) -> String;
     fn shortened(self: Box<Self>, servers: &LearnersServers, calls: f64) -> Box<dyn Judged>;
+    fn contradiction(&self) -> String;
     fn acts(&self) -> String;
     fn log(&self) -> String;
 }
 
 entry! {
-    pub(crate) fn runs() -> &'static SimulationCode, in sandbox { &SimulationCode { attempt, play } }
+    pub(crate) fn runs() -> &'static SimulationCode, in sandbox { &SimulationCode { attempt, direct } }
 }
 
 /// The type of [`Player::show_guests`].
@@ -56,6 +57,10 @@ impl Programs for JsServers<'_> {
 
     fn logs_plainly(&self) -> bool {
         true
+    }
+
+    fn has_sessions(&self) -> bool {
+        self.0.has_sessions()
     }
 
     fn start(&mut self, server: ServerId, first: &str) -> Result<bool, String> {
@@ -84,16 +89,28 @@ fn attempt(servers: &LearnersServers, seed: u32, faults: &str, seconds: u32) -> 
     Box::new(guests::attempt(&plan, &mut JsServers(servers)))
 }
 
-fn play(servers: &LearnersServers, seed: u32, acts: &str, end_us: f64) -> Result<Box<dyn Judged>, String> {
-    let read = |line: &str| {
-        let (at, statement) = line.split_once(' ')?;
-        let Ok(Some(Statement::Do(instruction))) = Statement::parse(statement) else { return None };
-        Some((Time::from_micros(at.parse().ok()?), instruction))
-    };
-    let acts = acts.lines().map(|line| read(line).ok_or_else(|| format!("“{line}” is not an action")));
-    let acts = acts.collect::<Result<Vec<_>, _>>()?;
+fn direct(servers: &LearnersServers, seed: u32) -> Result<Box<dyn Judged>, String> {
+    let mut unread = None;
+    let mut steps = std::iter::from_fn(|| {
+        let line = servers.next_step()?;
+        read_step(&line).or_else(|| {
+            unread = Some(format!("“{line}” is not an action"));
+            None
+        })
+    });
     let setup = Plan::for_guests(seed.into(), SERVERS, &[]).setup;
-    Ok(Box::new(guests::play(&setup, &acts, Time::from_micros(end_us as u64), &mut JsServers(servers))))
+    let attempt = guests::direct(&setup, &mut steps, &mut JsServers(servers));
+    unread.map_or(Ok(Box::new(attempt)), Err)
+}
+
+fn read_step(line: &str) -> Option<(Time, Option<Instruction>)> {
+    let (at, statement) = line.split_once(' ').unwrap_or((line, ""));
+    let instruction = match Statement::parse(statement).ok()? {
+        Some(Statement::Do(instruction)) => Some(instruction),
+        Some(_) => return None,
+        None => None,
+    };
+    Some((Time::from_micros(at.parse().ok()?), instruction))
 }
 
 impl Judged for Attempt {
@@ -123,6 +140,15 @@ impl Judged for Attempt {
     fn shortened(self: Box<Self>, servers: &LearnersServers, calls: f64) -> Box<dyn Judged> {
         let end = servers.work() + calls;
         Box::new(guests::with_fewer_actions(*self, &|| end < servers.work(), &mut JsServers(servers)))
+    }
+
+    fn contradiction(&self) -> String {
+        let found =
+            self.wrong.as_ref().map(|wrong| guests::contradiction(&self.log, wrong.at)).unwrap_or_default();
+        let operations: Vec<_> =
+            found.iter().map(|found| format!("{} {}", found.client.0, found.serial)).collect();
+        let headline = scenario::narrate_contradiction(&found).map(|sentence| sentence.headline);
+        json!({ "operations": operations, "headline": headline }).to_string()
     }
 
     fn acts(&self) -> String {
