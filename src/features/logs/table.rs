@@ -101,9 +101,8 @@ impl Table {
     /// The current logs.
     pub(crate) fn new(cx: &FeatureContext<State>, extent: Extent) -> Table {
         let (world, view) = (cx.player.world(), *cx.state);
-        let hosts = || world.hosts().iter().map(Host::log);
-        let start = hosts().map(|log| log.base_index().0).min().unwrap_or(0) + 1;
-        let end = hosts().map(|log| log.last_index().0).max().unwrap_or(0);
+        let start = world.hosts().iter().map(|host| world.snapshot_index(host).0).min().unwrap_or(0) + 1;
+        let end = world.hosts().iter().map(|host| host.log().last_index().0).max().unwrap_or(0);
         let is_whole =
             (cx.player.has_scenario() || cx.player.has_guests()) && end < start + MAX_WHOLE_COLUMNS;
         let view = if is_whole {
@@ -122,8 +121,8 @@ impl Table {
         let row = |host: &Host| Row {
             server: host.id(),
             status: host.status(),
-            base: host.log().base_index().0,
-            base_term: host.log().term_at(host.log().base_index()).map_or(0, |term| term.0),
+            base: world.snapshot_index(host).0,
+            base_term: host.log().term_at(world.snapshot_index(host)).map_or(0, |term| term.0),
             cells: cells(cx.player, host, first..=until),
             machine: host.server().filter(|_| !hides_commits).map(|_| machine(host)),
             progress: progress(world, host.id()),
@@ -199,7 +198,7 @@ fn cells(player: &Player, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> 
         on_disk: on_disk(entry),
         changed: player.changed.entry(host, entry.index),
     };
-    let first = (*drawn.start()).max(host.log().base_index().0 + 1);
+    let first = (*drawn.start()).max(player.world().snapshot_index(host).0 + 1);
     (first..=*drawn.end()).map_while(|index| host.log().entry(LogIndex(index))).map(cell).collect()
 }
 

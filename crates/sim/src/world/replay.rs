@@ -23,7 +23,8 @@ use super::{Scheduled, World};
 use crate::trace::{TraceCode, TraceEvidence, slot};
 use crate::{
     Action, ClusterAction, Event, EventKind, Flight, HarmlessMistake, Host, Letter, MessageId, Mistake,
-    Packet, Report, Says, Seen, SeenRole, Sent, ServerAction, Setup, Suspicion, Told, Trace, purpose,
+    Packet, Report, Says, Seen, SeenLog, SeenRole, Sent, ServerAction, Setup, Suspicion, Told, Trace,
+    purpose,
 };
 use seen::{BeforeEvent, entries, observed};
 
@@ -102,11 +103,25 @@ impl World {
     /// no rule says how soon a server must.
     #[must_use]
     pub fn logged_commit(&self, server: ServerId) -> Option<LogIndex> {
+        self.latest_seen(server).next()?.commit
+    }
+
+    /// The last entry in a server's snapshot. In a replay, our server in its place keeps all entries, and this is the logged one.
+    #[must_use]
+    pub fn snapshot_index(&self, host: &Host) -> LogIndex {
+        match self.latest_seen(host.id()).find_map(|seen| seen.log.as_ref()) {
+            Some(SeenLog::Rest { after, .. }) => host.log().last_index().min(*after),
+            _ => host.log().base_index(),
+        }
+    }
+
+    /// What a server has logged so far, from the latest line back.
+    fn latest_seen(&self, server: ServerId) -> impl Iterator<Item = &Seen> {
         /// A server that has been silent for longer isn't worth the search.
         const MAX_SEARCHED: usize = 1_000;
-        let replay = self.replay.as_ref()?;
-        let mut latest = replay.trace.reports()[..replay.next].iter().rev().take(MAX_SEARCHED);
-        latest.find(|report| report.server == server)?.after.commit
+        let reports = self.replay.as_ref().map_or(&[][..], |replay| &replay.trace.reports()[..replay.next]);
+        let latest = reports.iter().rev().take(MAX_SEARCHED);
+        latest.filter(move |report| report.server == server).map(|report| &report.after)
     }
 
     fn begin_replay(&mut self, trace: Trace) {
