@@ -59,8 +59,8 @@ async function copy(text, button) {
 
 async function choose() {
   show("choose");
-  const [{ lessons, review }, { NAMES, taskOf }] = await Promise.all([loadProgram(), import("./write/tasks.js")]);
-  const all = [...lessons(), ...NAMES.flatMap((name) => ["Write Raft", WRITE + name, taskOf(name).title])];
+  const [{ lessons, review }, { NAMES, titleOf }] = await Promise.all([loadProgram(), import("./write/tasks.js")]);
+  const all = [...lessons(), ...NAMES.flatMap((name) => ["Write Raft", WRITE + name, titleOf(name)])];
   for (let at = 0; at < all.length; at += 3) {
     const [topic, name, title] = all.slice(at, at + 3);
     let group = by("lessons").lastElementChild;

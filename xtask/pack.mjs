@@ -24,6 +24,7 @@ const ENTRIES = [
   "write/view.js",
   "write/tasks.js",
   "write/grading.js",
+  "write/later.js",
 ];
 const STYLES = ["playground.css", "panels.css"];
 /** The style of the first picture. */

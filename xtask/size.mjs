@@ -30,6 +30,7 @@ const rows = [
     "scripts of Write Raft",
     [join(app, "playground-sandbox.js"), ...["view.js", "judge.js", "frame.html", "write.css"].map((name) => join(dist, "write", name))],
   ],
+  ["+ its later tasks", ["later.js", "judge-beyond.js"].map((name) => join(dist, "write", name))],
 ];
 const paths = [...new Set(rows.flatMap(([, files]) => files))];
 const sizes = new Map(

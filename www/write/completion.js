@@ -32,6 +32,20 @@ const [REQUEST_VOTE, VOTE, APPEND_ENTRIES, APPENDED, ENTRY] = [
   options({ term: "the follower's term", success: "true or false" }),
   options({ term: "when the leader got it", command: "what a client has asked for" }),
 ];
+const INSTALL_SNAPSHOT = options({
+  term: "the leader's term",
+  leaderId: "its number",
+  lastIncludedIndex: "the last entry in the snapshot",
+  lastIncludedTerm: "the term of that entry",
+  data: "the snapshot",
+});
+const COMMAND = options({
+  client: "its number",
+  serial: "counts its requests",
+  type: '"get", "set" or "add"',
+  key: "a name",
+  value: "a number",
+});
 const CONSOLE = options({ log: "(…values)", warn: "(…values)", error: "(…values)", assert: "(condition, …values)" });
 
 /**
@@ -39,11 +53,13 @@ const CONSOLE = options({ log: "(…values)", warn: "(…values)", error: "(…v
  *
  * @param {string} owner
  * @param {string} functions the names of those around it
+ * @param {boolean} hasSessions whether the file is a key–value store
  */
-function fieldsOf(owner, functions) {
+function fieldsOf(owner, functions, hasSessions) {
   /** @type {(vote: Completion[], append: Completion[]) => Completion[]} */
   const byRpc = (vote, append) => (/vote/i.test(functions) ? vote : /append/i.test(functions) ? append : [...append, ...vote]);
-  if (/\b(args|req|request)$/.test(owner)) return byRpc(REQUEST_VOTE, APPEND_ENTRIES);
+  if (/\bcommand$/.test(owner) && hasSessions) return COMMAND;
+  if (/\b(args|req|request)$/.test(owner)) return /install/i.test(functions) ? INSTALL_SNAPSHOT : byRpc(REQUEST_VOTE, APPEND_ENTRIES);
   if (/\b(reply|res|response)$/.test(owner)) return byRpc(VOTE, APPENDED);
   if (/\b(entry|(log|entries)\[.*\])$/.test(owner)) return ENTRY;
   return /\bconsole$/.test(owner) ? CONSOLE : [];
@@ -76,7 +92,7 @@ export const completionsBetween = (before, after) => (context) => {
     node.name === "PropertyDefinition" || node.matchContext(["PatternProperty"])
       ? [...APPEND_ENTRIES, ...REQUEST_VOTE, ...VOTE, ...APPENDED, ...ENTRY]
       : [];
-  const all = distinct(owner ? fieldsOf(owner, functions.join()) : [...declared, ...OURS, ...fields]);
+  const all = distinct(owner ? fieldsOf(owner, functions.join(), Boolean(outline.find("onLogFull"))) : [...declared, ...OURS, ...fields]);
   // Only names that go on like this, and none after a whole one: otherwise Enter would replace a word that is finished.
   if (all.some(({ label }) => label === word.text)) return null;
   return { from: word.from, options: all.filter(({ label }) => label.toLowerCase().startsWith(word.text.toLowerCase())) };

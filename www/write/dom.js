@@ -55,6 +55,10 @@ export function worded(text, goTo) {
 /** A paragraph of such a text; nothing if it is empty. @type {(text?: string, className?: string, goTo?: GoTo) => Part} */
 export const paragraph = (text, className = "", goTo = undefined) => text && make("p", { className }, worded(text, goTo));
 
+/** The first line of a result. @type {(sign: string, text: string, className: string, goTo?: GoTo) => Part} */
+export const title = (sign, text, className, goTo) =>
+  make("h3", { className }, make("span", { "aria-hidden": "true" }, `${sign} `), worded(text, goTo));
+
 /** Labels with their values. @type {(facts: string[][], isNew?: (label: string) => boolean) => Part} */
 export const factList = (facts, isNew = () => false) =>
   0 < facts.length &&

@@ -7,6 +7,7 @@ import { MAX_CODE, linkTo } from "./link.js";
  * @typedef {object} DraftOptions
  * @property {Store} store
  * @property {string} start the text of a task that isn't begun
+ * @property {string} [ours] another one, if `start` builds on the learner's own Raft
  * @property {string} [linked] code that came with a link. It is saved only if the visitor asks for that
  * @property {string | null} page where links lead
  * @property {(text: string, isOwnWish: boolean) => void} replaced hears of a text that the editor doesn't have yet
@@ -22,6 +23,7 @@ export class Draft {
     title: "Put back the code from the beginning. You can undo this",
   });
   #switch = button("", () => this.#takeOther());
+  #takeOurs = button("Start with our Raft", () => this.#replace(this.#options.ours ?? this.text));
   #adopt = button("Keep as my code", () => this.#replace(this.text), { title: "Your own code is kept as another version" });
 
   /** @param {string} name the task @param {DraftOptions} options */
@@ -36,7 +38,7 @@ export class Draft {
     const link =
       page &&
       copying("Copy link", () => linkTo(page, name, this.text), { title: "A link with this code, for another computer or another person" });
-    this.element = make("span", { className: "versions" }, this.#adopt, link, this.#switch, this.#startAgain);
+    this.element = make("span", { className: "versions" }, this.#adopt, link, this.#switch, this.#takeOurs, this.#startAgain);
     this.#draw();
   }
 
@@ -111,6 +113,7 @@ export class Draft {
 
   #draw() {
     const isStart = this.text === this.#options.start;
+    this.#takeOurs.hidden = this.isLinked || !isStart || !this.#options.ours;
     this.#adopt.hidden = !this.isLinked;
     this.#switch.hidden = this.isLinked || !this.#others.length;
     this.#switch.textContent = isStart ? "Undo Start again" : "Earlier version";

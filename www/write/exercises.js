@@ -1,4 +1,4 @@
-// The exercises, in the order in which Raft can be built. raft.js has the rest of the file.
+// The exercises, in the order in which Raft can be built. raft.js has the rest of the file, and tasks.js the titles.
 /** @import { Exercise } from "./types.js" */
 
 const NETWORK = "partitions messages";
@@ -7,11 +7,11 @@ export const ALL_FAULTS = "crashes pauses partitions messages disks clocks";
 /** @type {Exercise[]} */
 export const EXERCISES = [
   {
-    title: "One vote in each term",
+    lesson: "election-one-vote",
     why: "Time is divided into terms, and each begins with an election. A candidate needs three of the five votes, so a term can't have two leaders, as long as each server votes only once.",
     task: "Change `vote`, which says yes to every candidate of the current term. A server keeps its term in `currentTerm`, and its vote in that term in `votedFor`.",
     figure: "Reply false if term < currentTerm. If votedFor is null or candidateId, … grant vote.",
-    source: "RequestVote RPC",
+    source: "Figure 2, RequestVote RPC",
     hint: "`votedFor` is null until the server votes. Return false if the vote already belongs to another candidate.",
     faults: NETWORK,
     start: "  if (term < currentTerm) return false;\n  votedFor = candidateId;\n  return true;",
@@ -40,12 +40,12 @@ export const EXERCISES = [
     ],
   },
   {
-    title: "A newer term",
+    lesson: "election-higher-term",
     why: "A server that was cut off may have missed several elections. Every message carries its sender's term, so the first one tells the server that it is out of date.",
     task: "Write `seeTerm`. It may change `currentTerm`, `votedFor` and `state`.",
     figure:
       "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower. votedFor: candidateId that received vote in current term (or null if none).",
-    source: "All Servers, and State",
+    source: "Figure 2, All Servers, and State",
     hint: 'Do nothing unless `term` is higher. If it is, three things change: the term, the vote, which was for the old term, and the state, which becomes "follower".',
     faults: NETWORK,
     start: "",
@@ -76,12 +76,12 @@ export const EXERCISES = [
     ],
   },
   {
-    title: "Start an election",
+    lesson: "election-split-vote",
     why: "No server is in charge at first. Each waits for a random time, and the first one whose timer elapses becomes a candidate.",
     task: 'Write `onElectionTimeout`. Ask each of `peers` with `send(peer, "RequestVote", { term, candidateId, lastLogIndex, lastLogTerm })`. Replace `votes` with a new set that has only this server. The timer restarts by itself.',
     figure:
       "On conversion to candidate, start election: increment currentTerm, vote for self, reset election timer, send RequestVote RPCs to all other servers.",
-    source: "Candidates",
+    source: "Figure 2, Candidates",
     hint: "Set `state`, `currentTerm`, `votedFor` and `votes = new Set([me])`. Then loop over `peers`. `lastIndex()` and `lastTerm()` describe the log.",
     faults: NETWORK,
     start: "",
@@ -121,11 +121,11 @@ export const EXERCISES = [
     ],
   },
   {
-    title: "Count the votes",
+    lesson: "election-two-of-four",
     why: "Replies can come late, twice, or not at all. A candidate must count only what is true now: who has voted for it in this election.",
     task: "Finish `onVote`. Collect the voters in the set `votes`, which has this server already, and call `becomeLeader()` when `isMajority(votes.size)`.",
     figure: "If votes received from majority of servers: become leader.",
-    source: "Candidates",
+    source: "Figure 2, Candidates",
     hint: "Return early unless this server is still a candidate, `args.term` is still its term, and the vote was granted. A set counts each voter once.",
     faults: NETWORK,
     start: "",
@@ -162,12 +162,12 @@ export const EXERCISES = [
     ],
   },
   {
-    title: "Follow a leader",
+    lesson: "election-two-candidates",
     why: "A leader sends a message to every server each 100 ms, even if it has nothing to say. As long as these heartbeats arrive, no election is needed.",
     task: "Write `follow`. If the leader's term isn't over, this server is its follower, and calls `restartElectionTimer()`.",
     figure:
       "Reply false if term < currentTerm. If AppendEntries RPC received from new leader: convert to follower. If election timeout elapses without receiving AppendEntries RPC from current leader …: convert to candidate.",
-    source: "AppendEntries RPC, Candidates, and Followers",
+    source: "Figure 2, AppendEntries RPC, Candidates, and Followers",
     hint: "Refuse an older term first. Otherwise set `state`, because this server may be a candidate that has lost, restart the timer, and return true.",
     faults: NETWORK,
     start: '  state = "follower";\n  return true;',
@@ -198,12 +198,12 @@ export const EXERCISES = [
     ],
   },
   {
-    title: "Send entries",
+    lesson: "log-slow-follower",
     why: "The leader adds each command to its log, and copies the log to the others. `nextIndex[peer]` is the first entry that it believes a follower lacks.",
     task: "Change `sendEntries`, which sends only heartbeats. Send all entries from `nextIndex[peer]` on, the index and term of the entry before them, and the leader's `commitIndex`. Without new entries, the same message is the heartbeat.",
     figure:
       "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex. prevLogIndex: index of log entry immediately preceding new ones.",
-    source: "Leaders, and AppendEntries RPC",
+    source: "Figure 2, Leaders, and AppendEntries RPC",
     hint: "`log.slice(i)` has the entries from index `i` on. The entry before them has the index `nextIndex[peer] - 1`, and `log[0]` stands for the empty log.",
     faults: NETWORK,
     start: `\
@@ -240,11 +240,11 @@ export const EXERCISES = [
     ],
   },
   {
-    title: "The consistency check",
+    lesson: "log-heartbeat-check",
     why: "A follower may have missed entries, or have others from an old leader. If it has the leader's entry just before the new ones, then its whole log up to there is the leader's.",
     task: "Write `fits`. If it returns false, the leader tries again with earlier entries.",
     figure: "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm.",
-    source: "AppendEntries RPC",
+    source: "Figure 2, AppendEntries RPC",
     hint: "`log[prevLogIndex]` is undefined if the log is too short. Otherwise, compare its `term`.",
     faults: NETWORK,
     start: "  return true;",
@@ -270,12 +270,12 @@ export const EXERCISES = [
     ],
   },
   {
-    title: "Entries in conflict",
+    lesson: "log-late-message",
     why: "An old leader may have left entries that were never committed. The current leader's log is the one that counts, so a follower replaces them.",
     task: "Change `store`, which never replaces an entry. `log.length = index` deletes the entry at `index` and all that follow.",
     figure:
       "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and all that follow it. Append any new entries not already in the log.",
-    source: "AppendEntries RPC",
+    source: "Figure 2, AppendEntries RPC",
     hint: "For each entry, look at what the log has at its index. If that has the same term, leave everything alone. Otherwise cut the log there, and push the entry.",
     faults: NETWORK,
     start: `\
@@ -320,12 +320,12 @@ export const EXERCISES = [
     ],
   },
   {
-    title: "Find the place in a follower's log",
+    lesson: "log-next-index",
     why: "A new leader guesses that every follower has its whole log. The replies correct it: `matchIndex[peer]` is the last entry that a follower has confirmed, and `nextIndex[peer]` the next one to send.",
     task: "Finish `onAppended`. `args` is the request that this reply answers. The leader may have sent others since.",
     figure:
       "If successful: update nextIndex and matchIndex for follower. If AppendEntries fails because of log inconsistency: decrement nextIndex and retry.",
-    source: "Leaders",
+    source: "Figure 2, Leaders",
     hint: "A yes confirms the entries up to `args.prevLogIndex + args.entries.length`. A no means that entry `args.prevLogIndex` doesn't match, so the next message begins with that one.",
     faults: NETWORK,
     start: "",
@@ -364,12 +364,12 @@ export const EXERCISES = [
     ],
   },
   {
-    title: "Commit",
+    lesson: "log-figure-8",
     why: "An entry is committed when no future leader can lack it. Only then is it applied, and its client answered.",
     task: "Write `commit`. It runs on the leader after each reply. `matchIndex[peer]` is the last entry that a follower has.",
     figure:
       "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N.",
-    source: "Leaders",
+    source: "Figure 2, Leaders",
     hint: "Try each `n` from `commitIndex + 1` to `lastIndex()`. Count the peers that have it, and the leader itself. Don't forget the last condition in Figure 2.",
     faults: NETWORK,
     start: "",
@@ -400,12 +400,12 @@ export const EXERCISES = [
     ],
   },
   {
-    title: "Who may lead",
+    lesson: "election-later-term",
     why: "A leader never takes entries from others, so it must have every committed entry when it is elected. A majority has each of them, and so one of its voters can say no.",
     task: "Write `isUpToDate`. `lastTerm()` and `lastIndex()` describe this server's own log.",
     figure:
       "If … candidate's log is at least as up-to-date as receiver's log, grant vote. §5.4.1: If the logs have last entries with different terms, then the log with the later term is more up-to-date. If the logs end with the same term, then whichever log is longer is more up-to-date.",
-    source: "RequestVote RPC",
+    source: "Figure 2, RequestVote RPC",
     hint: "If the last terms differ, they decide alone. Otherwise the lengths do, and the same length is enough.",
     faults: `${NETWORK} crashes`,
     start: "  return true;",
@@ -434,11 +434,11 @@ export const EXERCISES = [
     ],
   },
   {
-    title: "What is on disk",
+    lesson: "log-restart",
     why: "A server that crashes starts this file again, and has forgotten everything that wasn't on its disk. But others rely on what it has told them.",
     task: "List the names of the variables that must survive, each in quotes. They are saved before any message is sent. Three are enough.",
     figure: "Persistent state on all servers (updated on stable storage before responding to RPCs): …",
-    source: "State",
+    source: "Figure 2, State",
     hint: "What has a server promised to others? That it won't follow an older leader, that it won't vote twice, and that it has the entries that it confirmed.",
     faults: ALL_FAULTS,
     start: "const onDisk = [];",

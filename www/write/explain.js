@@ -1,6 +1,6 @@
 // What went wrong, in the words of the learner's code: its function, its variable and its line.
 import { Outline } from "./syntax.js";
-/** @import { DescribedCall, Fact, Piece, Task, Wrong } from "./types.js" */
+/** @import { DescribedCall, Fact, Piece, Seen, Task, Wrong } from "./types.js" */
 
 /**
  * Texts with `code` in backticks.
@@ -29,6 +29,7 @@ const VARIABLES = [
 ];
 /** The functions that the server calls. */
 const HANDLERS = ["onElectionTimeout", "RequestVote", "onVote", "onCommand", "onHeartbeat", "AppendEntries", "onAppended"];
+HANDLERS.push("onStart", "onLogFull", "InstallSnapshot", "onInstalled", "onRead", "PreVote", "onPreVote");
 
 /** A text from the sandbox. @param {unknown} value */
 function text(value, longest = 600) {
@@ -86,7 +87,7 @@ export function explain(wrong, task, pieces) {
     if (wrong.sign === "Syntax") return { ...told, ...syntaxError(wrong, file) };
     if (wrong.sign === "Endless") return { ...told, ...endless(wrong, file) };
     const isUnchanged = file.part === task.start;
-    const reply = isUnchanged ? "" : task.mistakes.find((mistake) => fits(mistake, wrong))?.reply;
+    const reply = isUnchanged ? "" : task.mistakes.find((mistake) => fits(mistake, wrong, file.part))?.reply;
     const variable = text(wrong.variable) || VARIABLES.find(([sign]) => sign.test(wrong.sign))?.[1];
     const source = text(wrong.section) && `(${text(wrong.section)})`;
     const detail = [told.detail.replace(/([Tt])he trace/g, "$1his run"), source, text(wrong.about)].filter(Boolean).join(" ");
@@ -104,10 +105,10 @@ export function explain(wrong, task, pieces) {
   }
 }
 
-/** @param {Task["mistakes"][number]} mistake @param {Wrong} wrong */
-function fits({ sign, when }, wrong) {
+/** @param {Task["mistakes"][number]} mistake @param {Wrong} wrong @param {string} code */
+function fits({ sign, when }, wrong, code) {
   try {
-    return sign.test(wrong.sign) && (!when || when(/** @type {Required<DescribedCall>} */ (wrong.call), wrong));
+    return sign.test(wrong.sign) && (!when || when(/** @type {Required<DescribedCall>} */ (wrong.call), wrong, code));
   } catch {
     return false;
   }
@@ -232,8 +233,7 @@ function factsOf({ name, facts, variables, before, after, printed }, variable) {
   /** @type {Fact[]} */
   const all = facts.map(([label, value]) => [text(label), text(value, 400)]);
   for (const [own, ...values] of variables) {
-    const [old, now] =
-      own === "log" ? termsOf([before ?? after, after ?? before].map((seen) => seen?.log ?? [])) : values.map((value) => text(value, 200));
+    const [old, now] = own === "log" ? termsOf([before ?? after, after ?? before]) : values.map((value) => text(value, 200));
     const isSuspect = own === "matchIndex" ? variable === "commitIndex" : !after && /^(votedFor|log|commitIndex|nextIndex)$/.test(own);
     const label = own === "log" ? "log (terms)" : text(own);
     if (old !== now) all.push([label, `${old} → ${now}`]);
@@ -242,8 +242,12 @@ function factsOf({ name, facts, variables, before, after, printed }, variable) {
   return [...all, ...printed.map((line) => /** @type {Fact} */ (["console.log", text(line)]))];
 }
 
-/** Of long logs only the ends, from the same index on. @param {number[][]} logs */
-function termsOf(logs) {
-  const skipped = Math.max(Math.min(...logs.map(({ length }) => length)) - 6, 0);
-  return logs.map((terms) => text(`[${skipped ? `(${skipped} earlier), ` : ""}${terms.slice(skipped).join(", ")}]`, 200));
+/** Of long logs only the ends, from the same index on. @param {(Seen | undefined)[]} states */
+function termsOf(states) {
+  const common = Math.max(Math.min(...states.map((seen) => seen?.log.length ?? 0)) - 6, 0);
+  return states.map((seen) => {
+    const replaced = Number(seen?.lastIncludedIndex);
+    const before = replaced ? `(snapshot up to ${replaced})` : common && `(${common} earlier)`;
+    return text(`[${[before || [], seen?.log.slice(replaced || common) ?? []].flat().join(", ")}]`, 200);
+  });
 }

@@ -1,6 +1,6 @@
 // Runs a student's text again, with our solutions around it: for check.html, and to tell a learner's part from their earlier ones.
 import { unsupportedIn } from "./explain.js";
-import { checkOf, fileOf, NAMES } from "./tasks.js";
+import { checkOf, fileOf, loadTask, NAMES, taskOf } from "./tasks.js";
 /** @import { Sandbox } from "./sandbox.js" */
 
 export { Sandbox } from "./sandbox.js";
@@ -11,7 +11,7 @@ const MAX_CHECK_MS = 120_000;
 const [FAILS, PASSES, PASSED_EARLIER] = [0, 1, 2];
 
 /**
- * Whether a text passes its check. All of Raft gets the first 100 runs.
+ * Whether a text passes its check. A summit gets the first 100 runs.
  *
  * @param {Sandbox} sandbox
  * @param {string} name
@@ -33,6 +33,8 @@ export async function passes(sandbox, name, text, isEarlier = false) {
 /** The verdict on the text in a completion code. @param {Sandbox} sandbox @param {string} name @param {string} text */
 export async function verdictOn(sandbox, name, text) {
   if (!NAMES.includes(name)) return FAILS;
+  await loadTask(name);
   if (await passes(sandbox, name, text)) return PASSES;
-  return (await passes(sandbox, name, text, true)) ? PASSED_EARLIER : FAILS;
+  // The tasks beyond Figure 2 are newer than the earlier check.
+  return !taskOf(name).topic && (await passes(sandbox, name, text, true)) ? PASSED_EARLIER : FAILS;
 }

@@ -1,7 +1,7 @@
 // The learner's servers in a playground. It replays a run from the sandbox. A click there adds an action to that run, which is
 // simulated again: everything before the action stays the same, so the picture goes on from the same moment.
 /** @import { RaftPlaygroundElement } from "../raft-playground.js" */
-/** @import { Film, News } from "./types.js" */
+/** @import { Chart, Film, News } from "./types.js" */
 
 /** What the sandbox can do to a cluster, and all that only moves through time. */
 const CONTROLS = `play pause next-event previous-event beginning end speed faster slower scrub choose-server enter-card open-logs
@@ -35,7 +35,12 @@ export class Picture {
   /** Hears of a server that gets a click or the focus. */
   onServer = (/** @type {number} */ _server, /** @type {boolean} */ _isClicked) => {};
 
+  /** Stands above it, and has the task's chart. */
+  above = document.createElement("div");
+
   #options;
+  /** @type {Chart | undefined} */
+  #chart;
   /** @type {(Film & { isOver?: boolean }) | null} The run that is shown. */
   #film = null;
   #isComing = false;
@@ -56,7 +61,7 @@ export class Picture {
       theme: options.theme,
     };
     for (const [name, value] of Object.entries(settings)) this.element.setAttribute(name, value);
-    this.element.addEventListener("change", () => this.onMove());
+    this.element.addEventListener("change", () => this.#move());
     const touch = (/** @type {Event} */ event) => {
       const [target] = event.composedPath();
       const server = target instanceof Element && target.closest("[data-server]")?.getAttribute("data-server");
@@ -112,6 +117,18 @@ export class Picture {
     );
     this.element.classList.toggle("there", isThere);
     this.onOpen(news.moments);
+    this.#chart?.open(news);
+    this.#move();
+  }
+
+  /** @param {Chart | undefined} chart */
+  setChart(chart) {
+    this.#chart = chart;
+    this.above.replaceChildren(chart?.element ?? "");
+  }
+
+  #move() {
+    this.#chart?.draw(this.now);
     this.onMove();
   }
 
@@ -143,7 +160,7 @@ export class Picture {
     const film = this.#film;
     const state = film && !this.#isComing ? this.element.state : null;
     if (!film || !state?.playing) return;
-    this.onMove();
+    this.#move();
     if (state.now_us + NEAR < film.end) return;
     if (film.isOver || LONGEST < film.end) return film.end <= state.now_us && this.element.pause();
     this.#isComing = true;

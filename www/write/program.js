@@ -38,12 +38,16 @@ export function asFunction(file) {
   return `function (me, peers, send, restartElectionTimer, console) { "use strict"; return (() => {\n${code}\n;return { ${accessors} }; })(); }`;
 }
 
+/** @param {Piece[]} file */
+export const topicOf = (file) => file.find(({ isOpen }) => isOpen)?.topic;
+
 /**
- * @param {string[]} ours the glue code of the program, and judge.js
+ * @param {string[]} ours the glue code of the program, and the judge
  * @param {Piece[]} file
  * @returns the script, and the number of lines before the learner's first one
  */
 export function programOf([glue, judge], file) {
-  const before = `(() => { "use strict";\n${judge}\nconst program = ${asScript(glue)};\nreturn (file) => judge.start(program, file); })()(`;
+  const start = `judge.start(program, file, ${JSON.stringify(topicOf(file))})`;
+  const before = `(() => { "use strict";\n${judge}\nconst program = ${asScript(glue)};\nreturn (file) => ${start}; })()(`;
   return { program: `${before}${asFunction(file)});`, offset: before.split("\n").length };
 }

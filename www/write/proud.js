@@ -1,18 +1,18 @@
-// A picture for a Raft that has survived: a dot for each run, in the colors of the terms.
-import { make } from "./dom.js";
+// The result for a summit that has survived. Its picture has a dot for each run, in the colors of the terms.
+import { button, copying, fill, make, paragraph, title } from "./dom.js";
+/** @import { Part } from "./dom.js" */
 /** @import { Counts } from "./types.js" */
 
 const [WIDTH, HEIGHT] = [1_200, 630];
 const TERMS = ["#56b4e9", "#e69f00", "#009e73", "#cc79a7", "#0072b2"];
 const count = (/** @type {unknown} */ number) => (Number(number) || 0).toLocaleString("en");
 
-export const survived = (/** @type {number} */ runs) => `My Raft survived ${count(runs)} runs`;
-export const summary = (/** @type {Partial<Counts>} */ { elections, starts, commits } = {}) =>
+const summary = (/** @type {Partial<Counts>} */ { elections, starts, commits } = {}) =>
   `${count(elections)} elections, ${count(starts)} crashes, and ${count(commits)} committed entries`;
 
-/** @param {number} runs @param {Counts | undefined} counts @param {number} lines */
-export function proudPicture(runs, counts, lines) {
-  const canvas = make("canvas", { width: WIDTH, height: HEIGHT, role: "img", "aria-label": `${survived(runs)}: ${summary(counts)}` });
+/** @param {string} survived @param {number} runs @param {Counts | undefined} counts @param {number} lines */
+function proudPicture(survived, runs, counts, lines) {
+  const canvas = make("canvas", { width: WIDTH, height: HEIGHT, role: "img", "aria-label": `${survived}: ${summary(counts)}` });
   const pen = canvas.getContext("2d");
   if (!pen) return canvas;
   /** @type {(text: string, y: number, font: string, color: string) => void} */
@@ -22,7 +22,7 @@ export function proudPicture(runs, counts, lines) {
   };
   pen.fillStyle = "#f6f4ef";
   pen.fillRect(0, 0, WIDTH, HEIGHT);
-  write(survived(runs), 130, "600 68px", "#171b24");
+  write(survived, 130, "600 68px", "#171b24");
   write(`${summary(counts)}. No wrong decision.`, 186, "27px", "#5b616d");
   const COLUMNS = 63;
   for (let run = 0; run < runs; run += 1) {
@@ -33,4 +33,65 @@ export function proudPicture(runs, counts, lines) {
   }
   write(`${count(lines)} lines of JavaScript, written in Raft Playground`, 574, "600 25px", "#171b24");
   return canvas;
+}
+
+/** @param {string | null} page */
+function nextStep(page) {
+  const install = "cargo install --path lab";
+  return make(
+    "div",
+    { className: "next-step" },
+    paragraph(
+      "Your next step: the same faults and the same adversary for your own Raft in Go, Python or Java. Install `raft-lab` in a clone of this project, and run `raft-lab try`.",
+    ),
+    make(
+      "p",
+      { className: "code" },
+      make("code", {}, install),
+      copying("Copy", () => install),
+      page && make("a", { href: `${page}?at=test/` }, "More"),
+    ),
+  );
+}
+
+/**
+ * @param {object} proud
+ * @param {string} proud.survived the headline
+ * @param {Part} proud.next leads to the next task
+ * @param {string | null} proud.page where links lead
+ * @param {number} proud.runs
+ * @param {Counts | undefined} proud.counts
+ * @param {string[]} proud.remarks
+ * @param {string} proud.text
+ * @param {false | ((student: string) => Promise<string | undefined>)} proud.codeFor makes a completion code
+ */
+export function proudResult({ survived, next, page, runs, counts, remarks, text, codeFor }) {
+  const picture = proudPicture(survived, runs, counts, text.split("\n").filter((line) => !/^\s*(\/\/|$)/.test(line)).length);
+  const save = () => make("a", { href: picture.toDataURL(), download: "my-raft.png" }).click();
+  const number = make("input", { autocomplete: "off", size: 10 });
+  const code = make("output", { className: "code" });
+  const onsubmit = async (/** @type {Event} */ event) => {
+    event.preventDefault();
+    const made = codeFor && (await codeFor(number.value.trim()));
+    fill(
+      code,
+      made
+        ? [make("code", {}, made), copying("Copy code", () => made)]
+        : "A number has letters from A to Z, digits and - . _ @, but no spaces.",
+    );
+  };
+  const form = make(
+    "form",
+    { className: "acts", onsubmit },
+    make("label", {}, "Your student number ", number),
+    make("button", {}, "Make the code"),
+  );
+  return [
+    title("★", survived, "safe"),
+    paragraph(`${summary(counts)}, without one wrong decision.`),
+    ...remarks.map((remark) => paragraph(remark, "remark")),
+    make("div", { className: "proud" }, picture, button("Save picture", save, { className: next ? "" : "main" }), next),
+    !next && nextStep(page),
+    codeFor && make("details", {}, make("summary", {}, "Hand it in as homework"), form, code),
+  ];
 }

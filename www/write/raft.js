@@ -1,8 +1,8 @@
-// The Raft that the exercises are parts of, and the empty file for the real thing.
+// The Raft that the exercises are parts of.
 /** @import { Piece } from "./types.js" */
 
 /** A line with `«3»` is the place of exercise 3. */
-const GIVEN = `\
+export const FIGURE_2 = `\
 // Each of the five servers runs this file. \`me\` is its number, and \`peers\`
 // has the numbers of the other four.
 let currentTerm = 0, votedFor = null;
@@ -122,61 +122,15 @@ function commit() {
 «10»
 }`;
 
-export const EMPTY = `\
-// Each of the five servers runs this file. It has:
-//   me                      its number, from 1 to 5
-//   peers                   the numbers of the other four
-//   send(peer, name, args)  sends "RequestVote" or "AppendEntries"
-//   restartElectionTimer()  with a new random time, 300 to 600 ms
-// Requests and replies can be lost, come late, or arrive twice. They and the
-// entries may have fields of your own.
-// When commitIndex rises, the entries are applied and the clients answered.
-
-let currentTerm = 0, votedFor = null;
-let log = [{ term: 0 }];  // log[1] is the first entry: { term, command }
-let state = "follower";   // or "candidate", or "leader"
-let commitIndex = 0;
-
-// The names of the variables that survive a crash.
-const onDisk = [];
-
-// The election timer has elapsed. A leader has none.
-function onElectionTimeout() {
-}
-
-// Return { term, voteGranted }.
-function RequestVote({ term, candidateId, lastLogIndex, lastLogTerm }) {
-}
-
-// \`peer\` has replied to the RequestVote \`args\`.
-function onVote(peer, args, reply) {
-}
-
-// A client asks the leader.
-function onCommand(command) {
-}
-
-// Called on the leader every 100 ms.
-function onHeartbeat() {
-}
-
-// Return { term, success }.
-function AppendEntries({ term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit }) {
-}
-
-// \`peer\` has replied to the AppendEntries \`args\`.
-function onAppended(peer, args, reply) {
-}
-`;
-
 /**
  * The whole file.
  *
  * @param {(exercise: number) => Piece} part the piece for each exercise
+ * @param {string} [given]
  * @returns {Piece[]}
  */
-export const pieces = (part) =>
-  GIVEN.split(/\n«(\d+)»\n/).map((text, at) => (at % 2 ? { ...part(Number(text)), exercise: Number(text) } : { text }));
+export const pieces = (part, given = FIGURE_2) =>
+  given.split(/\n«(\d+)»\n/).map((text, at) => (at % 2 ? { ...part(Number(text)), exercise: Number(text) } : { text }));
 
 /** @param {Piece[]} file */
 export const joined = (file) => file.map(({ text }) => text).join("\n");

@@ -2,7 +2,7 @@
 // comes back is text from a stranger.
 import { SANDBOX, fetchFile } from "../files.js";
 import * as files from "./files.js";
-import { programOf } from "./program.js";
+import { programOf, topicOf } from "./program.js";
 import { joined } from "./raft.js";
 /** @import { Job, News, Piece, Wrong } from "./types.js" */
 
@@ -56,8 +56,10 @@ function linesIn(stack, offset, file) {
 
 export class Sandbox {
   #parent;
-  /** @type {Promise<[string[], ArrayBuffer[]]> | null} Our scripts, and the files of the program. */
+  /** @type {Promise<[string, ArrayBuffer[]]> | null} The glue code and the files of the program. */
   #ours = null;
+  /** @type {Map<URL, Promise<string>>} */
+  #judges = new Map();
   /** @type {Promise<HTMLIFrameElement> | null} */
   #frame = null;
   /** @type {Worker | null} That for the latest code. */
@@ -82,7 +84,7 @@ export class Sandbox {
       const headline = String(message || "This browser can't start a worker in the sandbox.").replace(/^Uncaught /, "");
       fail({ sign: worker.offset < line ? "Syntax" : "Broken", headline, lines: [line - worker.offset] });
     };
-    worker.started = this.#prepare().then(
+    worker.started = this.#prepare(topicOf(file) ? files.judgeBeyond : files.judge).then(
       ([ours, frame]) => {
         if (worker !== this.#worker) return;
         const { program, offset } = programOf(ours, file);
@@ -178,15 +180,24 @@ export class Sandbox {
     worker.jobs.clear();
   }
 
-  #prepare() {
+  /** @param {URL} address of the judge */
+  #prepare(address) {
+    const fail = (/** @type {Error} */ { message }) => {
+      this.#ours = null;
+      this.#judges.clear();
+      throw new Error(`The simulation could not be loaded (${message}). Check your connection, and run the code again.`);
+    };
+    const judge =
+      this.#judges.get(address) ??
+      fetched(address)
+        .then((answer) => answer.text())
+        .catch(fail);
+    this.#judges.set(address, judge);
     // The sandbox runs the playground's own program, so the browser downloads most of it only once.
     this.#ours ??= Promise.all([
-      Promise.all([fetchFile("sandbox.js").then(checked), fetched(files.judge)].map(async (answer) => (await answer).text())),
+      fetchFile("sandbox.js").then((answer) => checked(answer).text()),
       Promise.all(SANDBOX.map(async (name) => checked(await fetchFile(name)).arrayBuffer())),
-    ]).catch(({ message }) => {
-      this.#ours = null;
-      throw new Error(`The simulation could not be loaded (${message}). Check your connection, and run the code again.`);
-    });
+    ]).catch(fail);
     this.#frame ??= Promise.all([this.#open(), this.#ours]).then(
       ([frame, [, bytes]]) => {
         frame.contentWindow?.postMessage({ bytes }, "*");
@@ -198,7 +209,7 @@ export class Sandbox {
         throw error;
       },
     );
-    return Promise.all([this.#ours.then(([scripts]) => scripts), this.#frame]);
+    return Promise.all([Promise.all([this.#ours.then(([glue]) => glue), judge]), this.#frame]);
   }
 
   /** @returns {Promise<HTMLIFrameElement>} */

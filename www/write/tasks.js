@@ -1,71 +1,65 @@
-// What a learner can work on: an exercise by its number, or all of Raft. Each knows its file, and how it is checked.
-import { ALL_FAULTS, EXERCISES } from "./exercises.js";
-import { EMPTY, pieces } from "./raft.js";
-/** @import { Check, Exercise, Mistake, Piece, Task } from "./types.js" */
+// What a learner can work on: an exercise by its number, or a summit, which is a whole file. Each knows its file, and how it is checked.
+import { EXERCISES } from "./exercises.js";
+import { pieces } from "./raft.js";
+/** @import { Check, Exercise, Piece, Task } from "./types.js" */
 
-export const WHOLE = "all";
-/** As in the setting `write`. */
-export const NAMES = [...EXERCISES.map((_, at) => String(at + 1)), WHOLE];
-
-/** @type {Mistake[]} Only what a run shows whatever the code looks like. */
-const MISTAKES = [
+/** @type {{ group: string, titles: Record<string, string> }[]} The titles, by the names in the setting `write`. */
+export const GROUPS = [
   {
-    sign: /CommittedWithoutMajority/,
-    when: ({ heard, after }) => heard.some(({ args, reply }) => reply.success && args.term < after.currentTerm),
-    reply:
-      "In this term, the leader has got a yes to a request of an earlier one. Its log has changed since, so that yes confirms nothing. Compare `args.term` with `currentTerm`.",
+    group: "Elections",
+    titles: {
+      1: "One vote in each term",
+      2: "A newer term",
+      3: "Start an election",
+      4: "Count the votes",
+      5: "Follow a leader",
+    },
   },
   {
-    sign: /Thrown|Misuse/,
-    when: ({ heard, before }) =>
-      heard.some(({ args }) => args.term < before.currentTerm && before.log.length < args.prevLogIndex + args.entries?.length) &&
-      Object.values(before.nextIndex ?? {}).some((next) => before.log.length + 1 < next),
-    reply:
-      "`nextIndex` is beyond the log, after a reply to a request of an earlier term. The log was longer then. Compare `args.term` with `currentTerm`.",
+    group: "The log",
+    titles: {
+      6: "Send entries",
+      7: "The consistency check",
+      8: "Entries in conflict",
+      9: "Find the place in a follower's log",
+      10: "Commit",
+      11: "Who may lead",
+      12: "What is on disk",
+      all: "All of Raft",
+    },
   },
   {
-    sign: /LedWithoutMajority/,
-    when: ({ heard, after }) => heard.some(({ args, reply }) => reply.voteGranted && args.term < after.currentTerm),
-    reply:
-      "In this election, the candidate has got a yes that answers its request in an earlier term. Compare `args.term` with `currentTerm`.",
-  },
-  {
-    sign: /LedWithoutMajority/,
-    when: ({ heard }) =>
-      heard.some(
-        ({ peer, reply }, at) => reply.voteGranted && heard.slice(0, at).some((other) => other.peer === peer && other.reply.voteGranted),
-      ),
-    reply: "The network has delivered one server's yes twice in this election. Count the voters, not the replies.",
-  },
-  {
-    sign: /CommittedOldTerm/,
-    reply: "You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of `currentTerm`.",
-  },
-  {
-    sign: /Thrown/,
-    when: (_, { headline }) => /\.\w+ is not a function/.test(headline),
-    reply: "Messages and the disk carry only data. An instance of a class comes back from them as a plain object, without its methods.",
-  },
-  {
-    sign: /Storm/,
-    reply:
-      "If each reply leads to a new request, every heartbeat and every duplicate starts one more chain of them. Send again only if the reply has moved `nextIndex`.",
+    group: "Beyond Figure 2",
+    titles: {
+      13: "Catch up quickly",
+      14: "Take a snapshot",
+      15: "Send a snapshot",
+      16: "Install a snapshot",
+      17: "Exactly once",
+      18: "Answer the right client",
+      19: "Read without the log",
+      20: "Pre-Vote",
+      store: "A key–value store",
+    },
   },
 ];
+const TITLES = new Map(GROUPS.flatMap(({ titles }) => Object.entries(titles)));
+export const NAMES = [...TITLES.keys()];
 
-/** @type {Task} */
-const REAL_THING = {
-  title: "All of Raft",
-  task: "Write Figure 2, and let it survive 1,000 runs with crashes, lost messages and an adversary. Begin with elections: the result says what is missing next.",
-  start: EMPTY,
-  mistakes: MISTAKES,
-};
+export const titleOf = (/** @type {string} */ name) => TITLES.get(name) ?? "";
 
-/** @type {(name: string) => Exercise | undefined} */
-export const exerciseOf = (name) => EXERCISES[Number(name) - 1];
+/** @type {Record<string, Task>} */
+const TASKS = Object.fromEntries(EXERCISES.map((exercise, at) => [at + 1, exercise]));
 
-/** @type {(name: string) => Task} */
-export const taskOf = (name) => exerciseOf(name) ?? REAL_THING;
+/** Downloads a task, unless it is there. All that follows needs that. @param {string} name */
+export async function loadTask(name) {
+  if (!TASKS[name]) Object.assign(TASKS, (await import("./later.js")).LATER_TASKS);
+}
+
+export const taskOf = (/** @type {string} */ name) => TASKS[name];
+
+/** Undefined for a summit. @param {string} name */
+export const exerciseOf = (name) => (Number(name) ? /** @type {Exercise} */ (TASKS[name]) : undefined);
 
 /**
  * The file for a task.
@@ -78,19 +72,17 @@ export const taskOf = (name) => exerciseOf(name) ?? REAL_THING;
  * @returns {Piece[]}
  */
 export function fileOf(name, text, { solved, isEarlier } = {}) {
-  if (name === WHOLE) return [{ text, isOpen: true, isOwn: true }];
-  return pieces((exercise) => {
-    if (String(exercise) === name) return { text, isOpen: true, isOwn: true };
-    const own = exercise < Number(name) ? solved?.(String(exercise)) : undefined;
+  const [open, exercise] = [{ text, isOpen: true, isOwn: true, topic: taskOf(name).topic }, exerciseOf(name)];
+  if (!exercise) return [open];
+  return pieces((number) => {
+    if (String(number) === name) return open;
+    const own = number < Number(name) ? solved?.(String(number)) : undefined;
     if (own !== undefined) return { text: own, isOwn: true };
-    const { solution } = EXERCISES[exercise - 1];
-    const change = isEarlier ? undefined : exerciseOf(name)?.around?.[exercise];
+    const { solution } = /** @type {Exercise} */ (TASKS[number]);
+    const change = isEarlier ? undefined : exercise.around?.[number];
     return { text: change ? solution.replace(...change) : solution };
-  });
+  }, exercise.given);
 }
 
-/** @param {string} name @returns {Check} */
-export function checkOf(name) {
-  const faults = exerciseOf(name)?.faults;
-  return faults ? { faults, runs: 60, seconds: 5, isStrict: true } : { faults: ALL_FAULTS, runs: 1_000, seconds: 10, isStrict: false };
-}
+/** @type {(name: string) => Check} */
+export const checkOf = (name) => ({ faults: exerciseOf(name)?.faults ?? "", runs: 60, seconds: 5, isStrict: true, ...taskOf(name).check });

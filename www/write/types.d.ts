@@ -31,6 +31,9 @@ export interface Seen {
   votedFor: number | null;
   commitIndex: number;
   log: number[];
+  /** With snapshots. `log` still has the terms of all entries. */
+  lastIncludedIndex?: number;
+  lastApplied?: number;
   nextIndex?: Record<string, number>;
   matchIndex?: Record<string, number>;
 }
@@ -96,6 +99,8 @@ export interface Wrong {
   call?: DescribedCall;
   /** The variable whose value is wrong. */
   variable?: string;
+  /** If an answer isn't linearizable: the operations that contradict each other, each as its client and its serial number. */
+  operations?: string[];
   /** Whether the picture stops there by itself. */
   isInLog?: boolean;
   /** If a cluster gets nothing done: the functions that have a part in that, and the one that the run shows to be the cause. */
@@ -152,16 +157,32 @@ export interface Mistake {
   /** The signs that a run with it shows. */
   sign: RegExp;
   /** Tells mistakes with the same sign apart. If it throws because the run has no such call, it doesn't fit. */
-  when?: (call: Required<DescribedCall>, wrong: Wrong) => boolean;
+  when?: (call: Required<DescribedCall>, wrong: Wrong, code: string) => boolean;
   reply: string;
 }
 
+/** A drawing above the picture, about the same run. */
+export interface Chart {
+  element: HTMLElement;
+  open(news: News): void;
+  /** Follows the picture to this time. */
+  draw(now: number): void;
+}
+
 export interface Task {
-  title: string;
   task: string;
   /** What stands in the editor at first. */
   start: string;
+  /** Another `start`, which builds on the learner's own Raft. `has` tells whether that declares a name. */
+  startWith?: (raft: string, has: (name: string) => boolean) => string;
   mistakes: Mistake[];
+  /** What differs from the check of an exercise. */
+  check?: Partial<Check>;
+  /** Beyond Figure 2: what judge/beyond/topics.js checks. */
+  topic?: string;
+  /** What a summit shows when it has passed. */
+  proudResult?: typeof import("./proud.js").proudResult;
+  chart?: (seek: (at: number) => void) => Chart;
 }
 
 export interface Exercise extends Task {
@@ -170,7 +191,11 @@ export interface Exercise extends Task {
   figure: string;
   source: string;
   hint: string;
+  /** The lesson that teaches it. */
+  lesson: string;
   faults: string;
+  /** The file, if it isn't that of Figure 2. */
+  given?: string;
   solution: string;
   /** `change` makes the mistake in the solution. The tests try it, and a phone offers its line as a wrong choice. */
   mistakes: (Mistake & { change: [string, string] })[];
@@ -186,4 +211,6 @@ export interface Piece {
   isOpen?: boolean;
   /** Whether the learner has written it, in this exercise or an earlier one. */
   isOwn?: boolean;
+  /** That of the task, in the open piece. */
+  topic?: string;
 }

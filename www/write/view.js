@@ -5,6 +5,7 @@
 //    then the learner's file. The worker runs the page's own first file with the part `sandbox`, so the simulation and the
 //    reader for logs are downloaded once for both.
 // 2. judge/server.js makes five guests of that file, and crates/guests runs and judges them. judge/check.js chooses the runs.
+//    The folders beyond and judge/beyond have what goes beyond Figure 2, and only those tasks download them.
 // 3. explain.js words the result. It recognizes a typical mistake (exercises.js) by the call that went wrong.
 // 4. picture.js gives the run's log to an inner playground, which replays it (player/src/opening/guests.rs). A click there adds
 //    an action, and the whole run is simulated again. Runs are deterministic, so the past stays the same.
@@ -13,11 +14,12 @@ import { dividerOf } from "./divider.js";
 import { button, fill, make, paragraph } from "./dom.js";
 import { style } from "./files.js";
 import { codeIn } from "./link.js";
+import { listOf } from "./list.js";
 import { Pane } from "./pane.js";
 import { Picture } from "./picture.js";
 import { fetched, Sandbox } from "./sandbox.js";
 import { storeOf } from "./store.js";
-import { NAMES, taskOf, WHOLE } from "./tasks.js";
+import { loadTask, NAMES, titleOf } from "./tasks.js";
 import { Work } from "./work.js";
 /** @import { PictureOptions } from "./picture.js" */
 /** @import { Surroundings } from "./work.js" */
@@ -44,6 +46,8 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
   const isSolved = (/** @type {string} */ name) => store.solved(name) !== undefined;
   /** @type {Work | undefined} */
   let work;
+  /** The task that was asked for last. */
+  let wanted = "";
   const picture = new Picture({
     tag,
     theme,
@@ -58,10 +62,10 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
   const notice = make("div", { className: "notice", role: "alert" });
   const elsewhere = make("a", { href: `${page}?at=test/`, className: "elsewhere" }, "Test your own Raft");
   const parts = make("div", { className: "work" });
-  const left = make("div", { className: "left" }, ownsAddress && make("header", {}, make("b", {}, "Write Raft"), nav, elsewhere), parts);
+  const left = make("div", { className: "left" }, ownsAddress && make("header", {}, make("b", {}, "Write Raft"), nav), parts);
   const stage = make("div", { className: "shown" }, make("p", {}, "Your five servers appear here when your code runs."), picture.element);
   const divider = dividerOf("Height of the result", "--pane", { isVertical: false, percent: 33 });
-  const right = make("div", { className: "right" }, pane.element, divider, stage);
+  const right = make("div", { className: "right" }, ownsAddress && elsewhere, pane.element, divider, picture.above, stage);
   const main = make(
     "div",
     { className: "halves" },
@@ -72,65 +76,61 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
 
   /** @param {string} here */
   function list(here) {
-    const link = (/** @type {string} */ name) => {
-      const label = `${name === WHOLE ? "" : `${name}. `}${taskOf(name).title}${isSolved(name) ? ", solved" : ""}`;
-      const onclick = (/** @type {MouseEvent} */ event) => {
-        if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-        event.preventDefault();
-        go(name);
-      };
-      const properties = { href: `?write=${name}`, title: label, className: isSolved(name) ? "solved" : "", onclick };
-      return make(
-        "a",
-        { ...properties, "aria-label": label, "aria-current": name === here ? "page" : undefined },
-        name === WHOLE ? `★ ${taskOf(name).title}` : name,
-      );
-    };
-    fill(nav, NAMES.map(link));
+    fill(nav, listOf(here, isSolved, go));
     // On a phone, the list scrolls.
-    const current = /** @type {HTMLElement} */ (nav.children[NAMES.indexOf(here)]);
-    nav.scrollLeft = current.offsetLeft - nav.offsetLeft - (nav.clientWidth - current.offsetWidth) / 2;
+    const [tasks, current] = /** @type {HTMLElement[]} */ (
+      [".tasks", "[aria-current=page]"].map((selector) => nav.querySelector(selector))
+    );
+    tasks.scrollLeft = current.offsetLeft - tasks.offsetLeft - (tasks.clientWidth - current.offsetWidth) / 2;
+  }
+
+  /** @param {string} message */
+  function complain(message) {
+    fill(notice, paragraph(message));
+    tell("error", { message });
+    return undefined;
   }
 
   /** @param {string} name @param {string} [linked] */
-  function open(name, linked) {
+  async function open(name, linked) {
+    wanted = name;
+    const isThere = await loadTask(name).then(
+      () => true,
+      () => complain(`“${titleOf(name)}” could not be loaded. Check your connection, and reload the page.`),
+    );
+    if (!isThere || name !== wanted || signal.aborted) return;
     work?.end();
     const following = NAMES[NAMES.indexOf(name) + 1];
-    const next = ownsAddress && following && button(`Next: ${taskOf(following).title}`, () => go(following), { className: "main" });
+    const next = ownsAddress && following && button(`Next: ${titleOf(following)}`, () => go(following), { className: "main" });
     work = new Work(
       name,
       { store, sandbox, picture, pane, root, student, page, tell, codeFor, solved: () => list(name) },
       { linked, next },
     );
     list(name);
-    if (ownsAddress) document.title = `${taskOf(name).title} · Write Raft · Raft Playground`;
+    if (ownsAddress) document.title = `${titleOf(name)} · Write Raft · Raft Playground`;
     fill(parts, work.parts);
     work.begin();
   }
 
   /** @param {string} name */
-  function go(name) {
+  async function go(name) {
     history.pushState(null, "", `?write=${name}`);
     fill(notice);
-    open(name);
+    await open(name);
     work?.heading.focus({ preventScroll: true });
     main.scrollTop = 0;
   }
 
   /** Opens what the setting or the address names. @param {string | null} asked */
   async function arrive(asked) {
-    const complain = (/** @type {string} */ message) => {
-      fill(notice, paragraph(message));
-      tell("error", { message });
-      return undefined;
-    };
     fill(notice);
     if (asked && !NAMES.includes(asked))
-      complain(`write=${asked.slice(0, 20)}: choose a number from 1 to ${NAMES.length - 1}, or ${WHOLE}.`);
+      complain(`write=${asked.slice(0, 20)}: choose a number from 1 to ${NAMES.filter(Number).length}, all, or store.`);
     const linked = ownsAddress
       ? await codeIn(location.hash).catch(() => complain("The code in this link is damaged or too long. Ask for the link again."))
       : undefined;
-    open(NAMES.find((name) => name === asked) ?? NAMES.find((name) => !isSolved(name)) ?? WHOLE, linked);
+    await open(NAMES.find((name) => name === asked) ?? NAMES.find((name) => !isSolved(name)) ?? "store", linked);
   }
 
   place.append(make("div", { className: "writing", role: "group", "aria-label": "Write Raft", lang: "en" }, notice, main));

@@ -1,14 +1,14 @@
 // The work on one task: its words, its code, and the runs of that code.
 import { choicesOf } from "./choices.js";
-import { button, fill, make, paragraph } from "./dom.js";
+import { button, fill, make, paragraph, worded } from "./dom.js";
 import { Draft } from "./draft.js";
 import { Editor } from "./editor.js";
 import { ERRORS, explain, unsupportedIn } from "./explain.js";
 import { passes } from "./grading.js";
-import { survived } from "./proud.js";
 import { joined } from "./raft.js";
-import { followed, passedResult, proudResult, solutionOf, wrongResult } from "./results.js";
-import { checkOf, exerciseOf, fileOf, taskOf } from "./tasks.js";
+import { followed, passedResult, solutionOf, wrongResult } from "./results.js";
+import { Outline } from "./syntax.js";
+import { checkOf, exerciseOf, fileOf, taskOf, titleOf } from "./tasks.js";
 /** @import { Part } from "./dom.js" */
 /** @import { Pane } from "./pane.js" */
 /** @import { Picture } from "./picture.js" */
@@ -37,6 +37,7 @@ const PAUSE_MS = 900;
 
 export class Work {
   #name;
+  #task;
   #around;
   #next;
   #draft;
@@ -62,7 +63,9 @@ export class Work {
    */
   constructor(name, around, { linked, next }) {
     const { store, student, page, root } = around;
-    const [task, exercise] = [taskOf(name), exerciseOf(name)];
+    const [{ start, startWith }, exercise, raft] = [taskOf(name), exerciseOf(name), store.solved("all")];
+    const own = raft && startWith?.(raft, (word) => Boolean(new Outline(raft).find(word)));
+    this.#task = { ...taskOf(name), start: own || start };
     this.#name = name;
     this.#around = around;
     this.#next = next;
@@ -72,7 +75,8 @@ export class Work {
     this.#solved = student || linked !== undefined ? undefined : (/** @type {string} */ name) => solved.get(name);
     const draft = new Draft(name, {
       store,
-      start: task.start,
+      start: this.#task.start,
+      ours: own && start,
       linked,
       // Homework has a link of its own.
       page: student ? null : page,
@@ -92,12 +96,12 @@ export class Work {
       this.#editor.showOpen();
       this.#type(text);
     };
-    const title = make("h2", {}, exercise && make("small", {}, `${name} `), task.title);
+    const title = make("h2", {}, exercise && make("small", {}, `${name} `), titleOf(name));
     this.heading = make(
       "div",
       { className: exercise ? "task" : "task whole", tabIndex: -1 },
       title,
-      exercise && wordsOf(exercise, !student),
+      exercise && wordsOf(exercise, !student, page),
     );
     const keys = make("small", { id: "keys" }, "Ctrl+Enter runs. Esc, then Tab, leaves.");
     this.parts = [
@@ -112,8 +116,9 @@ export class Work {
 
   /** Once it is on the page. */
   begin() {
-    const { pane } = this.#around;
+    const { pane, picture } = this.#around;
     this.#editor.showOpen();
+    picture.setChart(this.#task.chart?.((at) => picture.seek(at)));
     pane.reset();
     if (this.#isAgreed) return void this.#run();
     this.#runButton.classList.add("main");
@@ -249,7 +254,7 @@ export class Work {
    */
   async #passesAlone({ sign }, { text, file }) {
     const isOurs = joined(file) === joined(fileOf(this.#name, text));
-    if (isOurs || text === taskOf(this.#name).start || ["Syntax", "Unsupported", "Broken", "Endless"].includes(sign)) return false;
+    if (isOurs || text === this.#task.start || ["Syntax", "Unsupported", "Broken", "Endless"].includes(sign)) return false;
     const { sandbox } = this.#around;
     const ran = this.#ran;
     const doesPass = await passes(sandbox, this.#name, text).catch(() => false);
@@ -260,12 +265,12 @@ export class Work {
 
   /** @param {Wrong} wrong @param {string} [about] the run, if it isn't one of the check */
   #showWrong(wrong, about) {
-    const [task, { store, pane }] = [taskOf(this.#name), this.#around];
+    const [task, { store, pane }] = [this.#task, this.#around];
     const { text, file } = this.#ran ?? { text: this.#draft.text, file: this.#file() };
     const told = explain(wrong, task, file);
     const isStart = text === task.start;
     const hasPassed = text === store.solved(this.#name) && !wrong.isUnavailable;
-    const first = exerciseOf(this.#name) ? "Without your part:" : `${task.task} With the empty file:`;
+    const first = exerciseOf(this.#name) ? "Without your part:" : task.task;
     const before = about ?? (isStart ? first : hasPassed ? "This code has passed before, but today's check is stricter:" : "");
     pane.show(
       "✕",
@@ -280,7 +285,7 @@ export class Work {
 
   /** @param {string} text @param {News} news */
   async #pass(text, { counts, remarks: sent }) {
-    const { store, pane, student, codeFor, tell, solved } = this.#around;
+    const { store, pane, student, page, codeFor, tell, solved } = this.#around;
     const [name, exercise, { runs }] = [this.#name, exerciseOf(this.#name), checkOf(this.#name)];
     const isMine = !this.#draft.isLinked;
     const remarks = Array.isArray(sent) ? sent.slice(0, 5).map((remark) => String(remark).slice(0, 500)) : [];
@@ -290,15 +295,20 @@ export class Work {
       store.save(name, { solved: text });
       solved();
     }
+    const next = isMine && this.#next;
+    const survived = `My ${name === "all" ? "Raft" : "store"} survived ${runs.toLocaleString("en")} runs`;
     const proud = {
+      survived,
+      next,
+      page,
       runs,
       counts,
       remarks,
       text,
       codeFor: isMine && !student && ((/** @type {string} */ number) => codeFor(name, number, text)),
     };
-    pane.show("✓", exercise ? passedResult(exercise, runs, remarks, isMine && this.#next) : proudResult(proud));
-    this.#report("passed", exercise ? followed(runs) : survived(runs), remarks.join(" "));
+    pane.show("✓", exercise ? passedResult(exercise, runs, remarks, next) : this.#task.proudResult?.(proud));
+    this.#report("passed", exercise ? followed(runs) : survived, remarks.join(" "));
     if (student) tell("complete", { code: await codeFor(name, student, text), right: 0, questions: 0, task: "solved" });
   }
 
@@ -310,10 +320,16 @@ export class Work {
   }
 }
 
-/** @param {import("./types.js").Exercise} exercise @param {boolean} hasSolution */
-const wordsOf = (exercise, hasSolution) => [
-  paragraph(exercise.why, "reason"),
+/** @param {import("./types.js").Exercise} exercise @param {boolean} hasSolution @param {string | null} page */
+const wordsOf = (exercise, hasSolution, page) => [
+  make(
+    "p",
+    { className: "reason" },
+    worded(exercise.why),
+    " ",
+    page && make("a", { href: `${page}?scenario=${exercise.lesson}`, target: "_blank" }, "See the lesson"),
+  ),
   paragraph(exercise.task),
-  make("blockquote", {}, make("cite", {}, `Figure 2, ${exercise.source}`), " ", exercise.figure),
+  make("blockquote", {}, make("cite", {}, exercise.source), " ", exercise.figure),
   make("details", {}, make("summary", {}, "Hint"), paragraph(exercise.hint), hasSolution && solutionOf(exercise, "Show our solution")),
 ];

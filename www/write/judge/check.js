@@ -1,15 +1,15 @@
 // Chooses the runs in which the learner's servers are tried, and plays single runs for the picture.
 import { momentsOf, wrongIn } from "./report.js";
 import { remarkOnWaste, symptom } from "./symptoms.js";
-/** @import { Run, Simulation, Verdict } from "./types.js" */
+/** @import { Failure, Run, Simulation, Verdict } from "./types.js" */
 /** @import { Check, Film, News, Wrong } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
 
-const SECOND = 1_000_000;
+export const SECOND = 1_000_000;
 /** The search for a shorter run ends after this many calls, in about half a second. A time would give each computer another run. */
 const SHORTEN_CALLS = 12_000;
 /** How long a run goes on after what it shows. */
-const AFTERWARDS = 5 * SECOND;
+export const AFTERWARDS = 5 * SECOND;
 /** It shares no factor with the number of attacks, so each gets its turn. */
 const RUNS_PER_ATTACK = 3;
 
@@ -58,7 +58,7 @@ const SCENES = [
  * @param {Run} run
  * @param {(verdict: Verdict, run: Run) => T} use
  */
-function using(run, use) {
+export function using(run, use) {
   try {
     return use(JSON.parse(run.verdict()), run);
   } finally {
@@ -67,10 +67,42 @@ function using(run, use) {
 }
 
 export class Judge {
+  /** What the picture shows while the check goes on, and after it. */
+  demo = SCENES[0].acts;
+
   /** @param {Simulation} simulation @param {Cluster} cluster */
   constructor(simulation, cluster) {
     this.simulation = simulation;
     this.cluster = cluster;
+  }
+
+  /** @param {number} seed @param {Iterator<string>} steps */
+  direct(seed, steps) {
+    this.cluster.steps = steps;
+    return this.simulation.direct(this.cluster, seed);
+  }
+
+  /** @param {Film} film */
+  play({ seed, acts, end }) {
+    return this.direct(seed, [...acts.filter((act) => parseInt(act, 10) <= end), String(Math.round(end))].values());
+  }
+
+  /** @param {Verdict} verdict @param {Run} _run @param {boolean} isStrict */
+  wrongIn(verdict, _run, isStrict) {
+    return wrongIn(verdict, this.cluster, isStrict);
+  }
+
+  /**
+   * Tries the fixed runs.
+   *
+   * @param {boolean} isStrict
+   * @returns {Generator<Failure | undefined>}
+   */
+  *scenes(isStrict) {
+    for (const scene of SCENES) {
+      const wrong = this.#inScene(scene, isStrict);
+      yield wrong && { wrong, film: () => ({ seed: 1, acts: scene.acts, end: scene.end + AFTERWARDS }) };
+    }
   }
 
   /**
@@ -83,12 +115,12 @@ export class Judge {
   film({ seed, acts, end }, isStrict) {
     const { cluster } = this;
     cluster.isFilming = true;
-    const run = this.simulation.play(cluster, seed, acts.join("\n"), end);
+    const run = this.play({ seed, acts, end });
     cluster.isFilming = false;
     return using(run, (verdict) => {
       const log = run.log();
       const moments = momentsOf(cluster, log);
-      const wrong = wrongIn(verdict, cluster, isStrict);
+      const wrong = this.wrongIn(verdict, run, isStrict);
       if (wrong?.stack !== undefined) wrong.at = moments.at(-1)?.at;
       return { film: { seed, acts, end }, log, moments, wrong, isOver: Boolean(cluster.failure) };
     });
@@ -104,21 +136,20 @@ export class Judge {
     const { cluster } = this;
     const { faults, runs, seconds, isStrict, isBrief, isEarlier = false } = check;
     cluster.isEarlier = isEarlier;
-    for (const scene of SCENES) {
-      const wrong = this.#inScene(scene, isStrict);
-      if (wrong) return yield* this.#fail(wrong, check, () => ({ seed: 1, acts: scene.acts, end: scene.end + AFTERWARDS }));
+    for (const failure of this.scenes(isStrict)) {
+      if (failure) return yield* this.#fail(failure, check);
       yield { runs: 0 };
     }
-    if (!isBrief) yield { ...this.film({ seed: 1, acts: SCENES[0].acts, end: 2 * AFTERWARDS }, isStrict), wrong: undefined };
+    if (!isBrief) yield { ...this.film({ seed: 1, acts: this.demo, end: 2 * AFTERWARDS }, isStrict), wrong: undefined };
     const counts = { elections: 0, starts: 0, commits: 0 };
     for (let seed = 1; seed <= runs; seed += 1) {
       const isAttack = seed % RUNS_PER_ATTACK === 0 && !isEarlier;
       const attempt = () => this.simulation.attempt(cluster, seed, isAttack ? "adversary" : faults, seconds);
-      const wrong = using(attempt(), (verdict) => {
-        const wrong = wrongIn(verdict, cluster, isStrict);
+      const wrong = using(attempt(), (verdict, run) => {
+        const wrong = this.wrongIn(verdict, run, isStrict);
         return wrong && { about: isAttack ? "In this run, an adversary has chosen the faults." : undefined, ...wrong };
       });
-      if (wrong) return yield* this.#fail(wrong, check, () => this.#shortFilm(seed, attempt(), wrong));
+      if (wrong) return yield* this.#fail({ wrong, film: () => this.#shortFilm(seed, attempt(), wrong) }, check);
       counts.elections += cluster.calls.filter(({ name }) => name === "onElectionTimeout").length;
       counts.starts += cluster.calls.filter(({ name }) => name === "start").length - 5;
       counts.commits += Math.max(...cluster.servers.flatMap((server) => server?.applied ?? []));
@@ -130,12 +161,11 @@ export class Judge {
   /**
    * Tells the verdict at once, and then again with a picture.
    *
-   * @param {Wrong} wrong
+   * @param {Failure} failure
    * @param {Check} check
-   * @param {() => Film} film
    * @returns {Generator<News>}
    */
-  *#fail(wrong, { isBrief, isStrict }, film) {
+  *#fail({ wrong, film }, { isBrief, isStrict }) {
     // A picture couldn't show that many messages.
     if (isBrief || wrong.sign === "Storm") return yield { wrong, isDone: true };
     yield { wrong };
@@ -156,8 +186,8 @@ export class Judge {
     const { cluster } = this;
     /** @type {(acts: string[], end: number, isCalm?: boolean) => Wrong | undefined} */
     const look = (acts, end, isCalm) =>
-      using(this.simulation.play(cluster, 1, acts.join("\n"), end), (verdict) => {
-        const wrong = wrongIn(verdict, cluster, isStrict);
+      using(this.play({ seed: 1, acts, end }), (verdict, run) => {
+        const wrong = this.wrongIn(verdict, run, isStrict);
         const left = wrong ? undefined : symptom(cluster, isCalm);
         return left ? { ...left, about } : wrong;
       });

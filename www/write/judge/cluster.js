@@ -1,5 +1,5 @@
 // The five servers of one run after another. src/features/parts/sandbox.rs calls `begin`, `start`, `tell` and `stop`, with the
-// lines of docs/own-raft.md.
+// lines of docs/own-raft.md, and `nextStep`.
 import { Fault } from "./fault.js";
 import { Server } from "./server.js";
 /** @import { Anything, Command, Create, RecordedCall } from "./types.js" */
@@ -18,6 +18,10 @@ export class Cluster {
   isFilming = false;
   /** See `Check`. */
   isEarlier = false;
+  /** Whether the servers execute a repeated request only once. Then clients ask until they have an answer. */
+  hasSessions = false;
+  /** @type {Iterator<string>} What happens in this run, unless the faults are random. */
+  steps = [].values();
   /** @type {Map<string, string>} The first remark of each kind, in all runs. */
   remarks = new Map();
 
@@ -32,9 +36,15 @@ export class Cluster {
   /** @type {{ error: unknown, call?: RecordedCall } | null} What has ended the run, if the code has. */
   failure = null;
 
-  /** @param {Create} create */
-  constructor(create) {
+  /** @param {Create} create @param {typeof Server} [Kind] of the servers */
+  constructor(create, Kind = Server) {
     this.create = create;
+    this.Kind = Kind;
+  }
+
+  /** @returns {string | undefined} */
+  nextStep() {
+    return this.steps.next().value;
   }
 
   begin() {
@@ -45,7 +55,7 @@ export class Cluster {
   /** @param {number} number @param {string} first */
   start(number, first) {
     const { now, seed, disk } = JSON.parse(first);
-    this.#guarded(() => (this.servers[number] = new Server(this, number, now, seed, this.kept[Number(disk)])));
+    this.#guarded(() => (this.servers[number] = new this.Kind(this, number, now, seed, this.kept[Number(disk)])));
     if (this.failure) throw this.failure.error;
   }
 
@@ -105,7 +115,8 @@ export class Cluster {
 
   /** @param {Omit<Command, "id">} request */
   addCommand(request) {
-    const command = { id: this.#commands.size + 1, ...request };
+    // In a session, all attempts are the same command.
+    const command = this.commandIn(request) ?? { id: this.#commands.size + 1, ...request };
     this.#commands.set(keyOf(command), command);
     return command;
   }
@@ -126,4 +137,4 @@ export class Cluster {
 }
 
 /** There are fewer than 100 clients. @param {Command} command */
-const keyOf = ({ client, msg_id }) => msg_id * 100 + client;
+const keyOf = ({ client, msg_id, serial = msg_id }) => serial * 100 + client;

@@ -59,7 +59,7 @@ export function requestOf(server, to, name, given) {
  * @param {Server} server
  * @param {Anything} args
  */
-function checkEntries({ code: { log }, cluster }, { entries, prevLogIndex }) {
+function checkEntries({ code: { log }, cluster, offset }, { entries, prevLogIndex }) {
   if (!Array.isArray(entries)) throw new Fault(`AppendEntries needs \`entries\`, a list, but it is ${quoted(entries)}.`);
   /** @param {number} first */
   const isAt = (first) =>
@@ -67,12 +67,12 @@ function checkEntries({ code: { log }, cluster }, { entries, prevLogIndex }) {
       (entry, at) =>
         entry && entry.term === log[first + at]?.term && cluster.commandIn(entry.command) === cluster.commandIn(log[first + at].command),
     );
-  if (isAt(prevLogIndex + 1)) return;
+  if (isAt(prevLogIndex + 1 - offset)) return;
   const first = [...log.keys()].findIndex(isAt);
   const [what, sign] =
     first < 0
       ? ["are not those in its log", "Misuse"]
-      : [`begin with \`log[${first}]\``, first <= prevLogIndex ? "EarlyEntries" : "LateEntries"];
+      : [`begin with entry ${first + offset}`, first + offset <= prevLogIndex ? "EarlyEntries" : "LateEntries"];
   throw new Fault(`\`prevLogIndex\` is ${prevLogIndex}, but the entries in the message ${what}.`, { sign });
 }
 

@@ -30,18 +30,21 @@ export function wrongIn({ wrong, harmless, isStuck, end }, cluster, isStrict) {
   if (cluster.failure) {
     /** @type {{ error: Anything, call?: RecordedCall }} */
     const { error, call } = cluster.failure;
-    const more = error instanceof Fault ? error.more : { sign: "Thrown" };
-    return {
-      ...more,
-      headline: String(error?.message ?? error),
-      stack: String(error?.stack ?? ""),
-      call: described(call, cluster),
-      at: end,
-    };
+    return { ...fromError(error, call, cluster), stack: String(error?.stack ?? ""), at: end };
   }
   if (!isStuck) return undefined;
-  const found = symptom(cluster) ?? { sign: "NoAnswer", headline: "No client gets an answer", suspects: ["onCommand"] };
+  const found = symptom(cluster, false, cluster.hasSessions) ?? {
+    sign: "NoAnswer",
+    headline: "No client gets an answer",
+    suspects: ["onCommand"],
+  };
   return { ...found, about: "In this run, all faults were repaired in the end." };
+}
+
+/** @param {Anything} error @param {RecordedCall | undefined} call @param {Cluster} cluster @returns {Wrong} */
+export function fromError(error, call, cluster) {
+  const more = error instanceof Fault ? error.more : { sign: "Thrown" };
+  return { ...more, headline: String(error?.message ?? error), call: described(call, cluster) };
 }
 
 /** @param {Finding} finding @param {Cluster} cluster @returns {Wrong} */
@@ -55,7 +58,7 @@ function fromLog({ event, server, ...finding }, cluster) {
 }
 
 /** @param {RecordedCall | undefined} call @param {Cluster} cluster @returns {DescribedCall | undefined} */
-function described(call, cluster) {
+export function described(call, cluster) {
   if (!call) return undefined;
   const { name, server, peer, args, reply, result, after, printed } = call;
   const own = cluster.calls.slice(0, cluster.calls.indexOf(call) + 1).filter((other) => other.server === server);
@@ -89,9 +92,11 @@ function described(call, cluster) {
  * @param {Cluster} cluster
  * @returns {Fact[]}
  */
-function factsOf({ peer, message, returned }, cluster) {
-  const values = Object.entries({ peer, args: message?.args, reply: message?.reply, returned });
-  return values.flatMap(([label, value]) => (value === undefined ? [] : [[label, brief(value, cluster)]]));
+function factsOf({ peer, message, command, returned, facts }, cluster) {
+  const values = Object.entries({ command, peer, args: message?.args, reply: message?.reply, returned });
+  /** @type {Fact[]} */
+  const given = values.flatMap(([label, value]) => (value === undefined ? [] : [[label, brief(value, cluster)]]));
+  return [...given, ...facts];
 }
 
 /**

@@ -96,9 +96,10 @@ function checkTimer(server, call) {
   }
   if (!before || !args || !result || message?.isPreVote) return;
   const isNewVote = result.voteGranted && (before.votedFor !== after.votedFor || before.currentTerm !== after.currentTerm);
-  if (name === "AppendEntries" ? before.currentTerm <= args.term : isNewVote) server.postponing = call;
+  // A snapshot has `entries`, too. It may postpone the election, but need not.
+  if (args.entries ? before.currentTerm <= args.term : isNewVote) server.postponing = name === "InstallSnapshot" ? postponing : call;
   else if (!restartsTimer || result.voteGranted) return;
-  else if (name === "AppendEntries") {
+  else if (args.entries) {
     const detail = `S${args.leaderId}'s message is from term ${args.term}, but S${me} is in term ${before.currentTerm}. Only the current leader postpones an election.`;
     throw fault(`S${me} restarts its election timer for a deposed leader`, "TimerForDeposed", detail);
   } else if (before.currentTerm === after.currentTerm) {

@@ -1,12 +1,12 @@
 // Everything around the learner's code that makes it a server: its timers, its disk, the key-value store, and the log that the
-// judge reads (docs/trace.md).
+// judge reads (docs/trace.md). The folder beyond has subclasses.
 import { consoleOf } from "./console.js";
 import { Fault } from "./fault.js";
 import { argsOf, checkTruth, replyHandlerOf, replyOf, requestOf } from "./messages.js";
 import { checkRules, MAX_TIMEOUT_US, MIN_TIMEOUT_US } from "./rules.js";
 import { copy, isSame, quoted, refill } from "./values.js";
 import { look, Watcher } from "./variables.js";
-/** @import { Anything, Command, FinishedCall, Message, RecordedCall } from "./types.js" */
+/** @import { Anything, Command, FinishedCall, Message, RecordedCall, Sight } from "./types.js" */
 /** @import { Call, Seen } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
 
@@ -24,16 +24,18 @@ export class Server {
   seen;
   /** @type {Anything[]} A copy of its log at that time. */
   entries = [];
+  /** @type {Partial<Sight>} The same two, without the entries that a snapshot has replaced. */
+  own = {};
   /** @type {RecordedCall | undefined} The latest call that must have restarted the election timer. */
   postponing;
   applied = 0;
-  /** @type {Map<number, number | undefined>} */
+  /** @type {Map<number | string, number | undefined>} */
   #values = new Map();
   /** @type {Record<string, Anything>} Copies of the variables in `onDisk`. */
-  #disk = {};
+  disk = {};
   #electionAt = 0;
   #heartbeatAt = 0;
-  #callNumber = 0;
+  callNumber = 0;
 
   /**
    * @param {Cluster} cluster
@@ -53,7 +55,7 @@ export class Server {
     const send = (/** @type {Anything[]} */ ...[to, name, args]) => {
       if (!this.code) throw new Fault("`send` works only in your functions, not while the file starts.");
       if (MAX_SENT < this.call.sent.length) throw new Fault(`One call sends more than ${MAX_SENT} messages.`);
-      this.call.sent.push(requestOf(this, to, name, args));
+      this.call.sent.push(this.request(to, name, args));
     };
     const restartElectionTimer = () => {
       this.call.restartsTimer = true;
@@ -99,8 +101,41 @@ export class Server {
     this.#electionAt = this.now + Math.floor(MIN_TIMEOUT_US + this.roll() * (MAX_TIMEOUT_US - MIN_TIMEOUT_US));
   }
 
-  get #isLeader() {
+  get isLeader() {
     return this.seen?.state === "leader";
+  }
+
+  /** The index that `log[0]` stands for. */
+  get offset() {
+    return 0;
+  }
+
+  /** @param {Anything} to @param {Anything} name @param {Anything} args */
+  request(to, name, args) {
+    return requestOf(this, to, name, args);
+  }
+
+  /** What a message has of Figure 2, and the function that gets the reply. @param {Message} message */
+  read(message) {
+    const replyIn = (/** @type {Anything} */ reply) => replyOf(message, reply);
+    return { args: argsOf(message), replyIn, onReply: replyHandlerOf(message.name, this.code) };
+  }
+
+  /** A pre-vote binds no server, so any answer is safe. The judge would hold a yes to the rules for a vote. @param {RecordedCall} call */
+  isUnlogged(call) {
+    return Boolean(call.message?.isPreVote && call.result?.voteGranted && !couldVote(call));
+  }
+
+  /** Its variables as the judge gets them. */
+  look() {
+    return look(this);
+  }
+
+  /** Throws if a call breaks a rule. @param {FinishedCall} call */
+  check(call) {
+    for (const request of call.sent) checkTruth(request, call.after);
+    checkLog(call);
+    if (!this.cluster.isEarlier) checkRules(this, call);
   }
 
   // ── What happens to it ──
@@ -113,47 +148,46 @@ export class Server {
    */
   turn({ now, message }, lines) {
     this.now = now;
-    if (!this.seen) this.#finish(lines);
-    if (message?.src) this.#serve({ client: Number(message.src.slice(1)), ...message.body }, lines);
-    else if (message) this.#receive(this.cluster.kept[message.body.is], lines);
-    if (this.#isLeader && this.#heartbeatAt <= now) {
+    if (!this.seen) this.finish(lines);
+    const request = message?.src && { client: Number(message.src.slice(1)), ...message.body };
+    if (request && !this.isLeader) lines.push(answer(request, { type: "error", code: NOT_LEADER }));
+    else if (request) this.serve(request, lines);
+    else if (message) this.receive(this.cluster.kept[message.body.is], lines);
+    if (this.isLeader && this.#heartbeatAt <= now) {
       this.#heartbeatAt = now + HEARTBEAT_US;
-      this.#run("onHeartbeat", {});
-      this.#finish(lines);
-    } else if (!this.#isLeader && this.#electionAt <= now) {
+      this.run("onHeartbeat", {});
+      this.finish(lines);
+    } else if (!this.isLeader && this.#electionAt <= now) {
       this.#restartTimer();
-      this.#run("onElectionTimeout", {});
-      this.#finish(lines);
+      this.run("onElectionTimeout", {});
+      this.finish(lines);
     }
-    lines.push(`{"wait":${this.#isLeader ? this.#heartbeatAt : this.#electionAt}}`);
+    lines.push(`{"wait":${this.isLeader ? this.#heartbeatAt : this.#electionAt}}`);
   }
 
   /** @param {Message} message @param {string[]} lines */
-  #receive(message, lines) {
+  receive(message, lines) {
     const { from, name } = message;
-    const args = argsOf(message);
+    const { args, replyIn, onReply } = this.read(message);
     if ("reply" in message) {
-      const about = { message, peer: from, args, reply: replyOf(message, message.reply) };
-      this.#run(replyHandlerOf(name, this.code), about, from, copy(message.args), copy(message.reply));
-      return this.#finish(lines);
+      const about = { message, peer: from, args, reply: replyIn(message.reply) };
+      this.run(onReply, about, from, copy(message.args), copy(message.reply));
+      return this.finish(lines);
     }
-    const returned = copy(this.#run(name, { message, args }, copy(message.args)));
+    const returned = copy(this.run(name, { message, args }, copy(message.args)));
     this.call.returned = returned;
-    this.call.result = replyOf(message, returned);
-    // A pre-vote binds no server, so any answer is safe. The judge would hold a yes to the rules for a vote.
-    const isUnlogged = message.isPreVote && this.call.result?.voteGranted && !couldVote(this.call);
-    this.call.message = { ...message, isUnlogged };
-    this.#finish(lines, returned === undefined ? undefined : { ...this.call.message, from: this.me, to: from, reply: returned });
+    this.call.result = replyIn(returned);
+    this.call.message = { ...message, isUnlogged: this.isUnlogged(this.call), receiver: this.seen };
+    this.finish(lines, returned === undefined ? undefined : { ...this.call.message, from: this.me, to: from, reply: returned });
   }
 
-  /** @param {Omit<Command, "id">} request @param {string[]} lines */
-  #serve(request, lines) {
-    if (!this.#isLeader) return void lines.push(answer(request, { type: "error", code: NOT_LEADER }));
+  /** @param {Omit<Command, "id">} request @param {string[]} lines @param {unknown[]} more arguments for the function */
+  serve(request, lines, name = "onCommand", ...more) {
     const [command, length] = [this.cluster.addCommand(request), this.entries.length];
-    this.#run("onCommand", {}, { ...command });
-    this.#finish(lines);
+    this.run(name, { command }, { ...command }, ...more);
+    this.finish(lines);
     const added = this.entries.slice(length);
-    if (added.length && !added.some((entry) => this.cluster.commandIn(entry.command))) {
+    if (name === "onCommand" && added.length && !added.some((entry) => this.cluster.commandIn(entry.command))) {
       const detail =
         "Its field `command` must be what `onCommand` gets, or a copy: `{ term: currentTerm, command }`. Other fields may stand beside it.";
       throw new Fault(`The new entry has no command to apply: it is ${quoted(added[0])}.`, { detail });
@@ -173,14 +207,15 @@ export class Server {
       restartsTimer: false,
       printed: [],
       changes: [],
+      facts: [],
       ...about,
     };
-    this.#callNumber = this.cluster.record(call);
+    this.callNumber = this.cluster.record(call);
     return call;
   }
 
   /** @param {string} name @param {Partial<RecordedCall>} about @param {unknown[]} values */
-  #run(name, about, ...values) {
+  run(name, about, ...values) {
     this.call = this.#begin(name, about);
     const handler = this.code[name];
     if (typeof handler !== "function") throw new Fault(`There is no function \`${name}\`.`);
@@ -195,43 +230,41 @@ export class Server {
    * @param {string[]} lines
    * @param {Message} [reply]
    */
-  #finish(lines, reply) {
+  finish(lines, reply) {
     const { cluster, seen: before } = this;
     if (cluster.isFilming) this.call.changes = this.watcher.changes(this.code);
-    const { seen, entries } = look(this);
+    const { seen, entries } = this.look();
     const call = Object.assign(this.call, { after: seen });
     const commands =
       entries === this.entries ? "" : `"commands":[${entries.slice(1).map(({ command }) => cluster.commandIn(command)?.id ?? 0)}],`;
     this.seen = seen;
     this.entries = entries;
-    if (this.#isLeader !== (before?.state === "leader")) {
-      if (this.#isLeader) this.#heartbeatAt = this.now + HEARTBEAT_US;
+    if (this.isLeader !== (before?.state === "leader")) {
+      if (this.isLeader) this.#heartbeatAt = this.now + HEARTBEAT_US;
       else this.#restartTimer();
     }
-    if (this.#save() && before) lines.push(`{"disk":"${cluster.keep(this.#disk)}"}`);
+    if (this.#save() && before) lines.push(`{"disk":"${cluster.keep(this.disk)}"}`);
     const { state, currentTerm, votedFor, commitIndex, log } = seen;
     const variables = `"state":"${state}","currentTerm":${currentTerm},"votedFor":${votedFor},"log":[${log}],"commitIndex":${commitIndex}`;
-    lines.push(`{"server":${this.me},"call":${this.#callNumber},${eventOf(call)}${commands}${variables}}`);
-    for (const request of call.sent) checkTruth(request, seen);
-    checkLog(call);
-    if (!cluster.isEarlier) checkRules(this, call);
+    lines.push(`{"server":${this.me},"call":${this.callNumber},${eventOf(call)}${commands}${variables}}`);
+    this.check(call);
     for (const message of reply ? [...call.sent, reply] : call.sent)
       lines.push(`{"dest":"n${message.to}","body":{"is":${cluster.keep(message)}}}`);
-    for (; this.applied < commitIndex; this.applied += 1) this.#apply(cluster.commandIn(entries[this.applied + 1].command), lines);
+    for (; this.applied < commitIndex; this.applied += 1) this.apply(cluster.commandIn(entries[this.applied + 1].command), lines);
   }
 
   /** Returns whether a variable in `onDisk` has changed. */
   #save() {
-    const old = this.#disk;
+    const old = this.disk;
     for (const name of this.onDisk) {
-      if (name === "log" ? old.log === this.entries : name in old && isSame(old[name], this.code[name])) continue;
-      this.#disk = { ...this.#disk, [name]: name === "log" ? this.entries : copy(this.code[name]) };
+      if (name === "log" ? old.log === this.own.entries : name in old && isSame(old[name], this.code[name])) continue;
+      this.disk = { ...this.disk, [name]: name === "log" ? this.own.entries : copy(this.code[name]) };
     }
-    return this.#disk !== old;
+    return this.disk !== old;
   }
 
   /** @param {Command | undefined} command @param {string[]} lines */
-  #apply(command, lines) {
+  apply(command, lines) {
     if (!command) return;
     const { type, key, value, from, to } = command;
     const before = this.#values.get(key);
@@ -242,12 +275,12 @@ export class Server {
     else if (type === "read") body = { ...body, value: before };
     else if (before === from) this.#values.set(key, to);
     else body = { type: "error", code: OTHER_VALUE };
-    if (this.#isLeader) lines.push(answer(command, body));
+    if (this.isLeader) lines.push(answer(command, body));
   }
 }
 
 /** @param {Omit<Command, "id">} request @param {object} body */
-const answer = ({ client, msg_id }, body) => JSON.stringify({ dest: `c${client}`, body: { ...body, in_reply_to: msg_id } });
+export const answer = ({ client, msg_id }, body) => JSON.stringify({ dest: `c${client}`, body: { ...body, in_reply_to: msg_id } });
 
 /**
  * The fields of the log that say what a call has handled.

@@ -11,15 +11,24 @@ const RECENT = 5;
  *
  * @param {Cluster} cluster
  * @param {boolean} [isCalm] whether there were no faults
+ * @param {boolean} [isBusy] whether clients keep asking, so that the newest entries prove nothing
  * @returns {Wrong | undefined}
  */
-export function symptom({ servers, calls }, isCalm) {
+export function symptom({ servers, calls }, isCalm, isBusy) {
   const running = servers.flatMap((server) => server?.seen ?? []);
   const term = Math.max(...running.map(({ currentTerm }) => currentTerm));
-  const leader = running.find(({ state, currentTerm }) => state === "leader" && currentTerm === term);
+  const latest = running.find(({ state, currentTerm }) => state === "leader" && currentTerm === term);
+  const leader = latest && isBusy ? withoutNewEntries(calls, latest) : latest;
   const wasLed = calls.some(({ after }) => after?.state === "leader");
   const wrong = wasLed && isCalm && 4 < term ? restless(calls, term) : leader ? unfinished(calls, leader, running) : leaderless(calls);
   return wrong && { ...wrong, running: running.length };
+}
+
+/** @param {RecordedCall[]} calls @param {Seen} leader @returns {Seen} */
+function withoutNewEntries(calls, leader) {
+  const beats = calls.filter(({ server, name }) => server === leader.me && name === "onHeartbeat");
+  const length = beats.at(-RECENT)?.after?.log.length ?? leader.log.length;
+  return { ...leader, log: leader.log.slice(0, length), commitIndex: Math.min(leader.commitIndex, length) };
 }
 
 /** @type {(calls: RecordedCall[], name: string) => RecordedCall[]} */

@@ -1,5 +1,5 @@
 // What the files of the judge share, and the exports of src/sandbox.rs.
-import type { Call, Fact, Seen } from "../types.js";
+import type { Call, Fact, Film, Seen, Wrong } from "../types.js";
 import type { Cluster } from "./cluster.js";
 
 /** A value from the learner's code. */
@@ -26,6 +26,22 @@ export interface Message {
   isPreVote: boolean;
   /** Whether the log leaves out both the request and its reply. */
   isUnlogged?: boolean;
+  /** The server that has handled the request, just before. */
+  receiver?: Seen;
+  /** The number of the call that has sent the request, if a rule needs it. */
+  sentIn?: number;
+}
+
+/** A server's variables of Figure 2, and a copy of its log. */
+export interface Sight {
+  seen: Seen;
+  entries: Anything[];
+}
+
+/** What went wrong, and a run that shows it. */
+export interface Failure {
+  wrong: Wrong;
+  film: () => Film;
 }
 
 /** A call with all that the judge knows about it. */
@@ -33,7 +49,10 @@ export interface RecordedCall extends Call {
   /** By the server's clock. */
   now: number;
   message?: Message;
+  command?: Command;
   returned?: Anything;
+  /** What else it has done. */
+  facts: Fact[];
   sent: Message[];
   restartsTimer: boolean;
   /** Only in a film. */
@@ -48,8 +67,10 @@ export interface Command {
   id: number;
   client: number;
   msg_id: number;
+  /** In a session, it stands in place of `msg_id`, and is the same in each attempt. */
+  serial?: number;
   type: string;
-  key: number;
+  key: number | string;
   value?: number;
   from?: number;
   to?: number;
@@ -79,6 +100,7 @@ export interface Verdict {
 
 export interface Run {
   verdict(): string;
+  contradiction(): string;
   acts(): string;
   log(): string;
   /** Frees this run. */
@@ -88,5 +110,5 @@ export interface Run {
 
 export interface Simulation {
   attempt(cluster: Cluster, seed: number, faults: string, seconds: number): Run;
-  play(cluster: Cluster, seed: number, acts: string, end: number): Run;
+  direct(cluster: Cluster, seed: number): Run;
 }

@@ -1,8 +1,8 @@
 // Reads a server's variables: those of Figure 2 for the judge, and all of them for the learner.
 import { Fault } from "./fault.js";
 import { copy, isIndex, isSame, quoted, written } from "./values.js";
-/** @import { Anything } from "./types.js" */
-/** @import { Fact, Seen } from "../types.js" */
+/** @import { Anything, Sight } from "./types.js" */
+/** @import { Fact } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
 /** @import { Server } from "./server.js" */
 
@@ -15,12 +15,14 @@ const STATES = ["follower", "candidate", "leader"];
 const NO_VOTE = [null, undefined, -1, 0];
 
 /**
- * A server's variables of Figure 2, and a copy of its log. That is the server's last copy if the log hasn't changed.
+ * Reads a server's variables into its `own`. The copy of its log stays the same object if the log hasn't changed.
  *
  * @param {Server} server
- * @returns {{ seen: Seen, entries: Anything[] }}
+ * @returns {Sight}
  */
-export function look({ me, peers, code, seen, entries: old }) {
+export function look(server) {
+  const { me, peers, code, offset } = server;
+  const { seen, entries: old = [] } = server.own;
   const { currentTerm, log, commitIndex, nextIndex, matchIndex } = code;
   /** @type {(name: string, what: string, value?: unknown) => Fault} */
   const needs = (name, what, value = code[name]) => {
@@ -37,14 +39,17 @@ export function look({ me, peers, code, seen, entries: old }) {
   if (!("votedFor" in code) || (votedFor !== null && votedFor !== me && !peers.includes(votedFor)))
     throw needs("votedFor", "null or the number of a server");
   if (!isIndex(commitIndex)) throw needs("commitIndex", "a whole number");
-  if (!Array.isArray(log) || log[0]?.term !== 0) throw needs("log", "a list that begins with { term: 0 }");
+  if (!Array.isArray(log) || (offset ? !log.length : log[0]?.term !== 0))
+    throw needs("log", `a list that begins with ${offset ? "a stand-in for the snapshot's last entry" : "{ term: 0 }"}`);
   if (MAX_ENTRIES < log.length) throw needs("log.length", "about the number of commands", log.length);
   const isNew = !seen || !isSame(old, log);
   for (let at = 1; isNew && at < log.length; at += 1)
     if (!isIndex(log[at]?.term)) throw needs(`log[${at}]`, "an entry with a `term`", log[at]);
   const terms = isNew ? log.slice(1).map(({ term }) => term) : seen.log;
   const progress = state === "leader" && { nextIndex: byPeer(nextIndex), matchIndex: byPeer(matchIndex) };
-  return { seen: { me, state, currentTerm, votedFor, commitIndex, log: terms, ...progress }, entries: isNew ? copy(log) : old };
+  const sight = { seen: { me, state, currentTerm, votedFor, commitIndex, log: terms, ...progress }, entries: isNew ? copy(log) : old };
+  server.own = sight;
+  return sight;
 }
 
 /** @param {Anything} value */
@@ -81,7 +86,9 @@ const byPeer = (numbers) => numbers && (numbers instanceof Map ? Object.fromEntr
 export const brief = (value, cluster) =>
   written(value, (part) => {
     const command = cluster.commandIn(part);
-    return command && isSame(command, part) ? `‹${[command.type, command.value].join(" ").trim()}›` : undefined;
+    if (!command || !isSame(command, part)) return undefined;
+    const { client, serial, type, key, value } = command;
+    return `‹${(serial ? [`C${client}.${serial}`, type, key, value] : [type, value]).join(" ").trim()}›`;
   });
 
 /** Finds the variables that a call has changed. */

@@ -19,8 +19,9 @@ const pause = () =>
 /**
  * @param {{ initSync: (modules: object) => void, open_simulation: () => Promise<Simulation> }} program what wasm-bindgen exports
  * @param {Create} create the learner's file, which never sees the port
+ * @param {(simulation: Simulation) => Judge} [judgeOf]
  */
-export function start({ initSync, open_simulation }, create) {
+export function start({ initSync, open_simulation }, create, judgeOf = (simulation) => new Judge(simulation, new Cluster(create))) {
   // The same seed gives the same run, whatever the code uses.
   Math.random = () => Server.current?.roll() ?? 0;
   Date.now = performance.now = () => Math.floor((Server.current?.now ?? 0) / 1_000);
@@ -28,27 +29,27 @@ export function start({ initSync, open_simulation }, create) {
     event.stopImmediatePropagation();
     const [module, ...parts] = event.data;
     initSync({ module, parts });
-    serve(event.ports[0], open_simulation(), new Cluster(create));
+    serve(event.ports[0], open_simulation().then(judgeOf));
   };
   addEventListener("message", begin, { once: true });
 }
 
-/** @param {MessagePort} port @param {Promise<Simulation>} simulation @param {Cluster} cluster */
-function serve(port, simulation, cluster) {
+/** @param {MessagePort} port @param {Promise<Judge>} coming */
+function serve(port, coming) {
   port.onmessage = async (/** @type {MessageEvent<Job & { id: number }>} */ { data: job }) => {
     const tell = (/** @type {News} */ news) => port.postMessage(JSON.stringify({ id: job.id, ...news }));
-    const listen = () => {
+    const listen = (/** @type {Judge} */ { cluster }) => {
       // After a silence, the page wants to know which function doesn't return.
       cluster.beforeCall = (name) => (job.isLoud ? tell({ calling: name }) : cluster.work % CALLS_PER_SIGN || tell({}));
     };
     try {
-      const judge = new Judge(await simulation, cluster);
-      listen();
+      const judge = await coming;
+      listen(judge);
       if ("film" in job) return tell({ ...judge.film(job.film, job.isStrict), isDone: true });
       for (const news of judge.check(job.check)) {
         tell(news);
         await pause();
-        listen();
+        listen(judge);
       }
     } catch (error) {
       tell({ wrong: { sign: "Broken", headline: String(error instanceof Error ? error.message : error) }, isDone: true });

@@ -97,7 +97,7 @@ fn content(audience: Audience) -> (&'static str, [(&'static str, Vec<AudienceEnt
                 ("Any lesson", "Open it and choose Present. At a question, you can type in the votes of the class.", Place(Route::Library(LibraryPage::Map))),
             ]),
             ("In a course", vec![
-                ("Write Raft", "Twelve exercises in the page, with nothing to install. You can set them as homework.", WriteRaft),
+                ("Write Raft", "Twenty exercises in the page, with nothing to install. You can set them as homework.", WriteRaft),
                 ("Set homework", "Choose lessons and get one link. Each student gets a variant of their own, and needs no account.", Link("homework.html")),
                 ("Check homework", "Paste the students' codes, and download their points.", Link("check.html")),
                 ("A course page on elections", "Text with playgrounds in it, to link to or to copy.", Link("course/elections.html")),

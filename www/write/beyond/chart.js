@@ -1,0 +1,108 @@
+// The clients above the picture: their latest operations, each as a bar from its request to its answer, with the servers that it
+// has asked. After an answer that isn't linearizable, only the operations that contradict each other.
+import { button, fill, make } from "../dom.js";
+/** @import { Chart } from "../types.js" */
+
+/**
+ * Times are in microseconds.
+ *
+ * @typedef {object} Operation
+ * @property {string} id its client and its serial number
+ * @property {string} words
+ * @property {number} called
+ * @property {{ at: number, server: number }[]} attempts
+ * @property {number} ended infinite if it never does
+ * @property {string} answer
+ */
+
+const ROWS = 3;
+
+/**
+ * Reads the lines about clients that crates/guests/src/log.rs writes.
+ *
+ * @param {string} log from the sandbox
+ * @returns {Operation[]}
+ */
+export function operationsIn(log) {
+  /** @type {Map<string, Operation>} */
+  const operations = new Map();
+  for (const [line] of log.matchAll(/^\{("answer":[^,]*,|"asks":\d,)?"client":\d+,("done":"[\w -]*",)?"number":\d+,"time":"[\d.]+"\}$/gm)) {
+    const { client, number, done, asks, time } = JSON.parse(line.replace(/"answer":[^,]*,/, ""));
+    const [id, at, answer] = [`${client} ${number}`, Math.round(1_000 * time), line.match(/"answer":([^,]*)/)?.[1]];
+    const known = operations.get(id);
+    if (!known) operations.set(id, { id, words: `C${client} ${done}`, called: at, attempts: [], ended: Infinity, answer: "" });
+    else if (asks) known.attempts.push({ at, server: asks });
+    else Object.assign(known, { ended: at, answer: answer === '"none"' ? "gives up" : resultOf(String(done), String(answer)) });
+  }
+  return [...operations.values()];
+}
+
+/** @param {string} words of the operation @param {string} answer */
+const resultOf = (words, answer) =>
+  `→ ${words.startsWith("set") ? (answer === "null" ? "done" : `was ${answer}`) : answer === "null" ? "no value" : answer}`;
+
+/** The servers that were asked, in their order. @param {Operation["attempts"]} attempts */
+function routeOf(attempts) {
+  const servers = attempts.map(({ server }) => `S${server}`);
+  return servers.length <= 3 ? servers.join(" ↻ ") : `${servers[0]} ↻ … ↻ ${servers.at(-1)} (${servers.length} tries)`;
+}
+
+/** @param {(at: number) => void} seek @returns {Chart} */
+export function chartOf(seek) {
+  /** @type {Operation[]} */
+  let all = [];
+  /** @type {Operation[]} */
+  let contradiction = [];
+  let drawn = "";
+  const [caption, rows] = [make("small"), make("div", { className: "rows" })];
+  const element = make("div", { className: "operations", role: "group", "aria-label": "Clients" }, caption, rows);
+
+  /** @param {number} now */
+  function draw(now) {
+    const contradicts = 0 < contradiction.length && contradiction.every(({ called, ended }) => (ended < Infinity ? ended : called) <= now);
+    const begun = all.filter(({ called }) => called <= now);
+    // Those that wait stay in sight.
+    const latest = begun.toSorted((one, other) => Math.min(one.ended, now) - Math.min(other.ended, now)).slice(-ROWS);
+    const shown = contradicts ? contradiction : begun.filter((operation) => latest.includes(operation));
+    const bars = shown.map(({ called, attempts, ended, answer, words }) => {
+      const end = ended <= now ? ended : Infinity;
+      return { words, called, end, route: routeOf(attempts.filter(({ at }) => at <= now)), answer: end < Infinity ? answer : "waits" };
+    });
+    if (drawn === JSON.stringify([contradicts, bars])) return;
+    drawn = JSON.stringify([contradicts, bars]);
+    // The columns show the order of requests and answers, and not their times.
+    const times = [...new Set(bars.flatMap(({ called, end }) => [called, end - 0.5]))].sort((one, other) => one - other);
+    const focused = [...rows.querySelectorAll("button")].findIndex((bar) => bar.matches(":focus"));
+    element.classList.toggle("contradiction", contradicts);
+    caption.textContent = contradicts
+      ? "No order of the requests explains these answers"
+      : bars.length
+        ? "Clients: the latest requests, and the servers asked"
+        : "No client has asked yet";
+    fill(
+      rows,
+      bars.flatMap(({ words, called, end, route, answer }, row) => {
+        const properties = {
+          title: "Go to this moment",
+          "aria-label": `${words}: ${route.replaceAll("↻", "then")}, ${answer.replace("→", "answer")}`,
+        };
+        const bar = button([make("span", {}, route), make("b", {}, answer)], () => seek(end < Infinity ? end : called), properties);
+        const label = make("span", { "aria-hidden": true }, words);
+        label.style.gridArea = `${row + 1} / 1`;
+        bar.style.gridArea = `${row + 1} / ${times.indexOf(called) + 2} / auto / ${times.indexOf(end - 0.5) + 3}`;
+        return [label, bar];
+      }),
+    );
+    rows.querySelectorAll("button")[Math.min(focused, bars.length - 1)]?.focus();
+  }
+
+  draw(-1);
+  return {
+    element,
+    draw,
+    open({ log, wrong }) {
+      all = operationsIn(String(log));
+      contradiction = all.filter(({ id }) => Array.isArray(wrong?.operations) && wrong.operations.includes(id));
+    },
+  };
+}

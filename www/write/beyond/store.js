@@ -1,0 +1,88 @@
+// The second summit: a key–value store on top of a whole Raft.
+import { ALL_OF_RAFT } from "../all.js";
+import { ALL_FAULTS } from "../exercises.js";
+import { chartOf } from "./chart.js";
+import { OPERATE, OUR_RAFT } from "./raft.js";
+/** @import { Mistake, Task } from "../types.js" */
+
+const HEAD = `\
+// Turn the Raft below into a key–value store. Three things are new:
+//
+// 1. You apply the committed entries, and answer the clients.
+//    onCommand(command, answer) gets { client, serial, type, key, value }.
+//    Call answer(result) once the result is certain.
+// 2. A client repeats a command, with the same serial, until it has an answer.
+// 3. A log has room for 6 applied entries. A snapshot replaces the entries up
+//    to lastIncludedIndex. Then log[0] stands for the last of them, and log[1]
+//    is the entry after it. In messages, indexes stay as they are.
+//
+// Reads come to onCommand, unless you write onRead(command, answer).
+`;
+
+/** What the store adds, by the names that it declares. */
+const ADDITIONS = {
+  lastApplied: "let lastApplied = 0;",
+  lastIncludedIndex: "let lastIncludedIndex = 0;",
+  values: "let values = {};",
+  operate: `\n${OPERATE}`,
+  onStart: "\n// The server starts, and has read the variables in onDisk.\nfunction onStart() {\n}",
+  onLogFull: "\n// The log has 6 entries that are applied.\nfunction onLogFull() {\n}",
+  InstallSnapshot:
+    '\n// A leader sends "InstallSnapshot" with these fields. Return { term }.\nfunction InstallSnapshot({ term, leaderId, lastIncludedIndex, lastIncludedTerm, data }) {\n}',
+  onInstalled: "\n// `peer` has replied to the InstallSnapshot `args`.\nfunction onInstalled(peer, args, reply) {\n}",
+};
+
+/** @type {NonNullable<Task["startWith"]>} */
+const startWith = (raft, has) =>
+  [HEAD, ...Object.entries(ADDITIONS).flatMap(([name, text]) => (has(name) ? [] : text)), "\n// ── Your Raft ──\n", raft].join("\n");
+
+/** @type {Mistake[]} */
+const MISTAKES = [
+  {
+    sign: /NotApplied/,
+    reply: "Whenever `commitIndex` rises, on the leader and on the followers, execute the entries up to it, and raise `lastApplied`.",
+  },
+  {
+    sign: /NoAnswer Ever/,
+    reply: "Keep the `answer` that `onCommand` gets, and call it with the result when that command's entry is applied.",
+  },
+  { sign: /AfterSnapshot/, reply: "This server has got its state from a snapshot. That needs the table of clients, too." },
+  {
+    sign: /AppliedTwice/,
+    reply: "Keep each client's latest serial number and its result, and look at them when you apply an entry (exercise 17).",
+  },
+  {
+    sign: /^Uncommitted|^WrongAnswer$/,
+    when: ({ name }) => name === "AppendEntries",
+    reply: "Another leader may have put its own entry at the index that this client waits for (exercise 18).",
+  },
+  {
+    sign: /Thrown/,
+    when: ({ name, before }) =>
+      name !== "AppendEntries" && Object.values(before.nextIndex ?? {}).some((next) => next <= Number(before.lastIncludedIndex)),
+    reply: "A follower needs entries that the leader's snapshot has replaced. Send it the snapshot instead (exercise 15).",
+  },
+  {
+    sign: /Behind/,
+    when: (_, { detail = "" }) => /again and again/.test(detail),
+    reply:
+      "Has this follower's snapshot replaced that entry? It is committed then, so it is the same as the leader's: accept the message, and skip the entries that the snapshot has.",
+  },
+  {
+    sign: /Thrown|Misuse|Entries$/,
+    when: ({ before }) => 0 < Number(before.lastIncludedIndex),
+    reply:
+      "This server has a snapshot, so entry `index` is at `log[index - lastIncludedIndex]`, and earlier ones are gone. Does every use of `log` allow for that?",
+  },
+];
+
+/** @type {Task} */
+export const STORE = {
+  task: "Turn a Raft into a store whose answers are linearizable, whatever the faults. The result says what is missing next. So far:",
+  start: startWith(OUR_RAFT, () => false),
+  startWith,
+  mistakes: [...MISTAKES, ...ALL_OF_RAFT.mistakes],
+  check: { faults: ALL_FAULTS, runs: 200, seconds: 6, isStrict: false },
+  topic: "store",
+  chart: chartOf,
+};

@@ -1,0 +1,107 @@
+// The check of a task beyond Figure 2: its scenes come first, and a wrong answer is shown with those that it contradicts.
+import { AFTERWARDS, Judge, SECOND, using } from "../check.js";
+import { described, fromError, momentsOf } from "../report.js";
+import { symptom } from "../symptoms.js";
+import { TopicCluster } from "./cluster.js";
+import { Director } from "./director.js";
+import { TOPICS } from "./topics.js";
+/** @import { Create, Failure, Run, Simulation, Verdict } from "../types.js" */
+/** @import { Film, Wrong } from "../../types.js" */
+/** @import { Scene } from "./types.js" */
+
+/** Each gives a scene other latencies and timeouts. */
+const SEEDS = [1, 2];
+
+/** S5 misses a snapshot, and C1 an answer. */
+const STORE_DEMO = [
+  [0, "crash S5"],
+  ...Array.from({ length: 14 }, (_, at) => [1 + 0.3 * at, `request C${1 + (at % 3)} ${at % 4 === 3 ? "get x" : `add x ${at + 1}`}`]),
+  [2.75, "intercept drop to C1"],
+  [3.1, "intercept off"],
+  [3.9, "restart S5"],
+]
+  .sort(([one], [other]) => Number(one) - Number(other))
+  .map(([seconds, statement]) => `${Math.round(Number(seconds) * SECOND)} ${statement}`);
+
+export class TopicJudge extends Judge {
+  /** @param {Simulation} simulation @param {Create} create @param {string} topic */
+  constructor(simulation, create, topic) {
+    const cluster = new TopicCluster(create, TOPICS[topic]);
+    super(simulation, cluster);
+    this.cluster = cluster;
+    if (cluster.hasSessions) this.demo = STORE_DEMO;
+  }
+
+  /** @param {boolean} isStrict */
+  *scenes(isStrict) {
+    for (const seed of SEEDS) for (const scene of this.cluster.topic.scenes) yield this.#direct(scene, seed, isStrict);
+    yield* super.scenes(isStrict);
+  }
+
+  /** @param {Scene} scene @param {number} seed @param {boolean} isStrict @returns {Failure | undefined} */
+  #direct(scene, seed, isStrict) {
+    const director = new Director(this.cluster);
+    return using(this.direct(seed, director.run(scene)), (verdict, run) => {
+      const wrong = this.wrongIn(verdict, run, isStrict) ?? (director.hasRecovered ? undefined : this.#leftToDo(director));
+      const film = () => ({ seed, acts: director.acts, end: (wrong?.at ?? director.now) + AFTERWARDS });
+      return wrong && { wrong: { ...wrong, about: scene.about }, film };
+    });
+  }
+
+  /** @param {Director} director @returns {Wrong} */
+  #leftToDo({ unfinished }) {
+    const found = symptom(this.cluster, false, Boolean(unfinished));
+    if (found) return found;
+    if (typeof unfinished === "object") {
+      const { me, lastApplied } = unfinished;
+      const detail = `It has committed the entry, but its \`lastApplied\` stays ${lastApplied}.`;
+      return { sign: "NotApplied", headline: `S${me} never applies entry ${Number(lastApplied) + 1}`, detail, section: "Figure 2" };
+    }
+    const [client, serial] = String(unfinished).split(" ").map(Number);
+    const command = this.cluster.commandIn({ client, serial });
+    const index = command && this.cluster.ledger.executed.get(command)?.index;
+    const detail = `${index ? `It is committed and applied as entry ${index}` : "The leader has got it"}, but \`answer\` is never called for it.`;
+    const isRepeated = Boolean(this.cluster.answers.size);
+    const headline = `C${client} asks again and again, and gets no answer to its request ${serial}${command ? ` (${command.type} ${command.key})` : ""}`;
+    return { sign: `NoAnswer${isRepeated ? "" : " Ever"}`, headline, detail };
+  }
+
+  /** @param {Verdict} verdict @param {Run} run @param {boolean} isStrict @returns {Wrong | undefined} */
+  wrongIn(verdict, run, isStrict) {
+    const { cluster } = this;
+    const wrong = super.wrongIn(verdict, run, isStrict);
+    if (wrong?.sign === "linearizability") return this.#contradiction(wrong, run);
+    // The picture's log lacks what the snapshots have replaced, so the picture may not find the mistake itself.
+    if (wrong && (wrong.at !== undefined || cluster.topic.isSummit)) return { ...wrong, isInLog: wrong.isInLog && !cluster.hasSessions };
+    const [note] = cluster.topic.isSummit ? [] : cluster.notes;
+    if (!note) return wrong;
+    return { ...fromError(note.fault, note.call, cluster), at: momentsOf(cluster, run.log())[cluster.calls.indexOf(note.call)].at };
+  }
+
+  /** @param {Wrong} wrong @param {Run} run @returns {Wrong} */
+  #contradiction(wrong, run) {
+    const { notes, answers } = this.cluster;
+    /** @type {{ operations: string[], headline: string | null }} */
+    const { operations, headline } = JSON.parse(run.contradiction());
+    const found = { ...wrong, headline: headline ?? wrong.headline, operations, isInLog: false };
+    const note = notes.find(({ operation }) => !operation || operations.includes(operation)) ?? notes[0];
+    if (!note) {
+      const latest = operations.flatMap((operation) => answers.get(operation) ?? []).at(-1);
+      return { ...found, detail: "The answers aren't linearizable.", call: described(latest, this.cluster) };
+    }
+    const blamed = fromError(note.fault, note.call, this.cluster);
+    return { ...found, ...blamed, headline: found.headline, detail: `${blamed.headline}. ${blamed.detail}` };
+  }
+
+  /** @param {Film} film @param {boolean} isStrict */
+  film(film, isStrict) {
+    const news = super.film(film, isStrict);
+    /** @type {(line: string, number: string) => string} */
+    const withSnapshot = (line, number) => {
+      const { lastIncludedIndex = 0, log = [] } = this.cluster.calls[Number(number)].after ?? {};
+      const rest = `"logStart":${lastIncludedIndex},"log":[${log.slice(lastIncludedIndex)}]`;
+      return line.replace(/"commands":\[.*?\],/, "").replace(/"log":\[.*?\]/, rest);
+    };
+    return this.cluster.hasSessions ? { ...news, log: news.log?.replace(/^.*?"call":(\d+).*$/gm, withSnapshot) } : news;
+  }
+}

@@ -1,0 +1,37 @@
+// A cluster that also knows what is committed, and what its clients were told.
+import { Cluster } from "../cluster.js";
+import { Fault } from "../fault.js";
+import { Ledger } from "./ledger.js";
+import { StoreServer } from "./store.js";
+/** @import { Create, RecordedCall } from "../types.js" */
+/** @import { Note, Topic } from "./types.js" */
+
+export class TopicCluster extends Cluster {
+  ledger = new Ledger();
+  /** @type {Note[]} */
+  notes = [];
+  /** @type {Map<string, RecordedCall>} The latest call that has answered each operation. */
+  answers = new Map();
+
+  /** @param {Create} create @param {Topic} topic */
+  constructor(create, topic) {
+    super(create, topic.Kind);
+    this.topic = topic;
+    this.hasSessions = topic.Kind === StoreServer;
+  }
+
+  begin() {
+    super.begin();
+    Object.assign(this, { ledger: new Ledger(), notes: [], answers: new Map() });
+  }
+
+  /**
+   * @param {RecordedCall} call
+   * @param {string} headline
+   * @param {ConstructorParameters<typeof Fault>[1]} more
+   * @param {string} [operation]
+   */
+  note(call, headline, more, operation) {
+    this.notes.push({ fault: new Fault(headline, more), call, operation });
+  }
+}

@@ -1,0 +1,212 @@
+// Scenes about what clients are told (§8).
+import { MAX_APPLIED } from "../snapshot_rules.js";
+/** @import { Director } from "../director.js" */
+/** @import { Scene, Steps } from "../types.js" */
+
+/** @type {Scene} */
+export const CALM = {
+  about: "There are no faults in this run.",
+  mustFinish: true,
+  *play(director, [leader]) {
+    for (const words of ["add x 5", "set x 7", "get x"]) yield* director.call(1, leader, words);
+  },
+};
+
+/**
+ * C1's request is executed, but its answer is lost.
+ *
+ * @param {Director} director
+ * @param {string} leader
+ * @returns {Steps<string>}
+ */
+function* loseAnswer(director, leader) {
+  yield* director.do("intercept drop to C1");
+  const operation = yield* director.ask(1, leader, "add x 5");
+  yield* director.answered(operation);
+  yield* director.do("intercept off");
+  director.cluster.answers.delete(operation);
+  return operation;
+}
+
+/** @type {Scene[]} Only the last one needs snapshots. */
+export const RETRIES = [
+  {
+    about: "In this run, an answer is lost, and its client asks again.",
+    *play(director, [leader]) {
+      const operation = yield* loseAnswer(director, leader);
+      yield* director.call(2, leader);
+      yield* director.answered(operation);
+    },
+  },
+  {
+    about: "In this run, a client asks a new leader again, before that one has committed the first attempt.",
+    *play(director, [leader, next, ...others]) {
+      yield* director.do(`cut all -> ${leader}`);
+      const operation = yield* director.ask(1, leader, "add x 5");
+      yield* director.pass(160);
+      yield* director.do(`crash ${leader}`, "intercept hold from C1");
+      yield* director.elect(next, others);
+      yield* director.do("intercept off", ...others.map((server) => `intercept hold ${server}->${next}`), "release all from C1");
+      const length = director.lastIndex(next);
+      yield* director.until(() => length < director.lastIndex(next), 2_000);
+      yield* director.do("intercept off", "release all");
+      yield* director.answered(operation);
+      yield* director.call(1, next, "get x");
+    },
+  },
+  {
+    about: "In this run, a request is so late that its client has finished the next one.",
+    *play(director, [leader]) {
+      yield* director.do("intercept hold from C1");
+      const operation = yield* director.ask(1, leader, "add x 5");
+      yield* director.do("intercept off");
+      yield* director.answered(operation);
+      yield* director.call(1, leader);
+      yield* director.do("release all");
+      yield* director.pass(200);
+      yield* director.call(1, leader, "get x");
+    },
+  },
+  {
+    about: "In this run, an answer is lost, and its client asks again after a snapshot and a restart.",
+    *play(director, servers) {
+      const operation = yield* loseAnswer(director, servers[0]);
+      yield* director.do("intercept drop from C1");
+      yield* director.fill(servers[0], MAX_APPLIED + 1);
+      yield* director.pass(250);
+      yield* director.do(...servers.flatMap((server) => [`crash ${server}`, `restart ${server}`]), "intercept off");
+      yield* director.answered(operation);
+    },
+  },
+];
+
+/** @type {Scene[]} */
+export const ANSWERS = [
+  {
+    about: "In this run, a leader is cut off while clients wait for it, and the next leader puts other entries at the same indexes.",
+    *play(director, [leader, next, ...others]) {
+      yield* director.do(`partition ${leader}`);
+      for (const client of [1, 2, 3]) {
+        yield* director.ask(client, leader);
+        yield* director.pass(30);
+      }
+      yield* director.do(...[1, 2, 3].map((client) => `intercept drop from C${client}`));
+      yield* director.elect(next, others);
+      // One index gets another client's request with the same serial number, and one the same client's next request.
+      yield* director.do("intercept off from C3");
+      yield* director.answered("3 1");
+      if (director.lastIndex(next) + 2 === director.lastIndex(leader)) yield* director.call(4, next);
+      yield* director.call(3, next);
+      yield* director.do("heal");
+      yield* director.until(() => director.seen(leader)?.lastApplied === director.lastIndex(next));
+      yield* director.pass(60);
+    },
+  },
+];
+
+/**
+ * A leader commits a write and answers it, and only it knows. Of the others, `next` and `second` have the entry.
+ *
+ * @param {Director} director
+ * @param {string[]} servers
+ * @returns {Steps}
+ */
+function* commitInSecret(director, [leader, next, second]) {
+  yield* director.connect(leader, [next, second]);
+  yield* director.call(1, leader);
+  yield* director.do(`intercept hold ${next}->${leader}`, `intercept hold ${second}->${leader}`);
+  const operation = yield* director.ask(1, leader);
+  yield* director.pass(110);
+  yield* director.do(`cut ${leader} -> all`, "intercept off", "release all");
+  yield* director.answered(operation);
+  yield* director.do(`crash ${leader}`);
+}
+
+/** @type {Scene[]} */
+export const READS = [
+  {
+    about: "In this run, a leader is cut off, and a client asks it after the others have elected another one.",
+    *play(director, [leader, next, ...others]) {
+      yield* director.call(1, leader, "set x 1");
+      yield* director.elect(next, others);
+      yield* director.call(1, next, "set x 2");
+      yield* director.ask(2, leader, "get x");
+      yield* director.pass(200);
+    },
+  },
+  {
+    about: "In this run, a leader is frozen while the others elect another one. It wakes up to a read, and to replies from before.",
+    *play(director, [leader, next, ...others]) {
+      yield* director.call(1, leader, "set x 1");
+      yield* director.do(...[next, ...others].map((server) => `intercept hold ${server}->${leader}`));
+      yield* director.pass(110);
+      yield* director.do(`pause ${leader}`);
+      yield* director.pass(60);
+      yield* director.do("intercept off");
+      yield* director.elect(next, others);
+      yield* director.call(1, next, "set x 2");
+      yield* director.ask(2, leader, "get x");
+      yield* director.pass(30);
+      yield* director.do(`resume ${leader}`);
+      yield* director.pass(1);
+      yield* director.do(`deliver all to ${leader}`);
+      yield* director.pass(200);
+    },
+  },
+  {
+    about: "In this run, a leader is cut off with one follower, and a client asks it after the others have elected another one.",
+    *play(director, [leader, friend, next, ...others]) {
+      yield* director.call(1, leader, "set x 1");
+      yield* director.pass(60);
+      yield* director.connect(next, others);
+      yield* director.do(`heal ${leader} <-> ${friend}`);
+      yield* director.until(() => director.seen(next)?.state === "leader");
+      yield* director.call(1, next, "set x 2");
+      yield* director.ask(2, leader, "get x");
+      yield* director.pass(300);
+    },
+  },
+  {
+    about: "In this run, a client reads from a new leader, whose followers have fallen behind.",
+    *play(director, servers) {
+      const [, next, , ...behind] = servers;
+      yield* commitInSecret(director, servers);
+      yield* director.elect(next, behind);
+      yield* director.do(...behind.map((server) => `intercept hold ${server}->${next}`));
+      yield* director.ask(2, next, "get x");
+      yield* director.pass(80);
+      yield* director.do("intercept off", "release all");
+      yield* director.pass(600);
+    },
+  },
+  {
+    about: "In this run, a read waits at a deposed leader until that one leads again.",
+    *play(director, [leader, next, third, voter, last]) {
+      yield* director.call(1, leader, "set x 1");
+      yield* director.pass(110);
+      yield* director.elect(next, [third, voter]);
+      yield* commitInSecret(director, [next, third, voter]);
+      yield* director.ask(2, leader, "get x");
+      yield* director.pass(30);
+      // The first leader gets the write, and doesn't learn that it is committed.
+      yield* director.do("intercept drop from C2");
+      yield* director.elect(third, [voter, last]);
+      yield* director.connect(third, [leader]);
+      yield* director.until(() => director.lastIndex(leader) === director.lastIndex(third));
+      yield* director.pass(30);
+      yield* director.elect(leader, [voter, last]);
+      yield* director.pass(900);
+    },
+  },
+  {
+    about: "In this run, a new leader gets only a read.",
+    mustFinish: true,
+    *play(director, [leader, next, ...others]) {
+      yield* director.call(1, leader);
+      yield* director.pass(110);
+      yield* director.do(`crash ${leader}`);
+      yield* director.elect(next, others);
+      yield* director.call(2, next, "get x");
+    },
+  },
+];

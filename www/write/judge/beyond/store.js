@@ -1,0 +1,144 @@
+// A server whose own code applies entries and answers clients (§8). Whether the answers are linearizable is decided in crates/check.
+// The notes here say which call is to blame.
+import { Fault } from "../fault.js";
+import { answer } from "../server.js";
+import { isSame, quoted } from "../values.js";
+import { SnapshotServer } from "./snapshots.js";
+/** @import { Anything, Command, FinishedCall } from "../types.js" */
+
+/** As in crates/guests/src/line.rs. */
+const KEYS = ["x", "y", "z", "healed"];
+/** @type {Record<string, string>} */
+const TYPES = { read: "get", write: "set", add: "add" };
+
+/**
+ * An answer that the code has given.
+ *
+ * @typedef {object} Given
+ * @property {Omit<Command, "id">} request
+ * @property {Command} command
+ * @property {boolean} mayRead whether it needs no entry
+ * @property {number} arrivedIn the number of the call that got the request
+ * @property {number} committed the last entry that was committed then
+ * @property {number} lastApplied when the code answered
+ * @property {Anything} result
+ */
+
+/** @param {Command} command */
+const nameOf = ({ client, serial, type, key, value }) => `C${client}'s request ${serial} (${[type, key, value].join(" ").trim()})`;
+
+export class StoreServer extends SnapshotServer {
+  /** @type {Given[]} Those of the current call. */
+  #given = [];
+  /** @type {Map<number, number>} For each peer, the latest call whose message it has answered in that message's term. */
+  #confirmed = new Map();
+  #hasWrongState = false;
+
+  /** @param {Omit<Command, "id">} request @param {string[]} lines */
+  serve(request, lines) {
+    const { cluster, code } = this;
+    const { client, serial, type, key, value } = request;
+    const fields = { client, serial, type: TYPES[type], key: KEYS[Number(key)], ...(type !== "read" && { value }) };
+    // The code must find a repeat by the client and the serial number.
+    const command = Object.defineProperty(cluster.addCommand(/** @type {Command} */ (fields)), "id", { enumerable: false });
+    const isRead = type === "read" && typeof code.onRead === "function";
+    const mayRead = isRead || (type === "read" && Boolean(cluster.topic.isSummit));
+    const asked = { request, command, mayRead, arrivedIn: cluster.calls.length, committed: cluster.ledger.lastIndex };
+    const answer = (/** @type {Anything} */ result) => {
+      if (result !== undefined && result !== null && !Number.isSafeInteger(result))
+        throw new Fault("`answer` needs the result: a whole number, or `undefined` for no value", { detail: `It got ${quoted(result)}.` });
+      this.#given.push({ ...asked, result: result ?? undefined, lastApplied: code.lastApplied });
+      this.call.facts.push(["answer", `C${client}.${serial}: ${result}`]);
+    };
+    super.serve(command, lines, isRead ? "onRead" : "onCommand", answer);
+  }
+
+  /** Its own code applies entries. */
+  apply() {}
+
+  /** @param {FinishedCall} call */
+  check(call) {
+    super.check(call);
+    for (const probe of this.cluster.topic.probes ?? []) probe(this, call);
+    const { peer, message, args, reply, after } = call;
+    if (peer && args?.entries && args.term === after.currentTerm && reply?.term === args.term)
+      this.#confirmed.set(peer, Math.max(this.#confirmed.get(peer) ?? 0, message?.sentIn ?? 0));
+    if (!this.cluster.ledger.isAmbiguous) this.#checkState(call);
+  }
+
+  /** @param {string[]} lines */
+  afterCall(lines) {
+    for (const given of this.#given.splice(0)) {
+      const operation = `${given.command.client} ${given.command.serial}`;
+      const [sign, headline, detail] = this.#faultIn(given) ?? [];
+      if (headline) this.cluster.note(this.call, headline, { sign, detail, section: "§8" }, operation);
+      this.cluster.answers.set(operation, this.call);
+      lines.push(answer(given.request, { type: "read_ok", value: given.result }));
+    }
+  }
+
+  /** @param {FinishedCall} call */
+  #checkState(call) {
+    const { values, lastApplied } = this.code;
+    const { ledger, topic } = this.cluster;
+    const expected = ledger.states[lastApplied];
+    // A store of the learner's own design may not use `values`.
+    const isUsed = !topic.isSummit || (values?.constructor === Object && 0 < Object.keys(values).length);
+    if (this.#hasWrongState || !expected || !isUsed || isSame(expected, values)) return;
+    this.#hasWrongState = true;
+    const detail = `After entry ${lastApplied}, its values are ${quoted(values)}, where the log gives ${quoted(expected)}.`;
+    const from = Math.max(call.before?.lastApplied ?? lastApplied, this.loaded);
+    const [, repeat] = [...ledger.repeats].find(([index]) => from < index && index <= lastApplied) ?? [];
+    if (!repeat)
+      return this.cluster.note(call, `S${this.me}'s state machine has the wrong values`, {
+        sign: "WrongState",
+        detail,
+        variable: "values",
+      });
+    const isInSnapshot = Number(ledger.executed.get(repeat.command)?.index) <= this.loaded;
+    const sign = `AppliedTwice${isInSnapshot ? " AfterSnapshot" : repeat.isOlder ? " Older" : ""}`;
+    this.cluster.note(call, `S${this.me} executes ${nameOf(repeat.command)} twice`, { sign, detail, variable: "values", section: "§8" });
+  }
+
+  /**
+   * The sign, the headline and the detail, if an answer breaks a rule.
+   *
+   * @param {Given} given
+   * @returns {[string, string, string] | undefined}
+   */
+  #faultIn(given) {
+    const { command, result, mayRead } = given;
+    const { ledger } = this.cluster;
+    // Its client has gone on, and takes no answer to it any more.
+    if (this.cluster.commandIn({ client: command.client, serial: Number(command.serial) + 1 })) return undefined;
+    const [answers, executed] = [`S${this.me} answers ${nameOf(command)}`, ledger.executed.get(command)];
+    if (!executed && mayRead) return this.#faultInRead(given, answers);
+    if (!executed)
+      return ["Uncommitted", `${answers}, which no committed entry has`, "So it hasn't taken effect, and perhaps it never will."];
+    if (command.type === "get" || ledger.isAmbiguous || result === executed.result) return undefined;
+    const isRepeat = [...ledger.repeats.values()].some((repeat) => repeat.command === command);
+    const detail = `It was executed in entry ${executed.index}, with the result ${executed.result}.`;
+    return [isRepeat ? "WrongAnswer Repeat" : "WrongAnswer", `${answers} with ${result}`, detail];
+  }
+
+  /**
+   * The steps of thesis 6.4.
+   *
+   * @param {Given} given
+   * @param {string} answers
+   * @returns {[string, string, string] | undefined}
+   */
+  #faultInRead({ arrivedIn, committed, lastApplied }, answers) {
+    const { log = [], commitIndex = 0, currentTerm } = this.seen ?? {};
+    const others = [...this.#confirmed.values()].filter((sentIn) => arrivedIn <= sentIn).length;
+    if (others < 2) {
+      const detail = `${others ? "Only one" : "No"} other server has answered a message that was sent after the read arrived.`;
+      return ["Unconfirmed", `${answers} without knowing that it still leads`, detail];
+    }
+    if (committed <= lastApplied) return undefined;
+    const detail = `Entry ${committed} was committed when the read arrived, and this server has applied only ${lastApplied}.`;
+    return log[commitIndex - 1] === currentTerm
+      ? ["ReadBeforeApply", `${answers} before its state machine has caught up`, detail]
+      : ["ReadBeforeCommit", `${answers} before it has committed an entry of its term`, detail];
+  }
+}
