@@ -1,10 +1,13 @@
 // The judge of Write Raft, right here in Node.js: a page would also play each run.
+import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { mock } from "node:test";
 import { fileURLToPath } from "node:url";
+import { TopicJudge } from "../../www/write/judge/beyond/check.js";
 import { Judge } from "../../www/write/judge/check.js";
 import { Cluster } from "../../www/write/judge/cluster.js";
-import { checkOf, fileOf, taskOf } from "../../www/write/tasks.js";
+import { Server } from "../../www/write/judge/server.js";
+import { checkOf, fileOf, loadTask, taskOf } from "../../www/write/tasks.js";
 import { bundle } from "../../xtask/esbuild.mjs";
 import { DIST } from "./serve.mjs";
 import { plain } from "./writing.mjs";
@@ -26,6 +29,9 @@ fetching.mock.restore();
 const program = new Function(`return ${asScript(glue)}`)();
 program.initSync({ module, parts });
 const simulation = await program.open_simulation();
+await loadTask("store");
+/** As in the worker. */
+const SimulatedDate = { now: () => Math.floor(Server.current.now / 1_000) };
 
 /**
  * Checks the learner's text for a task. The result has what is wrong, if anything, and the words that the learner reads.
@@ -36,11 +42,15 @@ export function judge(name, text, { film, ...check } = {}) {
   let [last, runs] = [{ wrong: unsupportedIn(file) }, 0];
   let create;
   try {
-    create = new Function(`return ${asFunction(file)}`)();
+    // The page stops a worker that is stuck.
+    let turns = 0;
+    const turn = () => assert.ok(++turns < 1e6, "The loop never ends");
+    create = new Function("Date", "turn", `return ${asFunction(file).replaceAll("while (", "while (turn(), ")}`)(SimulatedDate, turn);
   } catch (error) {
     last = { wrong: { sign: "Syntax", headline: String(error) } };
   }
-  const judge = new Judge(simulation, new Cluster(create));
+  const { topic } = taskOf(name);
+  const judge = topic ? new TopicJudge(simulation, create, topic) : new Judge(simulation, new Cluster(create));
   if (film) return judge.film(film, true);
   for (const news of last.wrong ? [] : judge.check({ ...checkOf(name), ...check })) [last, runs] = [news, news.runs ?? runs];
   if (!last.wrong) return { ...last, words: plain(["It passes.", ...last.remarks].join("\n")) };

@@ -1,7 +1,8 @@
 // Measures Write Raft for docs/write.md (after cargo xtask dist, on a quiet computer):
 //
 //     node tests/page/measure_writing.mjs
-import { EXERCISES } from "../../www/write/exercises.js";
+import { joined } from "../../www/write/raft.js";
+import { checkOf, exerciseOf, fileOf, loadTask, NAMES } from "../../www/write/tasks.js";
 import { start } from "./visit.mjs";
 import { RAFT, editor, learner, plain, result, write } from "./writing.mjs";
 
@@ -19,8 +20,10 @@ function takeTimes() {
 
 const { browser, site, stop } = await start();
 const [words, pictures, named] = [[], [], []];
-for (const [at, { solution, mistakes }] of EXERCISES.entries()) {
-  const { page, close } = await learner(browser, `${site.url}?write=${at + 1}`);
+await loadTask("store");
+for (const name of NAMES.filter(Number)) {
+  const { solution, mistakes } = exerciseOf(name);
+  const { page, close } = await learner(browser, `${site.url}?write=${name}`);
   await result(page);
   await page.locator(".servers.there").waitFor();
   for (const { change, reply } of mistakes) {
@@ -37,7 +40,9 @@ for (const [name, times, goal] of [["words", words, 300], ["picture", pictures, 
   times.sort((one, other) => one - other);
   console.log(`${name}: median ${times[times.length >> 1]} ms, most ${times.at(-1)} ms, ${times.filter((ms) => ms <= goal).length} within ${goal} ms`);
 }
-for (const [task, code, runs] of [["12", EXERCISES[11].solution, 60], ["all", RAFT, 1_000]]) {
+const store = joined(fileOf("19", exerciseOf("19").solution));
+for (const [task, code = exerciseOf(task).solution] of [["12"], ["16"], ["all", RAFT], ["store", store]]) {
+  const { runs } = checkOf(task);
   const { page, close } = await learner(browser, `${site.url}?write=${task}`);
   await result(page);
   await editor(page).evaluate((area) => area.addEventListener("keydown", ({ timeStamp }) => (window.pressed = timeStamp), true));

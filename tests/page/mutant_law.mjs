@@ -1,40 +1,57 @@
 // The law that measures the judge: each mutant of our solution is refused, or is listed as correct and passes.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { EXERCISES } from "../../www/write/exercises.js";
-import { joined, pieces } from "../../www/write/raft.js";
+import { joined } from "../../www/write/raft.js";
+import { checkOf, fileOf, taskOf } from "../../www/write/tasks.js";
 import { judge } from "./judging.mjs";
 import { mutantsOf } from "./mutants.mjs";
 
-const FILE = pieces((exercise) => ({ text: EXERCISES[exercise - 1].solution }));
-const RAFT = joined(FILE);
-/** As many as check.html gives all of Raft. */
+/** As many as check.html gives a summit. */
 const RUNS = 100;
-/** Enough for each attack, twice. A mutant that is correct would otherwise take all of them. */
+/** Enough for each attack, twice. A mutant that is correct would otherwise take all runs. */
 const RUNS_IF_CORRECT = 24;
+/** Beyond Figure 2, the scenes come first. */
+const RUNS_AFTER_SCENES = 3;
 
-/** The reasons why mutants are correct, by their names. */
-export const CORRECT = new Map(
-  readFileSync(new URL("correct_mutants.txt", import.meta.url), "utf8")
-    .split("\n\n")
-    .flatMap((group) => {
-      const lines = group.split("\n").filter(Boolean);
-      const reason = lines.filter((line) => line.startsWith("#")).join(" ");
-      return lines.filter((line) => !line.startsWith("#")).map((name) => [name, reason]);
-    }),
-);
+/**
+ * The mutants of the file that an exercise is part of. Each has its `texts`: that for the summit, if there is one, and that for its
+ * exercise unless it changes given code. Given lines that are in `known` have had their turn.
+ */
+function mutantsIn(exercise, summit, known = "") {
+  const file = fileOf(exercise, taskOf(exercise).solution);
+  const whole = joined(file);
+  const knownLines = new Set(known.split("\n"));
+  return mutantsOf(whole).flatMap(({ name, from, to, insert }) => {
+    const changed = (text, start) => text.slice(0, from - start) + insert + text.slice(to - start);
+    const line = whole.slice(whole.lastIndexOf("\n", from) + 1).split("\n", 1)[0];
+    const texts = summit ? [[summit, changed(whole, 0)]] : [];
+    let start = 0;
+    for (const { text, exercise } of file) {
+      if (exercise && start <= from && to <= start + text.length) texts.push([String(exercise), changed(text, start)]);
+      start += text.length + 1;
+    }
+    return texts.some(([task]) => task !== summit || !knownLines.has(line)) ? { name, texts } : [];
+  });
+}
 
-/** Each with its `texts`: that for all of Raft, and that for its exercise unless it changes given code. */
-export const MUTANTS = mutantsOf(RAFT).map(({ name, from, to, insert }) => {
-  const changed = (text, start) => text.slice(0, from - start) + insert + text.slice(to - start);
-  const texts = [["all", changed(RAFT, 0)]];
-  let start = 0;
-  for (const { text, exercise } of FILE) {
-    if (exercise && start <= from && to <= start + text.length) texts.push([String(exercise), changed(text, start)]);
-    start += text.length + 1;
-  }
-  return { name, texts };
-});
+/** The reasons why mutants are correct, by their names. A name that begins with a task is correct only there. */
+const listIn = (file) =>
+  new Map(
+    readFileSync(new URL(file, import.meta.url), "utf8")
+      .split("\n\n")
+      .flatMap((group) => {
+        const lines = group.split("\n").filter(Boolean);
+        const reason = lines.filter((line) => line.startsWith("#")).join(" ");
+        return lines.filter((line) => !line.startsWith("#")).map((name) => [name, reason]);
+      }),
+  );
+
+const RAFT = joined(fileOf("1", taskOf("1").solution));
+export const FIGURE_2 = { mutants: mutantsIn("1", "all"), correct: listIn("correct_mutants.txt") };
+export const BEYOND = {
+  mutants: [...mutantsIn("13"), ...mutantsIn("19", "store", RAFT), ...mutantsIn("20")],
+  correct: listIn("correct_mutants_beyond.txt"),
+};
 
 /** What the words must not claim about a call that has returned this. */
 const UNTRUE = [
@@ -45,10 +62,10 @@ const UNTRUE = [
 ];
 
 /** What is wrong with the judge's verdicts on a mutant. */
-export function problemsWith({ name, texts }) {
+export function problemsWith({ name, texts }, correct) {
   return texts.flatMap(([task, text]) => {
-    const isCorrect = CORRECT.has(name);
-    const runs = isCorrect ? RUNS_IF_CORRECT : task === "all" ? RUNS : 60;
+    const isCorrect = correct.has(name) || correct.has(`${task} ${name}`);
+    const runs = !isCorrect ? Math.min(checkOf(task).runs, RUNS) : taskOf(task).topic ? RUNS_AFTER_SCENES : RUNS_IF_CORRECT;
     const { wrong, words } = judge(task, text, { runs, isBrief: true });
     const [headline] = words.split("\n");
     const isUntrue =
@@ -57,7 +74,17 @@ export function problemsWith({ name, texts }) {
   });
 }
 
-export function assertLawFor(mutants) {
-  const problems = mutants.flatMap(problemsWith);
+export function assertLawFor({ mutants, correct }) {
+  const problems = mutants.flatMap((mutant) => problemsWith(mutant, correct));
   assert.equal(problems.length, 0, problems.join("\n"));
+}
+
+/** Each listed mutant exists once, and has a reason. Returns the counts. */
+export function assertListOf({ mutants, correct }) {
+  for (const [name, reason] of correct) {
+    assert.equal(mutants.filter((mutant) => mutant.name === name.replace(/^store /, "")).length, 1, name);
+    assert.ok(reason, name);
+  }
+  const inStore = [...correct.keys()].filter((name) => name.startsWith("store ")).length;
+  return `${mutants.length} mutants, ${mutants.length - correct.size} refused, ${correct.size} listed, ${inStore} of those only for the store`;
 }

@@ -5,7 +5,7 @@ const STATEMENTS = /^(Expression|If|Return|For|While|Continue|Break)Statement$/;
 /** Each comparison becomes its opposite, and an order also moves its boundary. */
 const FLIPS = { "===": ["!=="], "!==": ["==="], "<": [">=", "<="], "<=": [">", "<"], ">": ["<=", ">="], ">=": ["<", ">"] };
 /** The names of what holds an index, and of the functions that return one. */
-const INDEX = /([iI]ndex|leaderCommit|^lastNew|^last|^n|^i)(\[peer\]|\(\))?$|^(log|args\.entries|entries)\.length$/;
+const INDEX = /([iI]ndex|leaderCommit|lastApplied|round|^lastNew|^last|^n|^i)(\[peer\]|\(\))?$|^(log|args\.entries|entries)\.length$/;
 const OTHER = { args: "reply", reply: "args" };
 
 const firstLine = (text) => text.split("\n", 1)[0];

@@ -2,21 +2,22 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { EXERCISES } from "../../www/write/exercises.js";
+import { exerciseOf, NAMES, titleOf } from "../../www/write/tasks.js";
 import { ERRORS, judge } from "./judging.mjs";
 import { start } from "./visit.mjs";
 import { learner, plain, result, write } from "./writing.mjs";
 
-for (const [at, { title, start, solution, mistakes }] of EXERCISES.entries()) {
-  test(`“${title}” goes wrong at first, replies to each typical mistake, and passes with its solution`, () => {
-    const name = String(at + 1);
+for (const name of NAMES.filter(Number)) {
+  const { start, solution, mistakes, topic } = exerciseOf(name);
+  test(`“${titleOf(name)}” goes wrong at first, replies to each typical mistake, and passes with its solution`, () => {
     const first = judge(name, start);
     assert.ok(first.wrong && !ERRORS.includes(first.wrong.sign), first.words);
     for (const { change, reply } of mistakes) {
       const { words } = judge(name, solution.replace(...change));
       assert.ok(words.includes(plain(reply)), `${change}: ${words}`);
-      assert.doesNotMatch(words, /of the (trace|log)\.|undefined\b(?!.*term|\. That)|NaN/);
+      assert.doesNotMatch(words, topic ? /NaN|undefined's/ : /of the (trace|log)\.|undefined\b(?!.*term|\. That)|NaN/);
     }
-    assert.ok(solution.split("\n").length <= 11);
+    assert.ok(solution.split("\n").length <= (topic ? 15 : 11));
     assert.equal(judge(name, solution).words, "It passes.");
   });
 }
