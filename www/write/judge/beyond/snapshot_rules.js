@@ -14,6 +14,13 @@ const broken = (sign, headline, detail, variable) => new Fault(headline, { sign,
 /** Whether a call is that of a snapshot from the current leader. @param {RecordedCall} call */
 const installs = ({ name, args, before }) => name === "InstallSnapshot" && Number(before?.currentTerm) <= Number(args?.term);
 
+/** A restart keeps the snapshot. Otherwise, the log seems to be wrong, too. @param {SnapshotServer} server */
+export function checkRestart({ me, loaded, offset }) {
+  if (loaded <= offset) return;
+  const headline = `S${me} restarts with \`lastIncludedIndex\` ${offset}, but its snapshot went up to entry ${loaded}`;
+  throw broken("ForgotSnapshot", headline, "The snapshot replaces entries, so it must survive a crash as they do.", "onDisk");
+}
+
 /**
  * `lastIncludedIndex` ≤ `lastApplied` ≤ `commitIndex`, and none goes back.
  *
@@ -25,10 +32,6 @@ export function checkIndexes({ me, loaded, cluster }, call, after) {
   const { lastIncludedIndex, lastApplied, commitIndex } = after;
   const before = /** @type {SeenWithSnapshot | undefined} */ (call.before);
   const [old, offered] = [before?.lastIncludedIndex ?? loaded, installs(call) && call.message?.args.lastIncludedIndex];
-  if (!before && lastIncludedIndex < old) {
-    const headline = `S${me} restarts with \`lastIncludedIndex\` ${lastIncludedIndex}, but its snapshot went up to entry ${old}`;
-    throw broken("ForgotSnapshot", headline, "The snapshot replaces entries, so it must survive a crash as they do.", "onDisk");
-  }
   for (const name of /** @type {const} */ (["lastApplied", "lastIncludedIndex", "commitIndex"])) {
     const isChecked = name !== "commitIndex" || call.name === "InstallSnapshot";
     if (!before || !isChecked || before[name] <= Math.max(after[name], name === "commitIndex" ? lastIncludedIndex : 0)) continue;

@@ -3,7 +3,7 @@
 import { Fault } from "../fault.js";
 import { Server } from "../server.js";
 import { isIndex, quoted } from "../values.js";
-import { checkCompaction, checkIndexes, checkInstall, checkInstalled, checkSent, MAX_APPLIED } from "./snapshot_rules.js";
+import { checkCompaction, checkIndexes, checkInstall, checkInstalled, checkRestart, checkSent, MAX_APPLIED } from "./snapshot_rules.js";
 /** @import { Anything, FinishedCall, Message, RecordedCall } from "../types.js" */
 /** @import { Args } from "../../types.js" */
 /** @import { TopicCluster } from "./cluster.js" */
@@ -81,6 +81,7 @@ export class SnapshotServer extends Server {
       const what = name in code ? `but it is ${quoted(code[name])}` : "in a variable at the top level of the file";
       throw new Fault(`\`${name}\` must be a whole number, ${what}.`, { variable: name });
     }
+    if (!before) checkRestart(this);
     const own = super.look();
     const { lastIncludedIndex, lastApplied } = code;
     while (own.seen.state === "leader" && ledger.lastIndex < own.seen.commitIndex) {
