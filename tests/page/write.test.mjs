@@ -41,7 +41,7 @@ test("by keyboard, a pause runs the code and Esc, then Tab, leaves it, and the c
   await result(page, ({ result }) => result === "passed");
   assert.match(await page.locator(".work > [role=status]").textContent(), /^Your servers followed Raft/);
   await page.keyboard.press("Escape");
-  for (const _ of ["the fold", "Run", "Replay", "Copy link", "Start again", "the divider", "the tabs", "the result", "Next"]) await page.keyboard.press("Tab");
+  for (const _ of ["the fold", "Run", "Replay", "Copy link", "Start again", "the divider", "the tabs", "Test your own Raft", "the result", "Next"]) await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await page.waitForURL(/write=8/);
   assert.equal(await page.locator(".own").textContent(), mine);
