@@ -76,7 +76,11 @@ test("the page shows the contradiction, and after the solution, snapshots and cl
   assert.deepEqual(await axeFindings(page), []);
   assert.equal((await write(page, solution("19"))).result, "passed");
   await page.evaluate(() => document.querySelector("raft-playground").seek("4500ms"));
-  await page.locator(".logs").getByTitle(/^snapshot up to entry \d+, term 1$/).nth(4).waitFor();
+  await page
+    .locator(".logs")
+    .getByTitle(/^snapshot up to entry \d+, term 1$/)
+    .nth(4)
+    .waitFor();
   assert.equal(await page.locator(".contradiction").count(), 0);
   assert.equal(await bars.count(), 3);
   assert.equal(await page.locator(".frame[data-wrong]").count(), 0);
@@ -90,7 +94,10 @@ test("on a phone, the groups show their progress, and each exercise leads to its
   context.on("request", (request) => asked.push(request.url()));
   await page.reload();
   await result(page);
-  assert.deepEqual(asked.filter((address) => /later|beyond/.test(address)), []);
+  assert.deepEqual(
+    asked.filter((address) => /later|beyond/.test(address)),
+    [],
+  );
   const groups = page.getByRole("navigation", { name: "Exercises" }).getByRole("link", { name: / of / });
   await groups.last().tap();
   await page.waitForURL(/write=13/);
