@@ -28,8 +28,22 @@ const VARIABLES = [
   [/Entries|Conflict|OtherCommand|OwnLog|SkippedCheck|ChangedLog/, "log"],
 ];
 /** The functions that the server calls. */
-const HANDLERS = ["onElectionTimeout", "RequestVote", "onVote", "onCommand", "onHeartbeat", "AppendEntries", "onAppended"];
-HANDLERS.push("onStart", "onLogFull", "InstallSnapshot", "onInstalled", "onRead", "PreVote", "onPreVote");
+const HANDLERS = [
+  "onElectionTimeout",
+  "RequestVote",
+  "onVote",
+  "onCommand",
+  "onHeartbeat",
+  "AppendEntries",
+  "onAppended",
+  "onStart",
+  "onLogFull",
+  "InstallSnapshot",
+  "onInstalled",
+  "onRead",
+  "PreVote",
+  "onPreVote",
+];
 
 /** A text from the sandbox. @param {unknown} value */
 function text(value, longest = 600) {

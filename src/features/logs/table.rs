@@ -101,7 +101,8 @@ impl Table {
     /// The current logs.
     pub(crate) fn new(cx: &FeatureContext<State>, extent: Extent) -> Table {
         let (world, view) = (cx.player.world(), *cx.state);
-        let start = world.hosts().iter().map(|host| world.snapshot_index(host).0).min().unwrap_or(0) + 1;
+        let bases: Vec<LogIndex> = world.hosts().iter().map(|host| world.snapshot_index(host)).collect();
+        let start = bases.iter().min().map_or(0, |base| base.0) + 1;
         let end = world.hosts().iter().map(|host| host.log().last_index().0).max().unwrap_or(0);
         let is_whole =
             (cx.player.has_scenario() || cx.player.has_guests()) && end < start + MAX_WHOLE_COLUMNS;
@@ -118,12 +119,12 @@ impl Table {
         let until = (from + view.capacity + overscan).min(last);
         let hides_commits = cx.player.hides_commits();
         let named = cx.player.named();
-        let row = |host: &Host| Row {
+        let row = |(host, &base): (&Host, &LogIndex)| Row {
             server: host.id(),
             status: host.status(),
-            base: world.snapshot_index(host).0,
-            base_term: host.log().term_at(world.snapshot_index(host)).map_or(0, |term| term.0),
-            cells: cells(cx.player, host, first..=until),
+            base: base.0,
+            base_term: host.log().term_at(base).map_or(0, |term| term.0),
+            cells: cells(cx.player, host, first.max(base.0 + 1)..=until),
             machine: host.server().filter(|_| !hides_commits).map(|_| machine(host)),
             progress: progress(world, host.id()),
             is_named: named.servers.contains(host.id()),
@@ -136,7 +137,7 @@ impl Table {
             is_selected: cx.player.selected_server() == Some(host.id()),
             chosen: cx.player.cell.filter(|cell| cell.server == host.id()),
         };
-        let rows = world.hosts().iter().map(row).map(Rc::new).collect();
+        let rows = world.hosts().iter().zip(&bases).map(row).map(Rc::new).collect();
         Table { columns: Columns { start, first, until, last }, view, is_whole, chosen: cx.player.cell, rows }
     }
 
@@ -198,8 +199,7 @@ fn cells(player: &Player, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> 
         on_disk: on_disk(entry),
         changed: player.changed.entry(host, entry.index),
     };
-    let first = (*drawn.start()).max(player.world().snapshot_index(host).0 + 1);
-    (first..=*drawn.end()).map_while(|index| host.log().entry(LogIndex(index))).map(cell).collect()
+    drawn.map_while(|index| host.log().entry(LogIndex(index))).map(cell).collect()
 }
 
 /// The label of a cell. There is no room for all members of a configuration.

@@ -7,7 +7,7 @@ import { checkRules, MAX_TIMEOUT_US, MIN_TIMEOUT_US } from "./rules.js";
 import { copy, isSame, quoted, refill } from "./values.js";
 import { look, Watcher } from "./variables.js";
 /** @import { Anything, Command, FinishedCall, Message, RecordedCall, Sight } from "./types.js" */
-/** @import { Call, Seen } from "../types.js" */
+/** @import { Args, Call, Seen } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
 
 const HEARTBEAT_US = 100_000;
@@ -299,12 +299,13 @@ function eventOf(call) {
 
 /** @param {Call} call */
 function couldVote({ args, before }) {
-  if (!args || !before) return false;
-  const lastTerm = before.log.at(-1) ?? 0;
-  return (
-    before.currentTerm < args.term &&
-    (lastTerm < args.lastLogTerm || (lastTerm === args.lastLogTerm && before.log.length <= args.lastLogIndex))
-  );
+  return args && before && before.currentTerm < args.term && isUpToDate(args, before);
+}
+
+/** Whether a candidate's log is at least as up to date as a voter's (§5.4.1). @param {Args} args @param {Seen} voter */
+export function isUpToDate({ lastLogTerm, lastLogIndex }, { log }) {
+  const lastTerm = log.at(-1) ?? 0;
+  return lastTerm < lastLogTerm || (lastTerm === lastLogTerm && log.length <= lastLogIndex);
 }
 
 /**

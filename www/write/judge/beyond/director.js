@@ -152,6 +152,12 @@ export class Director {
     yield* this.until(() => leads(candidate) && term <= Number(this.seen(candidate)?.currentTerm), 2 * PATIENCE_MS);
   }
 
+  /** Lets a leader win another term, in which it knows nothing about the others' logs. @param {string} leader @param {string[]} voters */
+  *reelect(leader, voters) {
+    yield* this.do(`crash ${leader}`, `restart ${leader}`);
+    yield* this.elect(leader, voters);
+  }
+
   // ── Clients ──
 
   /**

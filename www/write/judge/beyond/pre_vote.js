@@ -1,6 +1,6 @@
 // A server that asks for pre-votes before it raises its term (thesis 9.6).
 import { MIN_TIMEOUT_US } from "../rules.js";
-import { Server } from "../server.js";
+import { isUpToDate, Server } from "../server.js";
 /** @import { FinishedCall } from "../types.js" */
 /** @import { TopicCluster } from "./cluster.js" */
 
@@ -66,8 +66,7 @@ export class PreVoteServer extends Server {
         "So a single broken link can depose a healthy leader.",
       );
     }
-    const lastTerm = before.log.at(-1) ?? 0;
-    if (args.lastLogTerm < lastTerm || (args.lastLogTerm === lastTerm && args.lastLogIndex < before.log.length)) {
+    if (!isUpToDate(args, before)) {
       const detail = "In the real election, it must say no. So that one only raises the terms.";
       this.#note("GrantedBehind", `${me} would vote for ${asker}, whose log is behind its own`, detail);
     }

@@ -1,11 +1,9 @@
 // Looks into the variables and functions of the given file, so that a mistake is named in the call that makes it.
 import { Fault } from "../fault.js";
 import { isSame, quoted } from "../values.js";
+import { broken } from "./snapshot_rules.js";
 /** @import { Anything, FinishedCall } from "../types.js" */
 /** @import { StoreServer } from "./store.js" */
-
-/** @type {(sign: string, headline: string, detail: string, variable?: string) => Fault} */
-const broken = (sign, headline, detail, variable) => new Fault(headline, { sign, detail, variable, section: "§7" });
 
 /**
  * A snapshot has the state after its last entry, and that entry's term.

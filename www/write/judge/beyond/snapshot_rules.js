@@ -9,7 +9,7 @@ import { Fault } from "../fault.js";
 export const MAX_APPLIED = 6;
 
 /** @type {(sign: string, headline: string, detail: string, variable?: string) => Fault} */
-const broken = (sign, headline, detail, variable) => new Fault(headline, { sign, detail, variable, section: "§7" });
+export const broken = (sign, headline, detail, variable) => new Fault(headline, { sign, detail, variable, section: "§7" });
 
 /** Whether a call is that of a snapshot from the current leader. @param {RecordedCall} call */
 const installs = ({ name, args, before }) => name === "InstallSnapshot" && Number(before?.currentTerm) <= Number(args?.term);

@@ -2,16 +2,10 @@
 /** @import { Director } from "../director.js" */
 /** @import { Scene, Steps } from "../types.js" */
 
-/** Lets a leader win another term, in which it knows nothing about the others' logs. @param {Director} director @param {string} leader @param {string[]} voters */
-function* reelect(director, leader, voters) {
-  yield* director.do(`crash ${leader}`, `restart ${leader}`);
-  yield* director.elect(leader, voters);
-}
-
 /** Two terms with entries that all servers have. @param {Director} director @param {string[]} servers @returns {Steps} */
 function* commonPast(director, [leader, ...others]) {
   yield* director.append(leader, 3);
-  yield* reelect(director, leader, others);
+  yield* director.reelect(leader, others);
   yield* director.append(leader, 2);
   yield* director.pass(60);
 }
@@ -22,7 +16,7 @@ function* fallBehind(director, servers) {
   yield* commonPast(director, servers);
   yield* director.do(`crash ${follower}`);
   yield* director.append(leader, 7);
-  yield* reelect(director, leader, others);
+  yield* director.reelect(leader, others);
   yield* director.do("heal", `restart ${follower}`);
 }
 
@@ -35,13 +29,13 @@ export const BACKUP = [
     *play(director, servers) {
       const [leader, next, ...others] = servers;
       yield* commonPast(director, servers);
-      yield* reelect(director, leader, [next, ...others]);
+      yield* director.reelect(leader, [next, ...others]);
       yield* director.do("cut all -> all");
       yield* director.append(leader, count);
       yield* director.do(`crash ${leader}`);
       yield* director.elect(next, others);
       yield* director.append(next, count);
-      yield* reelect(director, next, others);
+      yield* director.reelect(next, others);
     },
   })),
   {

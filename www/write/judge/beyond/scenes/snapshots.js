@@ -104,8 +104,7 @@ export const TAKE = [
       yield* director.fill(leader, 1);
       yield* director.do("cut all -> all");
       yield* director.append(leader, 1);
-      yield* director.do(`crash ${leader}`, `restart ${leader}`);
-      yield* director.elect(leader, [follower, ...others]);
+      yield* director.reelect(leader, [follower, ...others]);
       yield* director.do(`cut ${leader} -> ${others.join(" ")}`);
       yield* director.append(leader, 1);
       yield* director.until(() => director.lastIndex(follower) === director.lastIndex(leader));
@@ -153,8 +152,7 @@ export const SEND = [
     about: "In this run, a snapshot arrives when its sender leads again, in a later term.",
     *play(director, [leader, follower, ...others]) {
       yield* holdSnapshots(director, leader, follower);
-      yield* director.do(`crash ${leader}`, `restart ${leader}`);
-      yield* director.elect(leader, [follower, others[0]]);
+      yield* director.reelect(leader, [follower, others[0]]);
       yield* director.do(`intercept drop ${leader}->${follower}`, `deliver all ${leader}->${follower}`);
       yield* director.pass(60);
     },
@@ -208,8 +206,7 @@ export const INSTALL = [
       yield* director.fill(leader, MAX_APPLIED - 1);
       yield* director.pass(140);
       // The snapshot will end with the first entry of a term.
-      yield* director.do(`crash ${leader}`, `restart ${leader}`);
-      yield* director.elect(leader, [follower, ...others]);
+      yield* director.reelect(leader, [follower, ...others]);
       yield* director.do(...[follower, ...others].map((server) => `intercept hold ${server}->${leader}`));
       if (director.lastIndex(leader) < MAX_APPLIED) yield* director.ask(1, leader);
       yield* director.pass(140);
