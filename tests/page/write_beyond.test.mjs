@@ -45,6 +45,7 @@ test("the store leads from a whole Raft to the next missing part, step by step",
     [without("16"), /^S\d doesn't install a snapshot/],
     [changed(STORE, ', "lastIncludedIndex"]', "]"), /^S\d restarts with lastIncludedIndex 0/],
     [changed(STORE, "  commitIndex = lastApplied = lastIncludedIndex;\n", ""), /onStart must load the snapshot/],
+    [changed(STORE, '"snapshot", ', ""), /Is the snapshot in onDisk/],
   ])
     assert.match(judge("store", text, { isBrief: true }).words, words);
 });
@@ -57,6 +58,15 @@ test("the store refuses each typical mistake of its exercises", () => {
       assert.ok(wrong, `${name}: ${change}`);
     }
   }
+});
+
+test("the client alone doesn't tell whose entry has taken an index", () => {
+  const text = changed(
+    changed(solution("18"), "term: currentTerm, answer", "command, answer"),
+    "client?.term === entry.term",
+    "client?.command.client === entry.command.client",
+  );
+  assert.match(judge("18", text, { isBrief: true }).words, /a late copy of its previous request/);
 });
 
 test("a stale read is shown with the one write that it contradicts, and a retry with its servers", () => {

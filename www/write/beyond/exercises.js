@@ -18,11 +18,11 @@ export const EXERCISES = {
     lesson: "log-skip-term",
     topic: "backup",
     why: "After each refusal, your leader goes back one entry. A follower that has missed a thousand entries costs a thousand round trips.",
-    task: "Let `hint` say where this follower's log ends, or where its conflicting term begins. Let `goBack` jump there, and no further. A refusal can arrive late.",
+    task: "Let `hint` say where this follower's log ends, or where its conflicting term begins. Let `goBack` jump there, and no further. A refusal can arrive late, so never go below `matchIndex[peer] + 1`.",
     figure:
       "The follower can include the term of the conflicting entry and the first index it stores for that term. With this information, the leader can decrement nextIndex to bypass all of the conflicting entries in that term.",
     source: "§5.3",
-    hint: "One field is enough, such as `conflictIndex`: the index after the last entry if the log is too short, and otherwise the first index with the term of `log[prevLogIndex]`. The leader never needs to go below `matchIndex[peer] + 1`.",
+    hint: "One field is enough, such as `conflictIndex`: the index after the last entry if the log is too short, and otherwise the first index with the term of `log[prevLogIndex]`.",
     faults: NETWORK,
     given: WITH_HINTS,
     check,
@@ -361,6 +361,12 @@ function onApplied(index, entry, result) {
   if (client?.term === entry.term) client.answer(result);
 }`,
     mistakes: [
+      {
+        change: ["client?.term === entry.term", 'client && state === "leader"'],
+        sign: /Uncommitted|WrongAnswer/,
+        when: ({ name }) => name === "onAppended",
+        reply: "This server leads again, but another leader's entry has taken this index in between. Compare the entry's term.",
+      },
       {
         change: ["client?.term === entry.term", "client"],
         sign: /Uncommitted|WrongAnswer/,

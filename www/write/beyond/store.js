@@ -48,12 +48,16 @@ const MISTAKES = [
   },
   { sign: /AfterSnapshot/, reply: "This server has got its state from a snapshot. That needs the table of clients, too." },
   {
+    sign: /WrongState Loaded/,
+    reply: "This server has got its state from a snapshot. Is the snapshot in `onDisk`, and do `onStart` and `InstallSnapshot` load it?",
+  },
+  {
     sign: /AppliedTwice/,
     reply: "Keep each client's latest serial number and its result, and look at them when you apply an entry (exercise 17).",
   },
   {
     sign: /^Uncommitted|^WrongAnswer$/,
-    when: ({ name }) => name === "AppendEntries",
+    when: ({ name }) => !/onCommand|onRead/.test(name),
     reply: "Another leader may have put its own entry at the index that this client waits for (exercise 18).",
   },
   {

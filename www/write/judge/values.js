@@ -108,7 +108,7 @@ export function written(value, shorten) {
 /** @param {Anything} value */
 function writtenAtom(value) {
   if (typeof value === "string") return JSON.stringify(value);
-  if (typeof value === "function") return `function ${value.name}`;
+  if (typeof value === "function") return "a function";
   return typeof value === "bigint" ? `${value}n` : String(value);
 }
 

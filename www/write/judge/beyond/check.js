@@ -84,13 +84,14 @@ export class TopicJudge extends Judge {
     /** @type {{ operations: string[], headline: string | null }} */
     const { operations, headline } = JSON.parse(run.contradiction());
     const found = { ...wrong, headline: headline ?? wrong.headline, operations, isInLog: false };
-    const note = notes.find(({ operation }) => !operation || operations.includes(operation)) ?? notes[0];
+    const own = notes.find(({ operation }) => !operation || operations.includes(operation));
+    const note = own ?? notes[0];
     if (!note) {
       const latest = operations.flatMap((operation) => answers.get(operation) ?? []).at(-1);
       return { ...found, detail: "The answers aren't linearizable.", call: described(latest, this.cluster) };
     }
     const blamed = fromError(note.fault, note.call, this.cluster);
-    return { ...found, ...blamed, headline: found.headline, detail: `${blamed.headline}. ${blamed.detail}` };
+    return { ...found, ...blamed, headline: found.headline, detail: `${own ? "" : "Earlier, "}${blamed.headline}. ${blamed.detail}` };
   }
 
   /** @param {Film} film @param {boolean} isStrict */

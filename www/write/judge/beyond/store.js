@@ -91,7 +91,7 @@ export class StoreServer extends SnapshotServer {
     const [, repeat] = [...ledger.repeats].find(([index]) => from < index && index <= lastApplied) ?? [];
     if (!repeat)
       return this.cluster.note(call, `S${this.me}'s state machine has the wrong values`, {
-        sign: "WrongState",
+        sign: this.loaded ? "WrongState Loaded" : "WrongState",
         detail,
         variable: "values",
       });

@@ -80,6 +80,20 @@ export const RETRIES = [
   },
 ];
 
+/**
+ * C1 asks a leader that is cut off, and nobody else.
+ *
+ * @param {Director} director
+ * @param {string} leader
+ * @returns {Steps}
+ */
+function* waitInVain(director, leader) {
+  yield* director.do(`partition ${leader}`);
+  yield* director.ask(1, leader);
+  yield* director.pass(30);
+  yield* director.do("intercept drop from C1");
+}
+
 /** @type {Scene[]} */
 export const ANSWERS = [
   {
@@ -100,6 +114,34 @@ export const ANSWERS = [
       yield* director.do("heal");
       yield* director.until(() => director.seen(leader)?.lastApplied === director.lastIndex(next));
       yield* director.pass(60);
+    },
+  },
+  {
+    about: "In this run, a deposed leader gets another leader's entry where a client waits, and then leads again.",
+    *play(director, [leader, next, ...others]) {
+      yield* waitInVain(director, leader);
+      yield* director.elect(next, others);
+      yield* director.connect(next, [leader]);
+      yield* director.ask(2, next);
+      yield* director.until(() => director.seen(leader)?.log.at(-1) === director.seen(next)?.currentTerm);
+      yield* director.elect(leader, others);
+      yield* director.call(3, leader);
+    },
+  },
+  {
+    about: "In this run, a client waits at a deposed leader, and a late copy of its previous request takes that index.",
+    *play(director, [leader, next, ...others]) {
+      yield* director.call(2, leader);
+      yield* director.do("intercept hold from C1");
+      const operation = yield* director.ask(1, next);
+      yield* director.do("intercept off");
+      yield* director.answered(operation);
+      yield* waitInVain(director, leader);
+      yield* director.elect(next, others);
+      yield* director.do("release all");
+      yield* director.pass(60);
+      yield* director.do("heal");
+      yield* director.until(() => director.seen(leader)?.lastApplied === director.lastIndex(next));
     },
   },
 ];
