@@ -212,7 +212,7 @@ function onInstalled(peer, args, reply) {
     why: "A snapshot usually has news for its follower. But like any message, it can arrive late or twice, and then the follower may know more than the snapshot does.",
     task: "Write `install`. If the snapshot has news, it becomes this server's `snapshot`, and `loadState(data)` resets the state machine. Bring `log`, `lastIncludedIndex`, `commitIndex` and `lastApplied` in line with it.",
     figure:
-      "If existing log entry has same index and term as snapshot's last included entry, retain log entries following it and reply. Discard the entire log. Reset state machine using snapshot contents.",
+      "6. If existing log entry has same index and term as snapshot's last included entry, retain log entries following it and reply. 7. Discard the entire log. 8. Reset state machine using snapshot contents.",
     source: "Figure 13",
     hint: "Ignore a snapshot that ends at or before `commitIndex`. Otherwise, the new log is `{ term }`, and then `entriesFrom(index + 1)` only if `entryAt(index)` has that term.",
     start: "",
@@ -315,6 +315,11 @@ const loadState = (saved) => ({ values, sessions } = structuredClone(saved));`,
           "This server has got its state from a snapshot, which didn't bring the table. Both `saveState` and `loadState` need `sessions`.",
       },
       {
+        change: ["structuredClone({ values, sessions })", "({ values: { ...values }, sessions })"],
+        sign: /WrongState Loaded/,
+        reply: "This server has got its state from a snapshot. Is that a copy? If it shares `sessions`, later commands change it.",
+      },
+      {
         change: ["command.serial <= session.serial", "command.serial === session.serial"],
         sign: /Older/,
         reply:
@@ -378,6 +383,12 @@ function onApplied(index, entry, result) {
         change: ["waiting.set(lastIndex(), { term: currentTerm, answer });", "answer(values[command.key]);"],
         sign: /Uncommitted/,
         reply: "This is too early: the entry isn't committed, and has no result yet. Answer in `onApplied`.",
+      },
+      {
+        change: ["waiting.set(lastIndex()", "waiting.set(log.length - 1"],
+        sign: /NoAnswer/,
+        when: ifCode(/log\.length|=\s*log\.push/),
+        reply: "After a snapshot, an entry's place in `log` is no longer its index. `lastIndex()` is the index of the new entry.",
       },
       {
         change: ["client?.term", "client.term"],
@@ -444,7 +455,12 @@ function isReady(read) {
         change: [" && lastApplied >= read.index", ""],
         sign: /ReadBeforeApply/,
         reply:
-          "Committed isn't yet applied. Take `commitIndex` as the read index, once the leader has committed in its term, and wait for `lastApplied`.",
+          "Committed isn't yet applied. Wait until `lastApplied` has reached `commitIndex`, but not the one from before the leader has committed in its term.",
+      },
+      {
+        change: ["others + 1", "others"],
+        sign: /NoAnswer/,
+        reply: "Can `isReady` say yes in this run? The leader is part of its own majority.",
       },
     ],
   },
@@ -513,7 +529,12 @@ function onPreVote(peer, args, reply) {
         sign: /NoPreVote/,
         when: ({ name, reply }) => name === "onPreVote" && Boolean(reply.voteGranted),
         reply:
-          "Some of the replies that it counted are late. Count only those of this round: while it is a precandidate, and for this term.",
+          "It has counted replies from another round. Begin each round with new `votes`, and count only while it is a precandidate, and for this term.",
+      },
+      {
+        change: ["new Set([me])", "new Set()"],
+        sign: /NoElection/,
+        reply: "Can `votes` become a majority in this run? A server counts its own pre-vote, too.",
       },
       {
         change: ["  seeTerm(reply.term);\n", ""],

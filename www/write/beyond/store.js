@@ -9,12 +9,13 @@ const HEAD = `\
 // Turn the Raft below into a key–value store. Three things are new:
 //
 // 1. You apply the committed entries, and answer the clients.
-//    onCommand(command, answer) gets { client, serial, type, key, value }.
-//    Call answer(result) once the result is certain.
+//    onCommand gets { client, serial, type, key, value }, and now a second
+//    parameter, answer. Call answer(result) once the result is certain.
 // 2. A client repeats a command, with the same serial, until it has an answer.
 // 3. A log has room for 6 applied entries. A snapshot replaces the entries up
 //    to lastIncludedIndex. Then log[0] stands for the last of them, and log[1]
-//    is the entry after it. In messages, indexes stay as they are.
+//    is the entry after it. In messages, indexes stay as they are. A snapshot
+//    may be any plain data. It and lastIncludedIndex belong in onDisk.
 //
 // Reads come to onCommand, unless you write onRead(command, answer).
 `;

@@ -60,6 +60,11 @@ function leaderless(calls) {
       cause,
     };
   }
+  if (
+    lately(timeouts, ({ sent }) => sent.some(({ isPreVote }) => isPreVote)) &&
+    !calls.slice(-500).some(({ after }) => after?.state === "candidate")
+  )
+    return { sign: "NoElection", headline: "There are pre-votes, but no election begins", detail: "So no client gets an answer." };
   const found = { sign: "NoLeader", headline: "There are elections, but no leader", suspects: ["RequestVote", "onVote"] };
   const votes = named(calls, "onVote").filter(
     ({ reply, args, message, before }) =>

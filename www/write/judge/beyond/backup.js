@@ -71,7 +71,11 @@ export class BackupServer extends Server {
     if (next < 1 || after.log.length + 1 < next)
       throw fault("NoIndex", sets, `It must be an index from 1 to ${after.log.length + 1}, the one after the leader's last entry.`);
     if (next <= match)
-      throw fault("BelowMatch", `${sets}, although S${peer} has confirmed entry ${match}`, "So it sends entries again that are there.");
+      throw fault(
+        "BelowMatch",
+        `${sets}, although S${peer} has confirmed entry ${match}`,
+        "It will send entries again that the follower has.",
+      );
     if (old === tried + 1 && match < tried && tried < next)
       throw fault("NoStep", `${sets} after S${peer} has refused what follows entry ${tried}`, "So its next request is refused, too.");
     // Not further than the first entry of the follower's last term.

@@ -36,7 +36,7 @@ export class PreVoteServer extends Server {
     const who = this.#voters.size ? "only one other server has" : "no other server has";
     const detail =
       "It can't win. But its term deposes the leader as soon as they hear from each other, and clients wait for a new election.";
-    this.#note("NoPreVote", `S${this.me} raises its term to ${after.currentTerm}, although ${who} said that it would vote for it`, detail);
+    this.#note("NoPreVote", `S${this.me} raises its term to ${after.currentTerm}, although ${who} said yes in this round`, detail);
   }
 
   /** @param {FinishedCall} call @param {FinishedCall["after"]} before */
@@ -63,11 +63,11 @@ export class PreVoteServer extends Server {
       this.#note(
         "GrantedWithLeader",
         `${me} would vote for ${asker}, although ${why}`,
-        "So a single broken link can depose a healthy leader.",
+        "With such answers, a single broken link can depose a healthy leader.",
       );
     }
     if (!isUpToDate(args, before)) {
-      const detail = "In the real election, it must say no. So that one only raises the terms.";
+      const detail = "In the real election, it must say no. That election would raise the terms for nothing.";
       this.#note("GrantedBehind", `${me} would vote for ${asker}, whose log is behind its own`, detail);
     }
   }

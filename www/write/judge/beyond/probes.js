@@ -50,8 +50,8 @@ export function probeAccess({ me, code, offset }, { before, after }) {
   const last = offset + log.length - 1;
   /** @type {(name: string, index: number | "", does: string) => Fault} */
   const wrong = (name, index, does) => {
-    const range = offset < last ? `has the entries ${offset + 1} to ${last}` : "has no entry";
-    const detail = `The check has tried that after this call. The log ${range}, and \`log[0]\` stands for entry ${offset}.`;
+    const range = offset < last ? `ends with entry ${last}` : "has no entry";
+    const detail = `The check itself calls this function whenever the log has changed. The log ${range}, and \`log[0]\` stands for entry ${offset}.`;
     return broken(`Access ${name}`, `On S${me}, \`${name}(${index})\` ${does}`, detail);
   };
   const missing = ["lastIndex", "entryAt", "entriesFrom", "deleteFrom"].find((name) => typeof code[name] !== "function");

@@ -89,7 +89,8 @@ export class StoreServer extends SnapshotServer {
     const detail = `After entry ${lastApplied}, its values are ${quoted(values)}, where the log gives ${quoted(expected)}.`;
     const from = Math.max(call.before?.lastApplied ?? lastApplied, this.loaded);
     const [, repeat] = [...ledger.repeats].find(([index]) => from < index && index <= lastApplied) ?? [];
-    if (!repeat)
+    const isTooLow = repeat?.command.type === "add" && values[String(repeat.command.key)] < expected[String(repeat.command.key)];
+    if (!repeat || isTooLow)
       return this.cluster.note(call, `S${this.me}'s state machine has the wrong values`, {
         sign: this.loaded ? "WrongState Loaded" : "WrongState",
         detail,

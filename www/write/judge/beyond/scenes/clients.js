@@ -251,4 +251,12 @@ export const READS = [
       yield* director.call(2, next, "get x");
     },
   },
+  {
+    about: "In this run, two of the five servers are down.",
+    mustFinish: true,
+    *play(director, [leader, first, second]) {
+      yield* director.do(`crash ${first}`, `crash ${second}`);
+      for (const words of ["set x 1", "get x"]) yield* director.call(1, leader, words);
+    },
+  },
 ];
