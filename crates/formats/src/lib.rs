@@ -3,6 +3,7 @@
 pub mod svg;
 pub mod time;
 pub mod utf16;
+pub mod zip;
 
 /// Joins items for a sentence: *a, b and c*.
 #[must_use]

@@ -1,5 +1,6 @@
 //! Reads the cells of an Excel workbook (`.xlsx`): a zip archive with an XML file for each sheet.
 
+use formats::zip;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
 /// The largest table that is read, and the most that the sheets of a workbook may have together.
@@ -166,7 +167,11 @@ fn unpack(file: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
     let mut room = MAX_BYTES.min(MAX_PACKING.saturating_mul(file.len()));
     let too_much = if room == MAX_BYTES { TOO_LARGE } else { TOO_REPETITIVE };
     let mut unpacked = Vec::new();
-    for Part { name, is_stored, data } in parts(file).ok_or(DAMAGED)? {
+    let has_cells = |zip::File { name, .. }: &zip::File<'_>| {
+        name.ends_with(".xml") && (name.starts_with("xl/worksheets/") || name == "xl/sharedStrings.xml")
+    };
+    for zip::File { name, is_stored, data } in zip::files(file).ok_or(DAMAGED)?.into_iter().filter(has_cells)
+    {
         let bytes = if is_stored { Ok(data.to_vec()) } else { decompress_to_vec_with_limit(data, room) };
         let bytes = bytes
             .map_err(|error| if error.status == TINFLStatus::HasMoreOutput { too_much } else { DAMAGED })?;
@@ -176,60 +181,6 @@ fn unpack(file: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
         unpacked.push((name, String::from_utf8_lossy(&bytes).replace("<x:", "<").replace("</x:", "</")));
     }
     Ok(unpacked)
-}
-
-/// A file in the archive.
-struct Part<'a> {
-    name: String,
-    /// Whether it isn't compressed.
-    is_stored: bool,
-    data: &'a [u8],
-}
-
-/// The XML files with cells. None if the archive is damaged.
-fn parts(file: &[u8]) -> Option<Vec<Part<'_>>> {
-    // In wasm, a larger number is outside of any file, too.
-    let number = |at: usize, bytes: usize| {
-        let bytes = file.get(at..at.checked_add(bytes)?)?;
-        Some(
-            bytes.iter().rev().fold(0, |number: usize, byte| number.saturating_mul(256) | usize::from(*byte)),
-        )
-    };
-    let read_offset = |at, bytes| number(at, bytes).filter(|offset| *offset < file.len());
-    // The directory is at the end, before a comment. In zip64, as Java writes it, a second end has the real numbers.
-    let end = file.windows(4).rposition(|bytes| bytes == b"PK\x05\x06")?;
-    let (count, mut at) = match end.checked_sub(20).filter(|at| file[*at..].starts_with(b"PK\x06\x07")) {
-        Some(locator) => {
-            read_offset(locator + 8, 8).and_then(|end| number(end + 32, 8).zip(read_offset(end + 48, 8)))?
-        }
-        None => (number(end + 10, 2)?, read_offset(end + 16, 4)?),
-    };
-    let mut parts = Vec::new();
-    for _ in 0..count {
-        let [name_length, more, comment] = [28, 30, 32].map(|offset| number(at + offset, 2));
-        let extra = at + 46 + name_length?;
-        let (name, next) = (String::from_utf8_lossy(file.get(at + 46..extra)?).into_owned(), extra + more?);
-        if name.ends_with(".xml") && (name.starts_with("xl/worksheets/") || name == "xl/sharedStrings.xml") {
-            // Zip64 has the size, the compressed size and the start in an extra field with the id 1, as far as they are marked.
-            let mut wide = extra;
-            while wide < next && number(wide, 2)? != 1 {
-                wide += 4 + number(wide + 2, 2)?;
-            }
-            let [_, size, start] = [24, 20, 42].map(|offset| match number(at + offset, 4)? {
-                0xffff_ffff => {
-                    wide += 8;
-                    read_offset(wide - 4, 8)
-                }
-                narrow => Some(narrow).filter(|narrow| *narrow < file.len()),
-            });
-            let (size, start) = (size?, start?);
-            let data = start + 30 + number(start + 26, 2)? + number(start + 28, 2)?;
-            let data = file.get(data..data.checked_add(size)?)?;
-            parts.push(Part { name, is_stored: number(at + 10, 2)? == 0, data });
-        }
-        at = next + comment?;
-    }
-    Some(parts)
 }
 
 #[cfg(test)]
