@@ -1,7 +1,7 @@
 //! The `incident` command: says from the ordinary logs of a cluster when it had no leader, and why.
 
 use clap::Args;
-use incident::{ClusterLogs, EpisodeKind, Incident, Naming, RaftGroup};
+use incident::{ClusterLogs, Complaint, EpisodeKind, Incident, Naming, RaftGroup};
 use serde::Serialize;
 
 use crate::files::read_log;
@@ -18,8 +18,9 @@ With --json, the object has:
   system, headline, notes [text], regions? [number], servers [{name, id?, has_log}]
   findings  [{kind, from, to, headline, detail, advice, causes [name], lines}]
   episodes  [{kind, server?, other?, term?, from, to, perhaps_to, text, lines}]
+  errors    [{level, message, count, servers [name], first?, lines}]
 lines are [{file, line}]. Times are in RFC 3339, without the year or the zone if the
-logs have none.
+logs have none, and empty if the lines have no times.
 
 The exit status is 0 if the logs were read, whatever they show, 1 if they can't be read or have no
 line of Raft, and 2 for an invalid command.";
@@ -31,7 +32,7 @@ const MAX_ROWS: usize = 20;
 #[derive(Args, Debug, PartialEq, Eq)]
 #[command(after_help = AFTER_HELP)]
 pub(crate) struct Options {
-    /// The log of one or more servers, which may be a tar archive or compressed with gzip; `-` reads standard input.
+    /// The log of one or more servers, which may be a tar or zip archive, or compressed with gzip; `-` reads standard input.
     #[arg(value_name = "FILE", required = true)]
     pub(crate) files: Vec<String>,
     /// Print one JSON object.
@@ -58,6 +59,18 @@ struct IncidentJson<'a> {
     servers: Vec<MemberJson<'a>>,
     findings: Vec<FindingJson<'a>>,
     episodes: Vec<EpisodeJson<'a>>,
+    errors: Vec<ComplaintJson<'a>>,
+}
+
+#[derive(Serialize)]
+struct ComplaintJson<'a> {
+    level: &'static str,
+    message: &'a str,
+    count: usize,
+    servers: Vec<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    first: Option<String>,
+    lines: Vec<QuoteJson<'a>>,
 }
 
 #[derive(Serialize)]
@@ -135,7 +148,7 @@ pub(crate) fn run(options: &Options, platform: &dyn Platform, terminal: &mut Ter
             }
         }
         // The files that can't be read were named already.
-        Err(_) if logs.size().0 == 0 => {}
+        Err(_) if logs.size().0 == 0 && logs.advice().is_none() => {}
         Err(why) => fail(terminal, &options.files.join(", "), &why),
     }
     is_success
@@ -184,6 +197,14 @@ fn print_text(incident: &Incident, groups: &[RaftGroup], terminal: &mut Terminal
     for (at, text) in rows {
         terminal.print(&format!("  {}  {}", terminal.paint(Style::Dim, incident.moment(at)), sanitize(text)));
     }
+    if !incident.complaints.is_empty() {
+        terminal.print(&format!("\n{}:", Complaint::TITLE));
+    }
+    for complaint in &incident.complaints {
+        let occurrences =
+            terminal.paint(Style::Dim, sanitize(&format!("({})", incident.occurrences(complaint))));
+        terminal.print(&format!("  {}  {occurrences}", sanitize(&complaint.message)));
+    }
     let more = (MAX_ROWS < incident.insights.len())
         .then(|| format!("{} smaller findings are only in --json.", incident.insights.len() - MAX_ROWS));
     let others = (1 < groups.len())
@@ -231,6 +252,14 @@ fn json<'a>(incident: &'a Incident, groups: &[RaftGroup], logs: Option<&'a Clust
         id: member.id.as_deref(),
         has_log: member.has_log,
     });
+    let errors = incident.complaints.iter().map(|complaint| ComplaintJson {
+        level: complaint.severity.name(),
+        message: &complaint.message,
+        count: complaint.count,
+        servers: complaint.servers.iter().copied().map(name).collect(),
+        first: complaint.first.map(time),
+        lines: lines(&complaint.lines),
+    });
     IncidentJson {
         system: &incident.system,
         headline: incident.headline(),
@@ -239,5 +268,6 @@ fn json<'a>(incident: &'a Incident, groups: &[RaftGroup], logs: Option<&'a Clust
         servers: servers.collect(),
         findings: findings.collect(),
         episodes: episodes.collect(),
+        errors: errors.collect(),
     }
 }

@@ -1,5 +1,6 @@
 //! What a line of a log proves, whichever system wrote it.
 
+use crate::model::Severity;
 use crate::time::Millis;
 
 /// What a line says about the server that wrote it. *The other* and *the term* are those of its [`Clue`].
@@ -9,6 +10,8 @@ pub(crate) enum ClueKind {
     Starts,
     /// It is shut down.
     Stops,
+    /// It exits after a fatal error.
+    Dies,
     /// It finds that its data is gone.
     LostData,
     /// It becomes a follower in the term.
@@ -27,6 +30,8 @@ pub(crate) enum ClueKind {
     LosesQuorum,
     /// It leads the term, and hands over to the other (thesis 3.10).
     HandsOver,
+    /// It has handed over, and another server leads.
+    HasHandedOver,
     /// The other leads the term, and tells it to take over.
     TakesOver,
     /// The other leads the term.
@@ -36,11 +41,13 @@ pub(crate) enum ClueKind {
     /// Its election timer fires, and the other was its leader.
     MissesLeader,
     /// It leaves this term of its own, because the other has the term.
-    SeesHigherTerm(u64),
+    SeesHigherTerm(Option<u64>),
     /// It answers the other's request for a vote in the term. A pre-vote has no term.
     Answers(VoteAnswer),
     /// It gets the other's answer to its request in the term.
     Counts,
+    /// It gets the other's refusal of its request in the term.
+    IsRefused,
     /// It can't reach the other.
     Misses(LinkError),
     /// Its request for a vote doesn't reach the other.
@@ -59,6 +66,62 @@ pub(crate) enum ClueKind {
     Drifts(Millis),
     /// How it is set up.
     Uses(Setting),
+    /// Its configuration has this many voters.
+    Voters(usize),
+    /// Whether the other votes in its configuration.
+    Votes(bool),
+    /// It names a cause of trouble, which may be about the other.
+    Names(Cause),
+    /// It says that this trouble is over.
+    Ends(Cause),
+    /// Its line is fatal, or a warning or an error that we don't know.
+    Complains(Severity),
+}
+
+impl ClueKind {
+    pub(crate) fn link_error(self) -> Option<LinkError> {
+        match self {
+            ClueKind::Misses(link_error) | ClueKind::VoteRequestFails(link_error) => Some(link_error),
+            _ => None,
+        }
+    }
+
+    /// Whether it makes a [`Remark`], and no [`Proof`].
+    pub(crate) fn is_remark(self) -> bool {
+        matches!(self, ClueKind::Names(_) | ClueKind::Ends(_) | ClueKind::Complains(_))
+    }
+}
+
+/// A cause of trouble that a line spells out. `infer/causes.rs` explains each.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Cause {
+    CertificateExpired,
+    UnknownAuthority,
+    WrongName,
+    /// The other end doesn't say why.
+    CertificateRefused,
+    OtherCluster,
+    Unresolved,
+    NoRoute,
+    DiskFull,
+    Corrupt,
+    Removed,
+    /// The other one was removed.
+    RemovedPeer,
+    OwnCluster,
+    Forced,
+    WrongMembers,
+    WrongToken,
+    AddressChanged,
+    NoPeers,
+    NoVoter,
+    Sealed,
+    Quota,
+    Overloaded,
+    NoLeader,
+    /// The first write of a member that starts times out.
+    Unpublished,
+    Lease,
 }
 
 /// An answer to a request for a vote.
@@ -85,7 +148,10 @@ pub(crate) enum LinkError {
     Refused,
     /// There is no answer in time.
     Timeout,
-    /// The gossip of Consul and Nomad, which also talks about clients, or an error that we don't know.
+    /// The gossip of Consul and Nomad, which also talks about clients.
+    Gossip,
+    /// The line has no error. Another one may.
+    Unsaid,
     Other,
 }
 
@@ -95,6 +161,8 @@ pub(crate) enum Delay {
     Write,
     Heartbeat,
     Request,
+    /// The time since the other's last answer.
+    Contact,
 }
 
 /// A setting of a server.
@@ -135,11 +203,27 @@ impl Proof {
     }
 
     pub(crate) fn link_error(&self) -> Option<LinkError> {
-        match self.kind {
-            ClueKind::Misses(link_error) | ClueKind::VoteRequestFails(link_error) => Some(link_error),
-            _ => None,
-        }
+        self.kind.link_error()
     }
+
+    /// Whether its server's process ends.
+    pub(crate) fn is_end(&self) -> bool {
+        matches!(self.kind, ClueKind::Stops | ClueKind::Dies)
+    }
+}
+
+/// A line that names a cause or complains. It says nothing about Raft's state, and another program may have written it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Remark {
+    /// `None` if its line has no time, and others have.
+    pub(crate) at: Option<Millis>,
+    /// The server in whose log it is.
+    pub(crate) by: Option<usize>,
+    pub(crate) kind: ClueKind,
+    pub(crate) other: Option<usize>,
+    pub(crate) line: usize,
+    /// What a complaint says.
+    pub(crate) message: String,
 }
 
 /// The proofs between two times. `proofs` must be sorted by time.

@@ -129,8 +129,11 @@ impl Incident {
     #[must_use]
     pub fn window(&self, insight: Option<usize>) -> Window {
         let (mut from, mut to) = (self.from, self.to);
+        let (mut first, mut last) = (from, to);
         if let Some(insight) = insight.and_then(|index| self.insights.get(index)) {
             (from, to) = (insight.from, insight.to);
+            // An unknown error may be before or after all lines of Raft.
+            (first, last) = (first.min(to), last.max(from));
             let reach = (to - from).max(30 * SECOND);
             let near = self
                 .episodes
@@ -144,10 +147,7 @@ impl Incident {
             }
         }
         let margin = ((to - from) / 8).max(2 * SECOND);
-        Window {
-            from: (from - margin).max(self.from - 3 * SECOND),
-            to: (to + margin).min(self.to + margin / 4),
-        }
+        Window { from: (from - margin).max(first - 3 * SECOND), to: (to + margin).min(last + margin / 4) }
     }
 
     /// The picture for a report, as an SVG file: the sentences of an insight, and the lanes around it.

@@ -1,29 +1,39 @@
 //! Infers what happened from what single lines prove.
 //!
 //! `clocks` aligns the clocks, `leaders` finds who led, `health` and `contact` find each server's troubles, `gaps` the times
-//! without a leader, and `elections` the failed elections. `losses` names the cause of each change of leader, and `insights`
-//! has the sentences.
+//! without a leader, `outage` the one that hasn't ended, and `elections` the failed elections. `causes` has the causes that
+//! lines spell out, and `complaints` all other errors. `losses` names the cause of each change of leader, and `insights` and
+//! `errors` have the sentences.
 //!
 //! # Invariants
 //!
 //! - No step looks at all troubles for each leader, because the logs of a month have thousands of both. Steps query the
 //!   `TroubleIndex` by time instead.
 
+mod causes;
 mod clocks;
+mod complaints;
 mod contact;
 mod elections;
+mod errors;
 mod gaps;
 mod health;
 mod insights;
 mod leaders;
 mod losses;
+mod outage;
 mod troubles;
+mod voters;
 
-use crate::clue::{ClueKind, Proof, Setting, between};
-use crate::model::{Episode, EpisodeKind, Incident, Member};
+use std::collections::BTreeMap;
+
+use crate::clue::{ClueKind, Proof, Remark, Setting, between};
+use crate::model::{Complaint, Episode, EpisodeKind, Incident, Member};
 use crate::read::{ClusterLogs, Library, Naming, RaftGroup, Roster};
 use crate::time::{Millis, SECOND, WallClock};
+use causes::NamedCause;
 use troubles::TroubleIndex;
+use voters::Suffrage;
 
 /// The most lines that are kept for one episode.
 const MAX_QUOTES: usize = 40;
@@ -31,12 +41,19 @@ const MAX_QUOTES: usize = 40;
 /// What is known about a group so far.
 struct Analysis {
     library: Library,
+    /// The product, or else the library.
+    system: String,
     members: Vec<Member>,
     clock: WallClock,
     /// All proofs in the order of time, by one clock.
     proofs: Vec<Proof>,
     /// The proofs of each server, in the order of time.
     own: Vec<Vec<Proof>>,
+    /// In the order of time.
+    remarks: Vec<Remark>,
+    named: Vec<NamedCause>,
+    complaints: Vec<Complaint>,
+    suffrage: Suffrage,
     troubles: TroubleIndex,
     /// The latest of each kind comes first.
     settings: Vec<Setting>,
@@ -52,21 +69,37 @@ impl ClusterLogs {
     }
 }
 
-fn incident(Roster { members, mut proofs, clock, unassigned }: Roster, group: RaftGroup) -> Incident {
-    let settings = settings(&proofs);
+fn incident(roster: Roster, group: RaftGroup) -> Incident {
+    let Roster { members, mut proofs, mut remarks, product, clock, unread, unassigned } = roster;
+    let settings: Vec<Setting> = product.into_iter().chain(settings(&proofs)).collect();
+    causes::separate_own_clusters(&mut proofs, &mut remarks);
     let may_be_pre_vote = group.library != Library::Hashicorp || !settings.contains(&Setting::PreVote(false));
     for proof in proofs.iter_mut().filter(|proof| proof.kind == ClueKind::MayCampaign) {
         proof.kind = if may_be_pre_vote { ClueKind::PreCampaigns } else { ClueKind::Campaigns };
     }
-    let (mut notes, unchecked_clocks) = clocks::align(&mut proofs, &members);
+    let (mut notes, unchecked_clocks) = clocks::align(&mut proofs, &mut remarks, &members);
     proofs.sort_by_key(|proof| proof.at);
-    let (from, to) =
-        (proofs.first().map_or(0, |first| first.at), proofs.last().map_or(0, |last| last.latest));
+    remarks.sort_by_key(|remark| remark.at);
+    contact::drop_repeats(&mut proofs);
+    let suffrage = Suffrage::take(&mut proofs, members.len());
+    let (complaints, unlisted) = complaints::complaints(&remarks);
+    // Other programs go on complaining when the cluster has long been silent.
+    let telling =
+        remarks.iter().filter(|remark| proofs.is_empty() || !matches!(remark.kind, ClueKind::Complains(_)));
+    let times = telling
+        .filter_map(|remark| remark.at)
+        .chain(proofs.iter().flat_map(|proof| [proof.at, proof.latest]));
+    let (from, to) = (times.clone().min().unwrap_or(0), times.max().unwrap_or(0));
     let mut own = vec![Vec::new(); members.len()];
     proofs.iter().for_each(|proof| own[proof.by].push(*proof));
     let library = group.library;
     let mut analysis = Analysis {
         library,
+        system: group.to_string(),
+        remarks,
+        named: Vec::new(),
+        complaints,
+        suffrage,
         members,
         clock,
         proofs,
@@ -76,34 +109,46 @@ fn incident(Roster { members, mut proofs, clock, unassigned }: Roster, group: Ra
         unchecked_clocks,
         end: to,
     };
+    if let Some((product, _)) = analysis.product() {
+        product.clone_into(&mut analysis.system);
+    }
+    analysis.named = causes::named_causes(&analysis);
 
     let tenures = leaders::tenures(&analysis);
     analysis.troubles = TroubleIndex::new(health::troubles(&analysis, &tenures));
     let lost_contacts = contact::lost_contacts(&analysis);
     analysis.troubles = TroubleIndex::new(analysis.troubles.all.into_iter().chain(lost_contacts).collect());
-    let successions = gaps::successions(&analysis, &tenures);
+    let mut successions = gaps::successions(&analysis, &tenures);
+    let outage = outage::outage(&analysis, successions.last());
+    if let Some((outage, last)) = outage.as_ref().filter(|outage| outage.is_total).zip(successions.last_mut())
+    {
+        last.end_by(outage.from);
+    }
     let rounds = elections::rounds(&analysis, &successions);
-    let mut insights = insights::insights(&analysis, &successions, &rounds);
+    let mut insights = insights::insights(&analysis, &successions, &rounds, outage.as_ref());
 
     let mut episodes: Vec<Episode> = successions.iter().flat_map(|one| one.episodes(&analysis)).collect();
     episodes.extend(rounds.iter().map(|round| round.episode(&analysis)));
+    episodes.extend(outage.and_then(|outage| outage.episode(&analysis)));
+    episodes.extend(analysis.named.drain(..).flat_map(NamedCause::into_episodes));
+    notes.extend(unread.into_iter().chain(unlisted));
     notes.extend(missing_data_notes(&analysis, unassigned));
     notes.extend(leaders::contradiction(&analysis, &tenures));
-    let system = analysis.product().map_or_else(|| group.to_string(), |(name, _)| name.to_owned());
     episodes.append(&mut analysis.troubles.all);
     episodes.sort_by_key(|episode| episode.from);
-    let mut times = vec![0; analysis.proofs.iter().map(|proof| proof.line + 1).max().unwrap_or(0)];
-    analysis.proofs.iter().enumerate().for_each(|(index, proof)| times[proof.line] = index);
+    let of_remarks = analysis.remarks.iter().map(|remark| (remark.line, remark.at));
+    let times: BTreeMap<_, _> =
+        of_remarks.chain(analysis.proofs.iter().map(|proof| (proof.line, Some(proof.at)))).collect();
     for lines in episodes
         .iter_mut()
         .map(|episode| &mut episode.lines)
         .chain(insights.iter_mut().map(|insight| &mut insight.lines))
     {
-        lines.sort_by_key(|line| times[*line]);
+        lines.sort_by_key(|line| (times.get(line), *line));
         lines.dedup();
     }
-    let Analysis { members, unchecked_clocks, .. } = analysis;
-    Incident { system, members, insights, episodes, notes, unchecked_clocks, clock, from, to }
+    let Analysis { system, members, complaints, unchecked_clocks, .. } = analysis;
+    Incident { system, members, insights, episodes, complaints, notes, unchecked_clocks, clock, from, to }
 }
 
 fn settings(proofs: &[Proof]) -> Vec<Setting> {
@@ -167,6 +212,11 @@ impl Analysis {
         self.clock.time(at)
     }
 
+    /// * at 10:05:00*, if the lines have times.
+    fn at(&self, at: Millis) -> String {
+        if self.clock.has_times() { format!(" at {}", self.time(at)) } else { String::new() }
+    }
+
     fn product(&self) -> Option<(&'static str, Millis)> {
         self.settings.iter().find_map(|setting| match setting {
             Setting::Product(name, timeout) => Some((*name, *timeout)),
@@ -181,34 +231,11 @@ impl Analysis {
             .find_map(|setting| if let Setting::ElectionTimeout(ms) = setting { Some(*ms) } else { None })
     }
 
-    /// The servers that may vote at a time, as far as the logs name them.
-    fn voters(&self, at: Millis) -> Vec<usize> {
-        let is_out = |server| {
-            let mut changes = self.troubles.changes.iter().filter(|change| change.server == Some(server));
-            changes.any(
-                |change| if change.kind == EpisodeKind::Joins { at < change.from } else { change.from < at },
-            )
-        };
-        (0..self.members.len())
-            .filter(|server| self.members[*server].id.is_some() && !is_out(*server))
-            .collect()
-    }
-
-    /// How many servers vote. Clusters have an odd size, so with an even number the logs may not name one.
-    fn size(&self, at: Millis) -> usize {
-        self.voters(at).len().max(3) | 1
-    }
-
-    /// A majority. Without that many servers, there is none either.
-    fn majority(&self, at: Millis) -> usize {
-        self.size(at) / 2 + 1
-    }
-
     fn was_shut_down(&self, stop: &Episode) -> bool {
         let before = stop
             .server
             .map_or(&[][..], |server| between(&self.own[server], stop.from - 11 * SECOND, stop.from));
-        before.iter().any(|proof| proof.kind == ClueKind::Stops)
+        before.iter().any(Proof::is_end)
     }
 }
 
@@ -220,12 +247,20 @@ impl Episode {
         text: String,
         lines: Vec<usize>,
     ) -> Episode {
-        Episode { kind, server: Some(server), from, to, perhaps_to: to, text, lines: shortened(lines) }
+        Episode {
+            kind,
+            server: Some(server),
+            from,
+            to,
+            perhaps_to: to,
+            text: capitalized(text),
+            lines: shortened(lines),
+        }
     }
 
     /// After a shutdown, nothing may be logged for a while, and a start takes some time.
     fn likely_to(&self) -> Millis {
-        self.perhaps_to.min(self.to + 30 * SECOND)
+        self.perhaps_to.min(self.to + 6 * SECOND)
     }
 
     fn touches(&self, from: Millis, to: Millis) -> bool {
@@ -243,6 +278,11 @@ fn shortened(mut lines: Vec<usize>) -> Vec<usize> {
         lines.drain(MAX_QUOTES / 2..lines.len() - MAX_QUOTES / 2);
     }
     lines
+}
+
+/// A server without a name may begin a sentence.
+fn capitalized(text: String) -> String {
+    format!(". {text}").replace(". this server", ". This server").split_off(2)
 }
 
 fn count(number: usize, one: &str, many: &str) -> String {

@@ -26,8 +26,9 @@
 //!
 //! - A claim needs lines that prove it; a missing line proves nothing (`tests/law.rs`). Logs are sampled, cut and
 //!   incomplete, and a wrong cause sends an engineer the wrong way.
-//! - Only `read` knows how a system words its lines (`read/etcd.rs`, `read/hashicorp.rs`), so another system is one more
-//!   table.
+//! - No error is passed over in silence: a warning is read, or listed as routine, or becomes a [`Complaint`].
+//! - Only `read` knows how a system words its lines (`read/etcd.rs`, `read/hashicorp.rs`, `read/wordings.rs`), so another
+//!   system is one more table, and another cause one more row.
 
 mod clue;
 mod draw;
@@ -36,10 +37,11 @@ mod model;
 mod read;
 mod replay;
 mod replay_setup;
+mod summary;
 mod time;
 
 pub use draw::{Paint, SvgNode, Window};
-pub use model::{Episode, EpisodeKind, Incident, Insight, InsightKind, Member, Quote};
+pub use model::{Complaint, Episode, EpisodeKind, Incident, Insight, InsightKind, Member, Quote, Severity};
 pub use read::{ClusterLogs, Naming, RaftGroup, other_packing};
 pub use replay::{Remedy, RemedyResult};
 pub use time::{Millis, WallClock};

@@ -14,6 +14,8 @@ pub struct Incident {
     pub insights: Vec<Insight>,
     /// The events and intervals on the timeline, in the order of time.
     pub episodes: Vec<Episode>,
+    /// All that is fatal, and then the most frequent warnings and errors that we can't explain.
+    pub complaints: Vec<Complaint>,
     /// How the logs were read, and what they lack.
     pub notes: Vec<String>,
     /// The servers whose clocks no line compares with the others. Their times are taken as they are.
@@ -35,6 +37,46 @@ pub struct Member {
     pub id: Option<String>,
     /// Whether its own log is there. Otherwise, others only mention it.
     pub has_log: bool,
+}
+
+/// Warnings or errors with the same message.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Complaint {
+    /// Their level.
+    pub severity: Severity,
+    /// Their message, with `…` for numbers, IDs, addresses and paths.
+    pub message: String,
+    /// The number of lines.
+    pub count: usize,
+    /// The servers in whose logs they are.
+    pub servers: Vec<usize>,
+    /// The time of the first one, if it has one.
+    pub first: Option<Millis>,
+    /// The first and the last lines.
+    pub lines: Vec<usize>,
+}
+
+/// The level of a line that complains.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Severity {
+    /// A warning.
+    Warning,
+    /// An error.
+    Error,
+    /// The program exits after it.
+    Fatal,
+}
+
+impl Severity {
+    /// Its name, also in JSON.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Severity::Warning => "warning",
+            Severity::Error => "error",
+            Severity::Fatal => "fatal",
+        }
+    }
 }
 
 /// A log line, with its file and line number.
@@ -100,6 +142,10 @@ pub enum EpisodeKind {
     Joins,
     /// The server is removed from the cluster.
     Removed,
+    /// The server stops without a shutdown, at some moment in this time.
+    Crashed,
+    /// The server's lines name this cause of trouble.
+    Cause(&'static str),
 }
 
 /// A finding: what happened, why, and what to look at next.
@@ -131,6 +177,8 @@ pub enum InsightKind {
     Calm,
     /// A server was added or removed, or a leader handed over.
     Planned,
+    /// The logs have errors, but none that is known to have done harm.
+    Errors,
     /// Heartbeats or requests were late, or clocks differ.
     Slow,
     /// A server was gone, but the logs show no change of leader.
@@ -141,10 +189,18 @@ pub enum InsightKind {
     Link,
     /// A server asked for votes in vain.
     Campaign,
+    /// Lines name a cause of trouble that has ended, or that may only concern clients.
+    Cause,
     /// A leader was lost.
     LeaderLost,
+    /// A program of Kubernetes lost its lease.
+    Lease,
+    /// Lines name a cause of trouble, and the logs don't show its end.
+    Failure,
     /// A server has lost its data.
     LostData,
+    /// There is no leader at the end of the logs.
+    Outage,
 }
 
 impl Incident {
@@ -201,6 +257,8 @@ impl EpisodeKind {
             EpisodeKind::LostData => "lost-data",
             EpisodeKind::Joins => "joins",
             EpisodeKind::Removed => "removed",
+            EpisodeKind::Crashed => "crashed",
+            EpisodeKind::Cause(_) => "cause",
         }
     }
 }
@@ -219,6 +277,11 @@ impl InsightKind {
             InsightKind::Campaign => "campaign",
             InsightKind::LeaderLost => "leader-lost",
             InsightKind::LostData => "lost-data",
+            InsightKind::Errors => "errors",
+            InsightKind::Cause => "cause",
+            InsightKind::Lease => "lease",
+            InsightKind::Failure => "failure",
+            InsightKind::Outage => "outage",
         }
     }
 }

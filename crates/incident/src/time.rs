@@ -28,6 +28,9 @@ pub(crate) struct Timestamp {
 }
 
 impl Timestamp {
+    /// For a line without a time.
+    pub(crate) const NONE: Timestamp = Timestamp { at: 0, slack: 0, zone: None, has_year: false };
+
     /// All times in a line, each with where it begins and ends.
     pub(crate) fn all_in(line: &str) -> impl Iterator<Item = (usize, usize, Timestamp)> {
         let bytes = line.as_bytes();
@@ -80,7 +83,11 @@ fn calendar(bytes: &[u8], colon: usize) -> Option<(usize, usize, Timestamp)> {
     let time = two(colon - 2)? * HOUR + two(colon + 1)? * MINUTE + two(colon + 4)? * SECOND;
     let (begin, year, month, day) =
         date_before(&bytes[..space]).filter(|_| matches!(bytes[space], b' ' | b'T'))?;
-    if !(1..=12).contains(&month) || !(1..=31).contains(&day) {
+    let year_or_any = year.unwrap_or(NO_YEAR);
+    let exists = (1..=12).contains(&month)
+        && date(days_since_epoch(year_or_any, month, day)) == (year_or_any, month, day);
+    // Go writes a time that was never set as the year 1.
+    if !exists || year_or_any < 1970 || DAY <= time || 59 < two(colon + 1)? || 60 < two(colon + 4)? {
         return None;
     }
     let (ms, mut end) = fraction(bytes, colon + 6);
@@ -97,8 +104,7 @@ fn calendar(bytes: &[u8], colon: usize) -> Option<(usize, usize, Timestamp)> {
         }
         _ => None,
     };
-    let at = days_since_epoch(year.unwrap_or(NO_YEAR), month, day) * DAY + time + ms.unwrap_or(0)
-        - zone.unwrap_or(0);
+    let at = days_since_epoch(year_or_any, month, day) * DAY + time + ms.unwrap_or(0) - zone.unwrap_or(0);
     let slack = if ms.is_some() { 0 } else { SECOND - 1 };
     Some((begin, end, Timestamp { at, slack, zone, has_year: year.is_some() }))
 }
@@ -115,11 +121,26 @@ fn date_before(text: &[u8]) -> Option<(usize, Option<i64>, i64, i64)> {
     {
         return Some((begin, Some(2000 + date / 10_000), date / 100 % 100, date % 100));
     }
+    // Kubernetes: I1223.
+    if let Some((begin, [b'I' | b'W' | b'E' | b'F', date @ ..])) = last(5)
+        && let Some(date) = digits(date)
+    {
+        return Some((begin, None, date / 100, date % 100));
+    }
     // Syslog and journald: Dec 23. Web pages drop the second space before a short day.
     [6, 5].into_iter().filter_map(last).find_map(|(begin, date)| {
         let month = MONTHS.iter().position(|month| date[..3].eq_ignore_ascii_case(month.as_bytes()))?;
         Some((begin, None, month as i64 + 1, digits(date[3..].trim_ascii())?))
     })
+}
+
+/// Whether a word is the name of a month or a day, or a date in digits.
+pub(crate) fn is_date_word(word: &str) -> bool {
+    const DAYS: [&str; 7] = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
+    const LONG: &str = "January February March April June July August September October November December";
+    let is_date = word.split(['-', '/']).count() == 3 && !word.contains(char::is_alphabetic);
+    is_date
+        || MONTHS.into_iter().chain(DAYS).chain(LONG.split(' ')).any(|name| name.eq_ignore_ascii_case(word))
 }
 
 fn date_of(at: Millis) -> (i64, i64, i64) {
@@ -142,7 +163,8 @@ pub(crate) fn duration(ms: Millis) -> String {
         ..950 => format!("{ms} ms"),
         950..100_000 => format!("{} s", tenths(ms.unsigned_abs(), 1_000)),
         100_000..HOUR => two(MINUTE, "min", SECOND, "s"),
-        _ => two(HOUR, "h", MINUTE, "min"),
+        _ if ms < 2 * DAY => two(HOUR, "h", MINUTE, "min"),
+        _ => two(DAY, "days", HOUR, "h"),
     }
 }
 
@@ -157,9 +179,20 @@ pub struct WallClock {
     /// How far it is ahead of UTC, if the logs say.
     pub(crate) zone: Option<Millis>,
     pub(crate) has_year: bool,
+    pub(crate) is_missing: bool,
 }
 
 impl WallClock {
+    /// Whether the lines have times. Otherwise, all times are written as empty texts.
+    #[must_use]
+    pub fn has_times(self) -> bool {
+        !self.is_missing
+    }
+
+    fn if_known(self, text: String) -> String {
+        if self.is_missing { String::new() } else { text }
+    }
+
     pub(crate) fn local(self, at: Millis) -> Millis {
         at + self.zone.unwrap_or(0)
     }
@@ -168,19 +201,20 @@ impl WallClock {
     #[must_use]
     pub fn time(self, at: Millis) -> String {
         let time = self.local(at).rem_euclid(DAY);
-        format!("{:02}:{:02}:{:02}", time / HOUR, time / MINUTE % 60, time / SECOND % 60)
+        self.if_known(format!("{:02}:{:02}:{:02}", time / HOUR, time / MINUTE % 60, time / SECOND % 60))
     }
 
     /// *05:04:23.482*
     #[must_use]
     pub fn exact(self, at: Millis) -> String {
-        format!("{}.{:03}", self.time(at), at.rem_euclid(SECOND))
+        self.if_known(format!("{}.{:03}", self.time(at), at.rem_euclid(SECOND)))
     }
 
     /// *2026-12-23*, or *Dec 23* if the logs have no year.
     #[must_use]
     pub fn date(self, at: Millis) -> String {
         match date_of(self.local(at)) {
+            _ if self.is_missing => String::new(),
             (year, month, day) if self.has_year => format!("{year}-{month:02}-{day:02}"),
             (_, month, day) => format!("{} {day}", MONTHS[month as usize - 1]),
         }
@@ -198,12 +232,15 @@ impl WallClock {
         let (year, month, day) = date_of(self.local(at));
         let year = if self.has_year { year.to_string() } else { "-".to_owned() };
         let zone = self.zone.map(|zone| if zone == 0 { "Z".to_owned() } else { offset(zone) });
-        format!("{year}-{month:02}-{day:02}T{}{}", self.exact(at), zone.unwrap_or_default())
+        self.if_known(format!("{year}-{month:02}-{day:02}T{}{}", self.exact(at), zone.unwrap_or_default()))
     }
 
     /// *2026-12-23, 05:04:23 to 05:04:37 UTC*
     #[must_use]
     pub fn span(self, from: Millis, to: Millis) -> String {
+        if self.is_missing {
+            return "without times".to_owned();
+        }
         let until = match (self.date(to) == self.date(from), self.time(to) == self.time(from)) {
             (true, true) => String::new(),
             (true, false) => format!(" to {}", self.time(to)),
@@ -222,7 +259,7 @@ fn offset(zone: Millis) -> String {
 mod tests {
     use super::*;
 
-    const UTC: WallClock = WallClock { zone: Some(0), has_year: true };
+    const UTC: WallClock = WallClock { zone: Some(0), has_year: true, is_missing: false };
 
     fn read(line: &str) -> Timestamp {
         Timestamp::all_in(line).next().expect(line).2
@@ -247,6 +284,19 @@ mod tests {
         let eve = read("2026-12-31T23:59:59Z").at;
         for line in ["Jan  1 00:00:01 host", "Jan 1 00:00:01 host", "jan 01 00:00:01 host"] {
             assert_eq!(read(line).near(eve) - eve, 2 * SECOND, "{line}");
+        }
+    }
+
+    #[test]
+    fn an_impossible_time_is_not_taken() {
+        for line in [
+            "2026-02-30 05:00:00",
+            "2026-04-00 05:00:00",
+            "2026-03-04 25:00:00",
+            "Mar 4 05:61:00",
+            "0001-01-01T00:00:00Z",
+        ] {
+            assert_eq!(Timestamp::all_in(line).next(), None, "{line}");
         }
     }
 

@@ -34,6 +34,7 @@ fn condition(incident: &Incident, server: usize, at: Millis) -> Option<(EpisodeK
             EpisodeKind::Loses | EpisodeKind::Asks => (5, "asks for votes".to_owned()),
             EpisodeKind::Restarts => (6, "starts".to_owned()),
             EpisodeKind::SlowDisk => (7, "slow disk".to_owned()),
+            EpisodeKind::Cause(label) => (8, label.to_owned()),
             _ => return None,
         })
     };

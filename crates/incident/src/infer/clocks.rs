@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::clue::{ClueKind, Proof, VoteAnswer};
+use crate::clue::{ClueKind, Proof, Remark, VoteAnswer};
 use crate::model::Member;
 use crate::time::{MINUTE, Millis, SECOND, duration};
 
@@ -68,7 +68,11 @@ fn lead(delays: &Delays, one: usize, two: usize) -> Option<Millis> {
 }
 
 /// Corrects the times. Returns a sentence for each correction, and the servers whose clocks can't be checked.
-pub(super) fn align(proofs: &mut [Proof], members: &[Member]) -> (Vec<String>, Vec<usize>) {
+pub(super) fn align(
+    proofs: &mut [Proof],
+    remarks: &mut [Remark],
+    members: &[Member],
+) -> (Vec<String>, Vec<usize>) {
     let delays = delays(proofs);
     let mut ahead: Vec<Option<Millis>> = vec![None; members.len()];
     let mut largest: Vec<usize> = Vec::new();
@@ -100,6 +104,9 @@ pub(super) fn align(proofs: &mut [Proof], members: &[Member]) -> (Vec<String>, V
     for proof in proofs {
         let ahead = ahead[proof.by].unwrap_or(0);
         (proof.at, proof.latest) = (proof.at - ahead, proof.latest - ahead);
+    }
+    for remark in remarks {
+        remark.at = remark.at.map(|at| at - remark.by.and_then(|by| ahead[by]).unwrap_or(0));
     }
     let note = |(member, ahead): (&Member, &Option<Millis>)| {
         let ahead = ahead.filter(|ahead| *ahead != 0)?;

@@ -91,7 +91,7 @@ pub(super) fn rounds(analysis: &Analysis, successions: &[Succession<'_>]) -> Vec
         let is_in_gap = before
             .is_some_and(|before| before.is_direct && (!may_win || before.gap().is_some_and(is_inside)));
         round.is_lost =
-            is_repeated || is_beaten || is_in_gap || analysis.majority(round.at) <= round.refusals.len();
+            is_repeated || is_beaten || is_in_gap || analysis.blocking(round.at) <= round.refusals.len();
         !has_won
     });
     all
@@ -113,6 +113,7 @@ fn refuse(analysis: &Analysis, all: &mut [Vec<Candidacy>], proof: &Proof) {
             };
             (asker.by, proof.by, Some(ballot), SECOND)
         }
+        (IsRefused, Some(voter)) => (proof.by, voter, Some(VoteAnswer::No), SECOND),
         (VoteRequestFails(_), Some(voter)) => {
             (proof.by, voter, None, if proof.term.is_some() { 11 * SECOND } else { SECOND })
         }
@@ -125,8 +126,11 @@ fn refuse(analysis: &Analysis, all: &mut [Vec<Candidacy>], proof: &Proof) {
         near.find(|round| proof.term.is_none() || round.term.is_none() || round.term == proof.term)
     {
         round.lines.push(proof.line);
-        if round.refusals.iter().all(|(other, _)| *other != voter) {
-            round.refusals.push((voter, answer));
+        match round.refusals.iter_mut().find(|(other, _)| *other == voter) {
+            // The voter's own line has the reason.
+            Some((_, known @ Some(VoteAnswer::No))) => *known = answer.or(*known),
+            Some(_) => {}
+            None => round.refusals.push((voter, answer)),
         }
     }
 }

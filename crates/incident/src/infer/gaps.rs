@@ -11,6 +11,7 @@ use super::{Analysis, lines, shortened};
 use crate::clue::ClueKind::*;
 use crate::clue::{LinkError, Proof, VoteAnswer, between};
 use crate::model::{Episode, EpisodeKind};
+use crate::read::Library;
 use crate::time::{Millis, SECOND, at_least, duration};
 
 /// A leader, and what follows it.
@@ -104,8 +105,10 @@ fn is_exact(analysis: &Analysis, episode: &Episode) -> bool {
     let near = between(&analysis.proofs, episode.from - 10 * SECOND, episode.to);
     let first = near.iter().find(|proof| episode.lines.first() == Some(&proof.line));
     first.is_some_and(|first| {
+        // A leader of etcd hands over or steps down while it shuts down, so its last line is only a bound.
         first.at == first.latest
-            && matches!(first.kind, Stops | Removes | Waits(..) | Misses(LinkError::Closed))
+            && (first.kind, analysis.library) != (Stops, Library::Etcd)
+            && matches!(first.kind, Stops | Dies | Removes | Waits(..) | Misses(LinkError::Closed))
     })
 }
 
@@ -130,7 +133,7 @@ fn lost_majority(analysis: &Analysis, leader: &Tenure, limit: Millis) -> Option<
             disconnected.push(episode);
         }
     }
-    let disconnected = disconnected.get(..analysis.majority(limit))?;
+    let disconnected = disconnected.get(..analysis.blocking(limit))?;
     let slack = disconnected.iter().all(|episode| is_exact(analysis, episode)).then_some(0);
     Some(GapBound {
         at: disconnected.last()?.from,
@@ -168,7 +171,7 @@ fn is_direct(analysis: &Analysis, succession: &Succession<'_>) -> bool {
             first.term.is_some() && first.term == succession.leader.term.map(|term| term + 1)
         });
         return is_next
-            && analysis.majority(analysis.end) <= (0..analysis.members.len()).filter(is_stopped).count();
+            && analysis.blocking(analysis.end) <= (0..analysis.members.len()).filter(is_stopped).count();
     };
     let Some((old, new)) =
         succession.leader.term.zip(next.term).filter(|(old, new)| (old + 1..old + 10_000).contains(new))
@@ -195,9 +198,9 @@ fn is_direct(analysis: &Analysis, succession: &Succession<'_>) -> bool {
         let begun = first_sight(terms.range(old + 1..term).next_back(), earliest);
         let ended = first_sight(terms.range(term + 1..).next(), to);
         let skips = |server| {
-            jumps
-                .iter()
-                .any(|jump| jump.by == server && jump.kind < SeesHigherTerm(term) && Some(term) < jump.term)
+            jumps.iter().any(|jump| {
+                jump.by == server && jump.kind < SeesHigherTerm(Some(term)) && Some(term) < jump.term
+            })
         };
         let may_vote = |voter: usize, winner: usize| {
             let is_against = |proof: &&Proof| match proof.kind {
@@ -242,6 +245,12 @@ fn is_stopped(analysis: &Analysis, server: usize, from: Millis, to: Millis) -> b
 }
 
 impl Succession<'_> {
+    /// Ends the leader's time where an outage begins, which has its own episode.
+    pub(super) fn end_by(&mut self, at: Millis) {
+        self.end.get_or_insert(GapBound { at, slack: None, lines: Vec::new() });
+        self.resumption = None;
+    }
+
     /// The time in which neither leads.
     pub(super) fn gap(&self) -> Option<(Millis, Millis)> {
         Some((self.end.as_ref()?.at, self.resumption.as_ref()?.at)).filter(|(from, to)| from < to)

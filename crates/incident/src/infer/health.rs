@@ -1,9 +1,10 @@
 //! What happened to single servers: stops, freezes, slow disks, lost data, and changes of membership.
 
 use super::leaders::Tenure;
+use super::losses::sealed_since;
 use super::{Analysis, count, lines};
 use crate::clue::ClueKind::*;
-use crate::clue::{Delay, LinkError, Proof, between};
+use crate::clue::{Cause, Delay, LinkError, Proof, between};
 use crate::model::{Episode, EpisodeKind};
 use crate::read::Library;
 use crate::time::{Millis, SECOND, at_least, duration};
@@ -39,7 +40,7 @@ pub(super) fn troubles(analysis: &Analysis, tenures: &[Tenure]) -> Vec<Episode> 
 pub(super) fn takes_part(proof: &Proof) -> bool {
     !matches!(
         proof.kind,
-        Starts | Stops | Follows | LostData | Knows | Adds | Removes | Uses(_) | Misses(_) | Waits(..)
+        Starts | Stops | Dies | Follows | LostData | Knows | Adds | Removes | Uses(_) | Misses(_) | Waits(..)
     )
 }
 
@@ -50,7 +51,7 @@ fn stops(analysis: &Analysis, server: usize) -> Vec<Episode> {
     let (mut begin, mut index) = (0, 0);
     while let Some(first) = (index..own.len()).find(|at| own[*at].kind == Starts) {
         let is_starting = |two: &[Proof; 2]| {
-            two[1].at - two[0].at <= LIFE_CYCLE && !takes_part(&two[1]) && two[1].kind != Stops
+            two[1].at - two[0].at <= LIFE_CYCLE && !takes_part(&two[1]) && !two[1].is_end()
         };
         let starting =
             &own[first..=first + own[first..].array_windows().take_while(|two| is_starting(two)).count()];
@@ -58,7 +59,7 @@ fn stops(analysis: &Analysis, server: usize) -> Vec<Episode> {
         let starts: Vec<&Proof> = starting.iter().filter(|proof| proof.kind == Starts).collect();
         let start = starts[starts.len() - 1];
         // The first lines of a start may come before the one that says so.
-        let is_before = |proof: &Proof| proof.at < own[first].at - SECOND || proof.kind == Stops;
+        let is_before = |proof: &Proof| proof.at < own[first].at - SECOND || proof.is_end();
         let life =
             &own[begin..own[..first].iter().rposition(is_before).map_or(0, |last| last + 1).max(begin)];
         let stop = stop(analysis, server, life, Some(start));
@@ -72,11 +73,29 @@ fn stops(analysis: &Analysis, server: usize) -> Vec<Episode> {
                 lines(starts),
             ));
         }
+        episodes.extend(crash(analysis, life, &own[first]).filter(|_| stop.is_none()));
         episodes.extend(stop);
         begin = first;
     }
     episodes.extend(stop(analysis, server, &own[begin..], None));
     episodes
+}
+
+/// A server that ran, and starts without a shutdown, has crashed.
+fn crash(analysis: &Analysis, life: &[Proof], start: &Proof) -> Option<Episode> {
+    let last = life.last().filter(|last| last.latest + SECOND <= start.at)?;
+    let has_run = life.iter().any(|proof| takes_part(proof) || proof.kind == Follows);
+    // Vault also restarts its Raft within one process.
+    let is_new_process = analysis.system != "Vault"
+        || analysis.remarks_between(last.at + 1, start.at).iter().any(|remark| {
+            (remark.by, remark.kind) == (Some(start.by), Names(Cause::Sealed))
+                && Some(last.at + SECOND) < remark.at
+        });
+    let [name, from, to] = [analysis.name(start.by), &analysis.time(last.at), &analysis.time(start.at)];
+    let text = format!("{name} crashed between {from} and {to}: it started without a shutdown.");
+    (has_run && is_new_process && !life.iter().any(Proof::is_end)).then(|| {
+        Episode::new(EpisodeKind::Crashed, start.by, (last.at, start.at), text, lines([last, start]))
+    })
 }
 
 /// The time after the last of these lines in which the server didn't run: since its shutdown, or else since others missed it.
@@ -88,6 +107,8 @@ fn stop(analysis: &Analysis, server: usize, life: &[Proof], start: Option<&Proof
     let mut missed: Vec<&Proof> = Vec::new();
     for proof in about {
         match proof.kind {
+            // The writer may be the one that stops.
+            Misses(LinkError::Unsaid) => {}
             Misses(_) | VoteRequestFails(_) => missed.push(proof),
             // It may be back before its first line that is left.
             Reaches | Counts | Answers(_) | SeesHigherTerm(_) if proof.latest + 2 * SECOND < until => {
@@ -97,11 +118,15 @@ fn stop(analysis: &Analysis, server: usize, life: &[Proof], start: Option<&Proof
         }
     }
     let recent = || life.iter().rev().take_while(|proof| last.at - proof.at <= LIFE_CYCLE);
-    let is_last = |stop: &&Proof| !recent().any(|proof| stop.at + SECOND < proof.at && takes_part(proof));
-    let shutdown = recent().find(|proof| proof.kind == Stops).filter(is_last);
+    let is_last = |stop: &&Proof| {
+        !recent().any(|proof| stop.at + SECOND < proof.at && (takes_part(proof) || proof.kind == Adds))
+    };
+    let shutdown = recent().find(|proof| proof.is_end()).filter(is_last);
     let (from, how) = match (shutdown, start, missed.first()) {
         (Some(_), ..) => {
-            (last.latest.min(until), format!("{name} was shut down at {}", analysis.time(last.at)))
+            // etcd also closes its server when its start fails.
+            let how = if recent().any(|proof| proof.kind == Dies) { "exited" } else { "was shut down" };
+            (last.latest.min(until), format!("{name} {how}{}", analysis.at(last.at)))
         }
         (None, Some(_), Some(first)) => {
             let by = if first.link_error() == Some(LinkError::Closed) { "at" } else { "by" };
@@ -109,10 +134,17 @@ fn stop(analysis: &Analysis, server: usize, life: &[Proof], start: Option<&Proof
         }
         _ => return None,
     };
-    let to = if start.is_some() { until } else { missed.last().map_or(from, |last| last.at.max(from)) };
-    let end = start.map_or(". The logs show no start after that".to_owned(), |_| {
-        format!(", and started again at {}", analysis.time(to))
-    });
+    // Another error may come from a process that runs again.
+    let absent = missed.iter().rfind(|proof| proof.link_error() != Some(LinkError::Other));
+    let to = if start.is_some() { until } else { absent.map_or(from, |last| last.at.max(from)) };
+    let end = match (sealed_since(analysis, server, from, until).map(|ran| analysis.time(ran)), start) {
+        (Some(ran), Some(_)) => {
+            format!(", ran again at {ran}, and stayed sealed until {}", analysis.time(to))
+        }
+        (Some(ran), None) => format!(", ran again at {ran}, and stayed sealed"),
+        (None, Some(_)) => format!(", and started again at {}", analysis.time(to)),
+        (None, None) => ". The logs show no start after that".to_owned(),
+    };
     let lines = lines(shutdown.into_iter().chain(missed).chain(start));
     Some(Episode {
         perhaps_to: until,
@@ -211,7 +243,17 @@ fn late_resignation(analysis: &Analysis, leader: &Tenure, next: &Tenure) -> Opti
 }
 
 fn lost_data(analysis: &Analysis, server: usize) -> Vec<Episode> {
-    let proofs: Vec<&Proof> = analysis.own[server].iter().filter(|proof| proof.kind == LostData).collect();
+    // hashicorp/raft starts with an empty log, and doesn't complain.
+    let has_had_data = |proof: &&Proof| {
+        proof.by == server && takes_part(proof) || (proof.kind, proof.other) == (Reaches, Some(server))
+    };
+    let since = analysis.proofs.iter().find(has_had_data).filter(|_| analysis.library == Library::Hashicorp);
+    let is_empty = |proof: &Proof| {
+        (proof.kind, proof.term) == (Starts, Some(0))
+            && since.is_some_and(|since| since.at + 2 * SECOND < proof.at)
+    };
+    let proofs: Vec<&Proof> =
+        analysis.own[server].iter().filter(|proof| proof.kind == LostData || is_empty(proof)).collect();
     let episode = |proofs: &[&Proof]| {
         let (first, last) = (proofs[0].at, proofs[proofs.len() - 1].at);
         let again = if SECOND < last - first {

@@ -1,36 +1,48 @@
 //! A sentence for each thing that an engineer on call should know.
 
+use super::causes::NamedCause;
 use super::elections::{Candidacy, refusal};
 use super::gaps::Succession;
 use super::leaders::Tenure;
 use super::losses::{Diagnosis, ask_for_logs, crash_advice, diagnosis, stall_advice};
-use super::{Analysis, count, distinct, lines, shortened};
-use crate::clue::{ClueKind, Setting, VoteAnswer};
+use super::outage::Outage;
+use super::{Analysis, capitalized, count, distinct, lines, shortened};
+use crate::clue::{ClueKind, Delay, Proof, Setting, VoteAnswer, between};
 use crate::model::{Episode, EpisodeKind, Insight, InsightKind};
 use crate::read::Library;
 use crate::replay_setup::{Fault, ReplaySetup};
+use crate::summary::times;
 use crate::time::{Millis, SECOND, at_least, duration};
 
+/// A campaign this long after a slow write may still follow from it.
+const AFTER_SLOW_WRITE: Millis = 5 * SECOND;
+
 /// Collects insights, and reports each trouble once.
-struct InsightsBuilder<'a> {
-    analysis: &'a Analysis,
-    successions: &'a [Succession<'a>],
-    insights: Vec<Insight>,
+pub(super) struct InsightsBuilder<'a> {
+    pub(super) analysis: &'a Analysis,
+    pub(super) successions: &'a [Succession<'a>],
+    rounds: &'a [Candidacy],
+    pub(super) insights: Vec<Insight>,
     /// The first insights are the changes of leader, in the order of time. This is their number.
     losses: usize,
     /// For each trouble, whether it is reported.
     reported: Vec<bool>,
+    /// The same for each named cause.
+    pub(super) told_causes: Vec<bool>,
 }
 
 pub(super) fn insights(
     analysis: &Analysis,
     successions: &[Succession<'_>],
     rounds: &[Candidacy],
+    outage: Option<&Outage>,
 ) -> Vec<Insight> {
     let mut builder = InsightsBuilder {
         analysis,
         successions,
+        rounds,
         insights: Vec::new(),
+        told_causes: vec![false; analysis.named.len()],
         losses: 0,
         reported: vec![false; analysis.troubles.all.len()],
     };
@@ -38,11 +50,14 @@ pub(super) fn insights(
     let is_setup = |one: &Succession<'_>, next: &Tenure| {
         one.leader.server == next.server && one.leader.win.is_some_and(|win| next.first.at - win.at < SECOND)
     };
+    let is_outage = |end: Millis| outage.is_some_and(|outage| outage.from - 10 * SECOND <= end);
+    let has_ended = |one: &Succession<'_>| one.end.as_ref().is_some_and(|end| !is_outage(end.at));
     for succession in
-        successions.iter().filter(|one| one.next.map_or(one.end.is_some(), |next| !is_setup(one, next)))
+        successions.iter().filter(|one| one.next.map_or(has_ended(one), |next| !is_setup(one, next)))
     {
         builder.loss(succession, diagnosis(analysis, succession, rounds), rounds);
     }
+    outage.into_iter().for_each(|outage| builder.outage(outage));
     builder.losses = builder.insights.len();
     for server in 0..analysis.members.len() {
         // The first election is no trouble.
@@ -57,6 +72,8 @@ pub(super) fn insights(
             .filter(|round| round.server == server && !is_reported(round) && !is_first(round))
             .collect();
         own.chunk_by(|one, two| two.at - one.at <= 30 * SECOND).for_each(|rounds| builder.campaign(rounds));
+        builder.exits(server);
+        builder.crashes(server);
     }
     for (index, trouble) in analysis.troubles.all.iter().enumerate() {
         if !builder.reported[index] {
@@ -64,6 +81,8 @@ pub(super) fn insights(
         }
     }
     builder.drifts();
+    builder.named_causes();
+    builder.unknown_errors();
     if builder.insights.is_empty() {
         builder.calm();
     }
@@ -72,27 +91,39 @@ pub(super) fn insights(
 }
 
 impl<'a> InsightsBuilder<'a> {
-    fn add(
+    pub(super) fn add(
         &mut self,
         kind: InsightKind,
         (from, to): (Millis, Millis),
         detail: String,
         diagnosis: Diagnosis<'_>,
     ) {
-        let Diagnosis { summary: headline, advice, causes, troubles, lines, faults, .. } = diagnosis;
-        for index in troubles.iter().filter_map(|trouble| self.analysis.troubles.all.element_offset(trouble))
-        {
-            self.reported[index] = true;
-        }
+        let Diagnosis { summary: headline, advice, causes, troubles, named, lines, faults, .. } = diagnosis;
+        troubles.iter().for_each(|trouble| self.mark(trouble));
+        named.into_iter().for_each(|index| self.told_causes[index] = true);
         // A trouble's first and last line say the most.
         let ends =
             troubles.iter().flat_map(|trouble| trouble.lines.first().into_iter().chain(trouble.lines.last()));
         let lines = shortened(ends.copied().chain(lines).collect());
         let replay_setup = self.replay_setup(from, faults);
+        let [headline, detail] = [headline, detail].map(capitalized);
         self.insights.push(Insight { kind, from, to, headline, detail, advice, causes, lines, replay_setup });
     }
 
-    fn losses(&self, from: Millis, to: Millis) -> impl Iterator<Item = &Insight> {
+    pub(super) fn mark(&mut self, trouble: &Episode) {
+        self.analysis
+            .troubles
+            .all
+            .element_offset(trouble)
+            .into_iter()
+            .for_each(|index| self.reported[index] = true);
+    }
+
+    pub(super) fn is_reported(&self, trouble: &Episode) -> bool {
+        self.analysis.troubles.all.element_offset(trouble).is_some_and(|index| self.reported[index])
+    }
+
+    pub(super) fn losses(&self, from: Millis, to: Millis) -> impl Iterator<Item = &Insight> {
         let losses = &self.insights[..self.losses];
         losses[losses.partition_point(|loss| loss.to < from)..].iter().take_while(move |loss| loss.from <= to)
     }
@@ -120,7 +151,7 @@ impl<'a> InsightsBuilder<'a> {
             .map(|(fault, from, to)| (fault, from.max(leader.since()), to))
             .collect::<Vec<_>>();
         (!faults.is_empty() && analysis.members.len() <= 9).then(|| ReplaySetup {
-            servers: analysis.members.len().max(3),
+            servers: analysis.members.len().max(analysis.size(at).min(3)),
             leader: leader.server,
             election_timeout,
             heartbeat: heartbeat.unwrap_or(election_timeout / 10).clamp(1, election_timeout / 2),
@@ -192,9 +223,35 @@ impl<'a> InsightsBuilder<'a> {
             (None, None) => return,
         };
         let kind = if cause.is_planned { InsightKind::Planned } else { InsightKind::LeaderLost };
-        cause.summary = format!("{what}: {}.", cause.summary);
+        cause.summary = format!("{}: {}.", cause.effect.take().unwrap_or(what), cause.summary);
         cause.lines.extend(succession.lines().into_iter().chain(succession.next.map(|next| next.first.line)));
         self.add(kind, (from, to), detail.join(" "), cause);
+    }
+
+    fn outage(&mut self, outage: &Outage) {
+        let analysis = self.analysis;
+        let mut cause = outage.diagnosis(analysis).explained(
+            analysis,
+            &outage.leaderless,
+            outage.from - 15 * SECOND,
+            analysis.end,
+        );
+        let stops = cause.troubles.iter().filter(|trouble| trouble.kind == EpisodeKind::Stopped);
+        let mut detail: Vec<String> = stops.map(|stop| stop.text.clone()).collect();
+        let rounds: Vec<&Candidacy> = self.rounds.iter().filter(|round| outage.from <= round.at).collect();
+        if let Some(last) = rounds.last() {
+            let candidates = analysis.names(&distinct(rounds.iter().map(|round| round.server)));
+            detail.push(format!("{candidates} asked for votes {}.", times(rounds.len())));
+            detail.extend(
+                last.refusals
+                    .iter()
+                    .map(|(voter, answer)| refusal(analysis, *voter, analysis.name(last.server), *answer)),
+            );
+        }
+        detail.push("It hasn't ended when the logs do.".to_owned());
+        cause.summary = format!("{}: {}.", outage.effect(analysis), cause.summary);
+        cause.lines.extend(&outage.lines);
+        self.add(InsightKind::Outage, (outage.from, outage.to), detail.join(" "), cause);
     }
 
     /// Campaigns of one server that cost no leader.
@@ -203,6 +260,30 @@ impl<'a> InsightsBuilder<'a> {
         let (from, to, name) = (rounds[0].at, rounds[rounds.len() - 1].at, analysis.name(server));
         let lines: Vec<usize> = rounds.iter().flat_map(|round| round.lines.clone()).collect();
         if self.losses(to - 30 * SECOND, to + 30 * SECOND).any(|loss| loss.causes.contains(&server)) {
+            return;
+        }
+        let is_order = |proof: &&Proof| proof.kind == ClueKind::TakesOver && from == to;
+        if let Some((order, Some(leader))) = between(&analysis.own[server], from - SECOND, from)
+            .iter()
+            .find(is_order)
+            .map(|order| (order.line, order.other))
+        {
+            let summary = format!("{} told {name} to take over{}.", analysis.name(leader), analysis.at(from));
+            let cause = Diagnosis { summary, lines: [lines, vec![order]].concat(), ..Diagnosis::default() };
+            return self.add(
+                InsightKind::Planned,
+                (from, to),
+                "The logs don't show whether it won.".to_owned(),
+                cause,
+            );
+        }
+        // The cause outranks its symptoms: the insight about the slow disk mentions them.
+        let is_cause = |trouble: &&Episode| {
+            trouble.kind == EpisodeKind::SlowDisk
+                && trouble.from <= from
+                && to <= trouble.to + AFTER_SLOW_WRITE
+        };
+        if analysis.troubles.between(from - AFTER_SLOW_WRITE, from).iter().any(is_cause) {
             return;
         }
         // After a leader is gone, a follower still refuses one or two campaigns.
@@ -223,15 +304,23 @@ impl<'a> InsightsBuilder<'a> {
             EpisodeKind::NoContact(other) if other != server => Some(other),
             _ => episode.server,
         }));
-        let times = if rounds.len() == 1 { "once".to_owned() } else { format!("{} times", rounds.len()) };
+        let times = times(rounds.len());
         if hearing.is_empty() {
             let mut answers: Vec<(usize, Option<VoteAnswer>)> =
                 rounds.iter().flat_map(|round| round.refusals.clone()).collect();
             answers.sort_unstable();
             answers.dedup();
+            let ahead = distinct(
+                answers
+                    .iter()
+                    .filter(|(_, answer)| *answer == Some(VoteAnswer::Behind))
+                    .map(|(voter, _)| *voter),
+            );
             let detail: Vec<String> =
                 answers.into_iter().map(|(voter, answer)| refusal(analysis, voter, name, answer)).collect();
-            let contact = if silent.is_empty() {
+            let contact = if 1 < ahead.len() {
+                format!(": {} refused, because its log lacked entries", analysis.names(&ahead))
+            } else if silent.is_empty() {
                 String::new()
             } else {
                 format!(": there was no contact with {}", analysis.names(&silent))
@@ -295,11 +384,30 @@ impl<'a> InsightsBuilder<'a> {
             troubles: vec![trouble],
             ..Diagnosis::default()
         };
+        let mut detail = self.calm_since(span.0, span.1).to_owned();
         let kind = match trouble.kind {
             EpisodeKind::LostData => {
-                cause.advice = format!(
-                    "{name} can't join again without its data. Check its data directory and its mount. If the data is gone, remove the member and add it anew."
-                );
+                let is_same = |other: &&Episode| {
+                    other.kind == trouble.kind && (other.from - trouble.from).abs() < 10 * SECOND
+                };
+                cause.troubles = analysis
+                    .troubles
+                    .between(trouble.from, trouble.from + 10 * SECOND)
+                    .into_iter()
+                    .filter(is_same)
+                    .collect();
+                cause.causes = distinct(cause.troubles.iter().filter_map(|other| other.server));
+                if 1 < cause.causes.len() {
+                    cause.summary = format!(
+                        "{} had lost their data when they started{}.",
+                        analysis.names(&cause.causes),
+                        analysis.at(trouble.from)
+                    );
+                }
+                cause.advice = match analysis.library {
+                    Library::Hashicorp => "Check the data directory and its mount. A server without its data has forgotten its votes and entries, so if a majority loses it, committed writes may be gone.".to_owned(),
+                    _ => format!("{name} can't join again without its data. Check its data directory and its mount. If the data is gone, remove the member and add it anew."),
+                };
                 InsightKind::LostData
             }
             EpisodeKind::SlowDisk | EpisodeKind::StandsStill => {
@@ -307,6 +415,15 @@ impl<'a> InsightsBuilder<'a> {
                 (cause.advice, fault) = stall_advice(analysis, trouble, server);
                 cause.faults.push((fault, trouble.from, trouble.to));
                 if trouble.kind == EpisodeKind::SlowDisk {
+                    let rounds = self.rounds[self.rounds.partition_point(|round| round.at < span.0)..].iter();
+                    let candidates = distinct(
+                        rounds
+                            .take_while(|round| round.at <= span.1 + AFTER_SLOW_WRITE)
+                            .map(|round| round.server),
+                    );
+                    if !candidates.is_empty() {
+                        detail = format!("Then {} asked for votes.{detail}", analysis.names(&candidates));
+                    }
                     InsightKind::SlowDisk
                 } else {
                     InsightKind::Absent
@@ -327,7 +444,7 @@ impl<'a> InsightsBuilder<'a> {
             }
             _ => return,
         };
-        self.add(kind, span, self.calm_since(span.0, span.1).trim().to_owned(), cause);
+        self.add(kind, span, detail.trim().to_owned(), cause);
     }
 
     /// All who miss the same server at that time are one insight.
@@ -347,11 +464,31 @@ impl<'a> InsightsBuilder<'a> {
         if first.perhaps_to.max(to) - from < 3 * SECOND && first.perhaps_to < analysis.end {
             return;
         }
+        let is_cause = |named: &NamedCause| {
+            named.is_of_raft()
+                && Some(InsightKind::Cause) <= named.kind()
+                && named.concerns(other)
+                && named.touches(from, to)
+        };
+        if analysis.named.iter().any(is_cause) {
+            return;
+        }
         let disconnected = analysis.names(&distinct(troubles.iter().filter_map(|episode| episode.server)));
         let name = analysis.name(other);
         let advice = ask_for_logs(analysis, &[other])
             .unwrap_or(format!("Find out whether {name} crashed, hung or lost its network."));
-        let summary = format!("{disconnected} had no contact with {name} at {}.", analysis.time(from));
+        let waited = |proof: &Proof| match proof.kind {
+            ClueKind::Waits(Delay::Contact, since)
+                if proof.other == Some(other) && to - from + 10 * SECOND < since =>
+            {
+                Some(since)
+            }
+            _ => None,
+        };
+        let longest = between(&analysis.proofs, from, to).iter().filter_map(waited).max();
+        let when = longest
+            .map_or(analysis.at(from), |since| format!(" for {}, by {}", duration(since), analysis.time(to)));
+        let summary = format!("{disconnected} had no contact with {name}{when}.");
         self.add(
             InsightKind::Absent,
             (from, to),

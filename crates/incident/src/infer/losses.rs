@@ -1,19 +1,24 @@
 //! Why a leader was lost.
 
+use super::causes::{NamedCause, Scope};
 use super::elections::Candidacy;
 use super::gaps::Succession;
 use super::{Analysis, distinct, lines};
 use crate::clue::ClueKind::*;
-use crate::clue::{Delay, Proof, VoteAnswer, between};
+use crate::clue::{Cause, Delay, Proof, Remark, VoteAnswer, between};
 use crate::model::{Episode, EpisodeKind};
 use crate::replay_setup::Fault;
-use crate::time::{Millis, SECOND};
+use crate::time::{MINUTE, Millis, SECOND, duration};
 
 /// A cause, in words.
 #[derive(Default)]
 pub(super) struct Diagnosis<'a> {
     /// What follows the colon in the headline.
     pub(super) summary: String,
+    /// What comes before the colon, if the cause says more than the time without a leader.
+    pub(super) effect: Option<String>,
+    /// The indexes of the named causes that it reports.
+    pub(super) named: Vec<usize>,
     /// A sentence about how long the cause lasted.
     pub(super) detail: Option<String>,
     pub(super) advice: String,
@@ -53,13 +58,53 @@ pub(super) fn diagnosis<'a>(
         LeaderLoss::handed_over,
         LeaderLoss::removed,
         LeaderLoss::stopped,
+        LeaderLoss::crashed,
+        LeaderLoss::failed,
         LeaderLoss::stalled,
         LeaderLoss::cut_off,
         LeaderLoss::deposed,
         LeaderLoss::without_majority,
         LeaderLoss::unheard,
+        LeaderLoss::outranked,
     ];
-    causes.into_iter().find_map(|cause| cause(&loss)).unwrap_or_else(|| loss.unknown())
+    let cause = causes.into_iter().find_map(|cause| cause(&loss)).unwrap_or_else(|| loss.unknown());
+    cause.explained(analysis, &[leader], at - 10 * SECOND, at.max(until.min(at + 30 * SECOND)) + 6 * SECOND)
+}
+
+impl<'a> Diagnosis<'a> {
+    pub(super) fn named(analysis: &Analysis, index: usize) -> Diagnosis<'a> {
+        let named = &analysis.named[index];
+        let (summary, advice, lines) =
+            (named.row.reason.to_owned(), named.advice(analysis), named.lines.clone());
+        Diagnosis { summary, advice, lines, named: vec![index], ..Diagnosis::default() }
+    }
+
+    /// With the cause that lines name for these servers at that time, unless it has a cause of its own.
+    pub(super) fn explained(
+        mut self,
+        analysis: &Analysis,
+        servers: &[usize],
+        from: Millis,
+        to: Millis,
+    ) -> Diagnosis<'a> {
+        let is_it = |named: &NamedCause| {
+            named.is_of_raft()
+                && named.kind().is_some()
+                && named.touches(from, to)
+                && servers.iter().any(|server| named.concerns(*server))
+        };
+        let found = analysis.named.iter().position(is_it);
+        let Some(index) = found.filter(|_| self.causes.is_empty() && !self.is_planned) else { return self };
+        let (named, because) = (&analysis.named[index], Diagnosis::named(analysis, index));
+        let reason = match named.row.scope {
+            Scope::Link => because.summary,
+            _ => format!("{} {}, as {}", analysis.names(&named.servers()), named.row.effect, because.summary),
+        };
+        let is_unknown = self.summary.contains(analysis.no_reason());
+        self.summary = if is_unknown { reason } else { format!("{}, because {reason}", self.summary) };
+        self.lines.extend(because.lines);
+        Diagnosis { advice: because.advice, named: because.named, ..self }
+    }
 }
 
 impl<'a> LeaderLoss<'a> {
@@ -95,10 +140,12 @@ impl<'a> LeaderLoss<'a> {
         let is_it = |proof: &&Proof| match proof.kind {
             HandsOver => proof.by == self.leader && proof.other.is_none_or(|other| other == next.server),
             TakesOver => (proof.by, proof.other) == (next.server, Some(self.leader)),
+            HasHandedOver => proof.by == self.leader,
             _ => false,
         };
-        let proof =
-            between(&self.analysis.proofs, next.first.at - 3 * SECOND, self.until).iter().find(is_it)?;
+        let proof = between(&self.analysis.proofs, next.first.at - 3 * SECOND, self.until + SECOND)
+            .iter()
+            .find(is_it)?;
         let stop = self
             .analysis
             .troubles
@@ -136,27 +183,55 @@ impl<'a> LeaderLoss<'a> {
             .filter(is_stopped)
             .collect();
         let are_many =
-            analysis.majority(self.at) <= distinct(troubles.iter().filter_map(|stop| stop.server)).len();
+            analysis.blocking(self.at) <= distinct(troubles.iter().filter_map(|stop| stop.server)).len();
         troubles.retain(|stop| are_many || stop.server == Some(self.leader) && stop.from <= self.at + SECOND);
-        let causes = Some(distinct(troubles.iter().filter_map(|stop| stop.server)))
-            .filter(|causes| !causes.is_empty())?;
-        let majority = are_many.then(|| {
-            "A cluster needs a majority of its servers, so stop one at a time, and wait until it is back."
-                .to_owned()
-        });
-        let advice =
-            [majority, crash_advice(analysis, &troubles)].into_iter().flatten().collect::<Vec<_>>().join(" ");
-        let faults = troubles
-            .iter()
-            .filter_map(|stop| Some((Fault::Crash(stop.server?), stop.from, stop.perhaps_to)))
-            .collect();
+        stopped(analysis, troubles, are_many)
+    }
+
+    /// The leader started without a shutdown, and perhaps all others did.
+    fn crashed(&self) -> Option<Diagnosis<'a>> {
+        let analysis = self.analysis;
+        let own = self.own(EpisodeKind::Crashed, 0).filter(|own| own.to <= self.until)?;
+        let is_together = |crash: &&Episode| {
+            crash.kind == EpisodeKind::Crashed
+                && crash.from < own.to
+                && (own.to - 5 * MINUTE..=self.until + 5 * SECOND).contains(&crash.to)
+        };
+        let troubles: Vec<&Episode> =
+            analysis.troubles.between(own.from, self.until).into_iter().filter(is_together).collect();
+        let causes = distinct(troubles.iter().filter_map(|crash| crash.server));
+        let (last, first) =
+            (troubles.iter().map(|crash| crash.from).max()?, troubles.iter().map(|crash| crash.to).min()?);
+        let are_all = analysis.size(self.at) <= causes.len() && last < first;
+        let shared = if 1 < causes.len() { "Look for a power cut, or a host that they share." } else { "" };
+        let since = troubles.iter().map(|crash| crash.from).min()?;
         Some(Diagnosis {
-            summary: format!("{} had stopped", analysis.names(&causes)),
-            advice,
+            effect: are_all
+                .then(|| format!("The whole cluster was down for up to {}", duration(self.until - since))),
+            summary: format!(
+                "{} crashed, and started{} without a shutdown",
+                analysis.names(&causes),
+                analysis.at(first)
+            ),
+            advice: format!("{} {shared}", crash_advice(analysis, &troubles)?).trim_end().to_owned(),
             causes,
             troubles,
-            faults,
             ..Diagnosis::default()
+        })
+    }
+
+    /// The leader's own lines name a cause at that moment.
+    fn failed(&self) -> Option<Diagnosis<'a>> {
+        let is_own = |named: &NamedCause| {
+            matches!(named.cause, Cause::DiskFull | Cause::Corrupt)
+                && named.concerns(self.leader)
+                && named.touches(self.at - 3 * SECOND, self.at)
+        };
+        let cause = Diagnosis::named(self.analysis, self.analysis.named.iter().position(is_own)?);
+        Some(Diagnosis {
+            summary: format!("{} stepped down, because {}", self.name, cause.summary),
+            causes: vec![self.leader],
+            ..cause
         })
     }
 
@@ -214,11 +289,32 @@ impl<'a> LeaderLoss<'a> {
         })
     }
 
+    fn higher_term(&self) -> Option<&'a Proof> {
+        let is_own =
+            |term: Option<u64>| self.succession.leader.term.zip(term).is_none_or(|(own, term)| own == term);
+        self.own_line(self.at + 50, |proof| matches!(proof.kind, SeesHigherTerm(term) if is_own(term)))
+    }
+
+    /// The leader met a higher term that no other leader had brought.
+    fn outranked(&self) -> Option<Diagnosis<'a>> {
+        let higher = self
+            .higher_term()
+            .filter(|higher| self.succession.next.is_none_or(|next| higher.latest < next.first.at))?;
+        let name = self.analysis.name(higher.other?);
+        let advice = format!(
+            "Find out why {name} began an election. With pre-vote, one server alone can't depose a leader."
+        );
+        Some(Diagnosis {
+            summary: format!("{name} forced an election with a higher term"),
+            advice: ask_for_logs(self.analysis, &[higher.other?]).unwrap_or(advice),
+            lines: vec![higher.line],
+            ..Diagnosis::default()
+        })
+    }
+
     /// A server that didn't hear the leader came back with a higher term (thesis 9.6).
     fn deposed(&self) -> Option<Diagnosis<'a>> {
-        let is_own = |term| self.succession.leader.term.is_none_or(|own| own == term);
-        let higher =
-            self.own_line(self.at + 50, |proof| matches!(proof.kind, SeesHigherTerm(term) if is_own(term)))?;
+        let higher = self.higher_term()?;
         let other = higher.other?;
         let is_disconnected = |round: &&Candidacy| {
             round.server == other
@@ -299,12 +395,11 @@ impl<'a> LeaderLoss<'a> {
         let (from, to) = lost_contacts
             .iter()
             .fold((self.at, self.until), |(from, to), (_, one)| (from.min(one.from), to.max(one.perhaps_to)));
-        let advice = format!(
-            "The log of {0} doesn't say why. Find out whether {0} crashed, hung or lost its network.",
-            self.name
-        );
+        let advice = format!("Find out whether {} crashed, hung or lost its network.", self.name);
+        let is_silent = self.analysis.own[self.leader].last().is_some_and(|last| last.at <= from);
+        let end = if is_silent { ", whose log ends before that" } else { "" };
         Some(Diagnosis {
-            summary: format!("{} lost contact with {}", self.analysis.names(&disconnected), self.name),
+            summary: format!("{} lost contact with {}{end}", self.analysis.names(&disconnected), self.name),
             advice: ask_for_logs(self.analysis, &[self.leader]).unwrap_or(advice),
             troubles: lost_contacts.into_iter().map(|(_, episode)| episode).collect(),
             faults: vec![(Fault::Crash(self.leader), from, to)],
@@ -325,10 +420,14 @@ impl<'a> LeaderLoss<'a> {
         Diagnosis {
             summary: match self.succession.next {
                 Some(next) if next.server != self.leader => {
-                    format!("the logs don't say why {} lost the lead", self.name)
+                    format!("{} {} lost the lead", self.analysis.no_reason(), self.name)
                 }
-                _ => "the logs don't say why".to_owned(),
+                _ => self.analysis.no_reason().to_owned(),
             },
+            detail: self
+                .analysis
+                .complaint(self.leader, self.at - 10 * SECOND, self.at + SECOND)
+                .map(|last| format!("{} logged “{}” then.", self.name, last.message)),
             troubles: self
                 .analysis
                 .troubles
@@ -344,6 +443,89 @@ impl<'a> LeaderLoss<'a> {
     }
 }
 
+/// These servers had stopped. `are_many` says that the others are no majority.
+pub(super) fn stopped<'a>(
+    analysis: &'a Analysis,
+    stops: Vec<&'a Episode>,
+    are_many: bool,
+) -> Option<Diagnosis<'a>> {
+    let (first, causes) = (*stops.first()?, distinct(stops.iter().filter_map(|stop| stop.server)));
+    let (names, size) = (analysis.names(&causes), analysis.size(first.from));
+    let is_sealed = |stop: &&Episode| {
+        stop.server.is_some_and(|server| sealed_since(analysis, server, stop.from, stop.perhaps_to).is_some())
+    };
+    let has_died = |server: usize| {
+        between(&analysis.own[server], first.from - 2 * SECOND, first.from)
+            .iter()
+            .any(|proof| proof.kind == Dies)
+    };
+    let mut cause = match causes[..] {
+        _ if stops.iter().all(is_sealed) => {
+            let is_it = |named: &NamedCause| {
+                named.cause == Cause::Sealed
+                    && stops.iter().any(|stop| named.touches(stop.from, stop.perhaps_to))
+            };
+            let named: Vec<usize> =
+                (0..analysis.named.len()).filter(|index| is_it(&analysis.named[*index])).collect();
+            let summary = format!("{names} {} sealed", if causes.len() == 1 { "was" } else { "were" });
+            Diagnosis { summary, named: named.clone(), ..Diagnosis::named(analysis, *named.first()?) }
+        }
+        [server] if has_died(server) => {
+            let reason = exit_reason(analysis, server, first.from);
+            Diagnosis { summary: format!("{names} exited, because {}", reason.summary), ..reason }
+        }
+        _ => {
+            let majority = "A cluster needs a majority of its servers, so stop one at a time, and wait until it is back.";
+            let (end, advice) = match size {
+                2 if are_many => {
+                    (", and a cluster of two needs both", Some("Add a third server, so that one may fail."))
+                }
+                _ => ("", (are_many && 1 < size).then_some(majority)),
+            };
+            let advice: Vec<String> =
+                advice.map(str::to_owned).into_iter().chain(crash_advice(analysis, &stops)).collect();
+            Diagnosis {
+                summary: format!("{names} had stopped{end}"),
+                advice: advice.join(" "),
+                ..Diagnosis::default()
+            }
+        }
+    };
+    cause.faults = stops
+        .iter()
+        .filter_map(|stop| Some((Fault::Crash(stop.server?), stop.from, stop.perhaps_to)))
+        .collect();
+    Some(Diagnosis { causes, troubles: stops, ..cause })
+}
+
+/// When the process of a Vault started in this time, if it stayed sealed for longer than auto-unseal needs.
+pub(super) fn sealed_since(analysis: &Analysis, server: usize, from: Millis, to: Millis) -> Option<Millis> {
+    let is_start = |remark: &&Remark| (remark.by, remark.kind) == (Some(server), Names(Cause::Sealed));
+    analysis.remarks_between(from + 1, to - 5 * SECOND).iter().find(is_start)?.at
+}
+
+/// Why a server exited at this time: a named cause, or else its last words.
+pub(super) fn exit_reason<'a>(analysis: &Analysis, server: usize, at: Millis) -> Diagnosis<'a> {
+    let last = analysis.complaint(server, at - 2 * SECOND, at + SECOND);
+    let is_it = |named: &NamedCause| match named.row.scope {
+        Scope::Server => {
+            named.concerns(server)
+                && named.is_of_raft()
+                && named.kind().is_some()
+                && named.touches(at - 2 * SECOND, at + SECOND)
+        }
+        _ => last.is_some_and(|last| named.lines.contains(&last.line)),
+    };
+    analysis.named.iter().position(is_it).map_or_else(
+        || Diagnosis {
+            summary: last.map_or("it met a fatal error".to_owned(), |last| format!("it logged “{}”", last.message)),
+            advice: "We have no explanation for this message. Read the lines before it, and search the product's issues for it.".to_owned(),
+            ..Diagnosis::default()
+        },
+        |index| Diagnosis::named(analysis, index),
+    )
+}
+
 /// Asks for the logs of those of these servers that have none.
 pub(super) fn ask_for_logs(analysis: &Analysis, servers: &[usize]) -> Option<String> {
     let absent: Vec<usize> =
@@ -355,8 +537,12 @@ pub(super) fn ask_for_logs(analysis: &Analysis, servers: &[usize]) -> Option<Str
 
 /// Where to look for the reason of those stops that had no shutdown.
 pub(super) fn crash_advice(analysis: &Analysis, stops: &[&Episode]) -> Option<String> {
-    let crashed =
-        distinct(stops.iter().filter(|stop| !analysis.was_shut_down(stop)).filter_map(|stop| stop.server));
+    let crashed = distinct(
+        stops
+            .iter()
+            .filter(|stop| stop.kind == EpisodeKind::Crashed || !analysis.was_shut_down(stop))
+            .filter_map(|stop| stop.server),
+    );
     (!crashed.is_empty()).then(|| format!("The logs show no shutdown of {}: look in the system log for a crash, a lack of memory or a reboot.", analysis.names(&crashed)))
 }
 

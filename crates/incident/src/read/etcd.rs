@@ -2,8 +2,8 @@
 
 use super::pattern::{Hit, Library, Mention, Pattern, link_error, number, word};
 use crate::clue::ClueKind::*;
-use crate::clue::{ClueKind, Delay, LinkError, Setting, VoteAnswer};
-use crate::time::go_duration;
+use crate::clue::{Clue, ClueKind, Delay, LinkError, Setting, VoteAnswer};
+use crate::time::{SECOND, go_duration};
 
 #[rustfmt::skip]
 pub(super) const PATTERNS: &[Pattern] = &[
@@ -23,24 +23,27 @@ pub(super) const PATTERNS: &[Pattern] = &[
     ("] sent MsgVote request to ", asked), ("] sent MsgPreVote request to ", asked), ("] sent vote request to ", asked),
     ("] sent request to ", asked),
     ("received MsgVoteResp from ", counted), ("received vote from ", counted),
+    ("received MsgVoteResp rejection from ", |hit| about_next(hit, IsRefused)), ("received MsgPreVoteResp rejection from ", refused_pre_vote),
     ("] cast Msg", granted), ("] cast vote for ", granted), ("] voted for ", granted),
     ("] rejected ", rejected),
     ("] ignored ", ignored),
     ("is out of range [last", lost_data),
     ("newRaft ", restarted), ("[newRaft]", restarted),
-    ("switched to configuration voters=()", |hit| note_writer(hit)?.add(Starts, None)),
+    ("switched to configuration voters=(", configuration),
     // The server around it.
     ("etcd Version: ", |hit| hit.add(Starts, None)),
     ("starting an etcd server", configured),
     ("starting local member", started), ("restarting local member", started),
-    ("etcdserver: starting member ", started), ("etcdserver: restarting member ", started),
-    ("embed: name = ", named), ("etcdserver: name = ", named),
+    // Under systemd, the text form has no package before its messages.
+    ("starting member ", started), ("restarting member ", started),
+    (": name = ", |hit| (hit.before.ends_with("embed") || hit.before.contains("etcd")).then(|| named(hit))?),
     (": election = ", |hit| hit.add(Uses(Setting::ElectionTimeout(go_duration(hit.after)?)), None)),
     (": heartbeat = ", |hit| hit.add(Uses(Setting::Heartbeat(go_duration(hit.after)?)), None)),
     (": initial cluster = ", |hit| initial_cluster(hit, hit.after)),
     ("published {Name:", named),
     ("signal, shutting down", |hit| hit.add(Stops, None)), ("signal; shutting down", |hit| hit.add(Stops, None)),
-    ("closing etcd server", |hit| hit.add(Stops, None)),
+    ("closing etcd server", |hit| hit.add(Stops, None)), ("closed etcd server", |hit| hit.add(Stops, None)),
+    ("discovery failed", |hit| hit.add(Knows, None)), ("failed to save Raft hard state", |hit| hit.add(Knows, None)),
     ("skipped leadership transfer for stopping", |hit| hit.add(Stops, None)),
     ("has already been bootstrapped", bootstrapped),
     ("added member", added),
@@ -48,10 +51,13 @@ pub(super) const PATTERNS: &[Pattern] = &[
     ("became active", |hit| hit.add_about(Reaches, hit.field("peer-id").or(last_hex(hit.before))?, None)),
     ("peer became inactive", |hit| missed(hit, "peer-id")),
     ("lost TCP streaming connection", |hit| missed(hit, "remote-peer-id")),
+    ("lost the TCP streaming connection with peer ", |hit| hit.add_about(Misses(LinkError::Unsaid), hex(hit.after)?, None)),
+    (" became inactive", |hit| hit.add_about(Misses(LinkError::Unsaid), last_hex(hit.before)?, None)),
     ("prober detected unhealthy status", |hit| probed(hit, hit.field("remote-peer-id")?)),
     ("health check for peer ", |hit| probed(hit, hex(hit.after)?)),
-    ("rafthttp: failed to read ", |hit| hit.add_about(Misses(link_error(hit.after)?), hex(hit.after)?, None)),
-    ("rafthttp: failed to dial ", |hit| hit.add_about(Misses(link_error(hit.line)?), hex(hit.after)?, None)),
+    ("failed to read ", |hit| on_stream(hit, hit.after)), ("failed to write ", |hit| on_stream(hit, hit.after)),
+    ("failed to heartbeat ", |hit| on_stream(hit, hit.after)), ("failed to post ", |hit| on_stream(hit, hit.after)),
+    ("failed to dial ", |hit| on_stream(hit, hit.line)),
     ("slow fdatasync", |hit| hit.add(Waits(Delay::Write, hit.duration("took")?), None)),
     ("sync duration of ", |hit| hit.add(Waits(Delay::Write, go_duration(hit.after)?), None)),
     ("failed to send out heartbeat on time", late_heartbeat),
@@ -73,7 +79,7 @@ fn is_hex(word: &&str) -> bool {
     (1..=16).contains(&word.len()) && word.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
 
-fn hex(text: &str) -> Option<&str> {
+pub(super) fn hex(text: &str) -> Option<&str> {
     Some(word(text.trim_start())).filter(is_hex)
 }
 
@@ -101,8 +107,13 @@ fn note_writer<'h, 'a>(hit: &'h mut Hit<'a>) -> Option<&'h mut Hit<'a>> {
     if hit.region.is_some() {
         return Some(of(hit, Library::Cockroach));
     }
-    // etcd's IDs are hashes. Student projects that use its words count 1, 2, 3.
-    (8 <= id.len()).then_some(hit)
+    // etcd's IDs are hashes. Student projects that use its words count 1, 2, 3, and so does Dgraph, which logs with glog.
+    if id.len() < 8 {
+        hit.before
+            .contains(" log.go:")
+            .then(|| hit.add(Uses(Setting::Product("etcd's Raft library", SECOND)), None))?;
+    }
+    Some(hit)
 }
 
 /// A clue about the term right after the known words, or about a later one.
@@ -130,6 +141,28 @@ fn counted(hit: &mut Hit<'_>) -> Option<()> {
     about_next(hit, Counts)
 }
 
+fn refused_pre_vote(hit: &mut Hit<'_>) -> Option<()> {
+    let voter = word(hit.after);
+    note_writer(hit)?.add_about(IsRefused, voter, None)
+}
+
+/// `voters=(1 2) learners=(3)`. While a server starts, it begins with none.
+fn configuration(hit: &mut Hit<'_>) -> Option<()> {
+    let ids = |list: &str| -> Vec<u64> {
+        list.split(')').next().unwrap_or_default().split(' ').filter_map(|id| id.parse().ok()).collect()
+    };
+    let (voters, learners) = (ids(hit.after), ids(hit.after.split_once("learners=(").unwrap_or_default().1));
+    note_writer(hit)?.add(if voters.is_empty() { Starts } else { Voters(voters.len()) }, None);
+    for (ids, votes) in [(voters, true), (learners, false)] {
+        hit.clues.extend(ids.into_iter().map(|id| Clue {
+            kind: Votes(votes),
+            other: Some(Mention::Decimal(id)),
+            term: None,
+        }));
+    }
+    Some(())
+}
+
 fn lost_leader(hit: &mut Hit<'_>) -> Option<()> {
     let (leader, term) = (word(hit.after), term(hit));
     let is_own = note_writer(hit)?.own == [Mention::Id(leader)];
@@ -146,10 +179,14 @@ fn higher_term(hit: &mut Hit<'_>) -> Option<()> {
     let (sender, own) = (word(hit.after), term(hit)?);
     let higher = hit.behind("[term: ").and_then(number).or(hit.number("message_term"))?;
     let message = hit.field("msg type").or(hit.before.split_whitespace().next_back())?;
-    note_writer(hit)?.add_about(SeesHigherTerm(own), sender, Some(higher));
+    note_writer(hit)?.add_about(SeesHigherTerm(Some(own)), sender, Some(higher));
     // Only a leader sends these.
     if matches!(message, "MsgHeartbeat" | "MsgApp" | "MsgAppend" | "MsgSnap" | "MsgSnapshot") {
         hit.add_about(SeesLeader, sender, Some(higher));
+    }
+    // Only a leader gets these.
+    if matches!(message, "MsgAppResp" | "MsgHeartbeatResp") {
+        hit.add(Resigns, None);
     }
     Some(())
 }
@@ -214,8 +251,11 @@ fn named(hit: &mut Hit<'_>) -> Option<()> {
 }
 
 fn started(hit: &mut Hit<'_>) -> Option<()> {
-    hit.own.push(Mention::Id(hit.field("local-member-id").or(hex(hit.after))?));
-    hit.add(Starts, None)
+    hit.own.push(Mention::Id(
+        hit.field("local-member-id").or(hex(hit.after).filter(|_| hit.after.contains(" in cluster ")))?,
+    ));
+    // Without data, it isn't a restart.
+    hit.add(Starts, (!hit.line[hit.before.len()..].starts_with("re")).then_some(0))
 }
 
 fn configured(hit: &mut Hit<'_>) -> Option<()> {
@@ -253,6 +293,12 @@ fn added(hit: &mut Hit<'_>) -> Option<()> {
 fn missed(hit: &mut Hit<'_>, peer: &str) -> Option<()> {
     hit.own.extend(hit.field("local-member-id").map(Mention::Id));
     hit.add_about(Misses(link_error(hit.field("error")?)?), hit.field(peer)?, None)
+}
+
+fn on_stream(hit: &mut Hit<'_>, error: &str) -> Option<()> {
+    let peer = hex(hit.after)
+        .filter(|_| [" on stream ", " on pipeline "].iter().any(|way| hit.after.contains(way)))?;
+    hit.add_about(Misses(link_error(error)?), peer, None)
 }
 
 /// The prober repeats an old error, so this isn't the moment when a connection ends.

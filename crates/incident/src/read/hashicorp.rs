@@ -1,10 +1,9 @@
 //! The lines of hashicorp/raft, and of Consul, Nomad, Vault and rqlite around it: with fields, and in the sentences from
 //! before its version 1.1.2.
 
-use super::pattern::{Hit, Mention, Pattern, field, link_error, number, word};
+use super::pattern::{Hit, Mention, Pattern, field, is_wildcard, link_error, number, short, word};
 use crate::clue::ClueKind::*;
-use crate::clue::{Clue, ClueKind, LinkError, Setting, VoteAnswer};
-use crate::time::SECOND;
+use crate::clue::{Clue, ClueKind, Delay, LinkError, Setting, VoteAnswer};
 
 #[rustfmt::skip]
 pub(super) const PATTERNS: &[Pattern] = &[
@@ -23,6 +22,10 @@ pub(super) const PATTERNS: &[Pattern] = &[
     ("failed to appendEntries to", failed), ("failed to heartbeat to", failed), ("failed to pipeline appendEntries", failed),
     ("failed to contact quorum of nodes", |hit| hit.add(LosesQuorum, None)),
     ("failed to contact", no_contact),
+    ("peer has newer term, stopping replication", |hit| about_peer(hit, SeesHigherTerm(None))),
+    ("new leader elected, stepping down", |hit| hit.add(Resigns, None)),
+    // A leader looks for the end of this log.
+    ("failed to get previous log", |hit| hit.after.contains("log not found").then(|| hit.add(Reaches, None))?),
     ("pipelining replication", |hit| about_peer(hit, Reaches)),
     ("aborting pipeline replication", |hit| about_peer(hit, Knows)),
     ("added peer", |hit| hit.after.contains("starting replication").then(|| about_peer(hit, Knows))?),
@@ -31,34 +34,25 @@ pub(super) const PATTERNS: &[Pattern] = &[
     // Consul and Nomad.
     ("cluster leadership acquired", |hit| hit.add(Wins, None)),
     ("cluster leadership lost", |hit| hit.add(Resigns, None)),
+    ("successfully transferred leadership", |hit| hit.add(HasHandedOver, None)),
     ("new leader elected", |hit| about_name(hit, SeesLeader, hit.field("payload").or(hit.after.strip_prefix(": ").map(word))?)),
-    ("memberlist: Suspect ", |hit| about_name(hit, Misses(LinkError::Other), word(hit.after))),
+    ("memberlist: Suspect ", |hit| about_name(hit, Misses(LinkError::Gossip), word(hit.after))),
     ("adding LAN server", added), ("adding server", added),
     ("shutdown complete", |hit| (hit.before.contains("agent") || hit.field("@module") == Some("agent")).then(|| hit.add(Stops, None))?),
     // Vault.
     ("stepping down from active operation to standby", |hit| hit.add(HandsOver, None)),
+    ("core: marked as sealed", |hit| hit.add(Stops, None)), ("core: vault is sealed", |hit| hit.add(Stops, None)),
     // rqlite, which prints only the warnings of Raft by default.
     ("opening store with node ID ", opened),
     ("rqlite server stopped", |hit| hit.add(Stops, None)),
+    ("stepping down as Leader before shutdown", |hit| hit.add(HandsOver, None)),
     (" is now Leader", now_leader),
 ];
-
-/// The name of each product's logger, and its default election timeout.
-const PRODUCTS: [(&str, Setting); 4] = [
-    ("agent.server.raft", Setting::Product("Consul", 5 * SECOND)),
-    ("nomad.raft", Setting::Product("Nomad", SECOND)),
-    ("storage.raft", Setting::Product("Vault", 5 * SECOND)),
-    ("[raft] ", RQLITE),
-];
-const RQLITE: Setting = Setting::Product("rqlite", SECOND);
 
 /// *Node at ADDRESS [Follower]*. In JSON, it is missing.
 fn entered(hit: &mut Hit<'_>, kind: ClueKind, term: Option<u64>) -> Option<()> {
     let address = hit.line.split_once("Node at ").map(|(_, rest)| word(rest));
-    if let Some((_, product)) = PRODUCTS.iter().find(|(logger, _)| hit.line.contains(logger)) {
-        hit.add(Uses(*product), None);
-    }
-    hit.own.extend(address.map(Mention::Id));
+    hit.own.extend(address.filter(|address| !is_wildcard(address)).map(Mention::Id));
     (address.is_some() || hit.line.contains("\"@message\"")).then(|| hit.add(kind, term))?
 }
 
@@ -102,7 +96,9 @@ fn refused(hit: &mut Hit<'_>) -> Option<()> {
 }
 
 fn add_alias<'a>(hit: &mut Hit<'a>, address: Option<&str>, id: Option<&'a str>) {
-    let both = address.zip(id).filter(|(address, id)| !address.is_empty() && !id.is_empty());
+    let both = address
+        .zip(id)
+        .filter(|(address, id)| !address.is_empty() && !is_wildcard(address) && !id.is_empty());
     hit.aliases.extend(both.map(|(address, id)| (address.to_owned(), Mention::Id(id))));
 }
 
@@ -116,7 +112,7 @@ fn about_peer(hit: &mut Hit<'_>, kind: ClueKind) -> Option<()> {
         None => (None, word(peer)),
     };
     add_alias(hit, Some(address), id);
-    hit.add_about(kind, address, hit.number("term"))
+    hit.add_about(kind, id.filter(|_| is_wildcard(address)).unwrap_or(address), hit.number("term"))
 }
 
 fn failed(hit: &mut Hit<'_>) -> Option<()> {
@@ -125,14 +121,13 @@ fn failed(hit: &mut Hit<'_>) -> Option<()> {
 
 fn no_contact(hit: &mut Hit<'_>) -> Option<()> {
     let is_of_raft = hit.field("server-id").is_some() || hit.before.ends_with("raft: ");
-    is_of_raft.then(|| about_peer(hit, Misses(LinkError::Timeout)))?
+    is_of_raft.then(|| about_peer(hit, Misses(LinkError::Timeout)))??;
+    let since = hit.duration("time").or_else(|| crate::time::go_duration(hit.after.split_once(" in ")?.1));
+    since.and_then(|since| about_peer(hit, Waits(Delay::Contact, since)));
+    Some(())
 }
 
 /// Gossip adds the datacenter or the region to a name.
-fn short(name: &str) -> &str {
-    name.split('.').next().unwrap_or(name)
-}
-
 fn about_name<'a>(hit: &mut Hit<'a>, kind: ClueKind, name: &'a str) -> Option<()> {
     hit.clues.push(Clue { kind, other: Some(Mention::Name(short(name))), term: None });
     Some(())
@@ -153,23 +148,29 @@ fn added(hit: &mut Hit<'_>) -> Option<()> {
 
 /// `[{Suffrage:Voter ID:a Address:10.0.0.1:8300} …]`
 fn configuration(hit: &mut Hit<'_>) -> Option<()> {
-    for server in hit.after.split(" ID:").skip(1) {
+    let voters = hit.after.matches("{Suffrage:Voter ").count();
+    if 0 < voters {
+        hit.add(Voters(voters), None);
+    }
+    for server in hit.after.split("{Suffrage:").skip(1) {
+        let (suffrage, server) = server.split_once(" ID:")?;
         let (id, address) = (word(server), server.split_once(" Address:").map(|(_, address)| word(address)));
         add_alias(hit, address, Some(id));
         hit.add_about(Knows, id, None);
+        hit.add_about(Votes(suffrage == "Voter"), id, None);
     }
     hit.after.contains("servers").then_some(())
 }
 
 fn started(hit: &mut Hit<'_>) -> Option<()> {
     configuration(hit);
-    (hit.after.contains("index") && hit.line.contains("raft")).then(|| hit.add(Starts, None))?
+    (hit.after.contains("index") && hit.line.contains("raft"))
+        .then(|| hit.add(Starts, hit.number("index").filter(|index| *index == 0)))?
 }
 
 fn opened(hit: &mut Hit<'_>) -> Option<()> {
     add_alias(hit, hit.behind("listening on "), Some(word(hit.after)));
     hit.own.push(Mention::Id(word(hit.after)));
-    hit.add(Uses(RQLITE), None);
     hit.add(Starts, None)
 }
 

@@ -1,5 +1,7 @@
 //! Parses a line that matches a pattern.
 
+use std::ops::Range;
+
 use crate::clue::{Clue, ClueKind, LinkError};
 use crate::time::{Millis, go_duration};
 
@@ -18,6 +20,8 @@ pub(super) enum Mention<'a> {
     /// Its ID, or its address, which has a colon.
     Id(&'a str),
     Name(&'a str),
+    /// An ID of etcd, which its other lines write in hexadecimal.
+    Decimal(u64),
 }
 
 /// A substring to look for, and the handler that parses a line with it.
@@ -40,6 +44,12 @@ pub(super) struct Hit<'a> {
 }
 
 impl<'a> Hit<'a> {
+    pub(super) fn new(line: &'a str, words: Range<usize>, library: Library) -> Hit<'a> {
+        let (own, clues, aliases) = Default::default();
+        let (before, after) = (&line[..words.start], &line[words.end..]);
+        Hit { line, before, after, library, region: None, own, clues, aliases }
+    }
+
     /// Adds a clue about the server itself.
     pub(super) fn add(&mut self, kind: ClueKind, term: Option<u64>) -> Option<()> {
         self.clues.push(Clue { kind, other: None, term });
@@ -48,7 +58,7 @@ impl<'a> Hit<'a> {
 
     /// Adds a clue about another server.
     pub(super) fn add_about(&mut self, kind: ClueKind, other: &'a str, term: Option<u64>) -> Option<()> {
-        (!matches!(other, "" | "0"))
+        (!matches!(other, "" | "0") && !is_wildcard(other))
             .then(|| self.clues.push(Clue { kind, other: Some(Mention::Id(other)), term }))
     }
 
@@ -77,11 +87,35 @@ pub(super) fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
         let rest = &text[at + name.len()..];
         let value = ["\": ", "\":", "\"=", "="].iter().find_map(|separator| rest.strip_prefix(separator));
         value.filter(|_| is_whole).map(|value| match value.as_bytes() {
-            [b'"', ..] => value[1..].split('"').next().unwrap_or_default(),
+            [b'"', ..] => quoted(&value[1..]),
             [b'{', ..] => value.split_inclusive('}').next().unwrap_or_default(),
             _ => word(value),
         })
     })
+}
+
+/// A text up to its first quotation mark that isn't escaped.
+fn quoted(text: &str) -> &str {
+    let end = text.match_indices('"').find(|(at, _)| !text[..*at].ends_with('\\'));
+    &text[..end.map_or(text.len(), |(at, _)| at)]
+}
+
+/// Each server that listens on all its interfaces has such an address.
+pub(super) fn is_wildcard(address: &str) -> bool {
+    ["[::]:", "0.0.0.0:", ":"].iter().any(|host| address.starts_with(host))
+}
+
+/// A name up to its first dot, unless it ends with an IP address there.
+pub(super) fn short(name: &str) -> &str {
+    let parts: Vec<&str> = name.splitn(5, '.').collect();
+    let is_number = |part: &&str| part.parse::<u8>().is_ok();
+    let is_address = parts[0].ends_with(|c: char| c.is_ascii_digit())
+        && parts.get(1..4).is_some_and(|rest| rest.iter().all(is_number));
+    &name[..if is_address {
+        parts[..4].iter().map(|part| part.len()).sum::<usize>() + 3
+    } else {
+        parts[0].len()
+    }]
 }
 
 /// The word at the beginning of a text: a number, an ID, an address or a name.

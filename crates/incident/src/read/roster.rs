@@ -2,10 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{ClusterLogs, Library, Naming, RaftGroup, UsefulLine};
-use crate::clue::{ClueKind, LinkError, Proof};
+use super::aliases::Aliases;
+use super::line::Origin;
+use super::pattern::short;
+use super::{ClusterLogs, Library, Naming, RaftGroup, UsefulLine, products, remarks};
+use crate::clue::{Cause, ClueKind, LinkError, Proof, Remark, Setting};
 use crate::model::Member;
-use crate::time::{SECOND, WallClock};
+use crate::time::{Millis, SECOND, Timestamp, WallClock};
 
 /// The most servers in a picture. More than that are not one Raft group.
 const MAX_SERVERS: usize = 32;
@@ -15,63 +18,43 @@ pub(crate) struct Roster {
     pub(crate) members: Vec<Member>,
     /// The proofs of each server are in the order of its log, and their times are by its own clock.
     pub(crate) proofs: Vec<Proof>,
+    pub(crate) remarks: Vec<Remark>,
+    pub(crate) product: Option<Setting>,
     pub(crate) clock: WallClock,
+    /// The files of archives that can't be read, in sentences.
+    pub(crate) unread: Vec<String>,
     /// The number of lines that no server could be found for.
     pub(crate) unassigned: usize,
 }
 
-/// Sets of words for the same server. A server that its lines don't name is a set without words.
-struct Aliases<'a> {
-    logs: &'a ClusterLogs,
-    /// The set of each word: the index of one of its words.
-    sets: Vec<usize>,
-}
-
-impl Aliases<'_> {
-    fn words(&self, set: usize) -> impl Iterator<Item = &(String, bool)> {
-        self.logs.words.values.iter().zip(&self.sets).filter(move |(_, of)| **of == set).map(|(word, _)| word)
-    }
-
-    fn name(&self, set: usize) -> Option<&str> {
-        self.words(set).find(|(_, is_name)| *is_name).map(|(word, _)| &**word)
-    }
-
-    fn id(&self, set: usize) -> Option<&str> {
-        self.words(set).find(|(word, is_name)| !is_name && !word.contains(':')).map(|(word, _)| &**word)
-    }
-
-    fn address(&self, set: usize) -> Option<&str> {
-        self.words(set).find(|(word, _)| word.contains(':')).map(|(word, _)| &**word)
-    }
-
-    /// Servers with different IDs or names stay apart, although one may get the address of another.
-    fn unite(&mut self, one: usize, two: usize) {
-        let (one, two) = (self.sets[one], self.sets[two]);
-        let both = |word: fn(&Self, usize) -> Option<&str>| word(self, one).and(word(self, two)).is_some();
-        if one != two && !both(Self::id) && !both(Self::name) {
-            self.sets.iter_mut().filter(|set| **set == two).for_each(|set| *set = one);
-        }
-    }
-}
-
 /// Lines that follow each other in time, oldest first: the log of one server, unless several are mixed.
-struct Segment {
+pub(super) struct Segment {
     source: usize,
     /// Each line with its time.
-    lines: Vec<(usize, i64)>,
+    pub(super) lines: Vec<(usize, i64)>,
     /// Whether it is all that its source has.
     is_alone: bool,
 }
 
-fn segments(logs: &ClusterLogs, group: RaftGroup) -> Vec<Segment> {
-    let is_ours = |line: &UsefulLine| {
-        line.group.library == group.library && (line.group.region.is_none() || line.group == group)
-    };
-    let lines = || logs.lines.iter().enumerate().filter(|(_, line)| is_ours(line));
-    let anchor =
-        lines().find(|(_, line)| line.time.has_year).or(lines().next()).map_or(0, |(_, line)| line.time.at);
+/// The lines that show which servers a group has: their own lines with times, or else the best that there are.
+fn main_lines(logs: &ClusterLogs, group: RaftGroup) -> Vec<(usize, &UsefulLine)> {
+    let mut lines: Vec<_> = logs.lines.iter().enumerate().filter(|(_, line)| line.is_in(group)).collect();
+    let worth = |line: &UsefulLine| (line.origin, line.time != Timestamp::NONE);
+    let best = lines.iter().map(|(_, line)| worth(line)).max();
+    lines.retain(|(_, line)| Some(worth(line)) == best);
+    lines
+}
+
+impl UsefulLine {
+    pub(super) fn is_in(&self, group: RaftGroup) -> bool {
+        self.origin == Origin::Unknown
+            || self.group.library == group.library && (self.group.region.is_none() || self.group == group)
+    }
+}
+
+fn segments(logs: &ClusterLogs, lines: &[(usize, &UsefulLine)], anchor: Millis) -> Vec<Segment> {
     let mut sources = vec![Vec::new(); logs.sources.values.len()];
-    lines().for_each(|(index, line)| sources[line.source].push((index, line.time.near(anchor))));
+    lines.iter().for_each(|(index, line)| sources[line.source].push((*index, line.time.near(anchor))));
     let mut segments = Vec::new();
     for (source, mut lines) in sources.into_iter().enumerate() {
         let is_before = |one: (usize, i64), two: (usize, i64)| one.1 + logs.lines[one.0].time.slack < two.1;
@@ -96,18 +79,20 @@ fn segments(logs: &ClusterLogs, group: RaftGroup) -> Vec<Segment> {
 }
 
 /// The host in the prefix of a source, or else its file: `logs/node-1.log.2.gz` is *node-1*.
-fn label(logs: &ClusterLogs, source: usize) -> (&str, bool) {
+pub(super) fn label(logs: &ClusterLogs, source: usize) -> (&str, bool) {
     let (file, host) = &logs.sources.values[source];
     let path = if host.is_empty() { &logs.files[*file] } else { host };
     let mut parts = path.rsplit(['/', '\\']);
-    let stem = parts.next().and_then(|name| name.split('.').next()).unwrap_or_default();
+    let stem = parts.next().map(short).unwrap_or_default();
     let is_product =
         ["etcd", "consul", "nomad", "vault", "tikv", "rqlite", "messages", "syslog", "0"].contains(&stem);
     let name = parts.next().filter(|_| is_product).unwrap_or(stem);
     // One file is often called after its topic, or after a date or an issue.
     let digits = name.bytes().rev().take_while(u8::is_ascii_digit).count();
-    let is_meaningful =
-        !host.is_empty() || 1 < logs.files.len() && name != "pasted text" || matches!(digits, 1 | 2);
+    let is_name = !["", "-", "pasted", "pasted text", "stdin"].contains(&name);
+    let is_numbered = matches!(digits, 1 | 2) || name.rsplit_once('-').is_some_and(|(_, end)| end.len() == 1);
+    let is_address = name.matches('.').count() == 3;
+    let is_meaningful = is_name && (!host.is_empty() || 1 < logs.files.len() || is_numbered || is_address);
     (name, is_meaningful)
 }
 
@@ -119,7 +104,23 @@ impl Roster {
             .iter()
             .filter(|pair| seen.insert(**pair))
             .for_each(|(one, two)| aliases.unite(*one, *two));
-        let segments = segments(logs, group);
+        let lines = main_lines(logs, group);
+        let anchor = lines
+            .iter()
+            .find(|(_, line)| line.time.has_year)
+            .or(lines.first())
+            .map_or(0, |(_, line)| line.time.at);
+        let segments = segments(logs, &lines, anchor);
+        for (word, (name, _)) in
+            logs.words.values.iter().enumerate().filter(|(_, word)| word.1).take(MAX_SERVERS)
+        {
+            if let Some(host) =
+                aliases.with_host(name).filter(|_| aliases.address(aliases.sets[word]).is_none())
+            {
+                aliases.unite(word, host);
+            }
+        }
+        aliases.unite_leaders(&segments);
         let mut writers: Vec<Vec<Option<usize>>> =
             segments.iter().map(|segment| writers(segment, &aliases)).collect();
 
@@ -141,9 +142,9 @@ impl Roster {
             for name in names.iter().flatten() {
                 let words =
                     [false, true].map(|is_name| logs.words.numbers.get(&((*name).to_owned(), is_name)));
-                for word in words.into_iter().flatten() {
-                    if !called.contains_key(&aliases.sets[*word]) {
-                        aliases.unite(*set, *word);
+                for word in words.into_iter().flatten().copied().chain(aliases.with_host(name)) {
+                    if !called.contains_key(&aliases.sets[word]) {
+                        aliases.unite(*set, word);
                     }
                 }
             }
@@ -162,8 +163,15 @@ impl Roster {
                         (own.is_some() || is_meaningful) && name.is_some() && names.contains(&name)
                     })
                     .map(|(set, _)| *set);
-                let set = known.or(by_word(false)).or(by_word(true)).unwrap_or(aliases.sets.len() + index);
-                called.entry(set).or_insert([None, name.or(Some(label))]);
+                let by_host = || aliases.with_host(name?);
+                let set = known
+                    .or(by_word(false))
+                    .or(by_word(true))
+                    .or_else(by_host)
+                    .unwrap_or(aliases.sets.len() + index);
+                called
+                    .entry(set)
+                    .or_insert([None, name.filter(|_| own.is_some()).or(is_meaningful.then_some(label))]);
                 writers.fill(Some(set));
             }
         }
@@ -186,7 +194,8 @@ impl Roster {
 
         // Gossip is also about clients, and a server of TiKV isn't in every region.
         let is_of_raft = |proof: &&Proof| {
-            proof.kind != ClueKind::Misses(LinkError::Other) && logs.lines[proof.line].group == group
+            !matches!(proof.kind, ClueKind::Misses(LinkError::Gossip) | ClueKind::Votes(_))
+                && logs.lines[proof.line].group == group
         };
         let mut sets: Vec<usize> = Vec::new();
         let writing =
@@ -201,6 +210,21 @@ impl Roster {
         members.sort_by_cached_key(|(member, _)| (member.name.len(), member.name.clone()));
         let number = |set: usize| members.iter().position(|(_, other)| *other == set);
         let unassigned = writers.iter().flatten().filter(|writer| writer.is_none()).count();
+        let clock = wall_clock(
+            proofs.iter().filter(|proof| number(proof.by).is_some()).map(|proof| &logs.lines[proof.line]),
+        );
+        let mut written: Vec<_> = segments
+            .iter()
+            .zip(&writers)
+            .flat_map(|(segment, writers)| {
+                segment.lines.iter().zip(writers).map(|((line, _), set)| (*line, set.and_then(number)))
+            })
+            .collect();
+        written.sort_unstable();
+        let names: Vec<&str> = members.iter().map(|(member, _)| &*member.name).collect();
+        let mut remarks =
+            remarks::of(logs, group, (clock, anchor), &written, &names, |word| number(aliases.sets[word]));
+        proofs.retain(|proof| !proof.kind.is_remark());
         proofs.retain_mut(|proof| match (number(proof.by), proof.other.map(number)) {
             (Some(by), other @ (None | Some(Some(_)))) => {
                 (proof.by, proof.other) = (by, other.flatten());
@@ -210,17 +234,39 @@ impl Roster {
         });
         let mut members: Vec<Member> = members.into_iter().map(|(member, _)| member).collect();
         if naming == Naming::Invented {
+            remarks::hide_names(&mut remarks, logs, &members);
             for (number, member) in (1..).zip(&mut members) {
                 (member.name, member.id) =
                     (format!("server-{number}"), member.id.as_ref().map(|_| number.to_string()));
             }
         }
-        let clock = wall_clock(proofs.iter().map(|proof| &logs.lines[proof.line]));
-        Roster { members, proofs, clock, unassigned }
+        let unread = logs.unread.iter().take(5).map(|(file, why)| {
+            format!("Not all of {} was read: {why}.", if naming == Naming::Own { file } else { "a file" })
+        });
+        Roster {
+            members,
+            proofs,
+            remarks,
+            product: product(&lines),
+            clock,
+            unread: unread.collect(),
+            unassigned,
+        }
     }
 }
 
-fn own_id(logs: &ClusterLogs, line: usize) -> Option<usize> {
+fn product(lines: &[(usize, &UsefulLine)]) -> Option<Setting> {
+    let is_of_lease = |line: &UsefulLine| {
+        line.origin != Origin::Server
+            && line.clues.iter().any(|clue| clue.kind == ClueKind::Names(Cause::Lease))
+    };
+    let named =
+        lines.iter().take(1_000).find_map(|(_, line)| products::product(&line.text, line.group.library));
+    named
+        .or(lines.iter().any(|(_, line)| is_of_lease(line)).then_some(Setting::Product("Kubernetes", SECOND)))
+}
+
+pub(super) fn own_id(logs: &ClusterLogs, line: usize) -> Option<usize> {
     logs.lines[line].own.iter().copied().find(|word| !logs.words.values[*word].1)
 }
 
@@ -255,8 +301,7 @@ fn members(
         let [own, outer] = called.get(&set).copied().unwrap_or_default();
         let (id, address) = (aliases.id(set), aliases.address(set));
         let host = address.and_then(|address| address.rsplit_once(':')).map(|(host, _)| host);
-        let label =
-            host.filter(|host| host.starts_with(char::is_alphabetic)).and_then(|host| host.split('.').next());
+        let label = host.filter(|host| host.starts_with(char::is_alphabetic)).map(short);
         let is_hash =
             |id: &&str| 8 < id.len() && id.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
         let (hash, chosen) = (id.filter(is_hash), id.filter(|id| !is_hash(id) && group.region.is_none()));
@@ -276,7 +321,13 @@ fn members(
         let id = aliases.id(*set).or(aliases.address(*set));
         let name = match (all[index].iter().find(is_free), group.region) {
             (Some(name), Some(_)) if Some(*name) == id => format!("peer {name}"),
+            (Some(name), _) if name.len() < 4 && name.parse::<u8>().is_ok() => format!("server {name}"),
             (Some(name), _) => name.chars().take(60).collect(),
+            (None, _)
+                if all.iter().filter(|names| names.is_empty()).count() == 1 && all[index].is_empty() =>
+            {
+                "this server".to_owned()
+            }
             (None, _) => format!("unknown server {}", index + 1),
         };
         Member { name, id: id.map(str::to_owned), has_log: called.contains_key(set) }
@@ -288,5 +339,6 @@ fn members(
 fn wall_clock<'a>(lines: impl Iterator<Item = &'a UsefulLine> + Clone) -> WallClock {
     let mut zones = lines.clone().filter_map(|line| line.time.zone);
     let zone = zones.next().map(|first| if zones.all(|zone| zone == first) { first } else { 0 });
-    WallClock { zone, has_year: lines.into_iter().any(|line| line.time.has_year) }
+    let is_missing = lines.clone().all(|line| line.time == Timestamp::NONE);
+    WallClock { zone, has_year: lines.into_iter().any(|line| line.time.has_year), is_missing }
 }

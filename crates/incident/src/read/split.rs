@@ -1,7 +1,5 @@
 //! Cuts files into lines, and removes what other programs have wrapped around them.
 
-use std::io::Cursor;
-
 use formats::utf16::Transcoder;
 
 use crate::time::Timestamp;
@@ -57,30 +55,6 @@ fn records(line: &[u8], number: u64, each: &mut impl FnMut(&[u8], u64)) {
     }
 }
 
-/// The names and contents of the files in a tar archive, if it is one. A truncated archive is read as far as it goes.
-pub(super) fn untarred(bytes: &[u8]) -> Option<Vec<(String, &[u8])>> {
-    let mut archive = tar::Archive::new(Cursor::new(bytes));
-    let entries = archive.entries_with_seek().ok()?.map_while(Result::ok);
-    let files = entries.filter(|entry| entry.header().entry_type().is_file()).filter_map(|entry| {
-        let content = bytes.get(usize::try_from(entry.raw_file_position()).ok()?..)?;
-        let size = usize::try_from(entry.size()).unwrap_or(usize::MAX).min(content.len());
-        Some((String::from_utf8_lossy(&entry.path_bytes()).into_owned(), &content[..size]))
-    });
-    Some(files.collect::<Vec<_>>()).filter(|files| !files.is_empty())
-}
-
-/// The error message for a compressed file or an archive that is neither gzip nor tar.
-#[must_use]
-pub fn other_packing(name: &str, file: &[u8]) -> Option<String> {
-    let signatures: [(&[u8], &str); 4] =
-        [(b"\xfd7zXZ", "xz"), (b"\x28\xb5\x2f\xfd", "zstd"), (b"BZh91AY", "bzip2"), (b"PK\x03\x04", "zip")];
-    // Office documents are zip archives, too.
-    let (_, tool) = signatures
-        .into_iter()
-        .find(|(mark, tool)| file.starts_with(mark) && (*tool != "zip" || name.ends_with(".zip")))?;
-    Some(format!("it is packed with {tool}. Unpack it first; only gzip and tar are read"))
-}
-
 /// A line without colors, and without the escapes of Docker's or journald's JSON around it.
 pub(super) fn plain(line: &[u8]) -> String {
     let line = String::from_utf8_lossy(line);
@@ -123,7 +97,7 @@ fn in_prefix(prefix: &str) -> Option<&str> {
     let name = prefix.split([' ', '\t', '|', ':']).next().filter(|name| name.len() < prefix.len())?;
     // An editor's search begins with “Line 12:”, and grep in one file with the number.
     let is_number = name == "Line" || name.bytes().all(|byte| byte.is_ascii_digit());
-    (is_name(name) && !is_number).then_some(name)
+    (is_name(name) && !is_number && !crate::time::is_date_word(name)).then_some(name)
 }
 
 fn is_name(word: &str) -> bool {

@@ -1,0 +1,401 @@
+//! The causes that lines spell out: what we say about each, whom it concerns, and whether it has ended.
+
+use std::collections::BTreeMap;
+
+use super::health::takes_part;
+use super::{Analysis, distinct, shortened};
+use crate::clue::Cause::{self, *};
+use crate::clue::{ClueKind, Proof, Remark, between};
+use crate::model::{Episode, EpisodeKind, InsightKind};
+use crate::time::{MINUTE, Millis, SECOND};
+
+/// Whom a cause concerns.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Scope {
+    Link,
+    Server,
+    Cluster,
+}
+
+/// What we say about a cause.
+pub(super) struct Row {
+    pub(super) scope: Scope,
+    /// For the picture.
+    label: &'static str,
+    /// What it does to a server, or to the cluster.
+    pub(super) effect: &'static str,
+    /// What follows *because*.
+    pub(super) reason: &'static str,
+    /// The next step for some products, and last for all others.
+    advice: &'static [(&'static str, &'static str)],
+}
+
+const CERTIFICATE_FILES: &[(&str, &str)] = &[
+    ("k3s", "k3s certificate check shows them, and k3s certificate rotate renews them."),
+    (
+        "etcd",
+        "etcd's are --peer-cert-file and --peer-trusted-ca-file, and for clients --cert-file and --trusted-ca-file.",
+    ),
+    (
+        "Consul",
+        "Consul's are cert_file and ca_file in its tls block, and need the name server.DATACENTER.consul.",
+    ),
+    ("Nomad", "Nomad's are cert_file and ca_file in its tls block, and need the name server.REGION.nomad."),
+    (
+        "Vault",
+        "Vault makes those of its cluster port itself, so look at its listener, at retry_join, and for a proxy that ends TLS.",
+    ),
+];
+
+#[rustfmt::skip]
+fn row(cause: Cause) -> Row {
+    let link = |label, reason, advice| Row { scope: Scope::Link, label, effect: "had no contact with", reason, advice };
+    let server = |label, effect, reason, advice| Row { scope: Scope::Server, label, effect, reason, advice };
+    let cluster = |label, effect, reason, advice| Row { scope: Scope::Cluster, label, effect, reason, advice };
+    match cause {
+        CertificateExpired => link("expired certificate", "a certificate had expired", &[
+            ("etcd", "Check the clocks, and renew the certificates. With kubeadm: kubeadm certs renew all."),
+            ("", "Check the clocks, and renew the certificates."),
+        ]),
+        UnknownAuthority => link("unknown authority", "a certificate was from an unknown authority", &[
+            ("", "Give all servers the same CA, and certificates that it has signed."),
+        ]),
+        WrongName => link("wrong certificate", "a certificate had the wrong name", &[
+            ("", "Issue a certificate with each name and IP address that the server is reached by, or connects from."),
+        ]),
+        CertificateRefused => link("refused certificate", "a certificate was refused", &[
+            ("", "The log of the other end says why: it has expired, is from another CA, or is missing."),
+        ]),
+        OtherCluster => link("other cluster ID", "the cluster IDs differed", &[
+            ("", "One side was started as a new cluster. Compare --initial-cluster, --initial-cluster-token and the data directories. Remove that member, delete its data, and add it with --initial-cluster-state existing."),
+        ]),
+        Unresolved => link("name not found", "a name didn't resolve", &[
+            ("", "Look the name in these lines up on that server. In Kubernetes, a pod has its name only while it exists, and before it is ready only if its headless service has publishNotReadyAddresses."),
+        ]),
+        NoRoute => link("no route", "there was no route to the host", &[
+            ("", "Check whether that machine is up and still has the address in these lines, and whether a firewall rejects the port."),
+        ]),
+        DiskFull => server("disk full", "couldn't write", "its disk was full", &[
+            ("etcd", "Free space on that disk, but delete no WAL file. Then compact and defragment the database."),
+            ("", "Free space on that disk, but delete nothing in the directory of Raft. Then restart the server."),
+        ]),
+        Corrupt => server("corrupt data", "couldn't use its data", "its data was corrupt", &[
+            ("k3s", "Copy its data directory away. If a majority runs, delete the node and join it anew. Otherwise: k3s server --cluster-reset, with --cluster-reset-restore-path."),
+            ("etcd", "Copy its data directory away. If a majority runs, remove the member and add it anew. Otherwise: etcdutl snapshot restore."),
+            ("", "Copy its data directory away. If a majority runs, remove the peer and let it join anew. Otherwise, restore a snapshot."),
+        ]),
+        Removed | RemovedPeer => server("removed", "couldn't join", "it had been removed from the cluster", &[
+            ("k3s", "Its old data can't be used again. Delete /var/lib/rancher/k3s/server/db, and let it join anew."),
+            ("", "Its old data can't be used again. Delete its data directory, and add it anew with etcdctl member add."),
+        ]),
+        OwnCluster => server("own cluster", "ran as a cluster of its own", "it was started without data, and with another cluster ID", &[
+            ("", "Stop it, and keep clients away from it. Remove the member, delete its data, and add it with --initial-cluster-state existing."),
+        ]),
+        Forced => server("own cluster", "began a cluster of its own", "it was started with --force-new-cluster", &[
+            ("", "Take that flag away before the next start. The other members must delete their data, and be added anew."),
+        ]),
+        WrongMembers => server("wrong members", "couldn't join", "its list of members was wrong", &[
+            ("", "Its --name, --initial-advertise-peer-urls and --initial-cluster must agree with etcdctl member list. etcdctl member add prints them."),
+        ]),
+        WrongToken => server("wrong token", "couldn't work with the others", "its token or key differed", &[
+            ("k3s", "Use the token that the cluster was made with: /var/lib/rancher/k3s/server/token on its first server."),
+            ("", "All servers need the same secret: the token of k3s, or the gossip key. A keyring in the data directory overrides the setting encrypt."),
+        ]),
+        AddressChanged => server("other address", "wasn't where it was expected", "an address had changed", &[
+            ("k3s", "Give the node its old address back, or delete it and join it anew. For a single server: k3s server --cluster-reset."),
+            ("etcd", "Give the member its old address back, or change its flags, its certificate and, with etcdctl member update, its peer URL."),
+            ("", "Give the server its old address back, or remove the old peer and let it join anew. Without a majority, recover with peers.json."),
+        ]),
+        NoPeers => server("no peers", "couldn't hold an election", "it knew no peers", &[
+            ("Vault", "The cluster was never initialized, or this server has lost its data. Run vault operator init on one server, and check retry_join on the others."),
+            ("", "The cluster was never bootstrapped, or this server has lost its data. Check bootstrap_expect, that so many servers have joined, and the data directory."),
+        ]),
+        NoVoter => server("no voter", "couldn't hold an election", "it was no voter in its own configuration", &[
+            ("", "It was removed, isn't promoted yet, or has a new ID. Compare with operator raft list-peers. Without a majority, recover with peers.json."),
+        ]),
+        Sealed => server("sealed", "took no part in Raft", "it was sealed", &[
+            ("", "A sealed Vault doesn't vote. Run vault operator unseal on it after each start, or check its auto-unseal."),
+        ]),
+        Overloaded => server("overloaded", "missed a tick of its timer", "Raft was blocked", &[
+            ("", "Look at its disk and its CPU limit."),
+        ]),
+        Quota => cluster("over quota", "The cluster refused all writes", "its database exceeded the quota", &[
+            ("k3s", "Compact and defragment etcd, or raise --etcd-arg quota-backend-bytes. Then run etcdctl alarm disarm."),
+            ("", "Run etcdctl compact and etcdctl defrag, or raise --quota-backend-bytes. Then run etcdctl alarm disarm."),
+        ]),
+        NoLeader => server("knows no leader", "couldn't serve requests", "it knew no leader", &[
+            ("", "This is a symptom. Add the logs of all servers, from a few minutes before the first of these lines."),
+        ]),
+        Unpublished => server("can't start", "couldn't finish its start", "its first write wasn't committed in time", &[
+            ("", "A member that starts needs a majority. Start the other members, and check that no firewall blocks their peer port."),
+        ]),
+        Lease => cluster("lease lost", "A Kubernetes controller lost its lease", "it couldn't renew it in time", &[
+            ("", "Add the logs of etcd and of the API server from that minute. The usual cause is a slow disk of etcd, or too little CPU or memory."),
+        ]),
+    }
+}
+
+/// Lines that name the same cause, without a long pause.
+pub(super) struct NamedCause {
+    pub(super) cause: Cause,
+    pub(super) row: Row,
+    /// Each server that has it, with the one that its lines are about.
+    pairs: Vec<(Option<usize>, Option<usize>)>,
+    pub(super) from: Millis,
+    pub(super) to: Millis,
+    pub(super) count: usize,
+    pub(super) lines: Vec<usize>,
+    /// Whether the logs don't show its end.
+    pub(super) is_lasting: bool,
+    episodes: Vec<Episode>,
+}
+
+/// In the order of time.
+pub(super) fn named_causes(analysis: &Analysis) -> Vec<NamedCause> {
+    let mut groups: BTreeMap<(Cause, Option<usize>), Vec<(Millis, Remark)>> = BTreeMap::new();
+    for remark in &analysis.remarks {
+        let (ClueKind::Names(cause), Some(at)) = (remark.kind, remark.at) else { continue };
+        let (cause, by) = if cause == RemovedPeer { (Removed, remark.other) } else { (cause, remark.by) };
+        let is_link = row(cause).scope == Scope::Link;
+        let remark = Remark {
+            by,
+            other: remark.other.filter(|other| is_link && Some(*other) != by),
+            ..remark.clone()
+        };
+        groups
+            .entry((cause, by.filter(|_| row(cause).scope == Scope::Server)))
+            .or_default()
+            .push((at, remark));
+    }
+    let mut all: Vec<NamedCause> = Vec::new();
+    for ((cause, _), remarks) in groups {
+        // Each start of Vault has the same lines.
+        let pause = if cause == Sealed { 10 * SECOND } else { 10 * MINUTE };
+        for remarks in remarks.chunk_by(|(one, _), (two, _)| two - one <= pause) {
+            let named = NamedCause::new(analysis, cause, remarks);
+            // The other end's reason says more.
+            let mut reasons = all.iter().take_while(|other| other.cause < CertificateRefused);
+            if cause != CertificateRefused || !reasons.any(|other| other.touches(named.from, named.to)) {
+                all.push(named);
+            }
+        }
+    }
+    let own: Vec<Millis> =
+        all.iter().filter(|named| named.cause == OwnCluster).map(|named| named.from).collect();
+    all.retain(|named| match named.cause {
+        OtherCluster => own.iter().all(|from| MINUTE < (from - named.from).abs()),
+        // A member says so when it is removed, too.
+        Removed => !between(&analysis.proofs, named.to - 30 * SECOND, named.to + SECOND)
+            .iter()
+            .any(|proof| proof.kind == ClueKind::Removes),
+        _ => true,
+    });
+    all.sort_by_key(|named| named.from);
+    all
+}
+
+impl NamedCause {
+    fn new(analysis: &Analysis, cause: Cause, remarks: &[(Millis, Remark)]) -> NamedCause {
+        let mut pairs: Vec<_> = remarks.iter().map(|(_, remark)| (remark.by, remark.other)).collect();
+        pairs.sort_unstable();
+        pairs.dedup();
+        let (from, to, row) = (remarks[0].0, remarks[remarks.len() - 1].0, row(cause));
+        let episode = |server: usize| {
+            let own: Vec<_> = remarks.iter().filter(|(_, remark)| remark.by == Some(server)).collect();
+            let text = format!(
+                "The log of {} says{}: {}.",
+                analysis.name(server),
+                analysis.at(own[0].0),
+                row.reason
+            );
+            let lines = own.iter().map(|(_, remark)| remark.line).collect();
+            Episode::new(EpisodeKind::Cause(row.label), server, (own[0].0, own[own.len() - 1].0), text, lines)
+        };
+        let episodes = distinct(pairs.iter().filter_map(|(by, _)| *by)).into_iter().map(episode).collect();
+        let lines = shortened(remarks.iter().map(|(_, remark)| remark.line).collect());
+        let mut named = NamedCause {
+            cause,
+            row,
+            pairs,
+            from,
+            to,
+            count: remarks.len(),
+            lines,
+            is_lasting: false,
+            episodes,
+        };
+        named.is_lasting = !named.has_ended(analysis);
+        named
+    }
+
+    fn has_ended(&self, analysis: &Analysis) -> bool {
+        use ClueKind::{Counts, Reaches, SeesLeader, Starts, Wins};
+        let later = between(&analysis.proofs, self.to + 1, analysis.end);
+        let own = || later.iter().filter(|proof| self.pairs.iter().any(|(by, _)| *by == Some(proof.by)));
+        let has_leader = |proof: &Proof| matches!(proof.kind, Wins | SeesLeader);
+        // These lines come again every few seconds.
+        let is_quiet = self.to + MINUTE < analysis.end;
+        match self.cause {
+            Quota => analysis
+                .remarks
+                .iter()
+                .any(|remark| remark.kind == ClueKind::Ends(Quota) && Some(self.to) <= remark.at),
+            OwnCluster => own().any(|proof| proof.kind == SeesLeader),
+            Forced | Overloaded | Lease => true,
+            Sealed => own().any(|proof| proof.kind == Starts || takes_part(proof)),
+            NoPeers | NoVoter => later.iter().any(has_leader) || own().any(|proof| proof.kind == Reaches),
+            NoLeader | Unpublished => is_quiet || later.iter().any(has_leader),
+            _ if self.row.scope == Scope::Link => {
+                let is_back = |(by, other): &(Option<usize>, Option<usize>)| {
+                    let is_contact = |proof: &Proof| {
+                        matches!(proof.kind, Reaches | Counts | SeesLeader)
+                            && (other.is_none() || proof.other == *other)
+                    };
+                    own().any(|proof| Some(proof.by) == *by && is_contact(proof))
+                };
+                is_quiet || self.pairs.iter().all(is_back)
+            }
+            _ => own().any(|proof| has_leader(proof) || self.to + MINUTE < proof.at && takes_part(proof)),
+        }
+    }
+
+    pub(super) fn touches(&self, from: Millis, to: Millis) -> bool {
+        self.from <= to && from <= self.to
+    }
+
+    pub(super) fn concerns(&self, server: usize) -> bool {
+        self.pairs.iter().any(|(by, other)| [*by, *other].contains(&Some(server)))
+    }
+
+    /// Whether it can cost a server its leader. A failed connection may be that of a client, unless it names a peer.
+    pub(super) fn is_of_raft(&self) -> bool {
+        match self.row.scope {
+            Scope::Link => self.pairs.iter().any(|(_, other)| other.is_some()) || self.cause == OtherCluster,
+            Scope::Server => !matches!(self.cause, NoLeader | Unpublished),
+            Scope::Cluster => false,
+        }
+    }
+
+    /// How serious it is. While a cluster is set up, some causes are normal.
+    pub(super) fn kind(&self) -> Option<InsightKind> {
+        Some(match self.cause {
+            Lease => InsightKind::Lease,
+            Unpublished if !self.is_lasting => return None,
+            NoLeader | Unpublished | Overloaded => InsightKind::Slow,
+            _ if self.is_lasting && (self.is_of_raft() || self.cause == Quota) => InsightKind::Failure,
+            NoPeers | NoVoter | Sealed => return None,
+            _ if self.row.scope == Scope::Link && !self.is_lasting && self.to - self.from < 30 * SECOND => {
+                InsightKind::Errors
+            }
+            _ => InsightKind::Cause,
+        })
+    }
+
+    /// The servers that have it. Of failed links, that is the end that all of them share.
+    pub(super) fn servers(&self) -> Vec<usize> {
+        let links: Vec<[usize; 2]> =
+            self.pairs.iter().filter_map(|(by, other)| Some([(*by)?, (*other)?])).collect();
+        let shared = links
+            .first()
+            .and_then(|first| first.iter().find(|end| links.iter().all(|link| link.contains(end))));
+        shared.map_or_else(|| distinct(self.pairs.iter().filter_map(|(by, _)| *by)), |shared| vec![*shared])
+    }
+
+    /// *a had no contact with b from 10:05:00 on*
+    pub(super) fn effect(&self, analysis: &Analysis) -> String {
+        let (servers, effect) = (self.servers(), self.row.effect);
+        let links = self.pairs.iter().filter(|(_, other)| other.is_some());
+        let peers = distinct(
+            links.flat_map(|(by, other)| [*by, *other]).flatten().filter(|end| !servers.contains(end)),
+        );
+        let names = if servers.is_empty() { "A program".to_owned() } else { analysis.names(&servers) };
+        let what = match self.row.scope {
+            Scope::Cluster => effect.to_owned(),
+            Scope::Link if peers.is_empty() => {
+                format!("Connections of {} failed", names.replace("A program", "a program"))
+            }
+            Scope::Link => format!("{names} {effect} {}", analysis.names(&peers)),
+            Scope::Server => format!("{names} {effect}"),
+        };
+        let is_open = self.is_lasting && analysis.clock.has_times();
+        what + &if is_open {
+            format!(" from {} on", analysis.time(self.from))
+        } else {
+            analysis.at(self.from)
+        }
+    }
+
+    pub(super) fn advice(&self, analysis: &Analysis) -> String {
+        let step = |steps: &[(&str, &'static str)]| {
+            steps
+                .iter()
+                .find(|(product, _)| product.is_empty() || *product == analysis.system)
+                .map(|(_, step)| *step)
+        };
+        let files = step(CERTIFICATE_FILES).filter(|_| self.cause <= CertificateRefused);
+        step(self.row.advice).into_iter().chain(files).collect::<Vec<_>>().join(" ")
+    }
+
+    /// A band in the lane of each server, unless it is normal.
+    pub(super) fn into_episodes(self) -> Vec<Episode> {
+        if self.kind().is_some() { self.episodes } else { Vec::new() }
+    }
+}
+
+/// A member without data can't win an election in the old cluster (§5.4.1). If it wins one and the cluster IDs differ, it has
+/// made a cluster of its own, whose leaders don't belong here.
+pub(super) fn separate_own_clusters(proofs: &mut Vec<Proof>, remarks: &mut Vec<Remark>) {
+    let mismatches: Vec<Millis> = remarks
+        .iter()
+        .filter(|remark| remark.kind == ClueKind::Names(OtherCluster))
+        .filter_map(|remark| remark.at)
+        .collect();
+    let has_leader = |proof: &&Proof| matches!(proof.kind, ClueKind::Wins | ClueKind::SeesLeader);
+    let (Some(mismatch), Some(first)) =
+        (mismatches.iter().min(), proofs.iter().filter(has_leader).map(|proof| proof.at).min())
+    else {
+        return;
+    };
+    let is_fresh = |proof: &&Proof| {
+        (proof.kind, proof.term) == (ClueKind::Starts, Some(0))
+            && first < proof.at
+            && (proof.at - mismatch).abs() < MINUTE
+    };
+    // Without the line of its start, it shows as a second leader of a term (§5.2).
+    let leader = |proof: &Proof| Some(proof.other.unwrap_or(proof.by)).filter(|_| has_leader(&proof));
+    let is_rival = |proof: &&Proof| {
+        let is_first = |other: &Proof| {
+            other.at < proof.at
+                && proof.term <= other.term
+                && leader(other).is_some_and(|other| other != proof.by)
+        };
+        leader(proof) == Some(proof.by) && (proof.at - mismatch).abs() < MINUTE && proofs.iter().any(is_first)
+    };
+    let Some(start) = proofs.iter().find(is_fresh).or_else(|| proofs.iter().find(is_rival)).copied() else {
+        return;
+    };
+    let is_own = |proof: &Proof| proof.by == start.by && start.at <= proof.latest;
+    let Some(win) = proofs
+        .iter()
+        .find(|proof| is_own(proof) && leader(proof) == Some(start.by) && proof.at < start.at + 10 * SECOND)
+    else {
+        return;
+    };
+    let remark = |at, line| Remark {
+        at: Some(at),
+        by: Some(start.by),
+        kind: ClueKind::Names(OwnCluster),
+        other: None,
+        line,
+        message: String::new(),
+    };
+    remarks.extend([remark(start.at, start.line), remark(win.at, win.line)]);
+    // It may be wiped again, and join as it should.
+    let next = proofs.iter().find(|proof| {
+        is_own(proof) && (proof.kind, proof.term) == (ClueKind::Starts, Some(0)) && win.at + SECOND < proof.at
+    });
+    let until = next.map_or(Millis::MAX, |next| next.at);
+    proofs.retain(|proof| {
+        !is_own(proof) || until <= proof.at || proof.kind == ClueKind::Starts || proof.is_end()
+    });
+}

@@ -1,0 +1,184 @@
+//! The insights about what lines spell out: exits, named causes, Kubernetes' leases, and errors that we don't know.
+
+use super::health::takes_part;
+use super::insights::InsightsBuilder;
+use super::losses::{Diagnosis, crash_advice, exit_reason};
+use super::{count, lines};
+use crate::clue::{Cause, ClueKind, Proof, between};
+use crate::model::{Episode, EpisodeKind, InsightKind, Severity};
+use crate::summary::times;
+use crate::time::{MINUTE, SECOND};
+
+/// Kubernetes' controllers give up after 10 s by default, and a slow request may have begun before that.
+const LEASE_REACH: i64 = 30 * SECOND;
+const LEASE: &str = "That isn't Raft's leader. The scheduler, the controller manager and each operator hold a lease that is stored \
+    in etcd, and exit when they can't renew it.";
+
+impl InsightsBuilder<'_> {
+    /// Fatal errors of a server, and starts that end with one.
+    pub(super) fn exits(&mut self, server: usize) {
+        let (analysis, own) = (self.analysis, &self.analysis.own[server]);
+        let mut deaths: Vec<&Proof> = own.iter().filter(|proof| proof.kind == ClueKind::Dies).collect();
+        deaths.dedup_by(|two, one| two.at - one.at < SECOND);
+        for deaths in deaths.chunk_by(|one, two| two.at - one.at <= 10 * MINUTE) {
+            let (from, to) = (deaths[0].at, deaths[deaths.len() - 1].at);
+            let is_own = |trouble: &&Episode| {
+                trouble.server == Some(server) && (from - SECOND..=to + SECOND).contains(&trouble.from)
+            };
+            let troubles: Vec<&Episode> =
+                analysis.troubles.between(from - SECOND, to + SECOND).into_iter().filter(is_own).collect();
+            let stops: Vec<&Episode> =
+                troubles.iter().copied().filter(|trouble| trouble.kind == EpisodeKind::Stopped).collect();
+            let is_told = deaths.len() == 1 && stops.iter().any(|stop| self.is_reported(stop));
+            if is_told || troubles.iter().any(|trouble| trouble.kind == EpisodeKind::LostData) {
+                stops.iter().for_each(|stop| self.mark(stop));
+                continue;
+            }
+            let mut cause = exit_reason(analysis, server, to);
+            let what = if deaths.len() == 1 { "exited" } else { "failed at each start" };
+            let when = if deaths.len() == 1 {
+                analysis.at(from)
+            } else {
+                format!(" from {} on", analysis.time(from))
+            };
+            cause.summary = format!("{} {what}{when}: {}.", analysis.name(server), cause.summary);
+            let is_back = between(own, to + SECOND, analysis.end).iter().any(takes_part);
+            let exits = (1 < deaths.len())
+                .then(|| format!("It exited {}, last at {}.", times(deaths.len()), analysis.time(to)));
+            cause.lines.extend(lines(deaths.iter().copied()));
+            let kind = if is_back { InsightKind::Cause } else { InsightKind::Failure };
+            self.add(
+                kind,
+                (from, to),
+                exits.unwrap_or_default(),
+                Diagnosis { troubles: stops, causes: vec![server], ..cause },
+            );
+        }
+    }
+
+    /// Starts without a shutdown.
+    pub(super) fn crashes(&mut self, server: usize) {
+        let analysis = self.analysis;
+        let is_own = |trouble: &&Episode| {
+            (trouble.kind, trouble.server) == (EpisodeKind::Crashed, Some(server))
+                && !self.is_reported(trouble)
+        };
+        let crashes: Vec<&Episode> = analysis.troubles.all.iter().filter(is_own).collect();
+        for crashes in crashes.chunk_by(|one, two| two.to - one.to <= 10 * MINUTE) {
+            let (from, to, name) = (crashes[0].to, crashes[crashes.len() - 1].to, analysis.name(server));
+            let (kind, summary) = match crashes.len() {
+                1 => (
+                    InsightKind::Absent,
+                    format!("{name} had crashed: it started{} without a shutdown.", analysis.at(from)),
+                ),
+                starts => (
+                    InsightKind::Cause,
+                    format!(
+                        "{name} crashed again and again: it started {} without a shutdown.",
+                        times(starts)
+                    ),
+                ),
+            };
+            let advice = crash_advice(analysis, crashes).unwrap_or_default();
+            self.add(
+                kind,
+                (from, to),
+                String::new(),
+                Diagnosis {
+                    summary,
+                    advice,
+                    causes: vec![server],
+                    troubles: crashes.to_vec(),
+                    ..Diagnosis::default()
+                },
+            );
+        }
+    }
+
+    /// The named causes that no other insight has.
+    pub(super) fn named_causes(&mut self) {
+        let analysis = self.analysis;
+        for (index, named) in analysis.named.iter().enumerate() {
+            let is_symptom = matches!(named.cause, Cause::NoLeader | Cause::Unpublished)
+                && self.losses(named.from - LEASE_REACH, named.to).next().is_some();
+            let Some(kind) = named.kind().filter(|_| !self.told_causes[index] && !is_symptom) else {
+                continue;
+            };
+            let mut cause = Diagnosis { causes: named.servers(), ..Diagnosis::named(analysis, index) };
+            let until = (SECOND <= named.to - named.from)
+                .then(|| format!(", the last at {}", analysis.time(named.to)));
+            let end = if named.is_lasting { " The logs don't show that it has ended." } else { "" };
+            let mut detail = format!(
+                "{} so{}.{end}",
+                count(named.count, "line says", "lines say"),
+                until.unwrap_or_default()
+            );
+            if named.cause == Cause::Lease {
+                detail = LEASE.to_owned();
+                self.blame_for_lease(named.from, &mut cause);
+            }
+            cause.summary = format!("{}: {}.", named.effect(analysis), cause.summary);
+            self.add(kind, (named.from, named.to), detail, cause);
+        }
+    }
+
+    /// Takes over the most serious trouble of etcd at the time when a lease was lost.
+    fn blame_for_lease(&self, at: i64, cause: &mut Diagnosis<'_>) {
+        cause.causes.clear();
+        let kinds = [
+            InsightKind::Slow,
+            InsightKind::SlowDisk,
+            InsightKind::Cause,
+            InsightKind::LeaderLost,
+            InsightKind::Failure,
+            InsightKind::Outage,
+        ];
+        let near = self
+            .insights
+            .iter()
+            .filter(|insight| insight.from <= at + SECOND && at - LEASE_REACH <= insight.to);
+        if let Some(trouble) =
+            near.filter(|insight| kinds.contains(&insight.kind)).max_by_key(|insight| insight.kind)
+        {
+            let headline = trouble.headline.trim_end_matches('.');
+            let headline = ["The ", "No ", "This "]
+                .iter()
+                .find(|word| headline.starts_with(**word))
+                .map_or(headline.to_owned(), |word| headline.replacen(word, &word.to_lowercase(), 1));
+            cause.summary = format!("in etcd, {}", headline.replacen(": ", ", and ", 1));
+            (cause.advice, cause.causes) = (trouble.advice.clone(), trouble.causes.clone());
+            cause.lines.extend(&trouble.lines);
+        }
+    }
+
+    /// The first complaint, if it is fatal or if nothing else has gone wrong.
+    pub(super) fn unknown_errors(&mut self) {
+        let analysis = self.analysis;
+        let Some(first) = analysis.complaints.first() else { return };
+        let is_fatal = first.severity == Severity::Fatal;
+        let worst = self.insights.iter().map(|insight| insight.kind).max();
+        if worst.is_some() && (!is_fatal || Some(InsightKind::Cause) <= worst) {
+            return;
+        }
+        let who =
+            if first.servers.is_empty() { "A program".to_owned() } else { analysis.names(&first.servers) };
+        let said = format!("{who} logged “{}” {}.", first.message, times(first.count));
+        let summary = match self.successions {
+            [only, ..] if worst.is_none() && !is_fatal => format!(
+                "{} stayed the leader, but {}",
+                analysis.name(only.leader.server),
+                said.replacen("A program", "a program", 1)
+            ),
+            _ => said,
+        };
+        let advice = "We have no explanation for this message. Search the product's issues for it, and add the logs of all servers from a few minutes before it.".to_owned();
+        let at = first.first.unwrap_or(analysis.end);
+        let cause = Diagnosis { summary, advice, lines: first.lines.clone(), ..Diagnosis::default() };
+        self.add(
+            if is_fatal { InsightKind::Cause } else { InsightKind::Errors },
+            (at, at),
+            String::new(),
+            cause,
+        );
+    }
+}

@@ -1,0 +1,77 @@
+//! Who votes, and how many servers a leader needs.
+
+use super::Analysis;
+use crate::clue::{ClueKind, Proof};
+use crate::model::EpisodeKind;
+use crate::time::{Millis, SECOND};
+
+/// What the lines say about the configuration, in the order of time.
+pub(super) struct Suffrage {
+    sizes: Vec<(Millis, usize)>,
+    /// For each server, whether it votes.
+    votes: Vec<Vec<(Millis, bool)>>,
+    has_lost_quorum: bool,
+}
+
+impl Suffrage {
+    /// Takes the lines about the configuration out of the proofs.
+    pub(super) fn take(proofs: &mut Vec<Proof>, servers: usize) -> Suffrage {
+        let (mut sizes, mut votes) = (Vec::<(Millis, usize)>::new(), vec![Vec::new(); servers]);
+        for proof in &*proofs {
+            match (proof.kind, proof.other) {
+                // A server that starts or joins goes through all earlier configurations, and lines may be missing.
+                (ClueKind::Voters(size), _) => match sizes.last_mut() {
+                    Some((at, last)) if proof.at - *at < 2 * SECOND => *last = size.max(*last),
+                    _ => sizes.push((proof.at, size)),
+                },
+                (ClueKind::Votes(does), Some(other)) => votes[other].push((proof.at, does)),
+                (ClueKind::VoteRequestFails(_) | ClueKind::Counts, Some(other)) => {
+                    votes[other].push((proof.at, true))
+                }
+                _ if proof.is_campaign() => votes[proof.by].push((proof.at, true)),
+                _ => {}
+            }
+        }
+        proofs.retain(|proof| !matches!(proof.kind, ClueKind::Voters(_) | ClueKind::Votes(_)));
+        Suffrage {
+            sizes,
+            votes,
+            has_lost_quorum: proofs.iter().any(|proof| proof.kind == ClueKind::LosesQuorum),
+        }
+    }
+}
+
+fn latest<T: Copy>(values: &[(Millis, T)], at: Millis) -> Option<T> {
+    values[..values.partition_point(|(since, _)| *since <= at)].last().map(|(_, value)| *value)
+}
+
+impl Analysis {
+    /// The servers that may vote at a time, as far as the logs name them.
+    pub(super) fn voters(&self, at: Millis) -> Vec<usize> {
+        let is_out = |server: usize| {
+            let mut changes = self.troubles.changes.iter().filter(|change| change.server == Some(server));
+            latest(&self.suffrage.votes[server], at) == Some(false)
+                || changes.any(|change| {
+                    if change.kind == EpisodeKind::Joins { at < change.from } else { change.from < at }
+                })
+        };
+        (0..self.members.len())
+            .filter(|server| self.members[*server].id.is_some() && !is_out(*server))
+            .collect()
+    }
+
+    /// How many servers vote. Without a line that says so, the logs may not name one of an odd number.
+    pub(super) fn size(&self, at: Millis) -> usize {
+        let voters = self.voters(at);
+        let are_all = voters.len() % 2 == 0
+            && self.suffrage.has_lost_quorum
+            && voters.iter().all(|voter| self.members[*voter].has_log);
+        let logged = latest(&self.suffrage.sizes, at).filter(|size| voters.len() <= *size);
+        logged.unwrap_or(if are_all { voters.len().max(2) } else { voters.len().max(3) | 1 })
+    }
+
+    /// Without this many servers, the others are no majority.
+    pub(super) fn blocking(&self, at: Millis) -> usize {
+        self.size(at).div_ceil(2)
+    }
+}

@@ -1,0 +1,109 @@
+//! Finds the warnings and errors of any program, and makes lines that say the same equal.
+
+use super::pattern::field;
+use crate::model::Severity;
+
+/// The level is within this many bytes, also after a prefix.
+const HEAD_BYTES: usize = 300;
+const MAX_MESSAGE_CHARS: usize = 180;
+
+/// The level of a line if it is a warning or worse, and where the word for it ends.
+pub(super) fn level(line: &[u8]) -> Option<(Severity, usize)> {
+    let head = &line[..line.len().min(HEAD_BYTES)];
+    let (mut end, mut previous): (usize, &[u8]) = (0, &[]);
+    loop {
+        let begin = end + head[end..].iter().position(u8::is_ascii_alphabetic)?;
+        end = begin + head[begin..].iter().take_while(|byte| byte.is_ascii_alphabetic()).count();
+        let (before, word, after) = (&head[..begin], &head[begin..end], &head[end..]);
+        // A color ends with m, and Docker's JSON writes a tab as \t.
+        let is_escape = before.contains(&0x1b) && word[0] == b'm' || before.ends_with(b"\\");
+        let word = &word[usize::from(is_escape)..];
+        let is_level = match word {
+            [_] => after.starts_with(b" | ") || is_klog_date(after),
+            b"panic" if after.starts_with(b": ") => true,
+            _ => {
+                previous == b"level"
+                    || word.iter().all(u8::is_ascii_uppercase)
+                    || after.starts_with(b"\t")
+                    || after.starts_with(b"\\t")
+            }
+        };
+        if is_level {
+            match &*word.to_ascii_lowercase() {
+                b"w" | b"warn" | b"warning" => return Some((Severity::Warning, end)),
+                b"e" | b"err" | b"error" => return Some((Severity::Error, end)),
+                b"c" | b"f" | b"fatal" | b"panic" => return Some((Severity::Fatal, end)),
+                b"i" | b"n" | b"d" | b"info" | b"debug" | b"trace" => return None,
+                _ => {}
+            }
+        }
+        previous = word;
+    }
+}
+
+/// What follows the level in the lines of Kubernetes and CockroachDB: `0304 10:05:00`, perhaps with a year.
+pub(super) fn is_klog_date(text: &[u8]) -> bool {
+    let digits = text.iter().take_while(|byte| byte.is_ascii_digit()).count();
+    matches!((digits, &text[digits..]), (4 | 6, [b' ', _, _, b':', ..]))
+}
+
+/// The message of a line and its error, without numbers, IDs, addresses and paths.
+pub(crate) fn message(line: &str) -> String {
+    let rest = level(line.as_bytes()).map_or(line, |(_, end)| &line[end..]);
+    let said = field(line, "msg").or(field(line, "@message")).unwrap_or_else(|| sentence(rest));
+    let error = field(line, "error").or(field(line, "err")).filter(|error| !error.is_empty());
+    let text = error.map_or(said.to_owned(), |error| format!("{said}: {error}")).replace("\\\"", "\"");
+    let is_in_word = |c: char| c.is_alphanumeric() || "-_.:/@%µ".contains(c);
+    let mut masked = String::new();
+    for part in text.split_inclusive(|c| !is_in_word(c)) {
+        let word = part.trim_end_matches(|c| !is_in_word(c) || ".:".contains(c));
+        let is_logger = masked.is_empty() && part.ends_with(": ") && !word.contains(char::is_numeric);
+        masked += if is_variable(word) && !is_logger { "…" } else { word };
+        masked += &part[word.len()..];
+    }
+    match masked.char_indices().nth(MAX_MESSAGE_CHARS) {
+        Some((end, _)) => format!("{}…", &masked[..end]),
+        None => masked.trim_end().to_owned(),
+    }
+}
+
+/// The words after the level, up to the fields.
+fn sentence(rest: &str) -> &str {
+    let rest = match rest.split('\t').nth(2) {
+        Some(after_caller) if rest.starts_with('\t') => after_caller,
+        _ if is_klog_date(rest.as_bytes()) => rest.split_once("] ").map_or(rest, |(_, rest)| rest),
+        _ => rest,
+    };
+    let rest = rest.split_once("\",\"stream\":").map_or(rest, |(inside_docker_json, _)| inside_docker_json);
+    let is_name =
+        |name: &str| !name.is_empty() && name.chars().all(|c| c.is_alphabetic() || "-_".contains(c));
+    let has_field = |at: &usize| rest[at + 1..].split_once('=').is_some_and(|(name, _)| is_name(name));
+    let fields = rest.match_indices(' ').map(|(at, _)| at).find(has_field).unwrap_or(rest.len());
+    rest[..fields].trim_matches([' ', ']', '|', ':', '"'])
+}
+
+fn is_variable(word: &str) -> bool {
+    !["x509", "k3s", "http2", "v2", "v3", "i/o"].contains(&word)
+        && word.contains(|c: char| c.is_numeric() || "./@".contains(c))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_form_of_a_line_has_the_same_level_and_message() {
+        for line in [
+            r#"{"level":"error","ts":"2026-03-04T10:05:00Z","msg":"lost 7a1f","n":5,"error":"open /a/b: EOF"}"#,
+            "2026-03-04T10:05:00Z\terror\tembed/a.go:1\tlost 7a1f\t{\"error\": \"open /a/b: EOF\"}",
+            "2026-03-04 10:05:00.1 E | lost 7a1f: open /a/b: EOF",
+            r#"2026-03-04T10:05:00Z [ERROR] lost 10.0.0.1:80: id=5 error="open a.db: EOF""#,
+            r#"Mar 04 10:05:00 a k3s[7]: time="x" level=error msg="lost 7a1f: open /a/b: EOF""#,
+            r#"E0304 10:05:00.1 7 a.go:1] "lost 7a1f" err="open /a/b: EOF""#,
+        ] {
+            assert_eq!(level(line.as_bytes()).map(|(severity, _)| severity), Some(Severity::Error), "{line}");
+            assert_eq!(message(line), "lost …: open …: EOF", "{line}");
+        }
+        assert_eq!(level(b"2026-03-04T10:05:00Z [INFO]  agent: ERROR is a word here"), None);
+    }
+}

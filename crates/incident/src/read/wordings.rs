@@ -1,0 +1,104 @@
+//! The messages that name a cause, and those that mean nothing. `infer/causes.rs` has what we say about each cause.
+
+use super::pattern::Library;
+use crate::clue::Cause::{self, *};
+
+/// Words of a message, their cause, and in which source and versions they were found. Other versions may have them, too.
+pub(super) type Wording = (&'static str, Cause, &'static str);
+
+#[rustfmt::skip]
+pub(super) const CAUSES: &[Wording] = &[
+    // Errors of Go and of the kernel, which each product passes on.
+    ("certificate has expired or is not yet valid", CertificateExpired, "Go crypto/x509"),
+    ("tls: expired certificate", CertificateExpired, "Go crypto/tls"),
+    ("certificate signed by unknown authority", UnknownAuthority, "Go crypto/x509"),
+    ("tls: unknown certificate authority", UnknownAuthority, "Go crypto/tls"),
+    ("x509: certificate is valid for", WrongName, "Go crypto/x509"),
+    ("certificate is not valid for any names", WrongName, "Go crypto/x509"),
+    ("doesn't contain any IP SANs", WrongName, "Go crypto/x509"),
+    ("tls: bad certificate", CertificateRefused, "Go crypto/tls"),
+    ("no such host", Unresolved, "Go net"),
+    ("server misbehaving", Unresolved, "Go net"),
+    ("no route to host", NoRoute, "Go syscall"),
+    ("network is unreachable", NoRoute, "Go syscall"),
+    ("bind: cannot assign requested address", AddressChanged, "Go syscall"),
+    ("no space left on device", DiskFull, "Go syscall"),
+
+    ("does not match any of DNSNames", WrongName, "etcd 3.3 to 3.6"),
+    ("cluster ID mismatch", OtherCluster, "etcd 3.3 to 3.6"),
+    ("exceeded backend quota", Quota, "etcd 3.3 to 3.6"),
+    ("database space exceeded", Quota, "etcd 3.3 to 3.6"),
+    ("\"alarm\":\"NOSPACE\"", Quota, "etcd 3.4 to 3.6"),
+    ("alarm NOSPACE raised", Quota, "etcd 3.3 and 3.4"),
+    ("alarm:NOSPACE", Quota, "etcd 3.4"),
+    ("crc mismatch", Corrupt, "etcd 3.3 to 3.6"),
+    ("max entry size limit exceeded", Corrupt, "etcd 3.3 to 3.6"),
+    ("found data inconsistency", Corrupt, "etcd 3.3 to 3.6"),
+    ("\"alarm\":\"CORRUPT\"", Corrupt, "etcd 3.4 to 3.6"),
+    ("etcdserver: corrupt cluster", Corrupt, "etcd 3.5 and 3.6"),
+    ("snap file is corrupt", Corrupt, "etcd 3.4 to 3.6"),
+    ("snap: snapshot file doesn't exist", Corrupt, "etcd 3.4"),
+    ("failed to recover v3 backend from snapshot", Corrupt, "etcd 3.4 to 3.6"),
+    ("recovering backend from snapshot error", Corrupt, "etcd 3.3 and 3.4"),
+    ("failed to get all reachable pages", Corrupt, "Go bbolt 1.3"),
+    ("permanently removed from the cluster", Removed, "etcd 3.3 to 3.6"),
+    ("from remote peer because it was removed", RemovedPeer, "etcd 3.4 to 3.6"),
+    ("since it was removed", RemovedPeer, "etcd 3.4"),
+    ("member count is unequal", WrongMembers, "etcd 3.3 to 3.6"),
+    ("couldn't find local name", WrongMembers, "etcd 3.3 to 3.6"),
+    ("but missing from --initial-", WrongMembers, "etcd 3.3 to 3.6"),
+    ("unmatched member while checking PeerURLs", AddressChanged, "etcd 3.3 to 3.4.0"),
+    ("no match found for existing member", AddressChanged, "etcd 3.4.16 to 3.6"),
+    ("forcing restart ", Forced, "etcd 3.3 to 3.6"),
+    ("A tick missed to fire", Overloaded, "etcd 3.3 to 3.6"),
+    ("no leader at term ", NoLeader, "etcd 3.3 to 3.6"),
+    ("etcdserver: no leader", NoLeader, "etcd 3.4"),
+    ("publish error: etcdserver: request timed out", Unpublished, "etcd 3.4"),
+    ("failed to publish local member to cluster", Unpublished, "etcd 3.4"),
+    ("not a member of the etcd cluster", AddressChanged, "k3s, release unknown"),
+    ("encrypted with different token", WrongToken, "k3s, release unknown"),
+    ("failed to renew lease", Lease, "Kubernetes 1.20 to 1.35"),
+    ("leaderelection lost", Lease, "Kubernetes and k3s, release unknown"),
+    ("leader election lost", Lease, "Kubernetes controller-runtime, release unknown"),
+
+    ("no known peers, aborting election", NoPeers, "hashicorp/raft from 1.1.1"),
+    ("not part of stable configuration", NoVoter, "hashicorp/raft from 1.1.1"),
+    ("not triggering a leader election", NoVoter, "hashicorp/raft from 1.3.2"),
+    ("failed to load any existing snapshots", Corrupt, "hashicorp/raft from 1.1.1"),
+    ("No cluster leader", NoLeader, "Consul of 2026, and Nomad from 1.0"),
+    ("No installed keys could decrypt", WrongToken, "memberlist from 0.2.2"),
+    ("Conflicting address for", AddressChanged, "memberlist from 0.2.2"),
+    ("vault is sealed", Sealed, "Vault 1.14 and 2.0"),
+    ("stored unseal keys are supported, but none", Sealed, "Vault 1.14"),
+    // Its process always starts sealed.
+    ("proxy environment: http_proxy", Sealed, "Vault 2.0"),
+    ("incrementing seal generation", Sealed, "Vault 2.0"),
+];
+
+/// The library whose products have a message, unless any program may.
+pub(super) fn library((.., source): &Wording) -> Option<Library> {
+    match source.split([' ', ',']).next() {
+        Some("Go") => None,
+        Some("etcd" | "k3s" | "Kubernetes") => Some(Library::Etcd),
+        _ => Some(Library::Hashicorp),
+    }
+}
+
+/// Warnings of a healthy cluster, and those that only repeat a line that we read.
+pub(super) const ROUTINE: &[&str] = &[
+    "simple token is not cryptographically signed",
+    "Running http and grpc server on single port",
+    "Deprecated '--",
+    "mTLS is not configured",
+    "TCP streaming connection",
+    "failed to find local node",
+    "failed to find remote peer in cluster",
+    "failed to find member ",
+    "failed to reach the peer",
+    "failed to get version",
+    "cannot get the version of member",
+    "server is likely overloaded",
+    "data-dir used by this member must be removed",
+    "appendEntries rejected, sending older logs",
+    "Election timeout reached, restarting election",
+];

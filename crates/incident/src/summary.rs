@@ -1,0 +1,86 @@
+//! A summary in Markdown, for a post-mortem or an issue.
+
+use std::fmt::Write;
+
+use crate::model::{Complaint, Incident};
+use crate::read::ClusterLogs;
+
+const MAX_FINDINGS: usize = 20;
+const MAX_QUOTES: usize = 8;
+
+impl Incident {
+    /// An insight, the other findings and the unexplained errors. With the logs, it quotes the insight's lines.
+    #[must_use]
+    pub fn markdown(&self, insight: usize, logs: Option<&ClusterLogs>) -> String {
+        let shown = &self.insights[insight];
+        let mut text = format!(
+            "### {}\n\n{}, {}\n",
+            escape(&shown.headline),
+            self.system,
+            self.clock.span(shown.from, shown.to)
+        );
+        for (label, sentences) in [("", &shown.detail), ("**Next:** ", &shown.advice)] {
+            if !sentences.is_empty() {
+                let _ = writeln!(text, "\n{label}{}", escape(sentences));
+            }
+        }
+        let mut quotes: Vec<_> = shown.lines.iter().filter_map(|line| logs?.quote(*line)).collect();
+        if MAX_QUOTES < quotes.len() {
+            quotes.drain(MAX_QUOTES / 2..quotes.len() - MAX_QUOTES / 2);
+        }
+        let mut section = |title: &str, rows: Vec<String>| {
+            if !rows.is_empty() {
+                let _ = writeln!(text, "\n**{title}**\n\n{}", rows.join("\n"));
+            }
+        };
+        // Indented code can't be ended by what a line contains.
+        section(
+            "Lines",
+            quotes
+                .iter()
+                .map(|quote| format!("    {}:{}: {}", quote.file, quote.number, quote.text))
+                .collect(),
+        );
+        let findings = self.most_serious(MAX_FINDINGS).into_iter().map(|index| &self.insights[index]);
+        let findings =
+            findings.map(|finding| format!("- {} {}", self.moment(finding.from), escape(&finding.headline)));
+        section("All findings", findings.filter(|_| 1 < self.insights.len()).collect());
+        let complaint = |one: &Complaint| {
+            format!("- `{}` ({})", one.message.replace('`', "'"), escape(&self.occurrences(one)))
+        };
+        section(Complaint::TITLE, self.complaints.iter().map(complaint).collect());
+        section("What was read", self.notes.iter().map(|note| format!("- {}", escape(note))).collect());
+        text
+    }
+
+    /// *error, 12 times, a and b, first at 10:05:00*
+    #[must_use]
+    pub fn occurrences(&self, complaint: &Complaint) -> String {
+        let names: Vec<&str> = complaint.servers.iter().map(|server| &*self.members[*server].name).collect();
+        let first = complaint.first.filter(|_| self.clock.has_times());
+        let first = first.map(|at| {
+            format!("{} {}", if complaint.count == 1 { "at" } else { "first at" }, self.moment(at))
+        });
+        let parts = [
+            complaint.severity.name().to_owned(),
+            times(complaint.count),
+            formats::list(&names),
+            first.unwrap_or_default(),
+        ];
+        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
+    }
+}
+
+impl Complaint {
+    /// The heading of their list.
+    pub const TITLE: &str = "Other errors and warnings";
+}
+
+/// *once*, *2 times*
+pub(crate) fn times(number: usize) -> String {
+    if number == 1 { "once".to_owned() } else { format!("{number} times") }
+}
+
+fn escape(text: &str) -> String {
+    text.chars().flat_map(|c| "\\`*_[<".contains(c).then_some('\\').into_iter().chain([c])).collect()
+}
