@@ -1,5 +1,9 @@
 //! Logs say the same in every form in which people save and post them.
 
+use std::io::Write;
+
+use flate2::Compression;
+use flate2::write::{DeflateEncoder, GzEncoder};
 use incident::{ClusterLogs, Naming};
 use raft::Dice;
 
@@ -111,6 +115,51 @@ fn a_file_may_come_in_parts_as_utf_16_or_in_a_tar_archive() {
     for logs in [parts, wide, tar] {
         assert_eq!(Some(logs.incident(logs.groups()[0], Naming::Own)), read(&recording.files));
     }
+}
+
+#[test]
+fn rotated_files_are_read_inside_a_tar_archive_and_that_inside_a_zip_archive() {
+    let recording = named("etcd-json-quorum-lost");
+    let mut archive = tar::Builder::new(Vec::new());
+    for (name, text) in &recording.files {
+        let mut packed = GzEncoder::new(Vec::new(), Compression::fast());
+        packed.write_all(text.as_bytes()).unwrap();
+        let (packed, mut header) = (packed.finish().unwrap(), tar::Header::new_gnu());
+        header.set_size(packed.len() as u64);
+        archive.append_data(&mut header, format!("logs/{name}.1.gz"), &*packed).unwrap();
+    }
+    let archive = archive.into_inner().unwrap();
+    let zip = zipped("bundle/logs.tar", &archive);
+    for bytes in [&archive, &zip] {
+        let mut logs = ClusterLogs::default();
+        logs.add("bundle", bytes);
+        assert_eq!(logs.incident(logs.groups()[0], Naming::Own).headline(), recording.headline);
+    }
+    let mut cut_off = ClusterLogs::default();
+    cut_off.add("bundle.zip", &zip[..100]);
+    assert!(cut_off.groups().is_empty() && cut_off.advice().unwrap().contains("damaged"));
+}
+
+/// A zip archive of one compressed file, without checksums.
+fn zipped(name: &str, content: &[u8]) -> Vec<u8> {
+    let mut packed = DeflateEncoder::new(Vec::new(), Compression::fast());
+    packed.write_all(content).unwrap();
+    let packed = packed.finish().unwrap();
+    let number = |number: usize| (number as u32).to_le_bytes();
+    let fields = [
+        &[20, 0, 0, 0, 8, 0][..],
+        &[0; 8],
+        &number(packed.len()),
+        &number(content.len()),
+        &number(name.len()),
+    ]
+    .concat();
+    let file = [b"PK\x03\x04", &*fields, name.as_bytes(), &packed].concat();
+    let directory = [b"PK\x01\x02\x14\0", &*fields, &[0; 14], name.as_bytes()].concat();
+    let end =
+        [&b"PK\x05\x06\0\0\0\0\x01\0\x01\0"[..], &number(directory.len()), &number(file.len()), &[0; 2]]
+            .concat();
+    [file, directory, end].concat()
 }
 
 #[test]

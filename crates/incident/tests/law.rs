@@ -1,4 +1,5 @@
-//! Without some lines, files or members, what is said may become less, but never wrong.
+//! With all logs, the headline names the true cause. Without some lines, files or members, what is said may become less, but
+//! never wrong.
 
 use incident::{Episode, EpisodeKind, Incident, Insight, InsightKind, Member, Millis};
 use raft::Dice;
@@ -6,6 +7,26 @@ use raft::Dice;
 use crate::recordings::{self, LogFiles, Recording, read, time_of_day};
 
 const DAY: Millis = 86_400_000;
+
+/// Each kind of cause in `truth.txt`, and the words that name it.
+const CAUSES: [(&str, &[&str]); 15] = [
+    ("none", &["no trouble"]),
+    ("stopped", &["had stopped", "was shut down", "crashed"]),
+    // No line can tell a dead server from one whose network is gone.
+    ("killed", &["lost contact with", "had no contact with"]),
+    ("frozen", &["froze"]),
+    ("slow", &["was slow"]),
+    ("cut", &["cut off", "didn't hear", "had not heard"]),
+    ("hands-over", &["handed over"]),
+    ("removed", &["removed"]),
+    ("wiped", &["lost its data", "lost their data"]),
+    ("certificate", &["certificate", "unknown authority"]),
+    ("corrupt", &["corrupt"]),
+    ("disk-full", &["disk was full", "disk full"]),
+    ("own-cluster", &["cluster of its own", "own cluster", "other cluster ID"]),
+    ("quota", &["quota"]),
+    ("sealed", &["sealed"]),
+];
 
 /// What really happened.
 struct Reality {
@@ -33,7 +54,8 @@ impl Reality {
         let time = |word: &str, open: Millis| if word == "-" { open } else { time_of_day(word) };
         let fact = |words: &Vec<&'static str>| {
             let [what @ .., from, to] = &words[..] else { return None };
-            (!what.is_empty() && what[0] != "is").then(|| (what.to_vec(), time(from, 0), time(to, DAY)))
+            (!what.is_empty() && !["is", "cause"].contains(&what[0]))
+                .then(|| (what.to_vec(), time(from, 0), time(to, DAY)))
         };
         let is_coarse =
             read(&recording.files).unwrap().notes.iter().any(|note| note.contains("whole seconds"));
@@ -80,6 +102,12 @@ impl Reality {
         match episode.kind {
             EpisodeKind::Leads(term) => led(term).any(|(begin, end)| begin <= from && to <= end),
             EpisodeKind::HadLed(term) => led(term).any(|(begin, _)| begin <= from),
+            // If the others' logs end just where a cut closes their ports, nothing tells that from their death.
+            EpisodeKind::NoLeader
+                if episode.text.contains("since") && self.covers(&["cut"], "", from, to) =>
+            {
+                true
+            }
             EpisodeKind::NoLeader => {
                 let before = self
                     .times(&["leads"], "")
@@ -112,6 +140,15 @@ impl Reality {
             EpisodeKind::LostData => self.covers(&["wiped"], server, from, to),
             EpisodeKind::Joins => self.covers(&["joins"], server, from, to),
             EpisodeKind::Removed => self.covers(&["removed"], server, from, to),
+            // If the lines of a shutdown are missing, nothing tells it from a crash.
+            EpisodeKind::Crashed => self
+                .times(&["stopped"], server)
+                .any(|(begin, end)| begin <= to && from <= end + self.tolerance),
+            // Each cluster has these while it is set up.
+            EpisodeKind::Cause("knows no leader" | "can't start" | "no peers" | "sealed") => true,
+            EpisodeKind::Cause(label) => CAUSES.iter().any(|(kind, words)| {
+                words.iter().any(|words| label.contains(words)) && self.covers(&[kind], server, from, to)
+            }),
             // These say only what is in the logs.
             EpisodeKind::NoLeaderSeen | EpisodeKind::Asks | EpisodeKind::NoContact(_) => true,
         }
@@ -130,6 +167,9 @@ impl Reality {
             ("had not heard", &["cut"]),
             ("handed over", &["hands-over"]),
             ("was removed", &["removed"]),
+            ("crashed", &["stopped"]),
+            ("exited", &["stopped"]),
+            ("were sealed", &["sealed"]),
         ];
         let causes = || insight.causes.iter().map(|server| self.name(&incident.members[*server])).chain([""]);
         let has_changed = || self.times(&["leads"], "").any(|(_, end)| end <= to + 10_000);
@@ -206,6 +246,33 @@ fn hold(seeds: u64) {
         }
     }
     assert!(wrong.is_empty(), "{} wrong claims:\n{}", wrong.len(), wrong.join("\n"));
+}
+
+/// Whether a headline has the words of the true cause, and its servers.
+fn names_cause(recording: &Recording, headline: &str) -> bool {
+    let line = recording.truth.iter().find(|words| words[0] == "cause").expect(recording.name);
+    let (_, words) = CAUSES.iter().find(|(kind, _)| *kind == line[1]).expect(recording.name);
+    words.iter().any(|words| headline.contains(words))
+        && line[2..].iter().all(|server| headline.contains(server))
+}
+
+/// The forms have only some lines of their recordings.
+fn complete() -> impl Iterator<Item = Recording> {
+    recordings::all().into_iter().filter(|recording| !recording.name.starts_with("form-"))
+}
+
+#[test]
+fn with_all_logs_the_headline_names_the_true_cause() {
+    for recording in complete() {
+        let incident = read(&recording.files).unwrap();
+        assert!(names_cause(&recording, incident.headline()), "{}: {}", recording.name, incident.headline());
+    }
+}
+
+#[test]
+fn the_law_notices_a_headline_that_is_true_but_names_no_cause() {
+    let useless = "No leader for at least 1.0 s: the logs don't say why node-1, node-2 and node-3 had none.";
+    assert!(complete().all(|recording| !names_cause(&recording, useless)));
 }
 
 #[test]

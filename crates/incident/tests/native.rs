@@ -1,11 +1,13 @@
 //! The tests of this crate, as one program.
 //!
-//! They read the logs of real clusters, and compare the result with what really happened (`recordings`). Without some
-//! lines, files or members, nothing wrong may be said (`law`).
+//! They read the logs of real clusters, and compare the result with what really happened (`recordings`). The headline
+//! must name the true cause, and without some lines, files or members, nothing wrong may be said (`law`).
 //! `cargo test -p raft-incident by_hand -- --ignored` tries more.
 
+mod causes;
 mod forms;
 mod law;
+mod names;
 mod recordings;
 mod remedies;
 mod sentences;

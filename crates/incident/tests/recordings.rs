@@ -17,22 +17,32 @@ pub(crate) struct Recording {
     pub(crate) truth: Vec<Vec<&'static str>>,
 }
 
+/// The files of a folder in `tests/`.
+pub(crate) fn files_in(folder: &str) -> LogFiles {
+    let entries =
+        fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(folder)).expect(folder);
+    let file = |path: &Path| {
+        (path.file_name().unwrap().to_string_lossy().into_owned(), fs::read_to_string(path).unwrap())
+    };
+    let mut files: LogFiles = entries.map(|entry| file(&entry.unwrap().path())).collect();
+    files.sort();
+    files
+}
+
+/// What a visitor pastes.
+pub(crate) fn pasted(text: &str) -> LogFiles {
+    vec![("pasted text".to_owned(), text.to_owned())]
+}
+
 pub(crate) fn all() -> Vec<Recording> {
     let recording = |section: &'static str| {
         let (name, rest) = section.split_once("] ").expect("a folder");
         let mut lines = rest.lines();
         let headline = lines.next().expect("a headline");
-        let folder =
-            fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/logs").join(name)).expect(name);
-        let file = |path: &Path| {
-            (path.file_name().unwrap().to_string_lossy().into_owned(), fs::read_to_string(path).unwrap())
-        };
-        let mut files: LogFiles = folder.map(|entry| file(&entry.unwrap().path())).collect();
-        files.sort();
         Recording {
             name,
             headline,
-            files,
+            files: files_in(&format!("logs/{name}")),
             truth: lines.filter(|line| !line.is_empty()).map(|line| line.split(' ').collect()).collect(),
         }
     };
@@ -95,7 +105,7 @@ fn everything_that_is_drawn_or_said_has_its_lines() {
 }
 
 #[test]
-fn a_picture_with_invented_names_has_no_name_id_or_address_of_the_logs() {
+fn with_invented_names_the_picture_and_the_summary_have_no_name_id_or_address_of_the_logs() {
     for recording in all() {
         // Some are called like our invented ones.
         let hidden = |text: &String| text.replace("server-", "secret-");
@@ -109,17 +119,18 @@ fn a_picture_with_invented_names_has_no_name_id_or_address_of_the_logs() {
         let [own, invented] =
             [Naming::Own, Naming::Invented].map(|naming| logs.incident(logs.groups()[0], naming));
         let picture = invented.svg(invented.worst(), invented.window(None));
+        let summary = invented.markdown(invented.worst(), None);
         let words = own
             .members
             .iter()
             .flat_map(|member| [Some(&member.name), member.id.as_ref().filter(|id| 4 < id.len())]);
         for word in words.flatten().map(String::as_str).chain(["127.0.0.1"]) {
             assert!(
-                !picture.contains(word) && !format!("{invented:?}").contains(word),
+                !picture.contains(word) && !summary.contains(word) && !format!("{invented:?}").contains(word),
                 "{}: {word}",
                 recording.name
             );
         }
-        assert!(picture.contains("server-3"), "{}", recording.name);
+        assert!(picture.contains("server-2"), "{}", recording.name);
     }
 }

@@ -2,14 +2,10 @@
 
 use incident::{EpisodeKind, Incident, Naming};
 
-use crate::recordings::{logs, named, read};
+use crate::recordings::{logs, named, pasted, read};
 
 fn whole(name: &str) -> Incident {
     read(&named(name).files).unwrap()
-}
-
-fn pasted(text: &str) -> Vec<(String, String)> {
-    vec![("pasted text".to_owned(), text.to_owned())]
 }
 
 #[test]
@@ -63,7 +59,7 @@ fn a_leader_that_never_comes_back_is_missed_by_the_majority() {
     files.iter_mut().for_each(|(_, text)| text.truncate(text.find("2026-12-23T05:03:42").unwrap()));
     assert_eq!(
         read(&files).unwrap().headline(),
-        "No leader for 1.0 s: node-1 and node-3 lost contact with node-2."
+        "No leader for 1.0 s: node-1 and node-3 lost contact with node-2, whose log ends before that."
     );
 }
 
@@ -74,7 +70,10 @@ fn an_outage_that_goes_on_says_since_when() {
     files.iter_mut().for_each(|(_, text)| {
         *text = text.lines().filter(is_early).map(|line| format!("{line}\n")).collect()
     });
-    assert_eq!(read(&files).unwrap().headline(), "No leader since 05:04:23: node-1 and node-3 had stopped.");
+    assert_eq!(
+        read(&files).unwrap().headline(),
+        "No leader since 05:04:23, for at least 8.5 s: node-1 and node-3 had stopped."
+    );
 }
 
 #[test]
