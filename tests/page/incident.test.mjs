@@ -104,7 +104,34 @@ test("the saved picture has the headline and the lanes, with invented names if t
   await close();
 });
 
-test("TiKV has a menu of regions, and CockroachDB and a zip archive get advice", async () => {
+test("the empty view has commands to copy, and the summary has the other errors, with invented names if wanted", async () => {
+  const { page, close } = await open("", { firstVisit: true });
+  await page.evaluate(() => (navigator.clipboard.writeText = async (text) => void (window.copied = text)));
+  const copied = async (button) => {
+    await page.evaluate(() => (window.copied = ""));
+    await button.click();
+    return (await page.waitForFunction(() => window.copied)).jsonValue();
+  };
+  await control(page, "for-operators").click();
+  await named(page, "Open logs").click();
+  assert.match(await copied(page.getByRole("button", { name: "Copy: k3s" })), /^journalctl -u k3s/);
+  await bring(page, filesOf("etcd-disk-full"));
+  await page.locator(".complaints", { hasText: "failed to commit tx" }).waitFor();
+  assert.match(await copied(control(page, "incident-copy")), /^### No leader for 1.1 s: node-1 exited[^]*node-1.log:\d+/);
+  await control(page, "incident-names").click();
+  assert.doesNotMatch(await copied(control(page, "incident-copy")), /node-|127\.0/);
+  await close();
+});
+
+test("one error line without a time gets its answer, and no picture", async () => {
+  const { page, errors, close } = await open("?seed=1");
+  await bring(page, "Error: etcdserver: mvcc: database space exceeded");
+  await headline(page, "its database exceeded the quota");
+  assert.deepEqual([await page.locator(".incident-lanes").count(), errors], [0, []]);
+  await close();
+});
+
+test("TiKV has a menu of regions, and CockroachDB and a damaged zip archive get advice", async () => {
   const { page, close } = await open("?seed=1");
   await bring(page, "I261223 05:00:00.000000 14 1@cli/start.go:1 ⋮ [T1,n1] 23  CockroachDB node starting at 2026-12-23\n");
   await notice(page, "--vmodule=raft=2").waitFor();

@@ -31,9 +31,13 @@ commands! {
         /// Run our cluster in the same situation, with and without remedies.
         Prevent = button("incident-prevent", "What would have prevented this?", "Simulate this situation with other settings").always();
         /// Call the servers by invented names, or by their own.
-        InventNames = button("incident-names", "Invent names", "Hide the names of your servers, to post the picture").always();
+        InventNames = button("incident-names", "Invent names", "Hide the names of your servers, to post the picture or the summary").always();
         /// Save the picture.
         Save = button("incident-save", "Save picture", "Save the headline and the picture as an SVG file").always();
+        /// Copy the findings as Markdown.
+        CopySummary = button("incident-copy", "Copy summary", "Copy the findings as Markdown, for a post-mortem or an issue").always();
+        /// Copy a command that saves logs.
+        CopyCommand(&'static str);
         /// Forget the logs.
         Close = button("incident-close", "Close logs", "Forget these logs").always();
     }
@@ -42,7 +46,10 @@ commands! {
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
         let Some(open) = &cx.state.open else {
-            return Availability::visible_if(matches!(self, Command::Take(_) | Command::Example));
+            return Availability::visible_if(matches!(
+                self,
+                Command::Take(_) | Command::Example | Command::CopyCommand(_)
+            ));
         };
         match self {
             Command::Previous => Availability::disabled_if(
@@ -56,6 +63,7 @@ impl CommandHandler<State> for Command {
             Command::Prevent => {
                 Availability::visible_if(open.incident.insights[open.insight].can_be_played())
             }
+            Command::Save => Availability::visible_if(open.incident.clock.has_times()),
             _ => Availability::Enabled,
         }
     }
@@ -83,6 +91,16 @@ impl CommandHandler<State> for Command {
                 state.invents_names = !state.invents_names;
                 open.incident = Rc::new(open.logs.incident(open.group, state.naming()));
                 open.remedies.clear();
+                Some(open)
+            }
+            (Command::CopyCommand(line), open) => {
+                screen.effects.push(SideEffect::Copy(line.to_owned()));
+                open
+            }
+            (Command::CopySummary, Some(open)) => {
+                // The lines have the real names.
+                let logs = (!state.invents_names).then_some(&open.logs);
+                screen.effects.push(SideEffect::Copy(open.incident.markdown(open.insight, logs)));
                 Some(open)
             }
             (command, open) => open.map(|open| command.apply(open, screen)),

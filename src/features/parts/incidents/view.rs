@@ -1,6 +1,6 @@
 //! The headline, the pictures, and the lines that prove them.
 
-use incident::{Insight, RaftGroup, RemedyResult};
+use incident::{Complaint, Insight, RaftGroup, RemedyResult};
 use player::FileChunk;
 
 use super::picture::{Lanes, element};
@@ -17,6 +17,14 @@ const MAX_LISTED: usize = 50;
 const MAX_GROUPS: usize = 500;
 /// The number of stops of the slider.
 const SLIDER_STOPS: i64 = 500;
+
+/// How to get the logs.
+const COMMANDS: [(&str, &str); 4] = [
+    ("systemd", "journalctl -u etcd --since -2h -o short-iso-precise > $(hostname).log"),
+    ("kubectl", "kubectl -n kube-system logs -l component=etcd --prefix --tail=-1 > etcd.log"),
+    ("k3s", "journalctl -u k3s --since -2h -o short-iso-precise > $(hostname).log"),
+    ("Docker", "docker logs --timestamps etcd > $(hostname).log 2>&1"),
+];
 
 /// The incident view, or an invitation to open logs.
 pub(crate) fn incident(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
@@ -48,6 +56,16 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 { button(incidents::Command::Example, None, on) }
             </div>
             <textarea rows="5" aria-label="Lines of a log" placeholder="Or paste some lines here" spellcheck="false" oninput={pasted} />
+            <h3>{ "How to get the logs" }</h3>
+            <ul class="flags">
+                for (name, line) in COMMANDS {
+                    <li>
+                        <span>{ name }</span><code>{ line }</code>
+                        <button type="button" aria-label={format!("Copy: {name}")} onclick={click(incidents::Command::CopyCommand(line), on)}>{ "Copy" }</button>
+                    </li>
+                }
+            </ul>
+            <small>{ "Run it on each server; kubectl needs only one run. For Consul, Nomad or Vault, put its name in the place of etcd." }</small>
         </div>
     }
 }
@@ -81,29 +99,32 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
                     if !cx.view.is_locked(opening::Command::PickFile) {
                         { labeled_button(opening::Command::PickFile, "Add logs", on) }
                     }
-                    { button(incidents::Command::Save, None, on) }
+                    { cx.view.buttons([incidents::Command::CopySummary, incidents::Command::Save], on) }
                     { choice(incidents::Command::InventNames, cx.state.invents_names, on) }
                     { button(incidents::Command::Close, None, on) }
                     <small>{ PRIVACY_NOTE }</small>
                 </div>
                 <div aria-live="polite">{ remedies(&cx.view, insight, &open.remedies, on) }</div>
             </div>
-            <div key="time" class="incident-time">
-                <Lanes incident={incident.clone()} window={open.window()} moment={open.moment} chosen={open.episode} on={on.clone()} />
-                { slider(open, on) }
-                <div class="incident-acts">
-                    { cx.view.buttons([incidents::Command::Previous, incidents::Command::Next], on) }
-                    { choice(incidents::Command::Whole, open.is_whole, on) }
-                    <small>{ "★ leader · ✕ failed election · ○ asked for votes · ▶ started · pale: presumably, but no line confirms it" }</small>
+            if incident.clock.has_times() {
+                <div key="time" class="incident-time">
+                    <Lanes incident={incident.clone()} window={open.window()} moment={open.moment} chosen={open.episode} on={on.clone()} />
+                    { slider(open, on) }
+                    <div class="incident-acts">
+                        { cx.view.buttons([incidents::Command::Previous, incidents::Command::Next], on) }
+                        { choice(incidents::Command::Whole, open.is_whole, on) }
+                        <small>{ "★ leader · ✕ failed election · ○ asked for votes · ▶ started · pale: presumably, but no line confirms it" }</small>
+                    </div>
                 </div>
-            </div>
-            <div key="moment" class="incident-moment" role="img" aria-label={incident.cluster_in_words(open.moment)}>
-                <b>{ "At " }{ incident.clock.exact(open.moment) }</b>
-                { element(incident.cluster(open.moment), None, on) }
-            </div>
+                <div key="moment" class="incident-moment" role="img" aria-label={incident.cluster_in_words(open.moment)}>
+                    <b>{ "At " }{ incident.clock.exact(open.moment) }</b>
+                    { element(incident.cluster(open.moment), None, on) }
+                </div>
+            }
             { proof(open) }
             <div key="more" class="incident-more">
                 { insights(open, on) }
+                { complaints(open) }
                 <h3>{ "What was read" }</h3>
                 <p>{ read }{ for incident.notes.iter().map(|note| format!(" {note}")) }</p>
             </div>
@@ -140,10 +161,14 @@ fn slider(open: &OpenIncident, on: &Callback<Command>) -> Html {
 /// The lines of the chosen episode, or else of the headline.
 fn proof(open: &OpenIncident) -> Html {
     let episode = open.episode.map(|index| &open.incident.episodes[index]);
-    let title = episode
-        .map_or("The lines behind the headline. Click anything in the picture for its lines.", |episode| {
-            &episode.text
-        });
+    let title = episode.map_or(
+        if open.incident.clock.has_times() {
+            "The lines behind the headline. Click anything in the picture for its lines."
+        } else {
+            "The lines behind the headline."
+        },
+        |episode| &episode.text,
+    );
     let lines = episode.map_or(&open.incident.insights[open.insight].lines, |episode| &episode.lines);
     html! {
         <div key="proof" class="incident-proof">
@@ -174,6 +199,25 @@ fn insights(open: &OpenIncident, on: &Callback<Command>) -> Html {
         if 1 < number {
             <h3>{ if number <= MAX_LISTED { "All findings".to_owned() } else { format!("The {MAX_LISTED} most serious of {number} findings") } }</h3>
             <ul>{ for incident.most_serious(MAX_LISTED).into_iter().map(entry) }</ul>
+        }
+    }
+}
+
+/// The errors that we can't explain, each with its first line.
+fn complaints(open: &OpenIncident) -> Html {
+    let entry = |complaint: &Complaint| {
+        let first = complaint.lines.first().and_then(|line| open.logs.quote(*line));
+        html! {
+            <li>
+                <code>{ &complaint.message }</code>
+                <small>{ open.incident.occurrences(complaint) }{ for first.map(|first| format!(" · {}:{}", first.file, first.number)) }</small>
+            </li>
+        }
+    };
+    html! {
+        if !open.incident.complaints.is_empty() {
+            <h3>{ Complaint::TITLE }</h3>
+            <ul class="complaints">{ for open.incident.complaints.iter().map(entry) }</ul>
         }
     }
 }
