@@ -64,7 +64,11 @@ function leaderless(calls) {
     lately(timeouts, ({ sent }) => sent.some(({ isPreVote }) => isPreVote)) &&
     !calls.slice(-500).some(({ after }) => after?.state === "candidate")
   )
-    return { sign: "NoElection", headline: "There are pre-votes, but no election begins", detail: "So no client gets an answer." };
+    return {
+      sign: "NoElection",
+      headline: "There are pre-votes, but no election",
+      detail: "So no server wins, and no client gets an answer.",
+    };
   const found = { sign: "NoLeader", headline: "There are elections, but no leader", suspects: ["RequestVote", "onVote"] };
   const votes = named(calls, "onVote").filter(
     ({ reply, args, message, before }) =>
