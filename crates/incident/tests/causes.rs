@@ -121,6 +121,13 @@ fn all_that_is_fatal_is_listed_however_many_other_errors_there_are() {
 }
 
 #[test]
+fn the_servers_whose_certificates_are_refused_are_named() {
+    let incident = read(&named("etcd-wrong-peer-certificate").files).unwrap();
+    let advice = &incident.insights[incident.worst()].advice;
+    assert!(advice.starts_with("Others refused the certificate of node-1 and node-2."), "{advice}");
+}
+
+#[test]
 fn a_quota_that_is_disarmed_has_ended() {
     let alarm = |seconds, what| etcd(seconds, "warn", what, r#","alarm":"NOSPACE""#);
     let kind = |log: String| incident(&log).insights[0].kind;

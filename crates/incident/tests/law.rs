@@ -145,7 +145,7 @@ impl Reality {
                 .times(&["stopped"], server)
                 .any(|(begin, end)| begin <= to && from <= end + self.tolerance),
             // Each cluster has these while it is set up.
-            EpisodeKind::Cause("knows no leader" | "can't start" | "no peers" | "sealed") => true,
+            EpisodeKind::Cause("knows no leader" | "not ready" | "no peers" | "sealed") => true,
             EpisodeKind::Cause(label) => CAUSES.iter().any(|(kind, words)| {
                 words.iter().any(|words| label.contains(words)) && self.covers(&[kind], server, from, to)
             }),

@@ -250,7 +250,8 @@ fn band(placed: Placed<'_>, y: i64, (x, label): (i64, String), width: i64) -> Sv
 fn gap(placed: Placed<'_>, height: i64, width: i64, free: &mut i64) -> SvgNode {
     let is_sure = placed.episode.kind == EpisodeKind::NoLeader;
     let label = if is_sure { "no leader" } else { "no leader in the logs" };
-    let half = width_of(label) / 2;
+    // It is bold.
+    let half = width_of(label) * 6 / 10;
     let x = ((placed.left + placed.right) / 2).clamp(half, (width - half).max(half));
     let shade = rect((placed.left, ROW - 4), ((placed.right - placed.left).max(2), height - ROW + 4), BAD);
     let mut children = vec![shade.with("fill-opacity", if is_sure { ".13" } else { ".06" })];

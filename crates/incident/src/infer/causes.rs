@@ -34,13 +34,16 @@ const CERTIFICATE_FILES: &[(&str, &str)] = &[
     ("k3s", "k3s certificate check shows them, and k3s certificate rotate renews them."),
     (
         "etcd",
-        "etcd's are --peer-cert-file and --peer-trusted-ca-file, and for clients --cert-file and --trusted-ca-file.",
+        "In etcd, the files are those of --peer-cert-file and --peer-trusted-ca-file, and for clients --cert-file and --trusted-ca-file.",
     ),
     (
         "Consul",
-        "Consul's are cert_file and ca_file in its tls block, and need the name server.DATACENTER.consul.",
+        "In Consul, the files are cert_file and ca_file of the tls block. The certificate needs the name server.DATACENTER.consul.",
     ),
-    ("Nomad", "Nomad's are cert_file and ca_file in its tls block, and need the name server.REGION.nomad."),
+    (
+        "Nomad",
+        "In Nomad, the files are cert_file and ca_file of the tls block. The certificate needs the name server.REGION.nomad.",
+    ),
     (
         "Vault",
         "Vault makes those of its cluster port itself, so look at its listener, at retry_join, and for a proxy that ends TLS.",
@@ -121,12 +124,12 @@ fn row(cause: Cause) -> Row {
         ]),
         Quota => cluster("over quota", "The cluster refused all writes", "its database exceeded the quota", &[
             ("k3s", "Compact and defragment etcd, or raise --etcd-arg quota-backend-bytes. Then run etcdctl alarm disarm."),
-            ("", "Run etcdctl compact and etcdctl defrag, or raise --quota-backend-bytes. Then run etcdctl alarm disarm."),
+            ("", "Run etcdctl compact with the revision from etcdctl endpoint status -w json, and etcdctl defrag, or raise --quota-backend-bytes. Then run etcdctl alarm disarm."),
         ]),
         NoLeader => server("knows no leader", "couldn't serve requests", "it knew no leader", &[
             ("", "This is a symptom. Add the logs of all servers, from a few minutes before the first of these lines."),
         ]),
-        Unpublished => server("can't start", "couldn't finish its start", "its first write wasn't committed in time", &[
+        Unpublished => server("not ready", "couldn't finish its start", "its first write wasn't committed in time", &[
             ("", "A member that starts needs a majority. Start the other members, and check that no firewall blocks their peer port."),
         ]),
         Lease => cluster("lease lost", "A Kubernetes controller lost its lease", "it couldn't renew it in time", &[
@@ -152,7 +155,7 @@ pub(super) struct NamedCause {
 
 /// In the order of time.
 pub(super) fn named_causes(analysis: &Analysis) -> Vec<NamedCause> {
-    let mut groups: BTreeMap<(Cause, Option<usize>), Vec<(Millis, Remark)>> = BTreeMap::new();
+    let mut groups: BTreeMap<_, Vec<(Millis, Remark)>> = BTreeMap::new();
     for remark in &analysis.remarks {
         let (ClueKind::Names(cause), Some(at)) = (remark.kind, remark.at) else { continue };
         let (cause, by) = if cause == RemovedPeer { (Removed, remark.other) } else { (cause, remark.by) };
@@ -333,7 +336,16 @@ impl NamedCause {
                 .map(|(_, step)| *step)
         };
         let files = step(CERTIFICATE_FILES).filter(|_| self.cause <= CertificateRefused);
-        step(self.row.advice).into_iter().chain(files).collect::<Vec<_>>().join(" ")
+        // The end that is refused gets this alert.
+        let remarks = analysis.remarks_between(self.from, self.to).iter();
+        let refused = distinct(
+            remarks
+                .filter(|remark| remark.kind == ClueKind::Names(CertificateRefused))
+                .filter_map(|remark| remark.by),
+        );
+        let whose = (self.cause < CertificateRefused && !refused.is_empty())
+            .then(|| format!("Others refused the certificate of {}.", analysis.names(&refused)));
+        whose.as_deref().into_iter().chain(step(self.row.advice)).chain(files).collect::<Vec<_>>().join(" ")
     }
 
     /// A band in the lane of each server, unless it is normal.

@@ -248,7 +248,7 @@ impl<'a> InsightsBuilder<'a> {
                     .map(|(voter, answer)| refusal(analysis, *voter, analysis.name(last.server), *answer)),
             );
         }
-        detail.push("It hasn't ended when the logs do.".to_owned());
+        detail.push("The outage still goes on at the end of the logs.".to_owned());
         cause.summary = format!("{}: {}.", outage.effect(analysis), cause.summary);
         cause.lines.extend(&outage.lines);
         self.add(InsightKind::Outage, (outage.from, outage.to), detail.join(" "), cause);

@@ -196,7 +196,7 @@ impl Outage {
             let (there, are_gone) =
                 (analysis.names(&silent), silent.iter().all(|server| gone(analysis, *server).is_some()));
             cause.advice = match are_gone {
-                true => format!("Look at {there}, not at {here}: no process answers there. Find out why, and start it again. {}", cause.advice).trim_end().to_owned(),
+                true => format!("Look at {there}, not at {here}. Find out why no process answers at {there}, and start what has stopped: a leader needs a majority. If a majority is lost for good, restore from a snapshot. {}", cause.advice).trim_end().to_owned(),
                 false => format!("Find out whether {there} still run{}, and look at the network between there and {here}.", if silent.len() == 1 { "s" } else { "" }),
             };
             cause.faults.extend(

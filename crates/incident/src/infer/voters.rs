@@ -63,7 +63,7 @@ impl Analysis {
     /// How many servers vote. Without a line that says so, the logs may not name one of an odd number.
     pub(super) fn size(&self, at: Millis) -> usize {
         let voters = self.voters(at);
-        let are_all = voters.len() % 2 == 0
+        let are_all = voters.len().is_multiple_of(2)
             && self.suffrage.has_lost_quorum
             && voters.iter().all(|voter| self.members[*voter].has_log);
         let logged = latest(&self.suffrage.sizes, at).filter(|size| voters.len() <= *size);

@@ -60,7 +60,7 @@ impl Aliases<'_> {
         wins.sort_unstable();
         let mut pairs = BTreeSet::new();
         for segment in segments {
-            let (mut announced, mut won): (Option<(usize, Millis)>, Option<(usize, Millis)>) = (None, None);
+            let [mut announced, mut won] = [None::<(usize, Millis)>; 2];
             for (line, at, clue) in clues(segment) {
                 match (clue.kind, clue.other) {
                     (ClueKind::Wins, _) => won = own_id(logs, line).map(|own| (own, at)).or(won),

@@ -6,7 +6,11 @@ use crate::time::SECOND;
 
 /// Marks of each product, with its default election timeout.
 const PRODUCTS: [(Library, &[&str], Setting); 5] = [
-    (Library::Hashicorp, &["agent.server", " consul: ", " consul["], Setting::Product("Consul", 5 * SECOND)),
+    (
+        Library::Hashicorp,
+        &["agent.server", "agent.anti_entropy", " consul: ", " consul["],
+        Setting::Product("Consul", 5 * SECOND),
+    ),
     (Library::Hashicorp, &["nomad.raft", " nomad: ", " nomad["], Setting::Product("Nomad", SECOND)),
     (
         Library::Hashicorp,

@@ -55,7 +55,7 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
                 }
                 { button(incidents::Command::Example, None, on) }
             </div>
-            <textarea rows="5" aria-label="Lines of a log" placeholder="Or paste some lines here" spellcheck="false" oninput={pasted} />
+            <textarea rows="3" aria-label="Lines of a log" placeholder="Or paste some lines here" spellcheck="false" oninput={pasted} />
             <h3>{ "How to get the logs" }</h3>
             <ul class="flags">
                 for (name, line) in COMMANDS {
@@ -74,7 +74,7 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
     let (incident, insight) = (&open.incident, &open.incident.insights[open.insight]);
     let (files, lines, useful) = open.logs.size();
     let read = format!(
-        "{} with {}, of which {useful} say something about Raft.",
+        "{} with {}, {useful} of them about Raft or with an error.",
         text::count(files as u64, "file", "files"),
         text::count(lines, "line", "lines")
     );
@@ -113,7 +113,7 @@ fn opened(cx: &FeatureContext<State>, open: &OpenIncident, on: &Callback<Command
                     <div class="incident-acts">
                         { cx.view.buttons([incidents::Command::Previous, incidents::Command::Next], on) }
                         { choice(incidents::Command::Whole, open.is_whole, on) }
-                        <small>{ "★ leader · ✕ failed election · ○ asked for votes · ▶ started · pale: presumably, but no line confirms it" }</small>
+                        <small>{ "★ leader · ✕ failed election · ○ asked for votes · ▶ started · pale: likely, but no line confirms it" }</small>
                     </div>
                 </div>
                 <div key="moment" class="incident-moment" role="img" aria-label={incident.cluster_in_words(open.moment)}>
