@@ -129,7 +129,7 @@ fn incident(roster: Roster, group: RaftGroup) -> Incident {
 
     let mut episodes: Vec<Episode> = successions.iter().flat_map(|one| one.episodes(&analysis)).collect();
     episodes.extend(rounds.iter().map(|round| round.episode(&analysis)));
-    episodes.extend(outage.and_then(|outage| outage.episode(&analysis)));
+    episodes.extend(outage.iter().flat_map(|outage| outage.episodes(&analysis)));
     episodes.extend(analysis.named.drain(..).flat_map(NamedCause::into_episodes));
     notes.extend(unread.into_iter().chain(unlisted));
     notes.extend(missing_data_notes(&analysis, unassigned));

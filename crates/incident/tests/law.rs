@@ -144,8 +144,10 @@ impl Reality {
             EpisodeKind::Crashed => self
                 .times(&["stopped"], server)
                 .any(|(begin, end)| begin <= to && from <= end + self.tolerance),
-            // Each cluster has these while it is set up.
-            EpisodeKind::Cause("knows no leader" | "not ready" | "no peers" | "sealed") => true,
+            // A cut closes ports, too, and each cluster has the others while it is set up.
+            EpisodeKind::Cause("port closed" | "knows no leader" | "not ready" | "no peers" | "sealed") => {
+                true
+            }
             EpisodeKind::Cause(label) => CAUSES.iter().any(|(kind, words)| {
                 words.iter().any(|words| label.contains(words)) && self.covers(&[kind], server, from, to)
             }),

@@ -162,6 +162,12 @@ fn fitting(labels: &[String], max_width: i64) -> Option<String> {
     labels.iter().find(|label| width_of(label) + 10 <= max_width).cloned()
 }
 
+/// Where a label is centered without leaving the picture. Wide or bold letters need more than its usual width.
+fn centered_within(x: i64, label: &str, width: i64) -> i64 {
+    let half = width_of(label) * 6 / 10;
+    x.clamp(half, (width - half).max(half))
+}
+
 fn on_the_line(placed: Placed<'_>, y: i64, width: i64, names_stops: bool) -> SvgNode {
     let Placed { left, right, far, .. } = placed;
     let marker = |path: &str, paint| {
@@ -170,14 +176,8 @@ fn on_the_line(placed: Placed<'_>, y: i64, width: i64, names_stops: bool) -> Svg
             .with("stroke-linecap", "round")
             .paint("stroke", paint)
     };
-    let named = |text: &str, paint| {
-        text_node(
-            (left.clamp(width_of(text) / 2, (width - width_of(text) / 2).max(width_of(text) / 2)), y - 13),
-            text,
-            paint,
-        )
-        .centered()
-    };
+    let named =
+        |text: &str, paint| text_node((centered_within(left, text, width), y - 13), text, paint).centered();
     let children = match placed.episode.kind {
         EpisodeKind::Leads(term) | EpisodeKind::HadLed(term) => {
             let bar =
@@ -250,9 +250,7 @@ fn band(placed: Placed<'_>, y: i64, (x, label): (i64, String), width: i64) -> Sv
 fn gap(placed: Placed<'_>, height: i64, width: i64, free: &mut i64) -> SvgNode {
     let is_sure = placed.episode.kind == EpisodeKind::NoLeader;
     let label = if is_sure { "no leader" } else { "no leader in the logs" };
-    // It is bold.
-    let half = width_of(label) * 6 / 10;
-    let x = ((placed.left + placed.right) / 2).clamp(half, (width - half).max(half));
+    let (x, half) = (centered_within((placed.left + placed.right) / 2, label, width), width_of(label) / 2);
     let shade = rect((placed.left, ROW - 4), ((placed.right - placed.left).max(2), height - ROW + 4), BAD);
     let mut children = vec![shade.with("fill-opacity", if is_sure { ".13" } else { ".06" })];
     if *free <= x - half {

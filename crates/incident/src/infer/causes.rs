@@ -83,9 +83,9 @@ fn row(cause: Cause) -> Row {
             ("", "Free space on that disk, but delete nothing in the directory of Raft. Then restart the server."),
         ]),
         Corrupt => server("corrupt data", "couldn't use its data", "its data was corrupt", &[
-            ("k3s", "Copy its data directory away. If a majority runs, delete the node and join it anew. Otherwise: k3s server --cluster-reset, with --cluster-reset-restore-path."),
-            ("etcd", "Copy its data directory away. If a majority runs, remove the member and add it anew. Otherwise: etcdutl snapshot restore."),
-            ("", "Copy its data directory away. If a majority runs, remove the peer and let it join anew. Otherwise, restore a snapshot."),
+            ("k3s", "Move its data directory away. If a majority runs, delete the node and join it anew. Otherwise: k3s server --cluster-reset, with --cluster-reset-restore-path."),
+            ("etcd", "Move its data directory away. If a majority runs, remove the member and add it anew. Otherwise: etcdutl snapshot restore, or etcdctl before 3.5."),
+            ("", "Move its data directory away. If a majority runs, remove the peer and let it join anew. Otherwise, restore a snapshot."),
         ]),
         Removed | RemovedPeer => server("removed", "couldn't join", "it had been removed from the cluster", &[
             ("k3s", "Its old data can't be used again. Delete /var/lib/rancher/k3s/server/db, and let it join anew."),
@@ -124,7 +124,7 @@ fn row(cause: Cause) -> Row {
         ]),
         Quota => cluster("over quota", "The cluster refused all writes", "its database exceeded the quota", &[
             ("k3s", "Compact and defragment etcd, or raise --etcd-arg quota-backend-bytes. Then run etcdctl alarm disarm."),
-            ("", "Run etcdctl compact with the revision from etcdctl endpoint status -w json, and etcdctl defrag, or raise --quota-backend-bytes. Then run etcdctl alarm disarm."),
+            ("", "Compact to the current revision (etcdctl compact) and defragment each member (etcdctl defrag --cluster), or raise --quota-backend-bytes. Then run etcdctl alarm disarm."),
         ]),
         NoLeader => server("knows no leader", "couldn't serve requests", "it knew no leader", &[
             ("", "This is a symptom. Add the logs of all servers, from a few minutes before the first of these lines."),

@@ -367,11 +367,11 @@ impl<'a> InsightsBuilder<'a> {
         );
     }
 
-    /// *The logs show no change of leader*, if that is so.
+    /// *The logs show no change of leader*, if that is so and they show a leader.
     fn calm_since(&self, from: Millis, to: Millis) -> &'static str {
-        self.losses(from - SECOND, to + SECOND)
-            .next()
-            .map_or(" The logs show no change of leader then.", |_| "")
+        let is_calm =
+            !self.successions.is_empty() && self.losses(from - SECOND, to + SECOND).next().is_none();
+        if is_calm { " The logs show no change of leader then." } else { "" }
     }
 
     fn trouble(&mut self, trouble: &'a Episode) {

@@ -2,7 +2,7 @@
 
 use super::gaps::Succession;
 use super::losses::{Diagnosis, ask_for_logs, stopped};
-use super::{Analysis, distinct, lines, shortened};
+use super::{Analysis, distinct, lines};
 use crate::clue::ClueKind::*;
 use crate::clue::{Cause, LinkError, Proof, VoteAnswer, between};
 use crate::model::{Episode, EpisodeKind};
@@ -147,18 +147,24 @@ impl Outage {
         format!("{who} since {}, for {}", analysis.time(self.from), at_least(self.to - self.from))
     }
 
-    pub(super) fn episode(&self, analysis: &Analysis) -> Option<Episode> {
-        let (kind, text, lines) =
-            (EpisodeKind::NoLeader, self.effect(analysis) + ".", shortened(self.lines.clone()));
-        self.is_total.then_some(Episode {
-            kind,
-            server: None,
-            from: self.from,
-            to: self.to,
-            perhaps_to: analysis.end,
-            text,
-            lines,
-        })
+    /// The time without a leader, and a band for each server whose port refuses connections.
+    pub(super) fn episodes(&self, analysis: &Analysis) -> Vec<Episode> {
+        let (kind, text) = (EpisodeKind::NoLeader, self.effect(analysis) + ".");
+        let gap = Episode::new(kind, 0, (self.from, self.to), text, self.lines.clone());
+        let refusing = |server: usize| {
+            let mut failures = unanswered(analysis, server);
+            failures.retain(|failure| failure.link_error() == Some(LinkError::Refused));
+            let (from, to) = (failures.first()?.at, failures.last()?.at);
+            let text = format!(
+                "The port of {} refused connections from {} on.",
+                analysis.name(server),
+                analysis.time(from)
+            );
+            Some(Episode::new(EpisodeKind::Cause("port closed"), server, (from, to), text, lines(failures)))
+        };
+        let unexplained = (0..analysis.members.len()).filter(|server| last_stop(analysis, *server).is_none());
+        let gap = self.is_total.then_some(Episode { server: None, perhaps_to: analysis.end, ..gap });
+        gap.into_iter().chain(unexplained.filter_map(refusing)).collect()
     }
 
     pub(super) fn diagnosis<'a>(&self, analysis: &'a Analysis) -> Diagnosis<'a> {
@@ -195,8 +201,13 @@ impl Outage {
                 if cause.summary.is_empty() { lost } else { format!("{}, and {lost}", cause.summary) };
             let (there, are_gone) =
                 (analysis.names(&silent), silent.iter().all(|server| gone(analysis, *server).is_some()));
+            let recovery = match (analysis.library, &*analysis.system) {
+                (Library::Hashicorp, _) => "recover with peers.json",
+                (_, "k3s") => "run k3s server --cluster-reset on a survivor",
+                _ => "restore all members from a snapshot",
+            };
             cause.advice = match are_gone {
-                true => format!("Look at {there}, not at {here}. Find out why no process answers at {there}, and start what has stopped: a leader needs a majority. If a majority is lost for good, restore from a snapshot. {}", cause.advice).trim_end().to_owned(),
+                true => format!("Look at {there}, not at {here}. Find out why no process answers at {there}, and start what has stopped: a leader needs a majority. If a majority is lost for good, {recovery}. {}", cause.advice).trim_end().to_owned(),
                 false => format!("Find out whether {there} still run{}, and look at the network between there and {here}.", if silent.len() == 1 { "s" } else { "" }),
             };
             cause.faults.extend(

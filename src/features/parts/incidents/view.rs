@@ -65,7 +65,7 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
                     </li>
                 }
             </ul>
-            <small>{ "Run it on each server; kubectl needs only one run. For Consul, Nomad or Vault, put its name in the place of etcd." }</small>
+            <small>{ "Run it on each server; kubectl needs only one run. For Consul, Nomad or Vault, put in your own unit, namespace, label or container." }</small>
         </div>
     }
 }
