@@ -106,7 +106,11 @@ test("the saved picture has the headline and the lanes, with invented names if t
 
 test("the empty view has commands to copy, and the summary has the other errors, with invented names if wanted", async () => {
   const { page, close } = await open("", { firstVisit: true });
-  await page.evaluate(() => (navigator.clipboard.writeText = async (text) => void (window.copied = text)));
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = async (text) => {
+      window.copied = text;
+    };
+  });
   const copied = async (button) => {
     await page.evaluate(() => (window.copied = ""));
     await button.click();

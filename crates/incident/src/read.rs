@@ -11,6 +11,7 @@ mod pattern;
 mod products;
 mod remarks;
 mod roster;
+mod segment;
 mod split;
 mod wordings;
 

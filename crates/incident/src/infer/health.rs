@@ -1,10 +1,9 @@
 //! What happened to single servers: stops, freezes, slow disks, lost data, and changes of membership.
 
 use super::leaders::Tenure;
-use super::losses::sealed_since;
 use super::{Analysis, count, lines};
 use crate::clue::ClueKind::*;
-use crate::clue::{Cause, Delay, LinkError, Proof, between};
+use crate::clue::{Cause, Delay, LinkError, Proof, Remark, between};
 use crate::model::{Episode, EpisodeKind};
 use crate::read::Library;
 use crate::time::{Millis, SECOND, at_least, duration};
@@ -150,6 +149,12 @@ fn stop(analysis: &Analysis, server: usize, life: &[Proof], start: Option<&Proof
         perhaps_to: until,
         ..Episode::new(EpisodeKind::Stopped, server, (from, to), format!("{how}{end}."), lines)
     })
+}
+
+/// When the process of a Vault started in this time, if it stayed sealed for longer than auto-unseal needs.
+pub(super) fn sealed_since(analysis: &Analysis, server: usize, from: Millis, to: Millis) -> Option<Millis> {
+    let is_start = |remark: &&Remark| (remark.by, remark.kind) == (Some(server), Names(Cause::Sealed));
+    analysis.remarks_between(from + 1, to - 5 * SECOND).iter().find(is_start)?.at
 }
 
 /// Slow writes, freezes, and what else was late.

@@ -3,9 +3,10 @@
 use super::causes::{NamedCause, Scope};
 use super::elections::Candidacy;
 use super::gaps::Succession;
+use super::health::sealed_since;
 use super::{Analysis, distinct, lines};
 use crate::clue::ClueKind::*;
-use crate::clue::{Cause, Delay, Proof, Remark, VoteAnswer, between};
+use crate::clue::{Cause, Delay, Proof, VoteAnswer, between};
 use crate::model::{Episode, EpisodeKind};
 use crate::replay_setup::Fault;
 use crate::time::{MINUTE, Millis, SECOND, duration};
@@ -496,12 +497,6 @@ pub(super) fn stopped<'a>(
         .filter_map(|stop| Some((Fault::Crash(stop.server?), stop.from, stop.perhaps_to)))
         .collect();
     Some(Diagnosis { causes, troubles: stops, ..cause })
-}
-
-/// When the process of a Vault started in this time, if it stayed sealed for longer than auto-unseal needs.
-pub(super) fn sealed_since(analysis: &Analysis, server: usize, from: Millis, to: Millis) -> Option<Millis> {
-    let is_start = |remark: &&Remark| (remark.by, remark.kind) == (Some(server), Names(Cause::Sealed));
-    analysis.remarks_between(from + 1, to - 5 * SECOND).iter().find(is_start)?.at
 }
 
 /// Why a server exited at this time: a named cause, or else its last words.

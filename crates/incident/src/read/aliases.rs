@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::ClusterLogs;
 use super::pattern::short;
-use super::roster::{Segment, own_id};
+use super::segment::{Segment, own_id};
 use crate::clue::ClueKind;
 use crate::time::{Millis, SECOND};
 

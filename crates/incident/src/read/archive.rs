@@ -27,7 +27,9 @@ impl<F: FnMut(&str, Result<&[u8], String>)> Unpacker<'_, F> {
             self.packed(name, MultiGzDecoder::new(bytes), depth);
         } else if bytes.starts_with(formats::zip::MAGIC) {
             let Some(files) = formats::zip::files(bytes) else {
-                return (self.each)(name, Err("this zip archive is damaged".to_owned()));
+                // A document of an office program begins in the same way.
+                let damaged = name.ends_with(".zip").then(|| "this zip archive is damaged".to_owned());
+                return (self.each)(name, damaged.map_or(Ok(bytes), Err));
             };
             for file in files.iter().filter(|file| !file.name.ends_with('/')) {
                 match file.is_stored {

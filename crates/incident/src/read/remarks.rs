@@ -1,6 +1,6 @@
 //! Works out in whose log each line is that names a cause or complains.
 
-use super::roster::{label, own_id};
+use super::segment::{label, own_id};
 use super::{ClusterLogs, RaftGroup, complaint};
 use crate::clue::{ClueKind, Remark};
 use crate::model::{Member, Severity};

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::aliases::Aliases;
 use super::line::Origin;
 use super::pattern::short;
+use super::segment::{Segment, label, own_id, segments};
 use super::{ClusterLogs, Library, Naming, RaftGroup, UsefulLine, products, remarks};
 use crate::clue::{Cause, ClueKind, LinkError, Proof, Remark, Setting};
 use crate::model::Member;
-use crate::time::{Millis, SECOND, Timestamp, WallClock};
+use crate::time::{SECOND, Timestamp, WallClock};
 
 /// The most servers in a picture. More than that are not one Raft group.
 const MAX_SERVERS: usize = 32;
@@ -27,15 +28,6 @@ pub(crate) struct Roster {
     pub(crate) unassigned: usize,
 }
 
-/// Lines that follow each other in time, oldest first: the log of one server, unless several are mixed.
-pub(super) struct Segment {
-    source: usize,
-    /// Each line with its time.
-    pub(super) lines: Vec<(usize, i64)>,
-    /// Whether it is all that its source has.
-    is_alone: bool,
-}
-
 /// The lines that show which servers a group has: their own lines with times, or else the best that there are.
 fn main_lines(logs: &ClusterLogs, group: RaftGroup) -> Vec<(usize, &UsefulLine)> {
     let mut lines: Vec<_> = logs.lines.iter().enumerate().filter(|(_, line)| line.is_in(group)).collect();
@@ -50,50 +42,6 @@ impl UsefulLine {
         self.origin == Origin::Unknown
             || self.group.library == group.library && (self.group.region.is_none() || self.group == group)
     }
-}
-
-fn segments(logs: &ClusterLogs, lines: &[(usize, &UsefulLine)], anchor: Millis) -> Vec<Segment> {
-    let mut sources = vec![Vec::new(); logs.sources.values.len()];
-    lines.iter().for_each(|(index, line)| sources[line.source].push((*index, line.time.near(anchor))));
-    let mut segments = Vec::new();
-    for (source, mut lines) in sources.into_iter().enumerate() {
-        let is_before = |one: (usize, i64), two: (usize, i64)| one.1 + logs.lines[one.0].time.slack < two.1;
-        let steps = |is_back: bool| {
-            lines
-                .array_windows()
-                .filter(|[one, two]| if is_back { is_before(*two, *one) } else { is_before(*one, *two) })
-                .count()
-        };
-        if steps(false) < steps(true) {
-            lines.reverse();
-        }
-        // Where files are glued together, the time jumps back.
-        let parts: Vec<_> = lines.chunk_by(|one, two| one.1 - 2 * SECOND < two.1).collect();
-        segments.extend(parts.iter().map(|lines| Segment {
-            source,
-            lines: lines.to_vec(),
-            is_alone: parts.len() == 1,
-        }));
-    }
-    segments
-}
-
-/// The host in the prefix of a source, or else its file: `logs/node-1.log.2.gz` is *node-1*.
-pub(super) fn label(logs: &ClusterLogs, source: usize) -> (&str, bool) {
-    let (file, host) = &logs.sources.values[source];
-    let path = if host.is_empty() { &logs.files[*file] } else { host };
-    let mut parts = path.rsplit(['/', '\\']);
-    let stem = parts.next().map(short).unwrap_or_default();
-    let is_product =
-        ["etcd", "consul", "nomad", "vault", "tikv", "rqlite", "messages", "syslog", "0"].contains(&stem);
-    let name = parts.next().filter(|_| is_product).unwrap_or(stem);
-    // One file is often called after its topic, or after a date or an issue.
-    let digits = name.bytes().rev().take_while(u8::is_ascii_digit).count();
-    let is_name = !["", "-", "pasted", "pasted text", "stdin"].contains(&name);
-    let is_numbered = matches!(digits, 1 | 2) || name.rsplit_once('-').is_some_and(|(_, end)| end.len() == 1);
-    let is_address = name.matches('.').count() == 3;
-    let is_meaningful = is_name && (!host.is_empty() || 1 < logs.files.len() || is_numbered || is_address);
-    (name, is_meaningful)
 }
 
 impl Roster {
@@ -264,10 +212,6 @@ fn product(lines: &[(usize, &UsefulLine)]) -> Option<Setting> {
         lines.iter().take(1_000).find_map(|(_, line)| products::product(&line.text, line.group.library));
     named
         .or(lines.iter().any(|(_, line)| is_of_lease(line)).then_some(Setting::Product("Kubernetes", SECOND)))
-}
-
-pub(super) fn own_id(logs: &ClusterLogs, line: usize) -> Option<usize> {
-    logs.lines[line].own.iter().copied().find(|word| !logs.words.values[*word].1)
 }
 
 /// The set of each line of a segment. Most lines don't name their server, so they belong to that of the lines around them.
