@@ -1,4 +1,4 @@
-//! Text formats that several crates read or write. This crate knows nothing about Raft.
+//! Formats that several crates read or write. This crate knows nothing about Raft.
 
 pub mod svg;
 pub mod time;

@@ -27,7 +27,7 @@ pub(super) struct InsightsBuilder<'a> {
     losses: usize,
     /// For each trouble, whether it is reported.
     reported: Vec<bool>,
-    /// The same for each named cause.
+    /// For each named cause, whether it is reported.
     pub(super) told_causes: Vec<bool>,
 }
 
