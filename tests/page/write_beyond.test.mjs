@@ -7,7 +7,7 @@ import { fileOf, taskOf } from "../../www/write/tasks.js";
 import { judge } from "./judging.mjs";
 import { OTHER_SOLUTIONS } from "./other_solutions.mjs";
 import { axeFindings, start } from "./visit.mjs";
-import { editor, learner, RAFT, result, textIn, write } from "./writing.mjs";
+import { editor, learner, ours, RAFT, result, textIn, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -117,7 +117,7 @@ test("on a phone, the groups show their progress, and each exercise leads to its
   assert.ok(await page.locator(".halves").evaluate(({ scrollWidth }) => scrollWidth <= innerWidth));
   assert.deepEqual(await axeFindings(page), []);
   assert.match(await page.getByRole("link", { name: "See the lesson" }).getAttribute("href"), /\?scenario=log-skip-term$/);
-  assert.deepEqual(errors, []);
+  assert.deepEqual(ours(errors), []);
   await close();
 });
 
@@ -137,6 +137,27 @@ test("the store begins with the learner's own Raft or with ours, and ends with t
   assert.equal(message, "My store survived 200 runs");
   assert.match(words, /Go, Python or Java[^]*cargo install --path lab/);
   assert.deepEqual(errors, []);
+  await close();
+});
+
+test("a page that is held up for longer than the sandbox may be silent doesn't start the check again", async () => {
+  const { page, close } = await open("?write=1");
+  await result(page);
+  let workers = 0;
+  page.on("worker", () => workers++);
+  await page.evaluate(() => {
+    const post = MessagePort.prototype.postMessage;
+    MessagePort.prototype.postMessage = function (job) {
+      MessagePort.prototype.postMessage = post;
+      // The job waits with the page, as when the whole computer stands still.
+      setTimeout(() => {
+        for (const end = Date.now() + 4_500; Date.now() < end; );
+        post.call(this, job);
+      });
+    };
+  });
+  assert.equal((await write(page, solution("1"))).result, "passed");
+  assert.equal(workers, 1);
   await close();
 });
 

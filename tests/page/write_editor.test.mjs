@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { EXERCISES } from "../../www/write/exercises.js";
 import { axeFindings, holds, start, state } from "./visit.mjs";
-import { editor, learner, RAFT, result, textIn, write } from "./writing.mjs";
+import { editor, learner, ours, RAFT, result, textIn, write } from "./writing.mjs";
 
 const { browser, site, stop } = await start();
 after(stop);
@@ -38,11 +38,7 @@ test("it indents, closes brackets, comments, completes the fields of args, searc
   await page.locator(".result .line").click();
   await keyboard.type("//");
   assert.equal(await textIn(page), "\n\n//return 1 +* 2;");
-  // The browser also reports those of the learner's code.
-  assert.deepEqual(
-    errors.filter((error) => !error.startsWith("SyntaxError")),
-    [],
-  );
+  assert.deepEqual(ours(errors), []);
   await close();
 });
 

@@ -52,5 +52,8 @@ export async function write(place, code) {
   return { ...(await result(place, (one) => one.code === code)), words: await place.locator(".result").innerText() };
 }
 
+/** The browser also reports the syntax errors of the learner's code, which runs whenever the typing pauses. */
+export const ours = (errors) => errors.filter((error) => !error.startsWith("SyntaxError"));
+
 /** A text as the page shows it. */
 export const plain = (text) => text.replaceAll("`", "");

@@ -20,6 +20,8 @@ import { joined } from "./raft.js";
 
 /** The worker says something after each run, and during a long one. A busy computer has needed two seconds for one. */
 const SILENCE_MS = 4_000;
+/** Silence is counted in ticks, so that a page that is itself held up doesn't blame the worker. */
+const TICK_MS = 250;
 /** The frame has loaded, and only has to say so. */
 const GREETING_MS = 1_500;
 const MAX_NEWS = 20_000_000;
@@ -145,10 +147,13 @@ export class Sandbox {
 
   /** @param {Worker} worker */
   #expect(worker) {
-    clearTimeout(worker.deadline);
-    const ms = worker.calling ? SILENCE_MS / 2 : SILENCE_MS;
-    if (worker.jobs.size)
-      worker.deadline = setTimeout(() => this.#fail(worker, { sign: "Endless", headline: "", cause: worker.calling }), ms);
+    clearInterval(worker.deadline);
+    let left = worker.calling ? SILENCE_MS / 2 : SILENCE_MS;
+    const tick = () => {
+      left -= TICK_MS;
+      if (!left) this.#fail(worker, { sign: "Endless", headline: "", cause: worker.calling });
+    };
+    if (worker.jobs.size) worker.deadline = setInterval(tick, TICK_MS);
   }
 
   /** @param {Worker} worker @param {string} text */
@@ -173,7 +178,7 @@ export class Sandbox {
 
   /** @param {Worker} worker @param {Wrong | null} wrong */
   #fail(worker, wrong) {
-    clearTimeout(worker.deadline);
+    clearInterval(worker.deadline);
     worker.wrong ??= wrong;
     worker.port.close();
     for (const { end } of worker.jobs.values()) end(wrong && { wrong });
