@@ -14,9 +14,8 @@ pub struct File<'a> {
     pub data: &'a [u8],
 }
 
-/// The files in an archive, unless it is damaged.
-#[must_use]
-pub fn files(file: &[u8]) -> Option<Vec<File<'_>>> {
+/// The files in an archive whose names are wanted, unless the directory or one of them is damaged.
+pub fn files(file: &[u8], is_wanted: fn(&str) -> bool) -> Option<Vec<File<'_>>> {
     // In wasm, a larger number is outside of any file, too.
     let number = |at: usize, bytes: usize| {
         let bytes = file.get(at..at.checked_add(bytes)?)?;
@@ -50,11 +49,29 @@ pub fn files(file: &[u8]) -> Option<Vec<File<'_>>> {
             }
             narrow => Some(narrow).filter(|narrow| *narrow < file.len()),
         });
-        let (size, start) = (size?, start?);
-        let data = start + 30 + number(start + 26, 2)? + number(start + 28, 2)?;
-        let data = file.get(data..data.checked_add(size)?)?;
-        files.push(File { name, is_stored: number(at + 10, 2)? == 0, data });
+        if is_wanted(&name) {
+            let (size, start) = (size?, start?);
+            let data = start + 30 + number(start + 26, 2)? + number(start + 28, 2)?;
+            let data = file.get(data..data.checked_add(size)?)?;
+            files.push(File { name, is_stored: number(at + 10, 2)? == 0, data });
+        }
         at = next + comment?;
     }
     Some(files)
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_damaged_file_that_is_not_wanted_does_no_harm() {
+        let entry = |name: u8, size: u8| {
+            let mut entry = [0; 47];
+            (entry[20], entry[28], entry[46]) = (size, 1, name);
+            entry
+        };
+        let end = b"PK\x05\x06\0\0\0\0\0\0\x02\0\0\0\0\0\x1f\0\0\0";
+        let archive = [&[0; 30][..], b"x", &entry(b'a', 255), &entry(b'b', 1), end].concat();
+        assert_eq!(super::files(&archive, |name| name == "b").unwrap()[0].data, b"x");
+        assert!(super::files(&archive, |_| true).is_none());
+    }
 }

@@ -167,11 +167,10 @@ fn unpack(file: &[u8]) -> Result<Vec<(String, String)>, &'static str> {
     let mut room = MAX_BYTES.min(MAX_PACKING.saturating_mul(file.len()));
     let too_much = if room == MAX_BYTES { TOO_LARGE } else { TOO_REPETITIVE };
     let mut unpacked = Vec::new();
-    let has_cells = |zip::File { name, .. }: &zip::File<'_>| {
+    let has_cells = |name: &str| {
         name.ends_with(".xml") && (name.starts_with("xl/worksheets/") || name == "xl/sharedStrings.xml")
     };
-    for zip::File { name, is_stored, data } in zip::files(file).ok_or(DAMAGED)?.into_iter().filter(has_cells)
-    {
+    for zip::File { name, is_stored, data } in zip::files(file, has_cells).ok_or(DAMAGED)? {
         let bytes = if is_stored { Ok(data.to_vec()) } else { decompress_to_vec_with_limit(data, room) };
         let bytes = bytes
             .map_err(|error| if error.status == TINFLStatus::HasMoreOutput { too_much } else { DAMAGED })?;

@@ -26,7 +26,7 @@ impl<F: FnMut(&str, Result<&[u8], String>)> Unpacker<'_, F> {
         } else if bytes.starts_with(b"\x1f\x8b") {
             self.packed(name, MultiGzDecoder::new(bytes), depth);
         } else if bytes.starts_with(formats::zip::MAGIC) {
-            let Some(files) = formats::zip::files(bytes) else {
+            let Some(files) = formats::zip::files(bytes, |_| true) else {
                 // A document of an office program begins in the same way.
                 let damaged = name.ends_with(".zip").then(|| "this zip archive is damaged".to_owned());
                 return (self.each)(name, damaged.map_or(Ok(bytes), Err));
