@@ -271,6 +271,18 @@ fn no_run_with_the_options_of_etcd_refutes_an_explanation() {
 }
 
 #[test]
+fn no_run_with_the_options_of_hashicorp_refutes_an_explanation() {
+    let (checked, false_claims) = check((draw::LIKE_HASHICORP..).take(400));
+    assert!(
+        false_claims.is_empty(),
+        "{} false explanations:\n\n{}",
+        false_claims.len(),
+        false_claims.join("\n")
+    );
+    assert!(300 < checked.moments, "{}", checked.moments);
+}
+
+#[test]
 fn no_run_refutes_an_explanation_at_a_practice_question() {
     let (checked, false_claims) = check_practice(0..4);
     assert!(

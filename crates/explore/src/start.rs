@@ -68,6 +68,9 @@ impl Start {
             }
             let config = Config {
                 leader_stickiness: false,
+                sticky_until_timeout: false,
+                periodic_timer: false,
+                leader_lease: None,
                 check_quorum: false,
                 lease_reads: false,
                 ..world.setup().of(id).config

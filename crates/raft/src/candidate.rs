@@ -167,7 +167,8 @@ impl Candidate {
         // A Pre-Vote asks about the next term, so the server was no candidate in this one.
         let was_candidate = !self.pre_vote;
         turn.explain(Reason::FollowsLeader { leader, term: state.current_term, was_candidate });
-        Follower::of(state, leader, turn)
+        let timer = state.election_timer(turn.now);
+        Follower::of(state, leader, timer, turn)
     }
 
     /// Candidates 4: "If election timeout elapses: start new election" (§5.2).

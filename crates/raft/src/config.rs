@@ -51,6 +51,15 @@ pub struct Config {
     pub leader_waits: bool,
     /// A Pre-Vote counts even if it answers an earlier request, as in etcd.
     pub late_pre_votes: bool,
+    /// A heartbeat doesn't restart a follower's timer. The timer fires at random intervals, and starts an election if the
+    /// leader has been silent for the shortest election timeout, as in hashicorp/raft (`runFollower`).
+    pub periodic_timer: bool,
+    /// A follower ignores all candidates but its leader until its own timer starts an election, as in hashicorp/raft
+    /// (`requestVote`).
+    pub sticky_until_timeout: bool,
+    /// A leader steps down at a heartbeat if it has heard no majority for this long, as in hashicorp/raft
+    /// (`checkLeaderLease`). Reads don't rely on it.
+    pub leader_lease: Option<Duration>,
     /// The servers that should lead. Any other leader hands over to one of them (thesis 3.10).
     pub preferred: ServerSet,
     /// The servers that vote and store entries without their commands, and so never lead, as in Dragonboat. The
@@ -89,6 +98,9 @@ impl Default for Config {
             quorum_windows: false,
             leader_waits: false,
             late_pre_votes: false,
+            periodic_timer: false,
+            sticky_until_timeout: false,
+            leader_lease: None,
             preferred: ServerSet::EMPTY,
             witnesses: ServerSet::EMPTY,
             guards_data: true,
@@ -126,6 +138,21 @@ impl Config {
             quorum_windows: true,
             leader_waits: true,
             late_pre_votes: true,
+            ..Config::complete()
+        }
+    }
+
+    /// hashicorp/raft 1.7 with its default settings, which are those of Nomad.
+    #[must_use]
+    pub fn like_hashicorp() -> Config {
+        Config {
+            election_timeout_min: Duration::from_millis(1_000),
+            election_timeout_max: Duration::from_millis(2_000),
+            heartbeat_interval: Duration::from_millis(100),
+            sessions: false,
+            periodic_timer: true,
+            sticky_until_timeout: true,
+            leader_lease: Some(Duration::from_millis(500)),
             ..Config::complete()
         }
     }

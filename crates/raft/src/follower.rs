@@ -23,14 +23,19 @@ impl Follower {
         Follower { leader: None, timer: state.election_timer(now) }
     }
 
-    /// A follower that has just heard from the leader of its term.
-    pub(crate) fn of(state: &mut State, leader: ServerId, turn: &mut Turn<'_>) -> Follower {
+    /// A follower that has just heard from the leader of its term, with the timer that it has then.
+    pub(crate) fn of(
+        state: &mut State,
+        leader: ServerId,
+        timer: ElectionTimer,
+        turn: &mut Turn<'_>,
+    ) -> Follower {
         state.leader_heard = Some(turn.now);
         // A vote lasts as long as its term (§5.2).
         if state.has(Flaw::ClearVoteOnHeartbeat) && state.voted_for.take().is_some() {
             state.write_vote(turn);
         }
-        Follower { leader: Some(leader), timer: state.election_timer(turn.now) }
+        Follower { leader: Some(leader), timer }
     }
 
     /// Followers 2: "If election timeout elapses … convert to candidate" (§5.2).
@@ -45,11 +50,12 @@ impl Follower {
             let term = state.current_term;
             turn.explain(Reason::FollowsLeader { leader, term, was_candidate: false });
         }
-        *self = Follower::of(state, leader, turn);
+        let timer = state.postponed(self.timer, turn.now);
+        *self = Follower::of(state, leader, timer, turn);
     }
 
     /// "… or granting vote to candidate": resets the election timer.
     pub(crate) fn vote(&mut self, state: &mut State, now: Time) {
-        self.timer = state.election_timer(now);
+        self.timer = state.postponed(self.timer, now);
     }
 }

@@ -302,14 +302,7 @@ impl Server {
         let Body::RequestVote(request) = &message.body else {
             return false;
         };
-        let sticks = match request.purpose {
-            VotePurpose::Elect => {
-                self.state.config.leader_stickiness && !self.state.has(Flaw::NoLeaderStickiness)
-            }
-            VotePurpose::PreVote => true,
-            VotePurpose::Transfer => false,
-        };
-        if !sticks || !self.hears_leader(turn.now) {
+        if !self.sticks_to_leader(message.from, request.purpose, turn.now) {
             return false;
         }
         // A candidate in an earlier term needs a reply to learn the current one, or it might never win.
@@ -323,6 +316,27 @@ impl Server {
             leader: self.leader(),
         });
         true
+    }
+
+    /// Whether it would ignore such a request of a candidate now, because it has a leader.
+    #[must_use]
+    pub fn sticks_to_leader(&self, candidate: ServerId, purpose: VotePurpose, now: Time) -> bool {
+        let Config { leader_stickiness, sticky_until_timeout, .. } = self.state.config;
+        let applies = match purpose {
+            VotePurpose::Elect => {
+                (leader_stickiness || sticky_until_timeout) && !self.state.has(Flaw::NoLeaderStickiness)
+            }
+            VotePurpose::PreVote => true,
+            VotePurpose::Transfer => false,
+        };
+        applies
+            && match &self.role {
+                // A server that may not campaign isn't woken, but its timer runs out, too.
+                Role::Follower(Follower { leader: Some(leader), timer }) if sticky_until_timeout => {
+                    *leader != candidate && (now < timer.deadline() || self.hears_leader(now))
+                }
+                _ => self.hears_leader(now),
+            }
     }
 
     /// With lease reads, a server must not start an election while a leader it replied to may hold a lease
@@ -365,11 +379,13 @@ impl Server {
 
     /// Becomes a follower without a known leader. Only a leader needs a new election timer. The others keep
     /// theirs, because a new term alone does not reset it, except with `ticks`: etcd restarts it in every term.
+    /// hashicorp/raft has one timer for each role.
     fn become_follower(&mut self, turn: &mut Turn<'_>) {
         let timer = match &mut self.role {
             Role::Follower(_) | Role::Candidate(_) if self.state.config.ticks => {
                 self.state.election_timer(turn.now)
             }
+            Role::Candidate(_) if self.state.config.periodic_timer => self.state.election_timer(turn.now),
             Role::Follower(Follower { timer, .. }) | Role::Candidate(Candidate { timer, .. }) => *timer,
             Role::Leader(leader) => {
                 leader.resign(&self.state, turn);

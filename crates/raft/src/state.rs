@@ -229,6 +229,20 @@ impl State {
         ElectionTimer { since: now, timeout: timeout.unwrap_or_else(|| self.dice.between(min, max)) }
     }
 
+    /// A follower's timer after it has heard from its leader or granted a vote. A periodic timer goes on, and expires at the
+    /// first of its moments that is a shortest timeout away.
+    pub(crate) fn postponed(&mut self, timer: ElectionTimer, now: Time) -> ElectionTimer {
+        let Config { election_timeout_min: min, election_timeout_max: max, periodic_timer, .. } = self.config;
+        if !periodic_timer {
+            return self.election_timer(now);
+        }
+        let mut deadline = timer.deadline().max(now);
+        if deadline < now + min {
+            deadline = deadline + self.dice.between(min, max);
+        }
+        ElectionTimer { since: now, timeout: deadline.since(now) }
+    }
+
     // ── Disk writes ──
 
     /// Enters `term` without having voted in it.

@@ -140,6 +140,12 @@ describe! {
         "how long the state machine takes for each entry; answers and reads wait for it";
     Safeguards(bool) = "safeguards", Switch, (1, 1), "", "a new cluster has its own ID, and witnesses aren't left without data";
     ForceTruncates(bool) = "force-truncates", Switch, (1, 1), "", "a forced cluster drops the entries after its commit index";
+    PeriodicTimer(bool) = "periodic-timer", Switch, (1, 1), "§5.2",
+        "a follower looks at random intervals whether its leader is silent";
+    StickyUntilTimeout(bool) = "sticky-until-timeout", Switch, (1, 1), "thesis 4.2.3",
+        "servers with a leader ignore candidates until they time out";
+    LeaderLease(Option<Duration>) = "leader-lease", Duration, (10 * MS, 100 * S), "thesis 6.2",
+        "a leader without a majority steps down after this time";
 }
 
 impl SettingKind {

@@ -73,6 +73,12 @@ pub enum Setting {
     Safeguards(bool),
     /// [`Setup::force_truncates`](crate::Setup::force_truncates).
     ForceTruncates(bool),
+    /// [`Config::periodic_timer`](raft::Config::periodic_timer).
+    PeriodicTimer(bool),
+    /// [`Config::sticky_until_timeout`](raft::Config::sticky_until_timeout).
+    StickyUntilTimeout(bool),
+    /// [`Config::leader_lease`](raft::Config::leader_lease).
+    LeaderLease(Option<Duration>),
 }
 
 impl Setting {

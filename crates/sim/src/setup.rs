@@ -86,6 +86,13 @@ impl Setup {
         self.force_truncates = true;
     }
 
+    /// Makes the servers and their connections those of hashicorp/raft, which Consul, Nomad and Vault use.
+    pub fn make_like_hashicorp(&mut self) {
+        (self.config, self.in_order) =
+            (Config { flaws: self.config.flaws, ..Config::like_hashicorp() }, true);
+        self.force_truncates = false;
+    }
+
     /// Changes a setting for all servers, including those with a value of their own.
     pub fn set(&mut self, setting: Setting) {
         self.own.retain(|(_, own)| !own.is_same(setting));
@@ -116,6 +123,9 @@ impl Setup {
             Setting::QuorumWindows(on) => config.quorum_windows = on,
             Setting::LeaderWaits(on) => config.leader_waits = on,
             Setting::LatePreVotes(on) => config.late_pre_votes = on,
+            Setting::PeriodicTimer(on) => config.periodic_timer = on,
+            Setting::StickyUntilTimeout(on) => config.sticky_until_timeout = on,
+            Setting::LeaderLease(lease) => config.leader_lease = lease,
             Setting::InOrder(on) => self.in_order = on,
             Setting::Safeguards(on) => self.safeguards = on,
             Setting::ForceTruncates(on) => self.force_truncates = on,
@@ -155,6 +165,9 @@ impl Setup {
             SettingKind::QuorumWindows => switch(config.quorum_windows)?,
             SettingKind::LeaderWaits => switch(config.leader_waits)?,
             SettingKind::LatePreVotes => switch(config.late_pre_votes)?,
+            SettingKind::PeriodicTimer => switch(config.periodic_timer)?,
+            SettingKind::StickyUntilTimeout => switch(config.sticky_until_timeout)?,
+            SettingKind::LeaderLease => config.leader_lease?.into(),
             SettingKind::InOrder => switch(self.in_order)?,
             SettingKind::Safeguards => switch(self.safeguards)?,
             SettingKind::ForceTruncates => switch(self.force_truncates)?,
@@ -271,6 +284,7 @@ impl Setup {
             .chain(self.load_interval)
             .chain(self.disk_tail)
             .chain(self.apply_time)
+            .chain(self.config.leader_lease)
             .find(|length| Setup::LONGEST < *length)
         {
             Some(length) => Err(SetupError::TooLong(length)),

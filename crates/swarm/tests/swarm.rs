@@ -87,6 +87,17 @@ fn the_options_of_etcd_violate_nothing_alone_or_together_and_the_cluster_recover
     }
 }
 
+#[test]
+fn the_options_of_hashicorp_violate_nothing_alone_or_together_and_the_cluster_recovers() {
+    for mut plan in (3_000_000..3_000_200).map(plan) {
+        let (config, seed) = (&mut plan.setup.config, plan.setup.seed);
+        let [periodic, sticky, lease] = [0, 1, 2].map(|bit| seed >> bit & 1 == 1);
+        (config.periodic_timer, config.sticky_until_timeout) = (periodic, sticky);
+        config.leader_lease = lease.then_some(config.election_timeout_min);
+        assert_eq!(plan.run().failure, None, "seed {seed}");
+    }
+}
+
 /// In these, only a witness was left with the latest entry, or a leader that removed itself could commit nothing.
 #[test]
 fn a_cluster_with_a_witness_recovers_after_its_members_have_changed() {

@@ -78,7 +78,7 @@ impl WorldSetting {
         match (self.unit(), self.off()) {
             (SettingUnit::Span, _) => "enter a duration or a range, such as 20 ms, 10–20 ms or 1.5 s",
             (SettingUnit::Duration, None) => "enter a duration, such as 50 ms or 1.5 s",
-            (SettingUnit::Duration, _) => "enter the interval between two requests, such as 250 ms, or off",
+            (SettingUnit::Duration, _) => "enter a duration, such as 250 ms, or off",
             _ if matches!(self, WorldSetting::Clock(_)) => CLOCK,
             (SettingUnit::Percent, _) => "enter a percentage from 0 to 100 %, such as 2.5 %",
             (_, None) => "enter a whole number, 1 or more",

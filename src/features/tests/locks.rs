@@ -398,7 +398,7 @@ fn a_scenario_of_the_visitor_cannot_set_up_what_is_locked() {
 #[test]
 fn every_control_that_changes_the_world_has_a_tested_statement() {
     // No statement does the same: these controls use the selection, start another run, or apply a preset.
-    const WITHOUT: [&str; 17] = [
+    const WITHOUT: [&str; 18] = [
         "choose",
         "turn-forth",
         "turn-back",
@@ -414,6 +414,7 @@ fn every_control_that_changes_the_world_has_a_tested_statement() {
         "start-with",
         "complete",
         "like-etcd",
+        "like-hashicorp",
         "next-message",
         "previous-message",
     ];

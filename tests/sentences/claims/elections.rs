@@ -51,13 +51,13 @@ impl Claims<'_> {
                 let (heard, within) = (self.since_leader(s), self.timeouts().0);
                 self.says("started or heard from a leader less than", heard < within);
                 self.says("a majority follows it", self.is_followed(self.after(s), within));
-                self.says("It has just heard from", heard < within);
+                self.says("has not timed out since", heard < within);
                 self.says(", its leader", self.after(s).leader() == leader);
             }
             Reason::LostQuorum { .. } => {
                 let longest = self.timeouts().1;
                 let followed = self.before(s).is_some_and(|leader| self.is_followed(leader, longest));
-                self.says("did not hear from a majority for the longest election timeout", !followed);
+                self.says("did not hear from a majority in time", !followed);
             }
             Reason::HeardRivalLeader { rival, term } => {
                 let claims = |m: &Message| (m.from, m.term) == (rival, term);

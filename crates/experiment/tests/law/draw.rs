@@ -36,6 +36,8 @@ pub(super) const OPERATORS: u64 = 1 << 33;
 /// From this seed on, the cluster is like etcd, or has some of its options. A snapshot can be corrupt, and a new cluster can have
 /// several voters.
 pub(super) const LIKE_ETCD: u64 = 1 << 34;
+/// From this seed on, it is like hashicorp/raft instead.
+pub(super) const LIKE_HASHICORP: u64 = 1 << 35;
 
 /// The lines of a scenario. It ends at the moment that the questions are about.
 pub(super) fn scenario(seed: u64) -> Vec<String> {
@@ -71,6 +73,7 @@ pub(super) fn scenario(seed: u64) -> Vec<String> {
             "force-truncates on",
         ];
         match etcd.below(2) {
+            _ if LIKE_HASHICORP <= seed => lines.insert(2, "option like-hashicorp".to_owned()),
             0 => lines.insert(2, "option like-etcd".to_owned()),
             _ => lines.extend(
                 options.iter().filter(|_| etcd.below(3) != 0).map(|option| format!("option {option}")),

@@ -364,6 +364,9 @@ impl Leader {
         if core::mem::replace(&mut self.waits_after, waits_after) == waits_after && waits_after.is_some() {
             self.since = now;
         }
+        if state.config.leader_lease.is_some_and(|lease| !self.has_recent_quorum(state, now, lease)) {
+            return false;
+        }
         if state.config.check_quorum && state.config.quorum_windows {
             let window = now.since(self.since);
             let is_over = state.config.election_timeout_min <= window;

@@ -63,7 +63,7 @@ pub(super) fn why_ignored(s: ServerId, leader: Option<ServerId>) -> String {
         Some(leader) if leader == s => {
             "It is the leader, and as far as it knows, a majority follows it, so no election is needed.".to_owned()
         }
-        Some(leader) => format!("It has just heard from {leader}, its leader, so it sees no need for an election."),
+        Some(leader) => format!("It has heard from {leader}, its leader, and has not timed out since, so it sees no need for an election."),
         None => {
             "It started or heard from a leader less than an election timeout ago, so there may be no need for an election."
                 .to_owned()

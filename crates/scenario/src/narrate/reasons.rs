@@ -133,7 +133,7 @@ fn reason_text(s: ServerId, reason: &Reason) -> ReasonText {
         Reason::LostQuorum { term } => in_term(
             term,
             format!("{s} steps down as leader of term {term}"),
-            "It did not hear from a majority for the longest election timeout, so there may already be a newer leader.",
+            "It did not hear from a majority in time, so there may already be a newer leader.",
         ),
         Reason::LeftCluster { term, index } => in_term(
             term,

@@ -10,7 +10,7 @@ use crate::names::{self, value_of};
 use crate::{ScenarioError, Text};
 
 /// The words that set several options at once.
-const PRESETS: [&str; 2] = ["complete", "like-etcd"];
+const PRESETS: [&str; 3] = ["complete", "like-etcd", "like-hashicorp"];
 
 /// The setup so far.
 #[derive(Default)]
@@ -101,6 +101,7 @@ impl Header {
                 self.setup.config = Config { flaws: self.setup.config.flaws, ..Config::complete() };
             }
             "option" if words.take("like-etcd") => self.setup.make_like_etcd(),
+            "option" if words.take("like-hashicorp") => self.setup.make_like_hashicorp(),
             "option" => self.setup.set(words.option()?),
             _ => self.setup.set(words.flaw()?),
         }

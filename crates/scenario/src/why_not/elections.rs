@@ -1,7 +1,7 @@
 //! Why a server is not the leader, and why it doesn't start an election.
 
 use raft::{
-    Body, Candidate, Command, Config, Entry, Flaw, LogIndex, Role, Rule, Server, ServerId, ServerSet,
+    Body, Candidate, Command, Entry, Flaw, LogIndex, Role, Rule, Server, ServerId, ServerSet, VotePurpose,
 };
 use sim::{Host, World};
 
@@ -292,8 +292,8 @@ fn why_silent(world: &World, host: &Host, voter: ServerId) -> Clause {
     if 0 < asked.disk().writing() {
         return "it answers once its disk has finished writing".into();
     }
-    match recent_leader(world, asked).filter(|_| is_sticky(host, asked)) {
-        Some(leader) => format!("it hears from {leader}, so it ignores candidates").into(),
+    match stuck_to(world, asked, host) {
+        Some(leader) => format!("it follows {leader}, so it ignores candidates").into(),
         None => "no message is in flight".into(),
     }
 }
@@ -413,22 +413,24 @@ fn bound_by_lease(host: &Host, world: &World) -> Option<Sentence> {
     Some(because(Rule::Lease, headline, detail).predicting([Prediction::WouldNotStand(s)]))
 }
 
-/// Whether a voter ignores a candidate while it hears from a leader.
-fn is_sticky(candidate: &Host, voter: &Host) -> bool {
-    let config = |host: &Host| host.server().map(|server| *server.state().config());
-    let asks_first = config(candidate).is_some_and(|config| config.pre_vote);
-    let is_sticky = |config: Config| config.leader_stickiness && !config.flaws.has(Flaw::NoLeaderStickiness);
-    asks_first || config(voter).is_some_and(is_sticky)
+/// The leader for whose sake a follower would ignore a candidate.
+fn stuck_to(world: &World, voter: &Host, candidate: &Host) -> Option<ServerId> {
+    let asks_first = candidate.server().is_some_and(|server| server.state().config().pre_vote);
+    let purpose = if asks_first { VotePurpose::PreVote } else { VotePurpose::Elect };
+    let (server, now) = (voter.server()?, voter.local_time(world.now()));
+    server.leader().filter(|_| !server.is_leader() && server.sticks_to_leader(candidate.id(), purpose, now))
 }
 
 fn ignored(world: &World, host: &Host) -> Option<Sentence> {
     let s = host.id();
-    let ignores = |other: &Host| is_sticky(host, other) && recent_leader(world, other).is_some();
+    let ignores = |other: &Host| stuck_to(world, other, host).is_some();
     let voters = host.membership().voters.without(s);
     let ignoring: ServerSet = voters.iter().filter(|voter| world.host(*voter).is_some_and(ignores)).collect();
     let headline = format!("If {s} started an election now, {} would ignore it", list(ignoring));
     let they = if ignoring.len() == 1 { "It has" } else { "They have" };
-    let detail = format!("{they} just heard from a leader, so no election is needed.");
+    let is_recent = |voter| world.host(voter).and_then(|voter| recent_leader(world, voter)).is_some();
+    let why = if ignoring.iter().all(is_recent) { "just heard from a leader" } else { "not yet timed out" };
+    let detail = format!("{they} {why}, so no election is needed.");
     let ignores = ignoring.iter().map(|voter| Prediction::WouldIgnore { voter, candidate: s });
     (!ignoring.is_empty()).then(|| because(Rule::LeaderStickiness, headline, detail).predicting(ignores))
 }

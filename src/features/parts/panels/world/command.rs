@@ -37,6 +37,9 @@ commands! {
             .help("Switch on all options except leases, because leases rely on clocks");
         /// Use the options and the timeouts of etcd.
         LikeEtcd = button("like-etcd", "Like etcd", "Use the options and the timeouts of etcd");
+        /// Use the options and the timeouts of hashicorp/raft.
+        LikeHashicorp = button("like-hashicorp", "Like HashiCorp", "Use the options and the timeouts of hashicorp/raft")
+            .help("Consul, Nomad and Vault use this library. The timeouts are Nomad's");
         /// Set a value. A slider or a handle was released here.
         Set(WorldSetting, Option<Value>) = button("dial", "", "Change a setting of the network, the disks, the clocks or the load");
         /// Apply the typed value.
@@ -96,10 +99,10 @@ impl CommandHandler<State> for Command {
             let are_all_on = missing_options(cx.player).next().is_none();
             return Availability::disabled_if(are_all_on, "All production options are on already");
         }
-        if *self == Command::LikeEtcd {
+        if let Some(product) = self.product() {
             return Availability::disabled_if(
-                changes_to_match_etcd(cx.player.world()).is_empty(),
-                "The cluster is like etcd already",
+                changes_to_match(product, cx.player.world()).is_empty(),
+                "The cluster has these options already",
             );
         }
         // Applying a preset twice is harmless.
@@ -108,8 +111,8 @@ impl CommandHandler<State> for Command {
     }
 
     fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
-        // Host pages that lock these are older than this button.
-        ["option", "dial"].into_iter().find(|id| *self == Command::LikeEtcd && !cx.screen.allowed.allows(id))
+        // Host pages that lock these are older than these buttons.
+        ["option", "dial"].into_iter().find(|id| self.product().is_some() && !cx.screen.allowed.allows(id))
     }
 
     fn run(self, state: &mut State, player: &mut Player, _: &mut Screen) {
@@ -118,13 +121,29 @@ impl CommandHandler<State> for Command {
             Command::ChooseLinks(ways) => state.ways = ways,
             Command::StartWith(setting) => start_with(setting, player),
             Command::Complete => player.act_all_or_report(missing_options(player).collect()),
-            Command::LikeEtcd => player.act_all_or_report(changes_to_match_etcd(player.world())),
+            Command::LikeEtcd => {
+                player.act_all_or_report(changes_to_match(Setup::make_like_etcd, player.world()))
+            }
+            Command::LikeHashicorp => {
+                player.act_all_or_report(changes_to_match(Setup::make_like_hashicorp, player.world()))
+            }
             Command::Set(setting, value) => state.typed.release(setting, value, player),
             Command::Enter(setting) => state.typed.enter(setting, player),
             Command::Type(setting, text) => state.typed.type_in(setting, text, player),
             Command::Forget => state.typed = Typed::default(),
             Command::ChooseDisk(whose) => state.disk = whose,
             command => command.action(state).into_iter().for_each(|action| player.act(action)),
+        }
+    }
+}
+
+impl Command {
+    /// What makes a setup like the product of this command.
+    fn product(&self) -> Option<fn(&mut Setup)> {
+        match self {
+            Command::LikeEtcd => Some(Setup::make_like_etcd),
+            Command::LikeHashicorp => Some(Setup::make_like_hashicorp),
+            _ => None,
         }
     }
 }
@@ -149,12 +168,12 @@ fn missing_options(player: &Player) -> impl Iterator<Item = Action> {
     complete.into_iter().map(Action::Set).filter(|action| player.world().check(action).is_ok())
 }
 
-/// The changes to a world that make it like etcd, in an order in which each is valid. Sessions can't change any more.
-fn changes_to_match_etcd(world: &World) -> Vec<Action> {
-    let mut etcd = world.setup().clone();
-    etcd.make_like_etcd();
-    etcd.config.sessions = world.setup().config.sessions;
-    let (mut now, mut missing, mut actions) = (world.setup().clone(), etcd.unlike(world.setup()), Vec::new());
+/// The changes to a world that make it like a product, in an order in which each is valid. Sessions can't change any more.
+fn changes_to_match(make_like: fn(&mut Setup), world: &World) -> Vec<Action> {
+    let mut goal = world.setup().clone();
+    make_like(&mut goal);
+    goal.config.sessions = world.setup().config.sessions;
+    let (mut now, mut missing, mut actions) = (world.setup().clone(), goal.unlike(world.setup()), Vec::new());
     let is_valid = |now: &Setup, setting: Setting| {
         let mut next = now.clone();
         next.set(setting);

@@ -11,11 +11,12 @@ use crate::features::shared::draw::menu;
 use crate::features::world;
 
 /// Settings that are rarely changed.
-const MORE: [(SettingKind, [&str; 3]); 6] = [
+const MORE: [(SettingKind, [&str; 3]); 7] = [
     (ClientLatency, ["client-latency", "client latency", "to a server: half of a ping"]),
     (ClientPatience, ["patience", "client timeout", "before it asks another server"]),
     (ClientAttempts, ["attempts", "client attempts", "before it gives up"]),
     (CompactAfter, ["compact-after", "snapshot after", "applied entries"]),
+    (LeaderLease, ["leader-lease", "leader's lease", "without a majority, before it steps down"]),
     (MaxBatch, ["max-batch", "entries per message", "at most"]),
     (MaxInFlight, ["max-in-flight", "messages in flight", "AppendEntries to one follower, at most"]),
 ];

@@ -8,7 +8,7 @@ use crate::features::shared::draw::switch;
 use crate::features::world;
 
 /// The switches, in their order on the page.
-const OPTIONS: [SettingKind; 14] = [
+const OPTIONS: [SettingKind; 16] = [
     PreVote,
     CheckQuorum,
     LeaderStickiness,
@@ -20,6 +20,8 @@ const OPTIONS: [SettingKind; 14] = [
     QuorumWindows,
     LeaderWaits,
     LatePreVotes,
+    PeriodicTimer,
+    StickyUntilTimeout,
     InOrder,
     ForceTruncates,
     Safeguards,
@@ -36,7 +38,7 @@ pub(super) fn options(cx: &ViewContext, on: &Callback<Command>) -> Html {
         <section class="options">
             <div class="heading">
                 <h3>{ "Raft options" }</h3>
-                { cx.buttons([world::Command::Complete, world::Command::LikeEtcd], on) }
+                { cx.buttons([world::Command::Complete, world::Command::LikeEtcd, world::Command::LikeHashicorp], on) }
             </div>
             if !are_locked {
                 <ul class="switches">{ for OPTIONS.map(|option| row(cx, option, on)) }</ul>
