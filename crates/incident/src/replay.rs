@@ -57,8 +57,9 @@ impl Insight {
     pub fn method(&self) -> String {
         self.replay_setup.as_ref().map_or_else(String::new, |setup| {
             let source = if setup.is_timeout_logged { "as logged" } else { "the default, because the logs don't have it" };
+            let library = if setup.is_hashicorp { "hashicorp/raft" } else { "etcd" };
             format!(
-                "Simulated with our Raft: the middle one of {RUNS} runs, with an election timeout of {} ({source}). A leader \
+                "Simulated with the options of {library}: the middle one of {RUNS} runs, with an election timeout of {} ({source}). A leader \
                  counts only while a majority follows it, so the figures differ from the logs. Faults last a minute at most.",
                 duration(setup.election_timeout)
             )
@@ -103,17 +104,21 @@ impl Incident {
             Some(member) => format!("S{} ({})", server + 1, member.name),
             None => format!("S{}", server + 1),
         };
+        let options = match setup.is_hashicorp {
+            true => format!("like-hashicorp\noption   leader-lease {}ms", election_timeout / 2),
+            false => "like-etcd".to_owned(),
+        };
         let mut text = format!(
             "# The situation of your incident. Change a line to try something else.\n\
-             title    {title}\nservers  {servers}\nseed     {seed}\nlatency  1ms..2ms\n\
-             option   heartbeat-interval {heartbeat}ms\noption   election-timeout {election_timeout}ms..{}ms\n\
-             option   check-quorum on\noption   no-op on\n\nelect    S{}\n\
-             option   leader-stickiness on\n{}option   load-interval {}ms\nwait     {election_timeout}ms\n\
-             say      {} is the leader.\n",
+             title    {title}\nservers  {servers}\nseed     {seed}\nlatency  1ms..2ms\noption   {options}\n\
+             option   pre-vote {}\noption   heartbeat-interval {heartbeat}ms\noption   election-timeout {election_timeout}ms..{}ms\n\n\
+             elect    S{}\noption   load-interval {}ms\nwait     {}ms\nsay      {} is the leader.\n",
+            if *pre_vote { "on" } else { "off" },
             2 * election_timeout,
             leader + 1,
-            if *pre_vote { "option   pre-vote on\n" } else { "" },
             5 * heartbeat,
+            // Periodic timers need a while to drift apart.
+            (seed as Millis + 6) * election_timeout / 3,
             name(*leader),
         );
         let begin = setup.faults.iter().map(|(_, from, _)| *from).min().unwrap_or(0);

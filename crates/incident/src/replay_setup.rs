@@ -15,6 +15,8 @@ pub(crate) enum Fault {
 /// The cluster and the faults that reproduce an incident.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct ReplaySetup {
+    /// Whether the logs are of hashicorp/raft. The Raft of the other systems is etcd's, or descends from it.
+    pub(crate) is_hashicorp: bool,
     pub(crate) servers: usize,
     pub(crate) leader: usize,
     /// The minimum election timeout. The maximum is twice that, in all these systems.

@@ -20,6 +20,24 @@ fn five_servers_would_have_survived_two_stops() {
 }
 
 #[test]
+fn a_remedy_is_played_with_the_options_of_the_product_that_has_logged() {
+    let mut systems = Vec::new();
+    for incident in all().iter().map(|recording| read(&recording.files).unwrap()) {
+        let Some(insight) = incident.insights.iter().find(|insight| insight.can_be_played()) else {
+            continue;
+        };
+        if !systems.contains(&incident.system) {
+            let is_hashicorp =
+                ["Consul", "Nomad", "Vault", "rqlite", "hashicorp/raft"].contains(&&*incident.system);
+            let preset = if is_hashicorp { "like-hashicorp" } else { "like-etcd" };
+            assert!(incident.remedies(insight)[0].scenario.contains(preset), "{}", incident.system);
+            systems.push(incident.system);
+        }
+    }
+    assert!(["etcd", "Consul"].iter().all(|name| systems.iter().any(|system| system == name)), "{systems:?}");
+}
+
+#[test]
 fn pre_vote_would_have_kept_the_leader_that_a_broken_link_deposed() {
     let outage = outages("etcd-3.3-link-cut");
     assert!(1_000 < outage(Remedy::AsItWas));

@@ -151,6 +151,7 @@ impl<'a> InsightsBuilder<'a> {
             .map(|(fault, from, to)| (fault, from.max(leader.since()), to))
             .collect::<Vec<_>>();
         (!faults.is_empty() && analysis.members.len() <= 9).then(|| ReplaySetup {
+            is_hashicorp: analysis.library == Library::Hashicorp,
             servers: analysis.members.len().max(analysis.size(at).min(3)),
             leader: leader.server,
             election_timeout,
