@@ -1,7 +1,7 @@
 //! The `plan` command: says how long a planned cluster is without a leader, and how slow a write is.
 
 use clap::Args;
-use planner::{Forecast, FormField, PlanForm, PlanReport};
+use planner::{Forecast, FormField, PlanForm, PlanReport, ReportTopic};
 use serde_json::json;
 
 use crate::files::read_log;
@@ -19,6 +19,7 @@ With --json, the object has headline, cluster, sections [{{title, rows, text}}],
 which the page takes as ?plan=
 
 Regions: {}.
+These are Azure's. One of AWS or Google Cloud is taken as the nearest.
 
 The exit status is 0, or 1 if a value is wrong or a file fails, and 2 for an invalid command.",
         planner::regions().collect::<Vec<_>>().join(", ")
@@ -35,7 +36,7 @@ pub(crate) struct Options {
     /// The product's settings, as in --flags="--election-timeout=2500".
     #[arg(long, value_name = "TEXT")]
     flags: Option<String>,
-    /// The region of each member, with commas: eastus,westus,westeurope.
+    /// The region of each member, with commas: eastus,us-west-2,europe-west1. Or their number.
     #[arg(long, value_name = "REGIONS")]
     members: Option<String>,
     /// The regions with clients (default: those of the members).
@@ -97,7 +98,7 @@ fn simulate(options: &Options, platform: &dyn Platform, terminal: &mut Terminal<
     let mut forecast =
         Forecast::new(form.read().map_err(|(field, why)| format!("--{}: {why}", field.name()))?);
     while 0 < forecast.sharpen() {}
-    let report = forecast.report().expect("all its work is done");
+    let report = forecast.report_of(&form).expect("all its work is done");
     if options.json {
         let PlanReport { headline, cluster, sections, settings, method } = &report;
         let sections: Vec<_> = sections
@@ -130,9 +131,9 @@ fn print_text(report: &PlanReport, terminal: &mut Terminal<'_>) {
             terminal.print(cells.collect::<String>().trim_end());
         }
         terminal.print(&format!("  {}", section.text));
-    }
-    for (name, flags) in report.named_settings() {
-        terminal.print(&format!("  {name}: {flags}"));
+        for (name, flags) in report.named_settings().filter(|_| section.topic == ReportTopic::Settings) {
+            terminal.print(&format!("  {name}: {flags}"));
+        }
     }
     terminal.print(&format!("\n{}", terminal.paint(Style::Dim, &report.method)));
 }

@@ -21,10 +21,12 @@ test("with the keyboard alone, a visitor plans a cluster, compares it, watches t
   await says(page, "What if: 5 members");
   await press("Use this plan");
   await says(page, "Any 2 of the 5 members may fail");
+  await says(page, "5, in site 1, site 2");
   await press("Watch the crash");
   await holds(page, ({ servers }) => servers.length === 5);
   assert.equal(await page.locator(".fault, .link.faulty").count(), 0, "distance is no fault");
   assert.equal(await page.locator(".server .notes").count(), 5, "each server has its region");
+  assert.deepEqual(await page.locator(".distance").allTextContents(), Array(10).fill("150 ms"));
   await page.reload();
   await shows(page, (root) => root.querySelectorAll(".server .notes").length === 5 && !root.querySelector(".fault"));
   await press("Your plan");
@@ -35,7 +37,7 @@ test("with the keyboard alone, a visitor plans a cluster, compares it, watches t
 
 test("a link has a plan, a reload keeps a change, and the picture has the figures", async () => {
   const { page, close } = await open("?plan=product:Consul;members:eastus,eastus,uksouth");
-  await says(page, "Consul (not measured)");
+  await says(page, "Consul 1.20 or later, with Pre-Vote");
   await says(page, "But without East US, there is no majority.");
   const { bytes } = await saved(page, () => control(page, "plan-save").click());
   assert.match(bytes.toString(), /^<svg[^]*raft_multiplier = 5/);

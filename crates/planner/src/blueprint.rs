@@ -2,12 +2,15 @@
 
 use crate::product::{Product, Timeouts};
 
+/// Each value that was taken from what people entered: what it is, and how it was read.
+pub(crate) type Reading = Vec<[String; 2]>;
+
 /// The configuration of a planned cluster. All its times are in microseconds.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Blueprint {
     /// What it runs.
     pub product: Product,
-    /// The names of the places where its members and clients are.
+    /// The names of the places where its members and clients are. Places of the same name fail together.
     pub sites: Vec<String>,
     /// The round trip from each site to each, also to itself.
     pub round_trips: Vec<Vec<u64>>,
@@ -21,6 +24,8 @@ pub struct Blueprint {
     pub disk_tail: u64,
     /// Its settings.
     pub timeouts: Timeouts,
+    /// Whether its sites were inferred from round trips.
+    pub is_by_ping: bool,
 }
 
 impl Blueprint {
@@ -30,19 +35,26 @@ impl Blueprint {
     }
 
     pub(crate) fn longest_round_trip(&self) -> u64 {
-        let all = 0..self.members.len();
-        all.clone().flat_map(|one| all.clone().map(move |two| self.between(one, two))).max().unwrap_or(0)
+        (0..self.members.len())
+            .flat_map(|two| (0..two).map(move |one| self.between(one, two)))
+            .max()
+            .unwrap_or(0)
     }
 
     /// The first member in each site: the places where the leader may be.
     pub(crate) fn leaders(&self) -> Vec<usize> {
         (0..self.members.len())
-            .filter(|member| !self.members[..*member].contains(&self.members[*member]))
+            .filter(|member| (0..*member).all(|other| !self.are_together(other, *member)))
             .collect()
     }
 
     pub(crate) fn site_of(&self, member: usize) -> &str {
         &self.sites[self.members[member]]
+    }
+
+    /// Whether two members are at one site.
+    pub(crate) fn are_together(&self, one: usize, two: usize) -> bool {
+        self.site_of(one) == self.site_of(two)
     }
 
     /// How many members may fail.
@@ -52,8 +64,9 @@ impl Blueprint {
 
     /// The sites without which there is no majority.
     pub(crate) fn critical_sites(&self) -> Vec<&str> {
-        let size =
-            |leader: &usize| self.members.iter().filter(|site| **site == self.members[*leader]).count();
+        let size = |leader: &usize| {
+            (0..self.members.len()).filter(|member| self.are_together(*member, *leader)).count()
+        };
         self.leaders()
             .into_iter()
             .filter(|leader| self.fault_tolerance() < size(leader))

@@ -14,7 +14,7 @@ const CRASHES: u64 = 36;
 pub(crate) struct Study {
     pub(crate) name: String,
     pub(crate) blueprint: Blueprint,
-    /// From the shortest outage to the longest.
+    /// From the shortest outage to the longest, without the members that can't lead.
     pub(crate) takeovers: Vec<Takeover>,
     pub(crate) stability: Stability,
     /// The stability with a disk that takes no time. It is only measured if leaders are lost.
@@ -38,10 +38,10 @@ impl Forecast {
     pub fn new(blueprint: Blueprint) -> Forecast {
         let (product, own) = (blueprint.product, blueprint.timeouts);
         let (distance, default) = (blueprint.longest_round_trip().div_ceil(1_000), product.defaults());
-        // A leader must hear a majority within one timeout, and its heartbeats wait for its slowest write.
+        // A leader must hear a majority within one timeout, or half of it with a lease, and its heartbeats wait for its slowest write.
         let enough = (3 * distance).max(3 * blueprint.disk_tail / 1_000);
         let others = [
-            (format!("{}'s default", product.name()), Some(default)),
+            (format!("{}'s default timeouts", product.name()), Some(default)),
             (
                 "Longer timeouts".to_owned(),
                 product.at_least(enough).filter(|_| own.election.max(default.election) < enough),
@@ -49,12 +49,14 @@ impl Forecast {
             // A heartbeat for each round trip, and a timeout of ten.
             (
                 "etcd's tuning guide".to_owned(),
-                product.at_least(10 * distance).filter(|_| product.is_measured() && 100 < distance),
+                product.at_least(10 * distance).filter(|_| product.runs_etcd() && 100 < distance),
             ),
         ];
         let mut forecast = Forecast::alone(blueprint);
         for (name, timeouts) in others {
+            // An old version can't have Pre-Vote.
             if let Some(timeouts) = timeouts
+                .map(|timeouts| Timeouts { pre_vote: own.pre_vote, ..timeouts })
                 .filter(|timeouts| forecast.studies.iter().all(|study| study.blueprint.timeouts != *timeouts))
             {
                 forecast.studies.push(Study::new(name, forecast.blueprint(), timeouts));
@@ -143,11 +145,8 @@ impl Study {
         // Without a majority, nothing follows.
         for seed in (round * CRASHES..(round + 1) * CRASHES).filter(|_| 0 < self.blueprint.fault_tolerance())
         {
-            self.takeovers.push(self.blueprint.takeover(
-                seed as usize % self.blueprint.members.len(),
-                seed,
-                work,
-            ));
+            let run = self.blueprint.takeover(seed as usize % self.blueprint.members.len(), seed, work);
+            self.takeovers.extend(run.has_led.then_some(run));
         }
         self.takeovers.sort_unstable();
     }

@@ -1,11 +1,9 @@
 //! What people enter.
 
-use crate::blueprint::Blueprint;
+use crate::blueprint::{Blueprint, Reading};
 use crate::product::Product;
-use crate::{ping, regions};
-
-/// The round trip inside a region, between its zones.
-const LOCAL_ROUND_TRIP: u64 = 1_000;
+use crate::times::{self, exact};
+use crate::{flags, ping, regions, sites};
 
 /// The limit of each field.
 const MAX_BYTES: usize = 1_000_000;
@@ -15,7 +13,7 @@ const MAX_BYTES: usize = 1_000_000;
 pub enum FormField {
     /// The name of a [`Product`].
     Product,
-    /// The region of each member, with commas between them.
+    /// The region of each member, with commas between them, or their number.
     Members,
     /// The regions with clients.
     Clients,
@@ -87,10 +85,7 @@ impl PlanForm {
     #[must_use]
     pub fn list(&self, field: FormField) -> Vec<&str> {
         let mut names: Vec<&str> =
-            self.value(field).split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
-        for name in &mut names {
-            *name = regions::find(name).and_then(|index| regions::regions().nth(index)).unwrap_or(name);
-        }
+            self.names(field).into_iter().map(|name| regions::nearest(name).unwrap_or(name)).collect();
         if names.is_empty() && field == FormField::Clients {
             for member in self.list(FormField::Members) {
                 if !names.contains(&member) && names.len() < PlanForm::MOST_CLIENTS {
@@ -101,12 +96,46 @@ impl PlanForm {
         names
     }
 
+    /// The names in a list, as they were entered. A number of members is spread over the regions of the example.
+    fn names(&self, field: FormField) -> Vec<&str> {
+        let split = |text| str::split(text, ',').map(str::trim).filter(|name| !name.is_empty());
+        match self.count().filter(|_| field == FormField::Members) {
+            Some(count) => {
+                split(field.example()).cycle().take(count.min(PlanForm::MOST_MEMBERS + 1)).collect()
+            }
+            None => split(self.value(field)).collect(),
+        }
+    }
+
+    fn count(&self) -> Option<usize> {
+        self.value(FormField::Members).parse().ok()
+    }
+
+    /// A number for each member. Those that are named alike have the same.
+    fn places(&self) -> Vec<usize> {
+        let mut names = self.names(FormField::Members);
+        names.truncate(PlanForm::MOST_MEMBERS);
+        if self.count().is_some() { (0..names.len()).collect() } else { sites::places(&names) }
+    }
+
+    /// Whether the names of the members say where they are. Beside a ping, they do so only if some are the same.
+    #[must_use]
+    pub fn has_named_members(&self) -> bool {
+        let places = self.places();
+        self.value(FormField::Ping).is_empty() || !places.iter().copied().eq(0..places.len())
+    }
+
     /// Parses and validates the form.
     ///
     /// # Errors
     ///
     /// The first field that is wrong, and what to write there.
     pub fn read(&self) -> Result<Blueprint, (FormField, String)> {
+        self.read_into(&mut Reading::new())
+    }
+
+    /// Parses and validates the form, and notes each value that it takes.
+    pub(crate) fn read_into(&self, reading: &mut Reading) -> Result<Blueprint, (FormField, String)> {
         if let Some(field) = FormField::ALL.into_iter().find(|field| MAX_BYTES < self.entered(*field).len()) {
             return Err((field, "this is longer than 1 MB: keep only the lines that matter".to_owned()));
         }
@@ -118,14 +147,9 @@ impl PlanForm {
                 format!("“{name}” is unknown: choose {}", Product::ALL.map(Product::name).join(", ")),
             )
         })?;
-        let timeouts = product.read(self.value(FormField::Flags)).map_err(|why| (FormField::Flags, why))?;
-        let time = |field| {
-            let time = ping::micros(self.value(field)).filter(|time| *time <= 10_000_000);
-            time.ok_or_else(|| {
-                (field, format!("“{}” is no time up to 10 s: write {}", self.value(field), field.example()))
-            })
-        };
-        let (disk, disk_tail) = (time(FormField::Disk)?, time(FormField::DiskTail)?);
+        let timeouts = flags::read(product, self.value(FormField::Flags), reading)
+            .map_err(|why| (FormField::Flags, why))?;
+        let (disk, disk_tail) = self.disk(reading)?;
         let mut blueprint = Blueprint {
             product,
             sites: Vec::new(),
@@ -133,59 +157,66 @@ impl PlanForm {
             members: Vec::new(),
             clients: Vec::new(),
             disk,
-            disk_tail: disk_tail.max(disk),
+            disk_tail,
             timeouts,
+            is_by_ping: false,
         };
         for (field, max) in
             [(FormField::Members, PlanForm::MOST_MEMBERS), (FormField::Clients, PlanForm::MOST_CLIENTS)]
         {
-            if !(1..=max).contains(&self.list(field).len()) {
+            if max < self.names(field).len() || self.list(field).is_empty() {
                 return Err((field, format!("name 1 to {max} regions, with commas between them")));
             }
         }
         if self.value(FormField::Ping).is_empty() {
-            self.in_regions(&mut blueprint)?;
+            let names = self.names(FormField::Members);
+            let members = sites::find(&names, reading)
+                .and_then(|found| sites::check_apart(&names, &found).map(|()| found));
+            let members = members.map_err(|why| (FormField::Members, why))?;
+            sites::find(&self.names(FormField::Clients), reading).map_err(|why| (FormField::Clients, why))?;
+            blueprint.put_in_regions(&members, &self.list(FormField::Clients));
+            reading.extend(
+                self.count()
+                    .map(|count| ["members".to_owned(), format!("{count}, in {}", members.join(", "))]),
+            );
         } else {
-            self.by_ping(&mut blueprint).map_err(|why| (FormField::Ping, why))?;
+            ping::round_trips(self.value(FormField::Ping))
+                .and_then(|results| blueprint.put_by_ping(&results, &self.places(), reading))
+                .map_err(|why| (FormField::Ping, why))?;
+            blueprint.clients.truncate(PlanForm::MOST_CLIENTS);
         }
-        (0..blueprint.sites.len()).for_each(|site| blueprint.round_trips[site][site] = LOCAL_ROUND_TRIP);
         Ok(blueprint)
     }
 
-    fn in_regions(&self, blueprint: &mut Blueprint) -> Result<(), (FormField, String)> {
-        let mut used: Vec<usize> = Vec::new();
-        for (field, sites) in
-            [(FormField::Members, &mut blueprint.members), (FormField::Clients, &mut blueprint.clients)]
-        {
-            for name in self.list(field) {
-                let all = || regions::regions().collect::<Vec<_>>().join(", ");
-                let region = regions::find(name).ok_or_else(|| {
-                    (
-                        field,
-                        format!("“{name}” is no region. Paste what ping printed, or choose from {}", all()),
-                    )
-                })?;
-                if !used.contains(&region) {
-                    used.push(region);
-                    blueprint.sites.push(name.to_owned());
-                }
-                sites.extend(used.iter().position(|other| *other == region));
-            }
-        }
-        blueprint.round_trips =
-            used.iter().map(|one| used.iter().map(|two| regions::round_trip(*one, *two)).collect()).collect();
-        Ok(())
-    }
-
-    /// Members are spread over the sites, and each site has clients.
-    fn by_ping(&self, blueprint: &mut Blueprint) -> Result<(), String> {
-        let members = self.list(FormField::Members).len();
-        blueprint.round_trips = ping::table(&ping::round_trips(self.value(FormField::Ping))?, members)?;
-        let sites = blueprint.round_trips.len();
-        blueprint.sites = (1..=sites).map(|number| format!("site {number}")).collect();
-        blueprint.members = (0..members.max(sites)).map(|member| member % sites).collect();
-        blueprint.clients = (0..sites.min(PlanForm::MOST_CLIENTS)).collect();
-        Ok(())
+    /// The usual time of a write to disk, and the worst in a hundred. A number without a unit counts milliseconds, unless it
+    /// is from etcd's metric, which counts seconds.
+    fn disk(&self, reading: &mut Reading) -> Result<(u64, u64), (FormField, String)> {
+        let (mut usual, mut is_in_seconds) = (0, false);
+        let mut read = |field: FormField, name: &str| {
+            let text = self.value(field);
+            // No disk needs less than 0.1 ms, and the buckets of the metric are powers of two.
+            let seconds = times::as_seconds(text).filter(|time| {
+                let is_bucket = time % 1_000 == 0 && (time / 1_000).is_power_of_two();
+                *time <= times::LONGEST
+                    && (is_in_seconds
+                        || *time < 100_000
+                        || is_bucket
+                        || time / 1_000 < usual && *time < 1_000_000)
+            });
+            let time = seconds.or(times::micros(text)).filter(|time| *time <= times::LONGEST);
+            let time = time.ok_or_else(|| {
+                (field, format!("“{text}” is no time up to 10 s: write {}", field.example()))
+            })?;
+            let why = match seconds {
+                _ if time < usual => ", because it can't be faster than the usual one".to_owned(),
+                Some(_) => format!(", because {text} looks like seconds. Otherwise write {text} ms"),
+                None => String::new(),
+            };
+            (usual, is_in_seconds) = (time.max(usual), seconds.is_some());
+            reading.extend((text != field.example()).then(|| [name.to_owned(), exact(usual) + &why]));
+            Ok(usual)
+        };
+        Ok((read(FormField::Disk, "a write to disk")?, read(FormField::DiskTail, "the worst write in 100")?))
     }
 
     /// One line for a link: `members:East US, UK South;disk:5ms`. Of pasted text it has only the numbers, no host names.
@@ -202,7 +233,11 @@ impl PlanForm {
             (FormField::Ping, _) => {
                 ping::round_trips(self.value(field)).map(milliseconds).unwrap_or_default()
             }
-            (FormField::Flags, Ok(Blueprint { product, timeouts, .. })) => product.write(timeouts),
+            (FormField::Flags, Ok(Blueprint { product, timeouts, .. })) => {
+                // HashiCorp's products lack Pre-Vote by their version, not by a setting.
+                let is_old = !timeouts.pre_vote && !product.runs_etcd();
+                product.write(timeouts) + if is_old { " pre-vote=false" } else { "" }
+            }
             (FormField::Flags, Err(_)) => String::new(),
             _ => self.value(field).replace(|c: char| c == ';' || c.is_control(), " "),
         };
@@ -237,13 +272,15 @@ impl PlanForm {
         let with_members = |members: &[&str]| {
             self.clone().with(FormField::Members, members.join(", ")).with(FormField::Clients, &*clients)
         };
-        let (members, mut all) = (self.list(FormField::Members), Vec::new());
+        let (members, mut all) = (self.names(FormField::Members), Vec::new());
         let more = (blueprint.members.len() + 1) | 1;
         if more <= PlanForm::MOST_MEMBERS {
-            all.push((
-                format!("{more} members"),
-                with_members(&members.iter().copied().cycle().take(more).collect::<Vec<_>>()),
-            ));
+            let changed = if self.has_named_members() {
+                with_members(&members.iter().copied().cycle().take(more).collect::<Vec<_>>())
+            } else {
+                self.clone().with(FormField::Members, more.to_string())
+            };
+            all.push((format!("{more} members"), changed));
         }
         if let Some((member, region)) =
             better_region(&members).filter(|_| self.value(FormField::Ping).is_empty())
@@ -264,14 +301,13 @@ impl PlanForm {
 
 /// A member that shares its region, or else the furthest one, and the free region that is closest to all others.
 fn better_region(members: &[&str]) -> Option<(usize, &'static str)> {
-    let indexes: Vec<usize> = members.iter().filter_map(|name| regions::find(name)).collect();
-    let distance = |region: usize, without: usize| {
-        let others = indexes.iter().enumerate().filter(move |(member, _)| *member != without);
-        others.map(|(_, other)| regions::round_trip(region, *other)).sum::<u64>()
+    let used: Vec<&str> = members.iter().filter_map(|name| regions::nearest(name)).collect();
+    let distance = |region: &str, without: usize| {
+        let others = used.iter().enumerate().filter(move |(member, _)| *member != without);
+        others.map(|(_, other)| regions::round_trip(region, other)).sum::<u64>()
     };
-    let member = (0..indexes.len()).max_by_key(|member| {
-        (indexes[..*member].contains(&indexes[*member]), distance(indexes[*member], *member))
-    })?;
-    let free = regions::regions().enumerate().filter(|(region, _)| !indexes.contains(region));
-    free.min_by_key(|(region, _)| distance(*region, member)).map(|(_, name)| (member, name))
+    let member = (0..used.len())
+        .max_by_key(|member| (used[..*member].contains(&used[*member]), distance(used[*member], *member)))?;
+    let free = regions::regions().filter(|region| !used.contains(region));
+    free.min_by_key(|region| distance(region, member)).map(|region| (member, region))
 }

@@ -13,9 +13,11 @@
 //!
 //! Each run is a scenario (`runs`), so the page can play the run behind a figure. [`Forecast::sharpen`] does a few runs at a
 //! time, always in the same order. The page, the terminal and the SVG file show the same [`PlanReport`].
-//! `tests/real_etcd.rs` holds the simulation to the measurements of a real cluster.
+//! `tests/real_etcd.rs` and `tests/real_hashicorp.rs` hold the simulation to the measurements of real clusters.
 
+mod assumptions;
 mod blueprint;
+mod flags;
 mod forecast;
 mod form;
 mod ping;
@@ -23,7 +25,9 @@ mod product;
 mod regions;
 mod report;
 mod runs;
+mod sites;
 mod svg;
+mod times;
 
 pub use blueprint::Blueprint;
 pub use forecast::Forecast;

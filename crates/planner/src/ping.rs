@@ -1,50 +1,128 @@
-//! Reads what `ping` printed.
+//! Reads what `ping` printed, in any language: by its numbers and signs, not by its words.
 
-/// A time with a unit or in milliseconds, in microseconds: *0.8*, *12 ms*, *1.5s*.
-pub(crate) fn micros(text: &str) -> Option<u64> {
-    let text = text.trim().replace(',', ".");
-    let (number, unit) =
-        text.split_at(text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len()));
-    let unit = match unit.trim() {
-        "" | "ms" => 1_000,
-        "s" => 1_000_000,
-        "us" | "µs" => 1,
-        _ => return None,
-    };
-    let (whole, part) = number.split_once('.').unwrap_or((number, ""));
-    let thousandths: u64 = format!("{part:0<3}").get(..3)?.parse().ok()?;
-    Some(u64::from(whole.parse::<u32>().ok()?) * unit + thousandths * unit / 1_000)
-}
+use crate::times::{LONGEST, micros};
 
-/// The average of each run of `ping` on Linux, macOS or Windows; or else numbers in milliseconds.
+const ADVICE: &str = "Paste its last line, with min/avg/max, or write round trips in ms: 40 80 75";
+
+/// The average of each run of `ping` on Linux, macOS or Windows, and the times that stand alone in a line.
 pub(crate) fn round_trips(text: &str) -> Result<Vec<u64>, String> {
-    let average = |line: &str| match line.split_once("min/avg/max") {
-        Some((_, values)) => micros(values.split_once("= ")?.1.split('/').nth(1)?),
-        None => micros(line.split_once("Average = ")?.1),
-    };
-    let averages: Vec<u64> = text.lines().filter_map(average).collect();
-    let numbers = || {
-        text.replace("ms", " ")
-            .split_whitespace()
-            .map(|word| word.trim_end_matches([',', ';']))
-            .filter(|word| !word.is_empty())
-            .map(micros)
-            .collect()
-    };
-    let all: Option<Vec<u64>> = if averages.is_empty() { numbers() } else { Some(averages) };
-    let all = all.ok_or("there is no summary of ping here. Paste its last line, with min/avg/max, or write round trips in ms: 40 80 75")?;
-    if all.iter().any(|time| 10_000_000 < *time) {
-        Err("a round trip can be 10 s at most".to_owned())
-    } else {
-        Ok(all)
+    let mut all = Vec::new();
+    // The first line of a ping whose summary hasn't come yet, and the first line without any time.
+    let (mut unfinished, mut foreign) = (None, None);
+    let mut has_summary = false;
+    let no_summary = |line| format!("the ping in {} has no summary. {ADVICE}", quoted(line));
+    for numbered @ (_, line) in
+        (1..).zip(text.lines()).map(|(number, line)| (number, line.split(" #").next().unwrap_or(line).trim()))
+    {
+        if line.is_empty() || line.starts_with('#') {
+            continue;
+        }
+        if let Some(average) = unix_average(line).or_else(|| windows_average(line)) {
+            all.push(average);
+            (unfinished, has_summary) = (None, true);
+        } else if let Some(times) = bare_times(line) {
+            all.extend(times?);
+        } else if has_failed(line) {
+            return Err(format!(
+                "a ping has failed in {}. Repeat it, or write its round trip in ms",
+                quoted(numbered)
+            ));
+        } else if line.contains('%') || line.starts_with("PING ") {
+            // Each run has one such first line, and one with its losses.
+            match unfinished {
+                Some((earlier, true)) => return Err(no_summary(earlier)),
+                Some((earlier, _)) if !line.contains('%') => return Err(no_summary(earlier)),
+                _ => unfinished = Some((numbered, line.contains('%'))),
+            }
+        } else if !has_time(line) {
+            foreign = foreign.or(Some(numbered));
+        } else if line.contains(':') && line.contains(['=', '<']) {
+            // A single reply.
+            unfinished = unfinished.or(Some((numbered, false)));
+        } else {
+            return Err(format!("{} is not understood. {ADVICE}", quoted(numbered)));
+        }
+    }
+    match (unfinished, foreign.filter(|_| !has_summary)) {
+        (Some((line, _)), _) => Err(no_summary(line)),
+        (_, Some(line)) => Err(format!("{} is no summary of ping. {ADVICE}", quoted(line))),
+        _ if all.iter().any(|time| LONGEST < *time) => Err("a round trip can be 10 s at most".to_owned()),
+        _ => Ok(all),
     }
 }
 
-/// The round trips between sites. One result is for all pairs of `members`. Two or four are from the first site to the others,
-/// which are then as far from each other as the further one is from it. Otherwise there is one for each pair: 1–2, 1–3, 2–3.
-pub(crate) fn table(results: &[u64], members: usize) -> Result<Vec<Vec<u64>>, String> {
-    let sites = match results.len() {
-        1 => members,
+fn quoted((number, line): (usize, &str)) -> String {
+    let cut = line.char_indices().nth(70).map(|(end, _)| format!("{}…", &line[..end]));
+    format!("line {number} (“{}”)", cut.as_deref().unwrap_or(line))
+}
+
+/// The number at the start of a text as milliseconds, and the rest.
+fn leading_time(text: &str) -> Option<(u64, &str)> {
+    let text = text.trim_start();
+    let (number, rest) = text.split_at(
+        text.find(|sign: char| !sign.is_ascii_digit() && !".,".contains(sign)).unwrap_or(text.len()),
+    );
+    Some((micros(number)?, rest.trim_start()))
+}
+
+fn starts_with_ms(text: &str) -> bool {
+    ["ms", "мс", "毫秒"].iter().any(|unit| text.starts_with(unit))
+}
+
+fn has_time(line: &str) -> bool {
+    line.split(|sign: char| sign.is_ascii_digit()).skip(1).any(|after| starts_with_ms(after.trim_start()))
+}
+
+/// `… = 19.1/20.5/22.0/0.4 ms`
+fn unix_average(line: &str) -> Option<u64> {
+    let (_, values) = line.rsplit_once('=')?;
+    let mut times = values.split('/').map_while(leading_time).map(|(time, _)| time);
+    let (min, average, max) = (times.next()?, times.next()?, times.next()?);
+    // fping has its losses in the same form.
+    (!values.contains('%') && (min..=max).contains(&average)).then_some(average)
+}
+
+/// `Minimum = 23ms, Maximum = 25ms, Mittelwert = 24ms`
+fn windows_average(line: &str) -> Option<u64> {
+    let time = |value| leading_time(value).filter(|(_, unit)| starts_with_ms(unit)).map(|(time, _)| time);
+    let [min, max, average] = line.split('=').skip(1).map(time).collect::<Option<Vec<_>>>()?[..] else {
+        return None;
+    };
+    (min..=max).contains(&average).then_some(average)
+}
+
+/// All packets are lost, or the program can't begin: `ping: unknown host`, `Ping request could not find host db3. ….`
+fn has_failed(line: &str) -> bool {
+    let before_percent = line.split_once('%').map(|(before, _)| before.trim_end().trim_end_matches(".0"));
+    before_percent.is_some_and(|before| before.ends_with("100"))
+        || line.starts_with("ping:")
+        || line.starts_with("Ping") && line.ends_with('.')
+}
+
+/// The times of a line that has nothing else: `40 80`, `20 ms, 30 ms`, `120,150,200`.
+fn bare_times(line: &str) -> Option<Result<Vec<u64>, String>> {
+    let (mut times, line) = (Vec::new(), line.replace("ms", " "));
+    for word in
+        line.split([' ', '\t', ';']).map(|word| word.trim_matches(',')).filter(|word| !word.is_empty())
+    {
+        match word.split_once(',').filter(|(_, rest)| !rest.contains(',') && !word.contains('.')) {
+            Some((whole, part)) if whole != "0" && 1 < part.len() && micros(word).is_some() => {
+                return Some(Err(format!(
+                    "is “{word}” one round trip or two? Write {whole}.{part}, or {whole} {part}"
+                )));
+            }
+            Some(_) => times.push(micros(word)?),
+            None => times.extend(word.split(',').map(micros).collect::<Option<Vec<_>>>()?),
+        }
+    }
+    Some(Ok(times))
+}
+
+/// The two places of each result. One result is for all pairs, and has none. Two or four are from the first place to the others.
+/// Otherwise there is one for each pair: 1–2, 1–3, 2–3.
+pub(crate) fn pairs(results: usize) -> Result<Vec<(usize, usize)>, String> {
+    let places = match results {
+        1 => 0,
         2 | 3 => 3,
         6 => 4,
         4 | 10 => 5,
@@ -54,12 +132,14 @@ pub(crate) fn table(results: &[u64], members: usize) -> Result<Vec<Vec<u64>>, St
             ));
         }
     };
-    let between = |one: usize, two: usize| match (results.len(), one.min(two), one.max(two)) {
-        _ if one == two => 0,
-        (1, ..) => results[0],
-        (2 | 4, 0, two) => results[two - 1],
-        (2 | 4, one, two) => results[one - 1].max(results[two - 1]),
-        (_, one, two) => results[one * (2 * sites - one - 1) / 2 + two - one - 1],
+    Ok((0..places).flat_map(|one| (one + 1..places).map(move |two| (one, two))).take(results).collect())
+}
+
+/// The round trips between this many places. Two without a result are as far apart as the further one is from the first.
+pub(crate) fn table(results: &[u64], pairs: &[(usize, usize)], places: usize) -> Vec<Vec<u64>> {
+    let given = |pair| pairs.iter().position(|other| *other == pair).map(|index| results[index]);
+    let between = |one: usize, two: usize| {
+        given((one.min(two), one.max(two))).or(given((0, one)).max(given((0, two)))).unwrap_or(results[0])
     };
-    Ok((0..sites).map(|one| (0..sites).map(|two| between(one, two)).collect()).collect())
+    (0..places).map(|one| (0..places).map(|two| between(one, two)).collect()).collect()
 }

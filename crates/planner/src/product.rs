@@ -33,10 +33,30 @@ impl Product {
         ["etcd", "k3s", "Consul", "Nomad", "Vault"][self as usize]
     }
 
-    /// Whether it runs etcd, which our simulation was held against. The others have hashicorp/raft.
+    /// Whether the simulation was held against real servers of the program that it runs.
     #[must_use]
     pub fn is_measured(self) -> bool {
+        self != Product::Vault
+    }
+
+    /// The others have hashicorp/raft.
+    pub(crate) fn runs_etcd(self) -> bool {
         matches!(self, Product::Etcd | Product::K3s)
+    }
+
+    /// The program whose version decides how it behaves.
+    pub(crate) fn program(self) -> &'static str {
+        if self.runs_etcd() { "etcd" } else { self.name() }
+    }
+
+    /// The first version of that program with Pre-Vote by default. For HashiCorp's, it is the first with hashicorp/raft 1.7.
+    pub(crate) fn first_with_pre_vote(self) -> (u32, u32) {
+        [(3, 5), (3, 5), (1, 20), (1, 9), (1, 18)][self as usize]
+    }
+
+    /// The longest election timeout that it accepts, in milliseconds. Vault has no limit of its own.
+    pub(crate) fn max_election(self) -> u64 {
+        [50_000, 50_000, 10_000, 10_000, 1_000_000_000_000][self as usize]
     }
 
     /// Its settings without any flags.
@@ -48,51 +68,12 @@ impl Product {
 
     /// The shortest settings that it accepts with at least this election timeout, if any.
     pub(crate) fn at_least(self, election: u64) -> Option<Timeouts> {
-        let (step, max) = if self.is_measured() { (100, 50_000) } else { (1_000, 10_000) };
-        let election = election.next_multiple_of(step);
-        (election <= max).then_some(Timeouts { heartbeat: election / 10, election, pre_vote: true })
-    }
-
-    /// Its defaults, changed by what a command line, a file of settings or the environment says.
-    pub(crate) fn read(self, flags: &str) -> Result<Timeouts, String> {
-        let flags = flags.to_lowercase().replace('_', "-");
-        let value = |name: &str| {
-            let value = flags.rsplit_once(name)?.1.trim_start_matches([' ', '=', ':', '"', '\'']);
-            Some(value.split(|c: char| c.is_whitespace() || "\"',}\\".contains(c)).next().unwrap_or_default())
-        };
-        let number = |name: &str, unit: &str, max: u64| {
-            let read = |text: &str| text.parse().ok().filter(|number| (1..=max).contains(number));
-            value(name)
-                .map(|text| read(text).ok_or(format!("{name} is “{text}”: write {unit} from 1 to {max}")))
-                .transpose()
-        };
-        let defaults = self.defaults();
-        let (names, timeouts) = if self.is_measured() {
-            let heartbeat =
-                number("heartbeat-interval", "milliseconds", 10_000)?.unwrap_or(defaults.heartbeat);
-            let election = number("election-timeout", "milliseconds", 50_000)?.unwrap_or(defaults.election);
-            if election < 5 * heartbeat {
-                return Err(format!(
-                    "etcd needs an election-timeout ({election}) of at least five times the heartbeat-interval ({heartbeat})"
-                ));
-            }
-            (
-                &["heartbeat-interval", "election-timeout", "pre-vote"][..],
-                Timeouts { heartbeat, election, pre_vote: value("pre-vote") != Some("false") },
-            )
-        } else {
-            let election =
-                number("multiplier", "a number", 10)?.map_or(defaults.election, |times| 1_000 * times);
-            (&["multiplier"][..], Timeouts { heartbeat: election / 10, election, ..defaults })
-        };
-        if !flags.trim().is_empty() && names.iter().all(|name| value(name).is_none()) {
-            return Err(format!(
-                "nothing here changes the timing of {}. Write something like {}",
-                self.name(),
-                self.write(defaults)
-            ));
-        }
-        Ok(timeouts)
+        let election = election.next_multiple_of(if self.runs_etcd() { 100 } else { 1_000 });
+        (election <= self.max_election()).then_some(Timeouts {
+            heartbeat: election / 10,
+            election,
+            pre_vote: true,
+        })
     }
 
     /// The settings in the product's own syntax.

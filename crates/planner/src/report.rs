@@ -2,11 +2,14 @@
 
 use experiment::quantile;
 use formats::list;
-use formats::time::tenths;
 
-use crate::blueprint::Blueprint;
+use crate::assumptions;
+use crate::blueprint::{Blueprint, Reading};
 use crate::forecast::{Forecast, Study};
+use crate::form::PlanForm;
 use crate::runs::{Stability, Takeover};
+use crate::sites::SAME_SITE;
+use crate::times::{exact, rounded};
 
 /// What a forecast says.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -15,7 +18,7 @@ pub struct PlanReport {
     pub headline: String,
     /// The cluster, in a sentence.
     pub cluster: String,
-    /// Writes, crashes, what may fail, and settings.
+    /// Writes, crashes, what may fail, settings, and assumptions.
     pub sections: Vec<ReportSection>,
     /// The settings of each row of [`ReportTopic::Settings`], in the product's own syntax.
     pub settings: Vec<String>,
@@ -49,6 +52,8 @@ pub enum ReportTopic {
     Settings,
     /// The figures of two plans.
     Comparison,
+    /// The version, what has been measured, and how the form was read.
+    Assumptions,
 }
 
 impl PlanReport {
@@ -67,21 +72,13 @@ impl PlanReport {
 /// The name of a figure, and its value for a plan.
 type ComparedFigure = (&'static str, fn(&Forecast) -> String);
 
-/// *2.7 ms*, *152 ms*, *1.8 s*
-fn time(micros: u64) -> String {
-    match micros {
-        ..9_950 => format!("{} ms", tenths(micros, 1_000)),
-        9_950..999_500 => format!("{} ms", (micros + 500) / 1_000),
-        _ => format!("{} s", tenths(micros, 1_000_000)),
-    }
-}
-
 /// The outage at a quantile, or that there is no end to it.
-fn outage(takeovers: &[Takeover], permille: u64) -> String {
+fn outage(blueprint: &Blueprint, takeovers: &[Takeover], permille: u64) -> String {
     match quantile(takeovers, permille) {
-        Some(Takeover { outage, next: Some(_), .. }) => time(outage),
-        Some(Takeover { outage, .. }) => format!("more than {}", time(outage)),
-        None => "until it is back".to_owned(),
+        Some(Takeover { outage, next: Some(_), .. }) => rounded(outage),
+        Some(Takeover { outage, .. }) => format!("more than {}", rounded(outage)),
+        None if blueprint.fault_tolerance() == 0 => "until it is back".to_owned(),
+        None => "no leader lasts".to_owned(),
     }
 }
 
@@ -105,6 +102,18 @@ impl Forecast {
     /// What is known so far, once every figure has a value.
     #[must_use]
     pub fn report(&self) -> Option<PlanReport> {
+        self.report_with(Reading::new())
+    }
+
+    /// The report, which also repeats each value that was taken from the plan's form.
+    #[must_use]
+    pub fn report_of(&self, form: &PlanForm) -> Option<PlanReport> {
+        let mut reading = Reading::new();
+        let is_its_form = form.read_into(&mut reading).is_ok_and(|read| read == *self.blueprint());
+        self.report_with(if is_its_form { reading } else { Reading::new() })
+    }
+
+    fn report_with(&self, reading: Reading) -> Option<PlanReport> {
         let (own, blueprint) = (self.studies.first().filter(|_| 0 < self.percent())?, self.blueprint());
         let Blueprint { product, disk, disk_tail, .. } = *blueprint;
         let crash = match blueprint.fault_tolerance() {
@@ -112,36 +121,35 @@ impl Forecast {
                 "This cluster has no leader most of the time".to_owned()
             }
             0 => "One crash stops this cluster".to_owned(),
-            _ => format!("After a crash, no leader for {}", outage(&own.takeovers, 500)),
+            _ if own.takeovers.is_empty() => "No leader lasts in this cluster".to_owned(),
+            _ => format!("After a crash, no leader for {}", outage(&own.blueprint, &own.takeovers, 500)),
         };
         let sites: Vec<&str> =
             blueprint.leaders().into_iter().map(|member| blueprint.site_of(member)).collect();
-        let standing = if product.is_measured() {
-            "etcd's behavior, which was measured".to_owned()
-        } else {
-            format!("{}'s timeouts. Not measured: no real cluster of it was compared", product.name())
+        let distance = match blueprint.members.len() {
+            1 => String::new(),
+            _ => format!(", up to {} apart", rounded(blueprint.longest_round_trip())),
         };
         Some(PlanReport {
             headline: format!("{crash}. A write takes {}.", self.write_range()),
             cluster: format!(
-                "{}{}: {} in {}, up to {} apart. A write to disk takes {}, and one in a hundred {}.",
-                product.name(),
-                if product.is_measured() { "" } else { " (not measured)" },
+                "{}: {} in {}{distance}. A write to disk takes {}, and one in a hundred {}.",
+                assumptions::program(blueprint),
                 members(blueprint.members.len()),
                 list(&sites),
-                time(blueprint.longest_round_trip()),
-                time(disk),
-                time(disk_tail)
+                rounded(disk),
+                rounded(disk_tail)
             ),
             sections: vec![
                 self.writes_section(),
                 self.crashes_section(),
                 failures_section(blueprint),
                 self.settings_section(),
+                assumptions_section(blueprint, reading),
             ],
             settings: self.studies.iter().map(|study| product.write(study.blueprint.timeouts)).collect(),
             method: format!(
-                "Simulated with {standing}. {} crashes, and {} single writes for each figure, by clients that ask the leader. Load, \
+                "Simulated: {} crashes, and {} single writes for each figure, by clients that ask the leader. Load, \
                  lost packets and pauses of the machines are not simulated, so leave a margin.",
                 own.takeovers.len(),
                 self.writes.iter().map(Vec::len).max().unwrap_or(0),
@@ -152,7 +160,7 @@ impl Forecast {
     /// The range of write latencies, from the lowest median to the highest.
     fn write_range(&self) -> String {
         let medians = || self.writes.iter().filter_map(|times| quantile(times, 500));
-        match (medians().min().map(time), medians().max().map(time)) {
+        match (medians().min().map(rounded), medians().max().map(rounded)) {
             (Some(min), Some(max)) if min != max => format!("{min} to {max}"),
             (min, _) => min.unwrap_or_else(|| "longer than a leader lasts".to_owned()),
         }
@@ -163,7 +171,7 @@ impl Forecast {
         let clients = blueprint.clients.iter().map(|site| format!("from {}", blueprint.sites[*site]));
         let mut rows = vec![["leader in".to_owned()].into_iter().chain(clients).collect()];
         let cell = |times: &Vec<u64>| match quantile(times, 500).zip(quantile(times, 990)) {
-            Some((median, worst)) => format!("{} ({})", time(median), time(worst)),
+            Some((median, worst)) => format!("{} ({})", rounded(median), rounded(worst)),
             None => "fails".to_owned(),
         };
         for (leader, cells) in
@@ -182,7 +190,7 @@ impl Forecast {
         let (blueprint, all) = (self.blueprint(), &self.studies[0].takeovers);
         let mut rows = vec![row(&["leader in", "median", "worst in 100", "leads next"])];
         for leader in blueprint.leaders() {
-            let is_there = |member: usize, like: usize| blueprint.members[member] == blueprint.members[like];
+            let is_there = |member, like| blueprint.are_together(member, like);
             let runs: Vec<Takeover> =
                 all.iter().copied().filter(|run| is_there(run.crashed, leader)).collect();
             let share = |next: usize| {
@@ -198,8 +206,8 @@ impl Forecast {
             let next: Vec<String> = blueprint.leaders().into_iter().filter_map(share).collect();
             rows.push(row(&[
                 blueprint.site_of(leader),
-                &outage(&runs, 500),
-                &outage(&runs, 990),
+                &outage(blueprint, &runs, 500),
+                &outage(blueprint, &runs, 990),
                 &next.join(", "),
             ]));
         }
@@ -217,8 +225,14 @@ impl Forecast {
         let mut rows =
             vec![row(&["settings", "heartbeat, timeout", "after a crash", "needless changes of leader"])];
         for Study { name, blueprint: Blueprint { timeouts, .. }, takeovers, stability, .. } in &self.studies {
-            let times = format!("{}, {}", time(1_000 * timeouts.heartbeat), time(1_000 * timeouts.election));
-            rows.push(row(&[name, &times, &outage(takeovers, 500), &needless_changes(*stability)]));
+            let times =
+                format!("{}, {}", rounded(1_000 * timeouts.heartbeat), rounded(1_000 * timeouts.election));
+            rows.push(row(&[
+                name,
+                &times,
+                &outage(&own.blueprint, takeovers, 500),
+                &needless_changes(*stability),
+            ]));
         }
         let mut text = vec![match (own.stability.losses, own.without_disk.losses) {
             _ if own.stability.led == 0 => "With your settings, no leader is ever elected.".to_owned(),
@@ -229,16 +243,28 @@ impl Forecast {
                 } else {
                     "Distance is the cause: faster disks don't help"
                 };
+                let lease = match own.blueprint.product.runs_etcd() {
+                    true => String::new(),
+                    false => format!(
+                        " A leader steps down if no majority answers within its lease of {}.",
+                        rounded(500 * own.blueprint.timeouts.election)
+                    ),
+                };
                 format!(
-                    "With your settings, leaders are lost while nothing fails, and there is one {}\u{a0}% of the time. {cause}.",
+                    "With your settings, leaders are lost while nothing fails, and there is one {}\u{a0}% of the time. {cause}.{lease}",
                     100 * own.stability.led / own.stability.length.max(1)
                 )
             }
         }];
         for other in &self.studies[1..] {
-            let (from, to) = (outage(&own.takeovers, 500), outage(&other.takeovers, 500));
+            let (from, to) = (
+                outage(&own.blueprint, &own.takeovers, 500),
+                outage(&other.blueprint, &other.takeovers, 500),
+            );
             let change = match quantile(&own.takeovers, 500).zip(quantile(&other.takeovers, 500)) {
                 _ if from == to => "the outage stays the same".to_owned(),
+                None if other.takeovers.is_empty() => to,
+                None => format!("a crash leaves no leader for {to}"),
                 Some((before, after)) if after < before => format!("the outage shortens from {from} to {to}"),
                 _ => format!("the outage lengthens from {from} to {to}"),
             };
@@ -265,8 +291,8 @@ impl Forecast {
     pub fn compared(&self, name: &str, other: &Forecast) -> Option<ReportSection> {
         let figures: [ComparedFigure; 6] = [
             ("a write", Forecast::write_range),
-            ("no leader after a crash", |plan| outage(&plan.studies[0].takeovers, 500)),
-            ("worst in 100 crashes", |plan| outage(&plan.studies[0].takeovers, 990)),
+            ("no leader after a crash", |plan| outage(plan.blueprint(), &plan.studies[0].takeovers, 500)),
+            ("worst in 100 crashes", |plan| outage(plan.blueprint(), &plan.studies[0].takeovers, 990)),
             ("members that may fail", |plan| plan.blueprint().fault_tolerance().to_string()),
             ("must not fail", |plan| {
                 Some(list(&plan.blueprint().critical_sites()))
@@ -290,6 +316,16 @@ fn members(number: usize) -> String {
     format!("{number} member{}", if number == 1 { "" } else { "s" })
 }
 
+fn assumptions_section(blueprint: &Blueprint, reading: Reading) -> ReportSection {
+    let head = (!reading.is_empty()).then(|| row(&["you entered", "taken as"]));
+    ReportSection {
+        topic: ReportTopic::Assumptions,
+        title: "What this assumes".to_owned(),
+        rows: head.into_iter().chain(reading.into_iter().map(Vec::from)).collect(),
+        text: assumptions::text(blueprint),
+    }
+}
+
 fn failures_section(blueprint: &Blueprint) -> ReportSection {
     let (all, critical) = (blueprint.members.len(), blueprint.critical_sites());
     let mut text = match blueprint.fault_tolerance() {
@@ -304,6 +340,12 @@ fn failures_section(blueprint: &Blueprint) -> ReportSection {
     };
     if all % 2 == 0 {
         text += &format!(" With {}, just as many may fail.", members(all - 1));
+    }
+    if blueprint.is_by_ping {
+        text += &format!(
+            " Only round trips are known, so members within {} of each other count as one site.",
+            exact(SAME_SITE)
+        );
     }
     ReportSection { topic: ReportTopic::Failures, title: "What may fail".to_owned(), rows: Vec::new(), text }
 }

@@ -16,6 +16,8 @@ pub const TITLE: &str = "A leader crashes in your plan";
 const WRITE_OVERHEAD: u64 = 800;
 /// After this many election timeouts without a leader, a run ends.
 const MAX_TIMEOUTS: u64 = 30;
+/// A longer election timeout doesn't fit into a scenario. It dwarfs every round trip, so its outage is scaled from this one's.
+const LONGEST_TIMEOUT_MS: u64 = 100_000;
 
 /// A failover: what follows the crash of a leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -28,6 +30,8 @@ pub struct Takeover {
     pub crashed: usize,
     /// The seed of the run.
     pub seed: u64,
+    /// Whether the member has led at all. One whose lease is over before a majority has answered can't.
+    pub has_led: bool,
 }
 
 /// Leader stability in runs without faults.
@@ -68,15 +72,25 @@ fn one_way(round_trip: u64) -> String {
 }
 
 impl Blueprint {
+    /// The timeouts of its scenarios.
+    fn played(&self) -> Timeouts {
+        match self.timeouts.election {
+            ..=LONGEST_TIMEOUT_MS => self.timeouts,
+            _ => {
+                Timeouts { heartbeat: LONGEST_TIMEOUT_MS / 10, election: LONGEST_TIMEOUT_MS, ..self.timeouts }
+            }
+        }
+    }
+
     /// The lines that set the cluster up, with clients at a site. No election timer fires yet.
     fn setup(&self, clients: usize, seed: u64) -> String {
-        let Timeouts { heartbeat, pre_vote, .. } = self.timeouts;
-        let (members, disk) = (self.members.len(), self.disk + WRITE_OVERHEAD);
-        let options = if self.product.is_measured() {
-            "like-etcd"
+        let Timeouts { heartbeat, election, pre_vote } = self.played();
+        let (options, overhead) = if self.product.runs_etcd() {
+            ("like-etcd".to_owned(), WRITE_OVERHEAD)
         } else {
-            "complete\noption   sessions off\noption   in-order on"
+            (format!("like-hashicorp\noption   leader-lease {}ms", election / 2), 0)
         };
+        let (members, disk) = (self.members.len(), self.disk + overhead);
         let mut text = format!(
             "title    {TITLE}\nservers  {members}\nseed     {seed}\ndisk     {}us..{}us\noption   {options}\noption   pre-vote {}\n\
              option   disk-tail {}us\noption   client-patience 60s\noption   heartbeat-interval {heartbeat}ms\n\
@@ -84,7 +98,7 @@ impl Blueprint {
             disk * 9 / 10,
             disk * 11 / 10,
             if pre_vote { "on" } else { "off" },
-            self.disk_tail + WRITE_OVERHEAD,
+            (self.disk_tail + overhead).max(1),
         );
         for member in 0..members {
             let _ = writeln!(
@@ -103,12 +117,20 @@ impl Blueprint {
     }
 
     fn start_timers(&self) -> String {
-        format!("option   election-timeout {}ms..{}ms", self.timeouts.election, 2 * self.timeouts.election)
+        let election = self.played().election;
+        format!("option   election-timeout {election}ms..{}ms", 2 * election)
     }
 
     /// The lines after which a member leads, and has led for a random time.
     fn beginning(&self, leader: usize, clients: usize, seed: u64) -> String {
-        let rest = 1 + Dice::keyed(seed, &[]).below(1_000 * self.timeouts.heartbeat);
+        let Timeouts { heartbeat, election, .. } = self.played();
+        // Periodic timers need a while to drift apart, as they have in a cluster that has run for long.
+        let (least, spread) = if self.product.runs_etcd() {
+            (1, 1_000 * heartbeat)
+        } else {
+            (3_000 * election, 3_000 * election)
+        };
+        let rest = least + Dice::keyed(seed, &[]).below(spread);
         let (setup, leader, timers) = (self.setup(clients, seed), leader + 1, self.start_timers());
         format!(
             "{setup}campaign S{leader}\nuntil    S{leader} leads and all commit >= 1 within 500s\n{timers}\nwait     {rest}us\n"
@@ -121,14 +143,19 @@ impl Blueprint {
         let places: Vec<String> = (0..self.members.len())
             .map(|member| format!("S{} in {}", member + 1, self.site_of(member)))
             .collect();
+        let election = self.played().election;
+        let shorter = match self.timeouts.election {
+            own if own == election => String::new(),
+            _ => format!(" Their timeout is shortened to {} s here.", election / 1_000),
+        };
         format!(
-            "# A crash of the leader in the cluster of your plan.\n{}say      Your members: {}. S{2} leads, and crashes in the next step.\ncrash    S{2}\n\
+            "# A crash of the leader in the cluster of your plan.\n{}say      Your members: {}.{shorter} S{2} leads, and crashes in the next step.\ncrash    S{2}\n\
              say      S{2} crashes. The others wait for their election timeouts.\n\
              until    a leader and leader commit >= 2 within {3}ms\nsay      A new leader has committed its first entry, so writes go on.\n",
             self.beginning(leader, self.members[leader], seed),
             places.join(", "),
             leader + 1,
-            MAX_TIMEOUTS * self.timeouts.election
+            MAX_TIMEOUTS * election
         )
     }
 
@@ -140,10 +167,11 @@ impl Blueprint {
             since = since.or(world.hosts()[crashed].server().is_none().then_some(until));
             next = world.leader().map(|leader| usize::from(leader.number()) - 1);
         });
-        let outage = since
-            .filter(|_| is_led)
-            .map_or(1_000 * MAX_TIMEOUTS * self.timeouts.election, |since| until - since);
-        Takeover { outage, next: next.filter(|_| is_led), crashed, seed }
+        let (own, played) = (self.timeouts.election, self.played().election);
+        let scaled = |time: u64| (u128::from(time) * u128::from(own) / u128::from(played)) as u64;
+        let outage =
+            since.filter(|_| is_led).map_or(1_000 * MAX_TIMEOUTS * own, |since| scaled(until - since));
+        Takeover { outage, next: next.filter(|_| is_led), crashed, seed, has_led: since.is_some() }
     }
 
     /// The microseconds of some writes, one after the other, by a client at a site that asks the leader. There are fewer if
@@ -169,7 +197,7 @@ impl Blueprint {
     /// What happens in a new cluster during these lines of a scenario, which begin when it has elected its first leader. A far
     /// leader that has once heard its followers can stay, but a new one can't begin.
     pub fn stability(&self, lines: &str, seed: u64, work: &mut u64) -> Stability {
-        let patience = MAX_TIMEOUTS * self.timeouts.election;
+        let patience = MAX_TIMEOUTS * self.played().election;
         let scenario = format!(
             "{}{}\nuntil a leader within {patience}ms\n{lines}",
             self.setup(0, seed),

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use formats::svg;
 
-use crate::report::PlanReport;
+use crate::report::{PlanReport, ReportTopic};
 
 const MARGIN: usize = 24;
 /// The maximum width of a character in common fonts, at 14 pixels.
@@ -61,8 +61,10 @@ impl PlanReport {
             }
             writer.y += if section.rows.is_empty() { 0 } else { 6 };
             writer.paragraph(&section.text, 110, 21, "");
+            if section.topic == ReportTopic::Settings {
+                writer.paragraph(&format!("Your settings: {}", self.own_settings()), 110, 21, "");
+            }
         }
-        writer.paragraph(&format!("Your settings: {}", self.own_settings()), 110, 21, "");
         writer.y += 14;
         writer.paragraph(&self.method, 110, 21, soft);
         let height = writer.y + MARGIN;

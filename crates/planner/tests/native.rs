@@ -1,4 +1,6 @@
 //! The tests of this crate, as one program.
 
+mod pasted;
 mod plans;
 mod real_etcd;
+mod real_hashicorp;

@@ -3,12 +3,12 @@
 use planner::FormField::{Clients, Disk, DiskTail, Flags, Members, Ping};
 use planner::{Forecast, FormField, PlanForm, PlanReport, Product, regions};
 
-fn form(fields: &[(FormField, &str)]) -> PlanForm {
+pub(crate) fn form(fields: &[(FormField, &str)]) -> PlanForm {
     fields.iter().fold(PlanForm::default(), |form, (field, text)| form.with(*field, *text))
 }
 
 /// The forecast with this much of its work done.
-fn forecast(form: &PlanForm, percent: u64) -> Forecast {
+pub(crate) fn forecast(form: &PlanForm, percent: u64) -> Forecast {
     let mut forecast = Forecast::new(form.read().unwrap());
     while forecast.percent() < percent {
         forecast.sharpen();
@@ -86,15 +86,7 @@ fn ping_is_read_as_linux_macos_and_windows_print_it() {
 }
 
 #[test]
-fn settings_are_read_from_flags_yaml_and_the_environment_and_as_we_write_them() {
-    for flags in [
-        "etcd --name a --heartbeat-interval 250 --election-timeout=2500",
-        "heartbeat-interval: 250\nelection-timeout: '2500'",
-        "ETCD_HEARTBEAT_INTERVAL=\"250\"\nETCD_ELECTION_TIMEOUT=2500",
-    ] {
-        let timeouts = form(&[(Flags, flags)]).read().unwrap().timeouts;
-        assert_eq!((timeouts.heartbeat, timeouts.election), (250, 2_500), "{flags}");
-    }
+fn settings_are_read_as_we_write_them() {
     let timeouts = planner::Timeouts { heartbeat: 300, election: 3_000, pre_vote: true };
     for product in Product::ALL {
         assert_eq!(
@@ -116,7 +108,7 @@ fn a_wrong_field_is_named_with_what_to_write() {
         (Ping, "Request timeout for icmp_seq 0", "Paste its last line"),
         (Ping, "1 2 3 4 5", "these are 5 round trips"),
         (Disk, "fast", "write 2 ms"),
-        (Flags, "--election-timeout=1s", "write milliseconds"),
+        (Flags, "--election-timeout=long", "write milliseconds"),
         (Flags, "--heartbeat-interval=500", "at least five times"),
         (Flags, "raft_multiplier = 2", "nothing here changes the timing of etcd"),
     ] {
@@ -144,9 +136,31 @@ fn a_link_keeps_the_plan_without_the_names_of_hosts() {
 }
 
 #[test]
-fn products_with_hashicorp_raft_say_that_they_are_not_measured() {
-    let report = report(&[(FormField::Product, "consul")]);
-    assert!(report.cluster.starts_with("Consul (not measured)") && report.svg().contains("not measured"));
+fn vault_says_that_it_is_not_measured() {
+    let report = report(&[(FormField::Product, "vault")]);
+    assert!(
+        report.cluster.starts_with("Vault 1.18 or later, with Pre-Vote (not measured)"),
+        "{}",
+        report.cluster
+    );
+}
+
+#[test]
+fn beyond_its_lease_no_leader_of_nomad_lasts_and_a_higher_multiplier_helps() {
+    let report = report(&[(FormField::Product, "nomad"), (Ping, "550")]);
+    assert_eq!(
+        report.headline,
+        "This cluster has no leader most of the time. A write takes longer than a leader lasts."
+    );
+    let text = &report.sections[3].text;
+    assert!(text.contains("lease of 500 ms") && text.ends_with("the needless changes stop."), "{text}");
+    assert_eq!(report.settings[1], "server { raft_multiplier = 2 }");
+}
+
+#[test]
+fn a_member_that_is_too_far_to_lead_has_no_crashes() {
+    let report = report(&[(FormField::Product, "nomad"), (Ping, "10 600")]);
+    assert_eq!(report.sections[1].rows[3][..2], ["site 3", "no leader lasts"]);
 }
 
 #[test]
@@ -190,6 +204,8 @@ fn extreme_plans_get_a_report() {
         &[(Ping, "0"), (Disk, "0"), (DiskTail, "0")],
         &[(Ping, "10000"), (Disk, "10 s"), (DiskTail, "10 s")],
         &[(Flags, "--heartbeat-interval=1 --election-timeout=5"), (Clients, "UK South")],
+        &[(FormField::Product, "consul"), (Ping, "0"), (Disk, "0"), (DiskTail, "0")],
+        &[(FormField::Product, "nomad"), (Ping, "10000"), (Disk, "10 s"), (DiskTail, "10 s")],
         &[(Flags, "--heartbeat-interval=10000 --election-timeout=50000")],
     ] {
         assert!(

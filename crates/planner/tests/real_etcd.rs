@@ -23,15 +23,15 @@ fn cluster(round_trips: &str, heartbeat: u64, timeout: u64) -> Blueprint {
     blueprint
 }
 
-fn quantile(mut values: Vec<u64>, percent: usize) -> u64 {
+pub(crate) fn quantile(mut values: Vec<u64>, percent: usize) -> u64 {
     values.sort_unstable();
     values[values.len() * percent / 100]
 }
 
 /// Prints a row, and returns whether our figure is between two others.
 #[allow(clippy::print_stdout, reason = "this is how the table in the docs is made")]
-fn row(name: &str, real: u64, ours: u64, (min, max): (u64, u64)) -> bool {
-    println!("{name}: etcd {real}, ours {ours}, allowed {min} to {max}");
+pub(crate) fn row(name: &str, real: u64, ours: u64, (min, max): (u64, u64)) -> bool {
+    println!("{name}: real {real}, ours {ours}, allowed {min} to {max}");
     (min..=max).contains(&ours)
 }
 

@@ -39,7 +39,11 @@ impl State {
     fn set(&mut self, form: PlanForm) {
         self.error = None;
         match form.read() {
-            Ok(blueprint) if self.forecast.as_ref().is_some_and(|old| *old.blueprint() == blueprint) => {}
+            Ok(blueprint) if self.forecast.as_ref().is_some_and(|old| *old.blueprint() == blueprint) => {
+                // Another text may mean the same plan.
+                let report = self.forecast.as_ref().and_then(|forecast| forecast.report_of(&form));
+                self.report = report.map(Rc::new).or(self.report.take());
+            }
             Ok(blueprint) => (self.forecast, self.other) = (Some(Forecast::new(blueprint)), None),
             Err(error) => self.error = Some(error),
         }
@@ -82,7 +86,8 @@ impl Feature for State {
             }
         }
         if before < current.percent() {
-            (self.report, self.typical_crash) = (current.report().map(Rc::new), current.typical_crash());
+            (self.report, self.typical_crash) =
+                (current.report_of(&self.form).map(Rc::new), current.typical_crash());
         }
     }
 

@@ -88,6 +88,16 @@ pub(crate) fn labeled_button(
     }
 }
 
+/// An item of a list of `flags`: a named line for a terminal, with a button that copies it.
+pub(crate) fn line_to_copy(name: &str, line: &str, copy: impl Into<Command>, on: &Callback<Command>) -> Html {
+    html! {
+        <li>
+            <span>{ name }</span><code>{ line }</code>
+            <button type="button" aria-label={format!("Copy: {name}")} onclick={click(copy, on)}>{ "Copy" }</button>
+        </li>
+    }
+}
+
 /// A menu with a command for each item. Unless one of them is chosen, it shows the first.
 pub(crate) fn menu(
     id: &'static str,

@@ -12,6 +12,9 @@ use crate::features::shared::dial;
 use crate::features::stage;
 use crate::ui::point::{Vector, px};
 
+/// With more servers, only the leader's links have room for their round trips.
+const MAX_WITH_ALL_ROUND_TRIPS: usize = 5;
+
 /// All links.
 #[derive(Clone, PartialEq, Default, Debug)]
 pub(super) struct LinksView {
@@ -34,6 +37,8 @@ pub(super) struct LinkView {
     /// Whether both servers are running.
     runs: bool,
     chosen: bool,
+    /// Its round trip in the run of a plan, or empty.
+    round_trip: String,
 }
 
 /// One direction of a link.
@@ -52,11 +57,19 @@ struct DirectionView {
 pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView {
     let world = inputs.run.world();
     let side = |host: &Host| groups.iter().position(|group| group.servers.contains(host.id()));
+    let round_trip = |a: ServerId, b: ServerId| {
+        let has_room =
+            world.hosts().len() <= MAX_WITH_ALL_ROUND_TRIPS || [Some(a), Some(b)].contains(&world.leader());
+        let one_way = |from, to| Some(world.link(from, to).latency?.min.as_micros());
+        let micros = (has_room && !inputs.sites.is_empty()).then_some(one_way(a, b)? + one_way(b, a)?)?;
+        Some(text::millis(raft::Duration::from_micros(micros)))
+    };
     let link = |(a, b): (&Host, &Host)| LinkView {
         directions: [way(inputs, a, b), way(inputs, b, a)],
         crosses_partition: side(a) != side(b),
         runs: a.status() != Status::Crashed && b.status() != Status::Crashed,
         chosen: inputs.link == Some((a.id(), b.id())),
+        round_trip: round_trip(a.id(), b.id()).unwrap_or_default(),
     };
     let hosts = world.hosts();
     let pairs = hosts.iter().enumerate().flat_map(|(i, a)| hosts[i + 1..].iter().map(move |b| (a, b)));
@@ -111,6 +124,7 @@ impl LinkView {
             (false, true) => format!("cut from {high} to {low}"),
         };
         let mut label = format!("Link {low}–{high}: {cut}");
+        label.extend((!self.round_trip.is_empty()).then(|| format!("; round trip {}", self.round_trip)));
         for DirectionView { from, to, faults, snapshot, .. } in &self.directions {
             label.extend((!faults.is_empty()).then(|| format!("; {from} to {to}: {faults}")));
             label.extend(snapshot.as_ref().map(|snapshot| format!("; {snapshot} sent to {to}")));
@@ -180,7 +194,7 @@ pub(super) fn draw_faults((view, ring): &(LinksView, Ring)) -> Html {
     }
 }
 
-fn faults(LinkView { directions, crosses_partition, .. }: &LinkView, ring: Ring) -> Html {
+fn faults(LinkView { directions, crosses_partition, round_trip, .. }: &LinkView, ring: Ring) -> Html {
     let [forward, back] = directions;
     let along = |way: &DirectionView, part| ring.position(way.from).towards(ring.position(way.to), part);
     let has_one_label = forward.faults.is_empty() || back.faults.is_empty();
@@ -191,7 +205,9 @@ fn faults(LinkView { directions, crosses_partition, .. }: &LinkView, ring: Ring)
             } else if !crosses_partition {
                 { for directions.iter().filter(|way| way.cut).map(|way| one_way(way, ring)) }
             }
-            if forward.faults == back.faults {
+            if forward.faults.is_empty() && back.faults.is_empty() {
+                { words("distance", along(forward, 0.5), round_trip) }
+            } else if forward.faults == back.faults {
                 { words("fault", along(forward, FAR), &forward.faults) }
             } else {
                 for way in directions.iter().filter(|way| !way.faults.is_empty()) {

@@ -6,7 +6,7 @@ use player::FileChunk;
 use super::picture::{Lanes, element};
 use super::{OpenIncident, State};
 use crate::features::prelude::*;
-use crate::features::shared::draw::{choice, labeled_button, menu};
+use crate::features::shared::draw::{choice, labeled_button, line_to_copy, menu};
 use crate::features::{files, incidents, lesson, opening};
 use crate::ui::input_value;
 
@@ -59,10 +59,7 @@ fn invitation(cx: &ViewContext, on: &Callback<Command>) -> Html {
             <h3>{ "How to get the logs" }</h3>
             <ul class="flags">
                 for (name, line) in COMMANDS {
-                    <li>
-                        <span>{ name }</span><code>{ line }</code>
-                        <button type="button" aria-label={format!("Copy: {name}")} onclick={click(incidents::Command::CopyCommand(line), on)}>{ "Copy" }</button>
-                    </li>
+                    { line_to_copy(name, line, incidents::Command::CopyCommand(line), on) }
                 }
             </ul>
             <small>{ "Run it on each server; kubectl needs only one run. For Consul, Nomad or Vault, put in your own unit, namespace, label or container." }</small>

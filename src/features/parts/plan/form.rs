@@ -29,9 +29,9 @@ pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
             <h3>{ "What you run" }</h3>
             { menu("product", "Product", Product::ALL.map(item).into(), enter(FormField::Product, product.name()), on) }
             { error(state, FormField::Product) }
-            { field(state, FormField::Flags, "Your flags, if any", &product.write(product.defaults()), on) }
+            { field(state, FormField::Flags, "Your flags or version, if any", &product.write(product.defaults()), on) }
             <h3>{ "Members" }</h3>
-            { region_menus(state, FormField::Members, has_ping, on) }
+            { region_menus(state, FormField::Members, !form.has_named_members(), on) }
             { field(state, FormField::Ping, "Or paste what ping printed: 1–2, 1–3, 2–3", "rtt min/avg/max/mdev = …", on) }
             if !has_ping {
                 <h3>{ "Clients" }</h3>
@@ -46,7 +46,7 @@ pub(super) fn form(state: &State, on: &Callback<Command>) -> Html {
     }
 }
 
-/// A menu for each member or client. With round trips from ping, only their number counts.
+/// A menu for each member or client. Where their regions say nothing, it shows only their number.
 fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<Command>) -> Html {
     let (noun, max) = if field == FormField::Members {
         ("member", PlanForm::MOST_MEMBERS)
@@ -57,7 +57,7 @@ fn region_menus(state: &State, field: FormField, is_count: bool, on: &Callback<C
     let with = |change: &dyn Fn(&mut Vec<&str>)| {
         let mut changed = list.clone();
         change(&mut changed);
-        plan::Command::Enter(field, changed.join(", "))
+        plan::Command::Enter(field, if is_count { changed.len().to_string() } else { changed.join(", ") })
     };
     let row = |index: usize| {
         let items =

@@ -5,7 +5,7 @@ use planner::{Forecast, PlanReport, ReportSection, ReportTopic};
 use super::State;
 use super::form::form;
 use crate::features::prelude::*;
-use crate::features::shared::draw::labeled_button;
+use crate::features::shared::draw::{labeled_button, line_to_copy};
 use crate::features::{lesson, plan};
 use crate::ui::drawn;
 
@@ -43,14 +43,7 @@ fn answer(cx: &FeatureContext<State>, report: &PlanReport, on: &Callback<Command
         .as_ref()
         .zip(state.other.as_ref())
         .and_then(|(current, (_, name, other))| current.compared(name, other));
-    let copy = |(index, (name, flags)): (usize, (&str, &str))| {
-        html! {
-            <li>
-                <span>{ name }</span><code>{ flags }</code>
-                <button type="button" aria-label={format!("Copy: {name}")} onclick={click(plan::Command::CopySettings(index), on)}>{ "Copy" }</button>
-            </li>
-        }
-    };
+    let copy = |(index, (name, flags))| line_to_copy(name, flags, plan::Command::CopySettings(index), on);
     let watch = state.typical_crash.clone().map(lesson::Command::OpenText);
     let watch = watch.filter(|watch| !cx.view.is_locked(watch.clone()));
     let more = |topic| match topic {

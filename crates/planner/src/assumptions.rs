@@ -1,0 +1,41 @@
+//! What a plan takes for granted about its product, and how much of that has been measured.
+
+use crate::blueprint::Blueprint;
+use crate::product::Product;
+
+/// *etcd 3.5*
+fn first_with_pre_vote(product: Product) -> String {
+    let (major, minor) = product.first_with_pre_vote();
+    format!("{} {major}.{minor}", product.program())
+}
+
+/// *Consul 1.20 or later, with Pre-Vote*
+pub(crate) fn program(&Blueprint { product, timeouts, .. }: &Blueprint) -> String {
+    let version = match (product, timeouts.pre_vote) {
+        (_, false) => format!("{} without Pre-Vote", product.name()),
+        (Product::K3s, true) => format!("k3s on {} or later, with Pre-Vote", first_with_pre_vote(product)),
+        (_, true) => format!("{} or later, with Pre-Vote", first_with_pre_vote(product)),
+    };
+    version + if product.is_measured() { "" } else { " (not measured)" }
+}
+
+/// The version, Pre-Vote, and what has been measured.
+pub(crate) fn text(&Blueprint { product, timeouts, .. }: &Blueprint) -> String {
+    let (first, (major, minor)) = (first_with_pre_vote(product), product.first_with_pre_vote());
+    let pre_vote = if timeouts.pre_vote {
+        let older = format!("{} {major}.{}", product.program(), minor - 1);
+        format!(
+            "Pre-Vote is on, which is the default only since {first}. For an older version, add it to your flags: “{older}”."
+        )
+    } else {
+        format!("Pre-Vote is off, as it is by default before {first}.")
+    };
+    let measured = if product.runs_etcd() {
+        "The simulation was held against three members of etcd 3.4.16 with Pre-Vote: its outages are up to 12\u{a0}% too short."
+    } else {
+        "The simulation has the timers and the lease of hashicorp/raft. Its outages were held against three servers of Nomad 1.11.3 \
+         and of Consul 1.7.3 on one machine, and are within 20\u{a0}% of theirs. Not measured: Vault, slow disks, and writes, \
+         which take one write to disk longer than here."
+    };
+    format!("{pre_vote} {measured}")
+}

@@ -1,0 +1,171 @@
+//! Finds a product's settings in a command line, YAML, HCL, JSON, environment variables or its log.
+
+use crate::blueprint::Reading;
+use crate::product::{Product, Timeouts};
+use crate::times::{exact, micros};
+
+/// The words of a text.
+struct Words<'a>(Vec<&'a str>);
+
+/// The text without its comments: `#`, `//` and `;` to the end of the line, and `/* … */`.
+fn without_comments(text: &str) -> String {
+    let (mut kept, mut is_in_block) = (String::new(), false);
+    for line in text.lines().filter(|line| !line.trim_start().starts_with(';')) {
+        for word in line.split_whitespace() {
+            is_in_block |= word.starts_with("/*");
+            if is_in_block {
+                is_in_block = !word.ends_with("*/");
+            } else if word.starts_with('#') || word.starts_with("//") {
+                break;
+            } else {
+                kept.extend([word, " "]);
+            }
+        }
+    }
+    kept
+}
+
+/// Whether a word is this name in any spelling, with any prefix: `ETCD_ELECTION_TIMEOUT`, `leaderElectionTimeout`.
+fn is_named(word: &str, name: &str) -> bool {
+    let letters = |text| {
+        str::bytes(text).rev().filter(|sign| !b"-_".contains(sign)).map(|sign| sign.to_ascii_lowercase())
+    };
+    let mut word = letters(word);
+    letters(name).all(|letter| word.next() == Some(letter))
+}
+
+impl<'a> Words<'a> {
+    fn of(text: &'a str) -> Words<'a> {
+        let is_between = |sign: char| sign.is_whitespace() || "=:\"'“”,;{}[]\\".contains(sign);
+        Words(text.split(is_between).filter(|word| !word.is_empty()).collect())
+    }
+
+    fn get(&self, at: usize) -> &'a str {
+        self.0.get(at).copied().unwrap_or_default()
+    }
+
+    /// The position of the last value of a setting, which is the one that counts.
+    fn position(&self, name: &str) -> Option<usize> {
+        let at = self.0.iter().rposition(|word| is_named(word, name))?;
+        let is = |at: Option<usize>, key| at.is_some_and(|at| is_named(self.get(at), key));
+        // In a list, `name` and `value` may stand in either order. Without dashes between its items, the first one shows which.
+        let begins_with_value = self.0.iter().find(|word| ["name", "value"].contains(word)) == Some(&"value");
+        let has_value_before = is(at.checked_sub(1), "name") && is(at.checked_sub(3), "value");
+        Some(match is(Some(at + 1), "value") {
+            has_value_after if has_value_before && (begins_with_value || !has_value_after) => at - 2,
+            true => at + 2,
+            false => at + 1,
+        })
+    }
+
+    /// A setting of etcd in milliseconds. The log of etcd 3.3 has only the first word of its name.
+    fn milliseconds(&self, name: &str, max: u64) -> Result<Option<u64>, String> {
+        let is_logged =
+            |at: &usize| name.split('-').next() == Some(self.get(at - 1)) && self.get(*at).ends_with("ms");
+        let Some(at) = self.position(name).or_else(|| (1..self.0.len()).rfind(is_logged)) else {
+            return Ok(None);
+        };
+        let text =
+            [self.get(at), Some(self.get(at + 1)).filter(|unit| *unit == "s").unwrap_or_default()].concat();
+        let time = micros(&text).filter(|time| time % 1_000 == 0 && (1..=max).contains(&(time / 1_000)));
+        time.map(|time| Some(time / 1_000))
+            .ok_or(format!("{name} is “{text}”: write milliseconds from 1 to {max}"))
+    }
+
+    /// A switch, as Go and YAML spell it. A flag without a value is on.
+    fn switch(&self, name: &str) -> Result<Option<bool>, String> {
+        let read = |at| match &*self.get(at).to_lowercase() {
+            "0" | "f" | "false" | "no" | "off" => Ok(false),
+            "1" | "t" | "true" | "yes" | "on" | "" => Ok(true),
+            flag if flag.starts_with('-') => Ok(true),
+            _ => Err(format!("{name} is “{}”: write true or false", self.get(at))),
+        };
+        self.position(name).map(read).transpose()
+    }
+
+    fn multiplier(&self, product: Product) -> Result<Option<u64>, String> {
+        let max = product.max_election() / 1_000;
+        let read = |at| match self.get(at).parse() {
+            Ok(0) if product == Product::Nomad => Ok(1),
+            Ok(times) if (1..=max).contains(&times) => Ok(times),
+            _ => Err(format!(
+                "the multiplier is “{}”: {} takes a whole number from 1 to {max}",
+                self.get(at),
+                product.name()
+            )),
+        };
+        self.position("multiplier").map(read).transpose()
+    }
+
+    /// The first two numbers of `Consul v1.7.3`, `etcd:3.4.13-0` or `"etcd-version":"3.4.16"`.
+    fn version(&self, program: &str) -> Option<(u32, u32)> {
+        (0..self.0.len()).rev().find_map(|at| {
+            let word = self.get(at);
+            let word = word
+                .get(..word.len().saturating_sub("-version".len()))
+                .filter(|_| is_named(word, "version"))
+                .unwrap_or(word);
+            let next = at + 1 + usize::from(self.get(at + 1).eq_ignore_ascii_case("version"));
+            let text = self.get(next).trim_start_matches('v').split(['-', '+']).next()?;
+            let mut numbers = text.split('.').map(str::parse);
+            let version = (numbers.next()?.ok()?, numbers.next()?.ok()?);
+            // An address has four.
+            (is_named(word, program) && numbers.count() < 2).then_some(version)
+        })
+    }
+}
+
+/// The product's defaults, changed by what the text says.
+pub(crate) fn read(product: Product, text: &str, reading: &mut Reading) -> Result<Timeouts, String> {
+    let (settings, rows_before) = (without_comments(text), reading.len());
+    let (words, mut timeouts) = (Words::of(&settings), product.defaults());
+    let mut take = |name: &str, value: String| reading.push([name.to_owned(), value]);
+    if let Some(version @ (major, minor)) = words.version(product.program()) {
+        timeouts.pre_vote = product.first_with_pre_vote() <= version;
+        take("version", format!("{} {major}.{minor}", product.program()));
+    }
+    let disabled = words.switch("raft_prevote_disabled")?.map(|is_disabled| !is_disabled);
+    if let Some(is_on) = words.switch("pre-vote")?.or(disabled) {
+        timeouts.pre_vote = is_on;
+        take("Pre-Vote", (if is_on { "on" } else { "off" }).to_owned());
+    }
+    if product.runs_etcd() {
+        for (name, max, setting) in [
+            ("heartbeat-interval", 10_000, &mut timeouts.heartbeat),
+            ("election-timeout", product.max_election(), &mut timeouts.election),
+        ] {
+            if let Some(time) = words.milliseconds(name, max)? {
+                *setting = time;
+                take(name, exact(1_000 * time));
+            }
+        }
+    } else if let Some(times) = words.multiplier(product)? {
+        (timeouts.heartbeat, timeouts.election) = (100 * times, 1_000 * times);
+        take("multiplier", times.to_string());
+    }
+    let Timeouts { heartbeat, election, .. } = timeouts;
+    if election < 5 * heartbeat {
+        return Err(format!(
+            "etcd needs an election-timeout ({election}) of at least five times the heartbeat-interval ({heartbeat})"
+        ));
+    }
+    if rows_before == reading.len() && !text.is_empty() {
+        let (all, names) = (
+            Words::of(text),
+            if product.runs_etcd() {
+                &["heartbeat-interval", "election-timeout", "pre-vote"][..]
+            } else {
+                &["multiplier"]
+            },
+        );
+        if names.iter().all(|name| all.position(name).is_none()) {
+            return Err(format!(
+                "nothing here changes the timing of {}. Write something like {}",
+                product.name(),
+                product.write(timeouts)
+            ));
+        }
+        reading.push(["flags".to_owned(), "the defaults, because comments don't count".to_owned()]);
+    }
+    Ok(timeouts)
+}

@@ -1,0 +1,225 @@
+//! What people paste is read as they mean it, or refused. The report repeats it.
+
+use planner::FormField::{self, Clients, Disk, DiskTail, Flags, Members, Ping};
+use planner::{PlanForm, ReportTopic};
+
+use crate::plans::{forecast, form};
+
+const LINUX: &str = "PING db2 (10.0.0.2) 56(84) bytes of data.\n64 bytes from db2: icmp_seq=1 ttl=64 time=99 ms\n\n\
+                     --- db2 ping statistics ---\n3 packets transmitted, 3 received, 0% packet loss, time 2003ms\n\
+                     rtt min/avg/max/mdev = 19.1/20.5/22.0/0.4 ms\n";
+
+fn timeouts(product: &str, flags: &str) -> (u64, u64, bool) {
+    let plan = form(&[(FormField::Product, product), (Flags, flags)]).read();
+    let timeouts = plan.unwrap_or_else(|(_, why)| panic!("{flags}: {why}")).timeouts;
+    (timeouts.heartbeat, timeouts.election, timeouts.pre_vote)
+}
+
+/// The rows and the text of a section.
+fn section(fields: &[(FormField, &str)], topic: ReportTopic) -> String {
+    let form = form(fields);
+    let report = forecast(&form, 1).report_of(&form).unwrap();
+    let section = report.sections.iter().find(|section| section.topic == topic).unwrap();
+    section.rows.iter().map(|row| row.join(": ") + "\n").collect::<String>() + &section.text
+}
+
+#[test]
+fn settings_are_read_in_every_usual_form_and_no_comment_changes_them() {
+    for flags in [
+        "etcd --name a --heartbeat-interval 250 \\\n --election-timeout=2500",
+        "heartbeat-interval: 250\nelection-timeout: '2500'",
+        "ETCD_HEARTBEAT_INTERVAL=\"250\"\r\nETCD_ELECTION_TIMEOUT\t=\t2500",
+        "- name: heartbeat-interval\n  value: \"250\"\n- name: election-timeout\n  value: \"2500\"",
+        "- value: \"250\"\n  name: heartbeat-interval\n- value: \"2500\"\n  name: election-timeout",
+        r#"[{"name":"ETCD_HEARTBEAT_INTERVAL","value":"250"},{"name":"ETCD_ELECTION_TIMEOUT","value":"2500"}]"#,
+        r#"[{"value":"250","name":"ETCD_HEARTBEAT_INTERVAL"},{"value":"2500","name":"ETCD_ELECTION_TIMEOUT"}]"#,
+        "heartbeatInterval: 250ms\nleaderElectionTimeout: 2.5 s",
+        r#"{"etcd-version":"3.5.9","heartbeat-interval":"250ms","election-timeout":"2.5s","initial-election-tick-advance":true}"#,
+        r#""variable-name":"ETCD_HEARTBEAT_INTERVAL","variable-value":"250" "args":["etcd","--election-timeout=2500"]"#,
+        "I | etcdserver: heartbeat = 250ms\nI | etcdserver: election = 2500ms",
+        "--election-timeout=1000 --peer-urls=http://etcd:2380 --heartbeat-interval=250 --election-timeout=2500",
+    ] {
+        for comment in [
+            "",
+            "#ETCD_ELECTION_TIMEOUT=900",
+            "x # --pre-vote=false",
+            "// pre-vote: no",
+            ";pre-vote=0",
+            "/* a\npre-vote=0 */",
+        ] {
+            for text in [format!("{comment}\n{flags}"), format!("{flags}\n{comment}")] {
+                assert_eq!(timeouts("etcd", &text), (250, 2_500, true), "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_multiplier_is_any_that_the_product_allows() {
+    assert_eq!(timeouts("consul", "performance {\n  # raft_multiplier = 1\n}").1, 5_000);
+    assert_eq!(timeouts("nomad", "raft_multiplier\t= 3").1, 3_000);
+    assert_eq!(timeouts("nomad", r#"{"server":{"raft_multiplier":0}}"#).1, 1_000);
+    let outage = |flags| {
+        forecast(&form(&[(FormField::Product, "vault"), (Flags, flags)]), 4).report().unwrap().headline
+    };
+    let headline = outage("performance_multiplier = 200");
+    let seconds: u64 = headline.split([' ', '.']).find_map(|word| word.parse().ok()).unwrap();
+    assert!((360..440).contains(&seconds), "{headline}");
+    assert!(outage("performance_multiplier = 1000000000").starts_with("After a crash"));
+    let wrong = form(&[(FormField::Product, "consul"), (Flags, "raft_multiplier = 11")]).read().unwrap_err();
+    assert!(wrong.1.ends_with("from 1 to 10"), "{wrong:?}");
+}
+
+#[test]
+fn pre_vote_is_off_by_a_flag_or_in_an_old_version_and_a_link_keeps_that() {
+    for (product, flags, is_on) in [
+        ("etcd", "--pre-vote=0", false),
+        ("etcd", "- name: ETCD_PRE_VOTE\n  value: \"false\"", false),
+        ("etcd", "image: registry.k8s.io/etcd:3.4.13-0", false),
+        ("etcd", "etcd Version: 3.4.16\n--pre-vote --name a", true),
+        ("etcd", "etcd=10.1.2.3 --election-timeout=900", true),
+        ("k3s", "--etcd-arg=pre-vote=False", false),
+        ("consul", "Consul v1.7.3", false),
+        ("consul", "raft_prevote_disabled = true", false),
+        ("nomad", "Nomad 1.8", false),
+        ("nomad", "Nomad v1.11.3", true),
+        ("vault", "image: hashicorp/vault:1.17.2", false),
+    ] {
+        assert_eq!(timeouts(product, flags).2, is_on, "{flags}");
+        let form = form(&[(FormField::Product, product), (Flags, flags)]);
+        assert_eq!(PlanForm::from_line(&form.line()).unwrap().read(), form.read(), "{flags}");
+    }
+}
+
+#[test]
+fn ping_is_read_by_its_numbers_in_any_language() {
+    for (second, micros) in [
+        ("round-trip min/avg/max/stddev = 29.1/30.5/32.0/0.4 ms", 30_500),
+        ("rtt мин/ср/макс/mdev = 29,1/30,5/32,0/0,4 мс", 30_500),
+        ("db3 : xmt/rcv/%loss = 3/3/0%, min/avg/max = 0.1/0.2/0.3", 200),
+        (
+            "Antwort von ::1: Zeit<1ms\r\n (0% Verlust),\r\n Minimum = 230ms, Maximum = 250ms, Mittelwert = 240ms",
+            240_000,
+        ),
+        (
+            "Пакетов: отправлено = 4, получено = 4, потеряно = 0\nМинимальное = 23мсек, Максимальное = 25 мсек, Среднее = 24 мсек",
+            24_000,
+        ),
+        ("最短 = 23ms，最长 = 25ms，平均 = 24ms", 24_000),
+        ("# 99\n0,4 ms # to db3", 400),
+    ] {
+        let plan = form(&[(Ping, &format!("{LINUX}{second}"))]).read();
+        assert_eq!(plan.map(|plan| plan.round_trips[0][1..].to_vec()), Ok(vec![20_500, micros]), "{second}");
+    }
+    for text in ["120,150,200", "120, 150, 200", "120ms;150ms;0.2s", "120.0,150\n200"] {
+        let table = form(&[(Ping, text)]).read().unwrap().round_trips;
+        assert_eq!([table[0][1], table[0][2], table[1][2]], [120_000, 150_000, 200_000], "{text}");
+    }
+}
+
+#[test]
+fn a_ping_that_failed_or_is_not_understood_is_named_before_and_after_a_good_one() {
+    for (bad, why) in [
+        ("3 packets transmitted, 0 received, 100% packet loss, time 2003ms", "a ping has failed in line"),
+        ("3 packets transmitted, 0 packets received, 100.0% packet loss", "a ping has failed in line"),
+        ("ping: db3: Name or service not known", "db3: Name or service"),
+        ("Ping request could not find host db3. Please check the name and try again.", "a ping has failed"),
+        ("Reply from 10.0.0.1: Destination host unreachable.\nLost = 0 (0% loss),", "has no summary"),
+        ("64 bytes from db3: icmp_seq=1 ttl=64 time=240 ms", "has no summary"),
+        ("London: 240 ms", "(“London: 240 ms”) is not understood"),
+        ("40,80", "one round trip or two? Write 40.80, or 40 80"),
+    ] {
+        for text in [bad.to_owned(), format!("{LINUX}{bad}"), format!("{bad}\n{LINUX}")] {
+            let read = form(&[(Ping, &text)]).read();
+            assert!(
+                read.as_ref().is_err_and(|(field, said)| *field == Ping && said.contains(why)),
+                "{text}: {read:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_disks_time_without_a_unit_is_in_seconds_if_it_looks_like_the_metric() {
+    for (usual, worst, micros) in [
+        ("0.016", "0.512", (16_000, 512_000)),
+        ("1.6e-02", "0.3", (16_000, 300_000)),
+        ("", "0.3", (2_000, 300_000)),
+        ("0.128", "1.024", (128_000, 1_024_000)),
+        ("0.9", "5.5", (900, 5_500)),
+        ("0.016 ms", "1", (16, 1_000)),
+        ("2", "8", (2_000, 8_000)),
+        ("1", "4", (1_000, 4_000)),
+        ("0.004", "30", (4_000, 30_000)),
+    ] {
+        let plan = form(&[(Disk, usual), (DiskTail, worst)]).read().unwrap();
+        assert_eq!((plan.disk, plan.disk_tail), micros, "{usual}, {worst}");
+    }
+}
+
+#[test]
+fn a_number_of_members_is_that_many() {
+    for ping in ["", "40", "40 80 75"] {
+        assert_eq!(form(&[(Members, "5"), (Ping, ping)]).read().unwrap().members.len(), 5);
+    }
+    assert!(["0", "10"].iter().all(|count| form(&[(Members, count)]).read().is_err()));
+}
+
+#[test]
+fn members_that_are_near_or_named_alike_fail_together() {
+    for (members, ping) in [
+        ("", "1 100"),
+        ("eastus,eastus,westus", "70"),
+        ("nyc,nyc,london", "5 70 70"),
+        ("", "rtt min/avg/max/mdev = 0.2/0.3/0.4/0.1 ms"),
+    ] {
+        let text = section(&[(Members, members), (Ping, ping)], ReportTopic::Failures);
+        assert!(
+            text.contains("without site 1, there is no majority") && text.contains("within 2 ms"),
+            "{text}"
+        );
+    }
+    assert!(section(&[(Ping, "2.1 100")], ReportTopic::Failures).contains("any one region or site"));
+    assert!(
+        section(&[(Members, "us-east-1a,us-east-1b,eu-west-2")], ReportTopic::Failures)
+            .contains("without East US")
+    );
+}
+
+#[test]
+fn a_region_of_another_cloud_is_its_nearest_or_asks_for_a_ping() {
+    for (members, sites) in [
+        ("us-east-1,us-west-2,eu-central-1", ["East US", "West US 2", "Germany West Central"]),
+        ("us-central1,us-east1-b,europe-west1", ["Central US", "East US 2", "West Europe"]),
+    ] {
+        assert_eq!(form(&[(Members, members)]).read().unwrap().sites, sites);
+    }
+    for members in ["us-east-1,me-south-1", "eu-central-1,eu-central-2"] {
+        let (_, why) = form(&[(Members, members)]).read().unwrap_err();
+        assert!(why.contains("our table") && why.contains("Paste what ping printed"), "{why}");
+        assert!(form(&[(Members, members), (Ping, "7")]).read().is_ok_and(|plan| plan.sites.len() == 2));
+    }
+}
+
+#[test]
+fn the_report_repeats_each_value_and_says_what_it_assumes() {
+    let fields =
+        [(Flags, "heartbeatInterval: 0.25s\nelection-timeout: 1250"), (Ping, "0.4 240"), (Disk, "0.016")];
+    let text = section(&fields, ReportTopic::Assumptions);
+    for words in [
+        "heartbeat-interval: 250 ms",
+        "election-timeout: 1250 ms",
+        "members 1 and 2: 0.4 ms",
+        "members 1 and 3: 240 ms",
+        "16 ms, because 0.016 looks like seconds",
+        "Pre-Vote is on, which is the default only since etcd 3.5",
+        "etcd 3.4.16",
+    ] {
+        assert!(text.contains(words), "{words}: {text}");
+    }
+    let text = section(&[(FormField::Product, "vault"), (Clients, "eu-west-1")], ReportTopic::Assumptions);
+    assert!(
+        text.contains("eu-west-1: North Europe, the nearest") && text.contains("Not measured: Vault"),
+        "{text}"
+    );
+}

@@ -1,0 +1,41 @@
+//! Our simulation against real clusters with hashicorp/raft. `--nocapture` prints the table of `docs/plan.md`.
+//!
+//! The real ones: three servers on the loopback address of one busy machine with two cores. The leader was killed with
+//! `kill -9`, and the time ran until another server logged *election won*. For the lease, a delay was put between the members
+//! for 90 s. Ours: the same clusters as plans, with 600 crashes for each row. No number is fitted.
+
+use planner::{Blueprint, FormField, PlanForm, Stability};
+
+use crate::real_etcd::{quantile, row};
+
+fn cluster(product: &str, flags: &str, round_trip: &str) -> Blueprint {
+    let form = PlanForm::default().with(FormField::Product, product).with(FormField::Flags, flags);
+    form.with(FormField::Ping, round_trip).read().unwrap()
+}
+
+#[test]
+fn the_median_outage_after_a_crash_is_within_20_percent() {
+    let rows = [
+        ("Nomad", "Nomad 1.11.3", 2_060),
+        ("Nomad", "raft_multiplier = 5", 8_600),
+        ("Consul", "Consul 1.7.3", 15_900),
+    ];
+    let fits = rows.map(|(product, flags, real)| {
+        let cluster = cluster(product, flags, "0.1");
+        let ours = quantile((0..600).map(|seed| cluster.takeover(0, seed, &mut 0).outage).collect(), 50);
+        row(&format!("crash, {flags}, ms"), real, ours / 1_000, (real * 80 / 100, real * 120 / 100))
+    });
+    assert_eq!(fits, [true; 3]);
+}
+
+/// The interval is that of Poisson's distribution, for 95 %.
+#[test]
+fn a_leader_stays_at_340_ms_and_none_outlasts_its_lease_at_550_ms() {
+    let fits = [("340", 0, (0, 0)), ("550", 28, (19, 40))].map(|(round_trip, real, interval)| {
+        let (cluster, mut sum) = (cluster("Nomad", "", round_trip), Stability::default());
+        (0..20).for_each(|seed| sum += cluster.stability("wait 90s", seed, &mut 0));
+        assert!(real == 0 || sum.led <= 500_000 * (sum.losses + 20), "{sum:?}");
+        row(&format!("leaders lost in 90 s, {round_trip}"), real, sum.losses.div_ceil(20), interval)
+    });
+    assert_eq!(fits, [true; 2]);
+}
