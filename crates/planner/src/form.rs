@@ -287,7 +287,10 @@ impl PlanForm {
         {
             let mut moved = members.clone();
             moved[member] = region;
-            all.push((format!("{region} instead of {}", members[member]), with_members(&moved)));
+            all.push((
+                format!("{region} instead of {}", self.list(FormField::Members)[member]),
+                with_members(&moved),
+            ));
         }
         let quarter = |time: u64| format!("{} us", time / 4);
         let faster = self

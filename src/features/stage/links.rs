@@ -62,7 +62,8 @@ pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView
             world.hosts().len() <= MAX_WITH_ALL_ROUND_TRIPS || [Some(a), Some(b)].contains(&world.leader());
         let one_way = |from, to| Some(world.link(from, to).latency?.min.as_micros());
         let micros = (has_room && !inputs.sites.is_empty()).then_some(one_way(a, b)? + one_way(b, a)?)?;
-        Some(text::millis(raft::Duration::from_micros(micros)))
+        // Rounded, as in the plan.
+        Some(text::millis(raft::Duration::from_micros(micros + if micros < 10_000 { 50 } else { 500 })))
     };
     let link = |(a, b): (&Host, &Host)| LinkView {
         directions: [way(inputs, a, b), way(inputs, b, a)],

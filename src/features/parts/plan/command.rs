@@ -1,6 +1,7 @@
 //! Plan a cluster.
 
 use planner::{Forecast, FormField, PlanForm};
+use player::Place;
 
 use super::State;
 use crate::effect::Download;
@@ -18,6 +19,8 @@ commands! {
         WhatIf(usize);
         /// Make the what-if the plan.
         Adopt = button("plan-adopt", "Use this plan", "Replace your plan with this one").always();
+        /// Play the crash with the median outage.
+        Watch = one_of(&["run-text"]);
         /// Copy these settings of the report.
         CopySettings(usize);
         /// Copy a link to the plan.
@@ -39,6 +42,16 @@ impl CommandHandler<State> for Command {
             ),
             _ => Availability::Enabled,
         }
+    }
+
+    fn missing(&self, cx: &FeatureContext<State>) -> Option<&'static str> {
+        let scenario = cx.state.typical_crash.as_ref().filter(|_| *self == Command::Watch)?;
+        cx.screen.allowed.missing_for_text(scenario, cx.player)
+    }
+
+    fn needs(&self, cx: &FeatureContext<State>) -> Vec<Need> {
+        let scenario = cx.state.typical_crash.as_ref().filter(|_| *self == Command::Watch);
+        scenario.map_or_else(Vec::new, |scenario| cx.screen.allowed.needs_for_text(scenario))
     }
 
     fn run(self, state: &mut State, player: &mut Player, screen: &mut Screen) {
@@ -75,6 +88,14 @@ impl CommandHandler<State> for Command {
                 if let Some((_, form)) = state.other.as_ref().and_then(|(index, ..)| what_if(state, *index)) {
                     change(state, form);
                     screen.focus(Focus::Turn);
+                }
+            }
+            Command::Watch => {
+                let Some(scenario) = &state.typical_crash else { return };
+                player.open_host_text(scenario);
+                // Before its first step, the cluster is only set up.
+                if let Some(before) = scenario.lines().position(|line| line.starts_with("say")) {
+                    player.seek(Place::Line(before as u32 + 1));
                 }
             }
             Command::CopySettings(index) => {

@@ -4,9 +4,9 @@ use planner::{Forecast, PlanReport, ReportSection, ReportTopic};
 
 use super::State;
 use super::form::form;
+use crate::features::plan;
 use crate::features::prelude::*;
 use crate::features::shared::draw::{labeled_button, line_to_copy};
-use crate::features::{lesson, plan};
 use crate::ui::drawn;
 
 /// The planner: its headline, the form and the report.
@@ -44,12 +44,9 @@ fn answer(cx: &FeatureContext<State>, report: &PlanReport, on: &Callback<Command
         .zip(state.other.as_ref())
         .and_then(|(current, (_, name, other))| current.compared(name, other));
     let copy = |(index, (name, flags))| line_to_copy(name, flags, plan::Command::CopySettings(index), on);
-    let watch = state.typical_crash.clone().map(lesson::Command::OpenText);
-    let watch = watch.filter(|watch| !cx.view.is_locked(watch.clone()));
+    let can_watch = state.typical_crash.is_some() && !cx.view.is_locked(plan::Command::Watch);
     let more = |topic| match topic {
-        ReportTopic::Crashes => {
-            watch.clone().map(|watch| labeled_button(watch, "Watch the crash", on)).unwrap_or_default()
-        }
+        ReportTopic::Crashes if can_watch => labeled_button(plan::Command::Watch, "Watch the crash", on),
         ReportTopic::Settings => {
             html! { <ul class="flags">{ for report.named_settings().enumerate().map(copy) }</ul> }
         }
