@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { installRuler } from "./layout.mjs";
-import { appears, axeFindings, control, ONLY_COLOURS, saved, shows, start } from "./visit.mjs";
+import { appears, axeFindings, control, holds, ONLY_COLOURS, saved, shows, start } from "./visit.mjs";
 
 const { open, stop } = await start();
 after(stop);
@@ -24,6 +24,7 @@ test("with the keyboard alone, a visitor plans a cluster, compares it, watches t
   await says(page, "5, in site 1, site 2");
   await press("Watch the crash");
   await says(page, "leads, and crashes in the next step");
+  await holds(page, ({ servers }) => servers.length === 5);
   assert.equal(await page.locator(".fault, .link.faulty").count(), 0, "distance is no fault");
   assert.equal(await page.locator(".server .notes").count(), 5, "each server has its region");
   assert.deepEqual(await page.locator(".distance").allTextContents(), Array(10).fill("150 ms"));

@@ -204,6 +204,16 @@ fn check_moments(moments: impl Iterator<Item = (u64, Vec<String>)>) -> (Checked,
     (checked, found.into_values().collect())
 }
 
+#[track_caller]
+fn assert_none(false_claims: &[String]) {
+    assert!(
+        false_claims.is_empty(),
+        "{} false explanations:\n\n{}",
+        false_claims.len(),
+        false_claims.join("\n")
+    );
+}
+
 #[test]
 fn no_run_refutes_an_explanation() {
     // The later seeds are from longer runs.
@@ -211,12 +221,7 @@ fn no_run_refutes_an_explanation() {
         (0..1_000)
             .chain([28_256, 43_351, 463_101, 507_325, 524_582, 1_000_378, 1_191_140, 1_277_050, 1_470_375]),
     );
-    assert!(
-        false_claims.is_empty(),
-        "{} false explanations:\n\n{}",
-        false_claims.len(),
-        false_claims.join("\n")
-    );
+    assert_none(&false_claims);
     assert!(900 < checked.moments, "{}", checked.moments);
     let [with, without] = &checked.sentences;
     let without: BTreeSet<&str> = without.difference(with).map(String::as_str).collect();
@@ -230,24 +235,14 @@ fn no_run_refutes_an_explanation() {
 #[test]
 fn no_run_with_full_disks_refutes_an_explanation() {
     let (checked, false_claims) = check((draw::FULL_DISKS..).take(500).chain([4_295_062_553, 4_295_118_852]));
-    assert!(
-        false_claims.is_empty(),
-        "{} false explanations:\n\n{}",
-        false_claims.len(),
-        false_claims.join("\n")
-    );
+    assert_none(&false_claims);
     assert!(checked.sentences[0].contains("S can't win an election, because its disk is full"));
 }
 
 #[test]
 fn no_run_with_the_faults_and_cures_of_operators_refutes_an_explanation() {
     let (checked, false_claims) = check((draw::OPERATORS..).take(700));
-    assert!(
-        false_claims.is_empty(),
-        "{} false explanations:\n\n{}",
-        false_claims.len(),
-        false_claims.join("\n")
-    );
+    assert_none(&false_claims);
     for headline in ["S is a witness", "Its request is entry # of S, which is committed but not applied yet"]
     {
         assert!(checked.sentences[0].contains(headline), "{headline}");
@@ -261,36 +256,21 @@ fn no_run_with_the_options_of_etcd_refutes_an_explanation() {
             .take(700)
             .chain([1_583, 2_588, 2_624, 2_718, 6_048, 13_960, 25_730].map(|later| draw::LIKE_ETCD + later)),
     );
-    assert!(
-        false_claims.is_empty(),
-        "{} false explanations:\n\n{}",
-        false_claims.len(),
-        false_claims.join("\n")
-    );
+    assert_none(&false_claims);
     assert!(500 < checked.moments, "{}", checked.moments);
 }
 
 #[test]
 fn no_run_with_the_options_of_hashicorp_refutes_an_explanation() {
     let (checked, false_claims) = check((draw::LIKE_HASHICORP..).take(400));
-    assert!(
-        false_claims.is_empty(),
-        "{} false explanations:\n\n{}",
-        false_claims.len(),
-        false_claims.join("\n")
-    );
+    assert_none(&false_claims);
     assert!(300 < checked.moments, "{}", checked.moments);
 }
 
 #[test]
 fn no_run_refutes_an_explanation_at_a_practice_question() {
     let (checked, false_claims) = check_practice(0..4);
-    assert!(
-        false_claims.is_empty(),
-        "{} false explanations:\n\n{}",
-        false_claims.len(),
-        false_claims.join("\n")
-    );
+    assert_none(&false_claims);
     assert_eq!(checked.moments, 4 * Practice::ALL.len() as u64 * (Practice::HARDEST + 1));
 }
 
@@ -298,12 +278,7 @@ fn no_run_refutes_an_explanation_at_a_practice_question() {
 #[ignore = "slow"]
 fn by_hand_many_practice_questions() {
     let (_, false_claims) = check_practice(4..100);
-    assert!(
-        false_claims.is_empty(),
-        "{} false explanations:\n\n{}",
-        false_claims.len(),
-        false_claims.join("\n")
-    );
+    assert_none(&false_claims);
 }
 
 #[test]
@@ -320,10 +295,5 @@ fn by_hand_every_explanation() {
     let seed = std::env::var("SEED").ok().and_then(|seed| seed.parse().ok()).unwrap_or(10_000);
     let (checked, false_claims) = check((seed..).take_while(|_| begin.elapsed() < length));
     println!("{} moments, {:#?}", checked.moments, checked.predictions);
-    assert!(
-        false_claims.is_empty(),
-        "{} false explanations:\n\n{}",
-        false_claims.len(),
-        false_claims.join("\n")
-    );
+    assert_none(&false_claims);
 }

@@ -5,6 +5,11 @@ use crate::product::{Product, Timeouts};
 /// Each value that was taken from what people entered: what it is, and how it was read.
 pub(crate) type Reading = Vec<[String; 2]>;
 
+/// Each pair of the numbers below `count`, with the lower one first.
+pub(crate) fn pairs_below(count: usize) -> impl Iterator<Item = (usize, usize)> {
+    (0..count).flat_map(|two| (0..two).map(move |one| (one, two)))
+}
+
 /// The configuration of a planned cluster. All its times are in microseconds.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Blueprint {
@@ -35,10 +40,7 @@ impl Blueprint {
     }
 
     pub(crate) fn longest_round_trip(&self) -> u64 {
-        (0..self.members.len())
-            .flat_map(|two| (0..two).map(move |one| self.between(one, two)))
-            .max()
-            .unwrap_or(0)
+        pairs_below(self.members.len()).map(|(one, two)| self.between(one, two)).max().unwrap_or(0)
     }
 
     /// The first member in each site: the places where the leader may be.

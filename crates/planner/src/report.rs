@@ -82,6 +82,12 @@ fn outage(blueprint: &Blueprint, takeovers: &[Takeover], permille: u64) -> Strin
     }
 }
 
+impl Study {
+    fn outage(&self, permille: u64) -> String {
+        outage(&self.blueprint, &self.takeovers, permille)
+    }
+}
+
 /// *none in 8 min*, *12 a minute*
 fn needless_changes(Stability { losses, length, led, .. }: Stability) -> String {
     let (seconds, each_hour) = (length / 1_000_000, losses * 3_600_000_000 / length.max(1));
@@ -122,7 +128,7 @@ impl Forecast {
             }
             0 => "One crash stops this cluster".to_owned(),
             _ if own.takeovers.is_empty() => "No leader lasts in this cluster".to_owned(),
-            _ => format!("After a crash, no leader for {}", outage(&own.blueprint, &own.takeovers, 500)),
+            _ => format!("After a crash, no leader for {}", own.outage(500)),
         };
         let sites: Vec<&str> =
             blueprint.leaders().into_iter().map(|member| blueprint.site_of(member)).collect();
@@ -224,15 +230,10 @@ impl Forecast {
         let own = &self.studies[0];
         let mut rows =
             vec![row(&["settings", "heartbeat, timeout", "after a crash", "needless changes of leader"])];
-        for Study { name, blueprint: Blueprint { timeouts, .. }, takeovers, stability, .. } in &self.studies {
+        for study @ Study { name, blueprint: Blueprint { timeouts, .. }, stability, .. } in &self.studies {
             let times =
                 format!("{}, {}", rounded(1_000 * timeouts.heartbeat), rounded(1_000 * timeouts.election));
-            rows.push(row(&[
-                name,
-                &times,
-                &outage(&own.blueprint, takeovers, 500),
-                &needless_changes(*stability),
-            ]));
+            rows.push(row(&[name, &times, &study.outage(500), &needless_changes(*stability)]));
         }
         let mut text = vec![match (own.stability.losses, own.without_disk.losses) {
             _ if own.stability.led == 0 => "With your settings, no leader is ever elected.".to_owned(),
@@ -257,10 +258,7 @@ impl Forecast {
             }
         }];
         for other in &self.studies[1..] {
-            let (from, to) = (
-                outage(&own.blueprint, &own.takeovers, 500),
-                outage(&other.blueprint, &other.takeovers, 500),
-            );
+            let (from, to) = (own.outage(500), other.outage(500));
             let change = match quantile(&own.takeovers, 500).zip(quantile(&other.takeovers, 500)) {
                 _ if from == to => "the outage stays the same".to_owned(),
                 None if other.takeovers.is_empty() => to,
@@ -291,8 +289,8 @@ impl Forecast {
     pub fn compared(&self, name: &str, other: &Forecast) -> Option<ReportSection> {
         let figures: [ComparedFigure; 6] = [
             ("a write", Forecast::write_range),
-            ("no leader after a crash", |plan| outage(plan.blueprint(), &plan.studies[0].takeovers, 500)),
-            ("worst in 100 crashes", |plan| outage(plan.blueprint(), &plan.studies[0].takeovers, 990)),
+            ("no leader after a crash", |plan| plan.studies[0].outage(500)),
+            ("worst in 100 crashes", |plan| plan.studies[0].outage(990)),
             ("members that may fail", |plan| plan.blueprint().fault_tolerance().to_string()),
             ("must not fail", |plan| {
                 Some(list(&plan.blueprint().critical_sites()))

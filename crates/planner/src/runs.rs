@@ -7,7 +7,7 @@ use raft::{Dice, Reason, Term};
 use scenario::Scenario;
 use sim::{Event, EventKind, Host, World};
 
-use crate::blueprint::Blueprint;
+use crate::blueprint::{Blueprint, pairs_below};
 use crate::product::Timeouts;
 
 /// The title of the scenarios.
@@ -109,7 +109,7 @@ impl Blueprint {
             );
         }
         text += "start\n";
-        for (one, two) in (0..members).flat_map(|two| (0..two).map(move |one| (one, two))) {
+        for (one, two) in pairs_below(members) {
             let _ =
                 writeln!(text, "latency  S{} <-> S{} {}", one + 1, two + 1, one_way(self.between(one, two)));
         }

@@ -2,7 +2,7 @@
 
 use formats::list;
 
-use crate::blueprint::{Blueprint, Reading};
+use crate::blueprint::{Blueprint, Reading, pairs_below};
 use crate::times::exact;
 use crate::{ping, regions};
 
@@ -50,8 +50,9 @@ pub(crate) fn find(names: &[&str], reading: &mut Reading) -> Result<Vec<&'static
 /// Refuses members in two places that the table has as one.
 pub(crate) fn check_apart(names: &[&str], regions: &[&str]) -> Result<(), String> {
     let places = places(names);
-    let mut pairs = (0..names.len()).flat_map(|two| (0..two).map(move |one| (one, two)));
-    match pairs.find(|&(one, two)| regions[one] == regions[two] && places[one] != places[two]) {
+    match pairs_below(names.len())
+        .find(|&(one, two)| regions[one] == regions[two] && places[one] != places[two])
+    {
         Some((one, two)) => Err(format!(
             "“{}” and “{}” are both nearest to {}, so our table doesn't have their distance. Paste what ping printed",
             names[one], names[two], regions[one]
@@ -91,7 +92,7 @@ impl Blueprint {
             (0..named.len().max(ends)).map(|member| member % ends).collect()
         };
         let mut site: Vec<usize> = (0..ends).collect();
-        for (one, two) in (0..ends).flat_map(|two| (0..two).map(move |one| (one, two))) {
+        for (one, two) in pairs_below(ends) {
             if table[one][two] <= SAME_SITE || ends == named.len() && named[one] == named[two] {
                 let (kept, joined) = (site[one], site[two]);
                 site.iter_mut().filter(|other| **other == joined).for_each(|other| *other = kept);

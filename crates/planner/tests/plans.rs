@@ -143,6 +143,7 @@ fn vault_says_that_it_is_not_measured() {
         "{}",
         report.cluster
     );
+    assert!(report.svg().contains("not measured"));
 }
 
 #[test]

@@ -57,26 +57,32 @@ struct DirectionView {
 pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView {
     let world = inputs.run.world();
     let side = |host: &Host| groups.iter().position(|group| group.servers.contains(host.id()));
-    let round_trip = |a: ServerId, b: ServerId| {
-        let has_room =
-            world.hosts().len() <= MAX_WITH_ALL_ROUND_TRIPS || [Some(a), Some(b)].contains(&world.leader());
-        let one_way = |from, to| Some(world.link(from, to).latency?.min.as_micros());
-        let micros = (has_room && !inputs.sites.is_empty()).then_some(one_way(a, b)? + one_way(b, a)?)?;
-        // Rounded, as in the plan.
-        Some(text::millis(raft::Duration::from_micros(micros + if micros < 10_000 { 50 } else { 500 })))
-    };
     let link = |(a, b): (&Host, &Host)| LinkView {
         directions: [way(inputs, a, b), way(inputs, b, a)],
         crosses_partition: side(a) != side(b),
         runs: a.status() != Status::Crashed && b.status() != Status::Crashed,
         chosen: inputs.link == Some((a.id(), b.id())),
-        round_trip: round_trip(a.id(), b.id()).unwrap_or_default(),
+        round_trip: round_trip(inputs, a.id(), b.id()).unwrap_or_default(),
     };
     let hosts = world.hosts();
     let pairs = hosts.iter().enumerate().flat_map(|(i, a)| hosts[i + 1..].iter().map(move |b| (a, b)));
     let mut links: Vec<LinkView> = pairs.map(link).collect();
     let everywhere = take_shared_faults(&mut links).unwrap_or_default();
     LinksView { links, everywhere, reachable: inputs.cuts(), are_buttons: inputs.has_links }
+}
+
+/// The label of a link in the run of a plan.
+fn round_trip(inputs: StageInputs<'_>, a: ServerId, b: ServerId) -> Option<String> {
+    let world = inputs.run.world();
+    let is_crowded =
+        || MAX_WITH_ALL_ROUND_TRIPS < world.hosts().len() && ![Some(a), Some(b)].contains(&world.leader());
+    if inputs.sites.is_empty() || is_crowded() {
+        return None;
+    }
+    let one_way = |from, to| Some(world.link(from, to).latency?.min.as_micros());
+    let micros = one_way(a, b)? + one_way(b, a)?;
+    // Rounded, as in the plan.
+    Some(text::millis(raft::Duration::from_micros(micros + if micros < 10_000 { 50 } else { 500 })))
 }
 
 /// If every link has faults, removes those that most of them share, and says them once.

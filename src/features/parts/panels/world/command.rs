@@ -121,11 +121,9 @@ impl CommandHandler<State> for Command {
             Command::ChooseLinks(ways) => state.ways = ways,
             Command::StartWith(setting) => start_with(setting, player),
             Command::Complete => player.act_all_or_report(missing_options(player).collect()),
-            Command::LikeEtcd => {
-                player.act_all_or_report(changes_to_match(Setup::make_like_etcd, player.world()))
-            }
-            Command::LikeHashicorp => {
-                player.act_all_or_report(changes_to_match(Setup::make_like_hashicorp, player.world()))
+            Command::LikeEtcd | Command::LikeHashicorp => {
+                let changes = self.product().map(|product| changes_to_match(product, player.world()));
+                player.act_all_or_report(changes.unwrap_or_default());
             }
             Command::Set(setting, value) => state.typed.release(setting, value, player),
             Command::Enter(setting) => state.typed.enter(setting, player),
