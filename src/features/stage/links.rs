@@ -12,8 +12,9 @@ use crate::features::shared::dial;
 use crate::features::stage;
 use crate::ui::point::{Vector, px};
 
-/// With more servers, only the leader's links have room for their round trips.
+/// With more servers, or in a narrower picture, only the leader's links have room for their round trips.
 const MAX_WITH_ALL_ROUND_TRIPS: usize = 5;
+const NARROW_PX: u32 = 400;
 
 /// All links.
 #[derive(Clone, PartialEq, Default, Debug)]
@@ -74,9 +75,9 @@ pub(super) fn view(groups: &[NetworkSide], inputs: StageInputs<'_>) -> LinksView
 /// The label of a link in the run of a plan.
 fn round_trip(inputs: StageInputs<'_>, a: ServerId, b: ServerId) -> Option<String> {
     let world = inputs.run.world();
-    let is_crowded =
-        || MAX_WITH_ALL_ROUND_TRIPS < world.hosts().len() && ![Some(a), Some(b)].contains(&world.leader());
-    if inputs.sites.is_empty() || is_crowded() {
+    let max =
+        if inputs.size.is_some_and(|(width, _)| width < NARROW_PX) { 3 } else { MAX_WITH_ALL_ROUND_TRIPS };
+    if inputs.sites.is_empty() || max < world.hosts().len() && ![Some(a), Some(b)].contains(&world.leader()) {
         return None;
     }
     let one_way = |from, to| Some(world.link(from, to).latency?.min.as_micros());
