@@ -29,6 +29,8 @@ const ENTRIES = [
 const STYLES = ["playground.css", "panels.css"];
 /** The style of the first picture. */
 const FIRST_STYLE = /(?<=<template id="poster">\s*<style>)[^]*?(?=<\/style>)/;
+/** A comment with lines of its own in a page. */
+const COMMENT = /^ *<!-- [^]*?-->\n/gm;
 
 const [dist, split] = process.argv.slice(2);
 /** @param {string} name */
@@ -129,6 +131,7 @@ function writeVersion(files) {
 
 for (const name of [...STYLES, "tools.css", "homework.css", "write/write.css"]) write(name, minifyStyle(read(name)));
 write("index.html", read("index.html").replace(FIRST_STYLE, minifyStyle));
+for (const name of ["index.html", "write/frame.html"]) write(name, read(name).replace(COMMENT, ""));
 const { files, modules, sandbox } = await program();
 write("raft-playground.html", await oneFile(dist, files, { ...modules, "addresses.js": sandbox }));
 
