@@ -1,0 +1,44 @@
+//! The translations of one language, as `xtask/language/catalog.mjs` compiles them.
+//!
+//! The first line is the language's tag. Each other line has the hash of a key in eight hexadecimal digits, and then the
+//! translation. Hashes are a third of the download that the English keys would be.
+
+use std::cell::Cell;
+
+struct Catalog {
+    tag: &'static str,
+    /// Sorted by the hash.
+    texts: Vec<(u32, &'static str)>,
+}
+
+thread_local! {
+    static INSTALLED: Cell<Option<&'static Catalog>> = const { Cell::new(None) };
+}
+
+/// Sets the language of this thread, which in a browser is an instance of the program. The catalog is never freed.
+pub fn install(catalog: String) {
+    let mut lines = catalog.leak().split('\n');
+    let tag = lines.next().unwrap_or_default();
+    let entry = |line: &'static str| {
+        let (hash, text) = line.split_at_checked(8)?;
+        Some((hash.chars().try_fold(0, |hash, digit| Some(hash << 4 | digit.to_digit(16)?))?, text))
+    };
+    let texts: Vec<_> = lines.filter_map(entry).collect();
+    INSTALLED.set((!texts.is_empty()).then(|| &*Box::leak(Box::new(Catalog { tag, texts }))));
+}
+
+/// The installed language, as the attribute `lang` names it.
+#[must_use]
+pub fn tag() -> &'static str {
+    INSTALLED.get().map_or("en", |catalog| catalog.tag)
+}
+
+pub(crate) fn find(key: &str) -> Option<&'static str> {
+    let texts = &INSTALLED.get()?.texts;
+    Some(texts[texts.binary_search_by_key(&hash(key), |(hash, _)| *hash).ok()?].1)
+}
+
+/// FNV-1a.
+pub(crate) fn hash(key: &str) -> u32 {
+    key.bytes().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x100_0193))
+}
