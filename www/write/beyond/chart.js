@@ -1,6 +1,7 @@
 // The clients above the picture: their latest operations, each as a bar from its request to its answer, with the servers that it
 // has asked. After an answer that isn't linearizable, only the operations that contradict each other.
 import { button, fill, make } from "../dom.js";
+import { tr } from "../language.js";
 /** @import { Chart } from "../types.js" */
 
 /**
@@ -32,19 +33,21 @@ export function operationsIn(log) {
     const known = operations.get(id);
     if (!known) operations.set(id, { id, words: `C${client} ${done}`, called: at, attempts: [], ended: Infinity, answer: "" });
     else if (asks) known.attempts.push({ at, server: asks });
-    else Object.assign(known, { ended: at, answer: answer === '"none"' ? "gives up" : resultOf(String(done), String(answer)) });
+    else Object.assign(known, { ended: at, answer: answer === '"none"' ? tr("gives up") : resultOf(String(done), String(answer)) });
   }
   return [...operations.values()];
 }
 
 /** @param {string} words of the operation @param {string} answer */
-const resultOf = (words, answer) =>
-  `→ ${words.startsWith("set") ? (answer === "null" ? "done" : `was ${answer}`) : answer === "null" ? "no value" : answer}`;
+function resultOf(words, answer) {
+  if (words.startsWith("set")) return answer === "null" ? tr("→ done") : tr(`→ was ${answer}`);
+  return answer === "null" ? tr("→ no value") : `→ ${answer}`;
+}
 
 /** The servers that were asked, in their order. @param {Operation["attempts"]} attempts */
 function routeOf(attempts) {
   const servers = attempts.map(({ server }) => `S${server}`);
-  return servers.length <= 3 ? servers.join(" ↻ ") : `${servers[0]} ↻ … ↻ ${servers.at(-1)} (${servers.length} tries)`;
+  return servers.length <= 3 ? servers.join(" ↻ ") : tr(`${servers[0]} ↻ … ↻ ${servers.at(-1)} (${servers.length} tries)`);
 }
 
 /** @param {(at: number) => void} seek @returns {Chart} */
@@ -55,7 +58,7 @@ export function chartOf(seek) {
   let contradiction = [];
   let drawn = "";
   const [caption, rows] = [make("small"), make("div", { className: "rows" })];
-  const element = make("div", { className: "operations", role: "group", "aria-label": "Clients" }, caption, rows);
+  const element = make("div", { className: "operations", role: "group", "aria-label": tr("Clients") }, caption, rows);
 
   /** @param {number} now */
   function draw(now) {
@@ -66,7 +69,7 @@ export function chartOf(seek) {
     const shown = contradicts ? contradiction : begun.filter((operation) => latest.includes(operation));
     const bars = shown.map(({ called, attempts, ended, answer, words }) => {
       const end = ended <= now ? ended : Infinity;
-      return { words, called, end, route: routeOf(attempts.filter(({ at }) => at <= now)), answer: end < Infinity ? answer : "waits" };
+      return { words, called, end, route: routeOf(attempts.filter(({ at }) => at <= now)), answer: end < Infinity ? answer : tr("waits") };
     });
     if (drawn === JSON.stringify([contradicts, bars])) return;
     drawn = JSON.stringify([contradicts, bars]);
@@ -75,16 +78,16 @@ export function chartOf(seek) {
     const focused = [...rows.querySelectorAll("button")].findIndex((bar) => bar.matches(":focus"));
     element.classList.toggle("contradiction", contradicts);
     caption.textContent = contradicts
-      ? "No order of the requests explains these answers"
+      ? tr("No order of the requests explains these answers")
       : bars.length
-        ? "Clients: the latest requests, and the servers asked"
-        : "No client has asked yet";
+        ? tr("Clients: the latest requests, and the servers asked")
+        : tr("No client has asked yet");
     fill(
       rows,
       bars.flatMap(({ words, called, end, route, answer }, row) => {
         const properties = {
-          title: "Go to this moment",
-          "aria-label": `${words}: ${route.replaceAll("↻", "then")}, ${answer.replace("→", "answer")}`,
+          title: tr("Go to this moment"),
+          "aria-label": tr(`${words}: ${route.replaceAll("↻", tr("then"))}, ${answer.replace("→", tr("answer"))}`),
         };
         const bar = button([make("span", {}, route), make("b", {}, answer)], () => seek(end < Infinity ? end : called), properties);
         const label = make("span", { "aria-hidden": true }, words);

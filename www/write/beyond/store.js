@@ -1,6 +1,7 @@
 // The second summit: a key–value store on top of a whole Raft.
 import { ALL_OF_RAFT } from "../all.js";
 import { ALL_FAULTS } from "../exercises.js";
+import { tr } from "../language.js";
 import { chartOf } from "./chart.js";
 import { OPERATE, OUR_RAFT } from "./raft.js";
 /** @import { Mistake, Task } from "../types.js" */
@@ -41,49 +42,53 @@ const startWith = (raft, has) =>
 const MISTAKES = [
   {
     sign: /NotApplied/,
-    reply: "Whenever `commitIndex` rises, on the leader and on the followers, execute the entries up to it, and raise `lastApplied`.",
+    reply: tr("Whenever `commitIndex` rises, on the leader and on the followers, execute the entries up to it, and raise `lastApplied`."),
   },
   {
     sign: /NoAnswer Ever/,
-    reply: "Keep the `answer` that `onCommand` gets, and call it with the result when that command's entry is applied.",
+    reply: tr("Keep the `answer` that `onCommand` gets, and call it with the result when that command's entry is applied."),
   },
-  { sign: /AfterSnapshot/, reply: "This server has got its state from a snapshot. That needs the table of clients, too." },
+  { sign: /AfterSnapshot/, reply: tr("This server has got its state from a snapshot. That needs the table of clients, too.") },
   {
     sign: /WrongState Loaded/,
-    reply: "This server has got its state from a snapshot. Is the snapshot in `onDisk`, and do `onStart` and `InstallSnapshot` load it?",
+    reply: tr(
+      "This server has got its state from a snapshot. Is the snapshot in `onDisk`, and do `onStart` and `InstallSnapshot` load it?",
+    ),
   },
   {
     sign: /AppliedTwice/,
-    reply: "Keep each client's latest serial number and its result, and look at them when you apply an entry (exercise 17).",
+    reply: tr("Keep each client's latest serial number and its result, and look at them when you apply an entry (exercise 17)."),
   },
   {
     sign: /^Uncommitted|^WrongAnswer$/,
     when: ({ name }) => !/onCommand|onRead/.test(name),
-    reply: "Another leader may have put its own entry at the index that this client waits for (exercise 18).",
+    reply: tr("Another leader may have put its own entry at the index that this client waits for (exercise 18)."),
   },
   {
     sign: /Thrown/,
     when: ({ name, before }) =>
       name !== "AppendEntries" && Object.values(before.nextIndex ?? {}).some((next) => next <= Number(before.lastIncludedIndex)),
-    reply: "A follower needs entries that the leader's snapshot has replaced. Send it the snapshot instead (exercise 15).",
+    reply: tr("A follower needs entries that the leader's snapshot has replaced. Send it the snapshot instead (exercise 15)."),
   },
   {
     sign: /Behind/,
-    when: (_, { detail = "" }) => /again and again/.test(detail),
-    reply:
+    when: (_, { cause }) => cause === "onAppended",
+    reply: tr(
       "Has this follower's snapshot replaced that entry? It is committed then, so it is the same as the leader's: accept the message, and skip the entries that the snapshot has.",
+    ),
   },
   {
     sign: /Thrown|Misuse|Entries$/,
     when: ({ before }) => 0 < Number(before.lastIncludedIndex),
-    reply:
+    reply: tr(
       "This server has a snapshot, so entry `index` is at `log[index - lastIncludedIndex]`, and earlier ones are gone. Does every use of `log` allow for that?",
+    ),
   },
 ];
 
 /** @type {Task} */
 export const STORE = {
-  task: "Turn a Raft into a store whose answers are linearizable, whatever the faults. The result says what is missing next. So far:",
+  task: tr("Turn a Raft into a store whose answers are linearizable, whatever the faults. The result says what is missing next. So far:"),
   start: startWith(OUR_RAFT, () => false),
   startWith,
   mistakes: [...MISTAKES, ...ALL_OF_RAFT.mistakes],

@@ -1,4 +1,5 @@
 // A leader that goes back a term at a time, and not an entry (§5.3).
+import { tr } from "../../language.js";
 import { Fault } from "../fault.js";
 import { Server } from "../server.js";
 /** @import { FinishedCall } from "../types.js" */
@@ -34,13 +35,15 @@ export class BackupServer extends Server {
     if (calls.length <= terms + MORE_TRIPS) return;
     const isShort = (/** @type {FinishedCall} */ { message, args }) => Number(message?.receiver?.log.length) < Number(args?.prevLogIndex);
     const call = calls.slice(1).find(isShort) ? calls[0] : calls[1];
-    const has = terms ? `has entries of ${terms} ${terms === 1 ? "term" : "terms"} in conflict` : "is only shorter";
+    const conflict =
+      terms === 1 ? tr("That log has entries of 1 term in conflict") : tr(`That log has entries of ${terms} terms in conflict`);
+    const reason = terms ? conflict : tr("That log is only shorter");
     /** @type {TopicCluster} */ (this.cluster).note(
       call,
-      `S${this.me} needs ${calls.length} round trips to find its place in S${call.peer}'s log`,
+      tr(`S${this.me} needs ${calls.length} round trips to find its place in S${call.peer}'s log`),
       {
         sign: call === calls[0] ? "Slow Short" : "Slow Conflict",
-        detail: `That log ${has}, so ${terms + 1} would be enough. Until then, S${call.peer} can't help to commit anything.`,
+        detail: tr(`${reason}, so ${terms + 1} would be enough. Until then, S${call.peer} can't help to commit anything.`),
         variable: "nextIndex",
         section: "§5.3",
       },
@@ -57,33 +60,37 @@ export class BackupServer extends Server {
     const [[old, next], [oldMatch, match]] = /** @type {const} */ (["nextIndex", "matchIndex"]).map((name) =>
       [before, after].map((seen) => /** @type {number} */ (seen?.[name]?.[peer])),
     );
-    const [tried, sets] = [Number(args?.prevLogIndex), `S${this.me} sets \`nextIndex[${peer}]\` to ${next}`];
+    const [tried, sets] = [Number(args?.prevLogIndex), tr(`S${this.me} sets \`nextIndex[${peer}]\` to ${next}`)];
     /** @type {(sign: string, headline: string, detail: string) => Fault} */
     const fault = (sign, headline, detail) => new Fault(headline, { sign, detail, variable: "nextIndex", section: "§5.3" });
     if (match !== oldMatch)
-      throw fault("MatchChanged", `S${this.me} changes \`matchIndex[${peer}]\` after a refusal`, "A no confirms nothing.");
+      throw fault("MatchChanged", tr(`S${this.me} changes \`matchIndex[${peer}]\` after a refusal`), tr("A no confirms nothing."));
     if (!Number.isInteger(next))
       throw fault(
         "NoNumber",
-        `S${this.me}'s \`nextIndex[${peer}]\` is no longer a number`,
-        "Does the reply have the field that `goBack` reads?",
+        tr(`S${this.me}'s \`nextIndex[${peer}]\` is no longer a number`),
+        tr("Does the reply have the field that `goBack` reads?"),
       );
     if (next < 1 || after.log.length + 1 < next)
-      throw fault("NoIndex", sets, `It must be an index from 1 to ${after.log.length + 1}, the one after the leader's last entry.`);
+      throw fault("NoIndex", sets, tr(`It must be an index from 1 to ${after.log.length + 1}, the one after the leader's last entry.`));
     if (next <= match)
       throw fault(
         "BelowMatch",
-        `${sets}, although S${peer} has confirmed entry ${match}`,
-        "It will send entries again that the follower has.",
+        tr(`${sets}, although S${peer} has confirmed entry ${match}`),
+        tr("It will send entries again that the follower has."),
       );
     if (old === tried + 1 && match < tried && tried < next)
-      throw fault("NoStep", `${sets} after S${peer} has refused what follows entry ${tried}`, "So its next request is refused, too.");
+      throw fault(
+        "NoStep",
+        tr(`${sets} after S${peer} has refused what follows entry ${tried}`),
+        tr("So its next request is refused, too."),
+      );
     // Not further than the first entry of the follower's last term.
     const floor = Math.min(common, Math.max(theirs.indexOf(Number(theirs.at(-1))), 0)) + 1;
     if (next === old || floor <= next) return;
     if (next === floor - 1)
-      return this.cluster.remark("jump", "The leader goes back one entry further than it needs to. That is only wasteful.");
-    const detail = "It sends entries again that the follower has. In a long log, that takes more time than the jump has saved.";
-    throw fault("PastMatch", `${sets}, although S${peer}'s log matches up to entry ${common}`, detail);
+      return this.cluster.remark("jump", tr("The leader goes back one entry further than it needs to. That is only wasteful."));
+    const detail = tr("It sends entries again that the follower has. In a long log, that takes more time than the jump has saved.");
+    throw fault("PastMatch", tr(`${sets}, although S${peer}'s log matches up to entry ${common}`), detail);
   }
 }

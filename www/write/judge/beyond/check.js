@@ -1,4 +1,5 @@
 // The check of a task beyond Figure 2: its scenes come first, and a wrong answer is shown with those that it contradicts.
+import { tr } from "../../language.js";
 import { AFTERWARDS, Judge, SECOND, using } from "../check.js";
 import { described, fromError, momentsOf } from "../report.js";
 import { symptom } from "../symptoms.js";
@@ -54,15 +55,19 @@ export class TopicJudge extends Judge {
     if (found) return found;
     if (typeof unfinished === "object") {
       const { me, lastApplied } = unfinished;
-      const detail = `It has committed the entry, but its \`lastApplied\` stays ${lastApplied}.`;
-      return { sign: "NotApplied", headline: `S${me} never applies entry ${Number(lastApplied) + 1}`, detail, section: "Figure 2" };
+      const detail = tr(`It has committed the entry, but its \`lastApplied\` stays ${lastApplied}.`);
+      return { sign: "NotApplied", headline: tr(`S${me} never applies entry ${Number(lastApplied) + 1}`), detail, section: tr("Figure 2") };
     }
     const [client, serial] = String(unfinished).split(" ").map(Number);
     const command = this.cluster.commandIn({ client, serial });
     const index = command && this.cluster.ledger.executed.get(command)?.index;
-    const detail = `${index ? `It is committed and applied as entry ${index}` : "The leader has got it"}, but \`answer\` is never called for it.`;
+    const detail = index
+      ? tr(`It is committed and applied as entry ${index}, but \`answer\` is never called for it.`)
+      : tr("The leader has got it, but `answer` is never called for it.");
     const isRepeated = Boolean(this.cluster.answers.size);
-    const headline = `C${client} asks again and again, and gets no answer to its request ${serial}${command ? ` (${command.type} ${command.key})` : ""}`;
+    const headline = command
+      ? tr(`C${client} asks again and again, and gets no answer to its request ${serial} (${command.type} ${command.key})`)
+      : tr(`C${client} asks again and again, and gets no answer to its request ${serial}`);
     return { sign: `NoAnswer${isRepeated ? "" : " Ever"}`, headline, detail };
   }
 
@@ -88,10 +93,11 @@ export class TopicJudge extends Judge {
     const note = own ?? notes[0];
     if (!note) {
       const latest = operations.flatMap((operation) => answers.get(operation) ?? []).at(-1);
-      return { ...found, detail: "The answers aren't linearizable.", call: described(latest, this.cluster) };
+      return { ...found, detail: tr("The answers aren't linearizable."), call: described(latest, this.cluster) };
     }
     const blamed = fromError(note.fault, note.call, this.cluster);
-    return { ...found, ...blamed, headline: found.headline, detail: `${own ? "" : "Earlier, "}${blamed.headline}. ${blamed.detail}` };
+    const detail = tr(`${blamed.headline}. ${blamed.detail}`);
+    return { ...found, ...blamed, headline: found.headline, detail: own ? detail : tr(`Earlier, ${detail}`) };
   }
 
   /** @param {Film} film @param {boolean} isStrict */

@@ -1,4 +1,5 @@
 // A server that asks for pre-votes before it raises its term (thesis 9.6).
+import { tr } from "../../language.js";
 import { MIN_TIMEOUT_US } from "../rules.js";
 import { isUpToDate, Server } from "../server.js";
 /** @import { FinishedCall } from "../types.js" */
@@ -27,16 +28,19 @@ export class PreVoteServer extends Server {
     const isAwaited = peer && message?.isPreVote && args?.term === this.#askedFor;
     if (isAwaited && reply?.voteGranted) this.#voters.add(peer);
     if (isAwaited && !reply?.voteGranted && after.currentTerm < Number(reply?.term)) {
-      const headline = `S${this.me} stays in term ${after.currentTerm}, but S${peer}'s reply has term ${reply?.term}`;
-      this.#note("IgnoredReply", headline, "It would ask for a term that is over, again and again, even if only its log can win.");
+      const headline = tr(`S${this.me} stays in term ${after.currentTerm}, but S${peer}'s reply has term ${reply?.term}`);
+      this.#note("IgnoredReply", headline, tr("It would ask for a term that is over, again and again, even if only its log can win."));
     }
     const raises = before.currentTerm < after.currentTerm && (name === "onElectionTimeout" || after.state !== "follower");
     // The first election deposes no leader, so a later one shows the harm better.
     if (!raises || 2 <= this.#voters.size || !this.cluster.calls.some((call) => call.after?.state === "leader")) return;
-    const who = this.#voters.size ? "only one other server has" : "no other server has";
-    const detail =
-      "It can't win. But its term deposes the leader as soon as they hear from each other, and clients wait for a new election.";
-    this.#note("NoPreVote", `S${this.me} raises its term to ${after.currentTerm}, although ${who} said yes in this round`, detail);
+    const headline = this.#voters.size
+      ? tr(`S${this.me} raises its term to ${after.currentTerm}, although only one other server has said yes in this round`)
+      : tr(`S${this.me} raises its term to ${after.currentTerm}, although no other server has said yes in this round`);
+    const detail = tr(
+      "It can't win. But its term deposes the leader as soon as they hear from each other, and clients wait for a new election.",
+    );
+    this.#note("NoPreVote", headline, detail);
   }
 
   /** @param {FinishedCall} call @param {FinishedCall["after"]} before */
@@ -45,35 +49,35 @@ export class PreVoteServer extends Server {
     const [me, asker] = [`S${this.me}`, `S${message?.from}`];
     const hasVoted = after.votedFor !== null && after.votedFor !== before.votedFor;
     const hasEntered = before.currentTerm < after.currentTerm && args.term <= after.currentTerm;
-    const does = hasEntered
-      ? `enters term ${after.currentTerm}`
+    const headline = hasEntered
+      ? tr(`${me} enters term ${after.currentTerm} for ${asker}'s pre-vote`)
       : hasVoted
-        ? "gives its vote away"
-        : restartsTimer && "restarts its election timer";
-    if (does)
-      this.#note(
-        "Bound",
-        `${me} ${does} for ${asker}'s pre-vote`,
-        "A pre-vote is only a question. It changes nothing on the server that answers it.",
-      );
+        ? tr(`${me} gives its vote away for ${asker}'s pre-vote`)
+        : restartsTimer && tr(`${me} restarts its election timer for ${asker}'s pre-vote`);
+    if (headline) this.#note("Bound", headline, tr("A pre-vote is only a question. It changes nothing on the server that answers it."));
     if (!result?.voteGranted) return;
     const silence = now - this.#heardAt;
     if (before.state === "leader" || silence < MIN_TIMEOUT_US - LEEWAY_US) {
-      const why = before.state === "leader" ? "it is the leader" : `it heard from its leader ${Math.round(silence / 1_000)} ms ago`;
+      const why = before.state === "leader" ? tr("it is the leader") : tr(`it heard from its leader ${Math.round(silence / 1_000)} ms ago`);
       this.#note(
         "GrantedWithLeader",
-        `${me} would vote for ${asker}, although ${why}`,
-        "With such answers, a single broken link can depose a healthy leader.",
+        tr(`${me} would vote for ${asker}, although ${why}`),
+        tr("With such answers, a single broken link can depose a healthy leader."),
       );
     }
     if (!isUpToDate(args, before)) {
-      const detail = "In the real election, it must say no. That election would raise the terms for nothing.";
-      this.#note("GrantedBehind", `${me} would vote for ${asker}, whose log is behind its own`, detail);
+      const detail = tr("In the real election, it must say no. That election would raise the terms for nothing.");
+      this.#note("GrantedBehind", tr(`${me} would vote for ${asker}, whose log is behind its own`), detail);
     }
   }
 
   /** @param {string} sign @param {string} headline @param {string} detail */
   #note(sign, headline, detail) {
-    /** @type {TopicCluster} */ (this.cluster).note(this.call, headline, { sign, detail, variable: "currentTerm", section: "thesis 9.6" });
+    /** @type {TopicCluster} */ (this.cluster).note(this.call, headline, {
+      sign,
+      detail,
+      variable: "currentTerm",
+      section: tr("thesis 9.6"),
+    });
   }
 }

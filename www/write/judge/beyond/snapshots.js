@@ -1,5 +1,6 @@
 // A server with snapshots (§7). The judge in crates/sim gets its whole log, with the ledger's entries in place of the snapshot, and
 // an InstallSnapshot as an AppendEntries with those entries. So all rules of Figure 2 are checked as without snapshots.
+import { tr } from "../../language.js";
 import { Fault } from "../fault.js";
 import { Server } from "../server.js";
 import { isIndex, quoted } from "../values.js";
@@ -39,13 +40,15 @@ export class SnapshotServer extends Server {
     const sentIn = this.callNumber;
     if (name === "InstallSnapshot") {
       const field = ["term", "leaderId", "lastIncludedIndex", "lastIncludedTerm"].find((field) => !isIndex(args?.[field]));
-      if (field) throw new Fault(`InstallSnapshot needs \`${field}\`, a whole number from 0 on, but it is ${quoted(args?.[field])}.`);
+      if (field) throw new Fault(tr(`InstallSnapshot needs \`${field}\`, a whole number from 0 on, but it is ${quoted(args?.[field])}.`));
     }
     const isHeartbeat = args?.entries?.length === 0 && isIndex(args.prevLogTerm);
     if (name === "AppendEntries" && args?.prevLogIndex < this.offset && 0 <= args.prevLogIndex && !isHeartbeat) {
-      throw new Fault(`S${this.me} tries to send entry ${args.prevLogIndex + 1} to S${to}, but has deleted it`, {
+      throw new Fault(tr(`S${this.me} tries to send entry ${args.prevLogIndex + 1} to S${to}, but has deleted it`), {
         sign: "EntriesGone",
-        detail: `Its snapshot has replaced the entries up to ${this.offset}. A follower that needs one of them gets the snapshot instead.`,
+        detail: tr(
+          `Its snapshot has replaced the entries up to ${this.offset}. A follower that needs one of them gets the snapshot instead.`,
+        ),
         section: "§7",
       });
     }
@@ -61,7 +64,7 @@ export class SnapshotServer extends Server {
     const args = /** @type {Args} */ ({ term, leaderId, prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: lastIncludedIndex });
     const replyIn = (/** @type {Anything} */ reply) => {
       if (isIndex(reply?.term)) return { term: reply.term, success: reply.term <= term };
-      throw new Fault(`\`InstallSnapshot\` must return \`{ term }\`, but it returned ${quoted(reply)}.`, { sign: "NoResult" });
+      throw new Fault(tr(`\`InstallSnapshot\` must return \`{ term }\`, but it returned ${quoted(reply)}.`), { sign: "NoResult" });
     };
     return { args, replyIn, onReply: this.code[usual.onReply] ? usual.onReply : "onInstalled" };
   }
@@ -78,8 +81,11 @@ export class SnapshotServer extends Server {
     const { ledger } = this.cluster;
     for (const name of ["lastIncludedIndex", "lastApplied"]) {
       if (isIndex(code[name])) continue;
-      const what = name in code ? `but it is ${quoted(code[name])}` : "in a variable at the top level of the file";
-      throw new Fault(`\`${name}\` must be a whole number, ${what}.`, { variable: name });
+      const headline =
+        name in code
+          ? tr(`\`${name}\` must be a whole number, but it is ${quoted(code[name])}.`)
+          : tr(`\`${name}\` must be a whole number, in a variable at the top level of the file.`);
+      throw new Fault(headline, { variable: name });
     }
     if (!before) checkRestart(this);
     const own = super.look();

@@ -1,5 +1,6 @@
 // A server whose own code applies entries and answers clients (§8). Whether the answers are linearizable is decided in crates/check.
 // The notes here say which call is to blame.
+import { tr } from "../../language.js";
 import { Fault } from "../fault.js";
 import { answer } from "../server.js";
 import { isSame, quoted } from "../values.js";
@@ -25,7 +26,7 @@ const TYPES = { read: "get", write: "set", add: "add" };
  */
 
 /** @param {Command} command */
-const nameOf = ({ client, serial, type, key, value }) => `C${client}'s request ${serial} (${[type, key, value].join(" ").trim()})`;
+const nameOf = ({ client, serial, type, key, value }) => tr(`C${client}'s request ${serial} (${[type, key, value].join(" ").trim()})`);
 
 export class StoreServer extends SnapshotServer {
   /** @type {Given[]} Those of the current call. */
@@ -46,7 +47,9 @@ export class StoreServer extends SnapshotServer {
     const asked = { request, command, mayRead, arrivedIn: cluster.calls.length, committed: cluster.ledger.lastIndex };
     const answer = (/** @type {Anything} */ result) => {
       if (result !== undefined && result !== null && !Number.isSafeInteger(result))
-        throw new Fault("`answer` needs the result: a whole number, or `undefined` for no value", { detail: `It got ${quoted(result)}.` });
+        throw new Fault(tr("`answer` needs the result: a whole number, or `undefined` for no value"), {
+          detail: tr(`It got ${quoted(result)}.`),
+        });
       this.#given.push({ ...asked, result: result ?? undefined, lastApplied: code.lastApplied });
       this.call.facts.push(["answer", `C${client}.${serial}: ${result}`]);
     };
@@ -86,19 +89,24 @@ export class StoreServer extends SnapshotServer {
     const isUsed = !topic.isSummit || (values?.constructor === Object && 0 < Object.keys(values).length);
     if (this.#hasWrongState || !expected || !isUsed || isSame(expected, values)) return;
     this.#hasWrongState = true;
-    const detail = `After entry ${lastApplied}, its values are ${quoted(values)}, where the log gives ${quoted(expected)}.`;
+    const detail = tr(`After entry ${lastApplied}, its values are ${quoted(values)}, where the log gives ${quoted(expected)}.`);
     const from = Math.max(call.before?.lastApplied ?? lastApplied, this.loaded);
     const [, repeat] = [...ledger.repeats].find(([index]) => from < index && index <= lastApplied) ?? [];
     const isTooLow = repeat?.command.type === "add" && values[String(repeat.command.key)] < expected[String(repeat.command.key)];
     if (!repeat || isTooLow)
-      return this.cluster.note(call, `S${this.me}'s state machine has the wrong values`, {
+      return this.cluster.note(call, tr(`S${this.me}'s state machine has the wrong values`), {
         sign: this.loaded ? "WrongState Loaded" : "WrongState",
         detail,
         variable: "values",
       });
     const isInSnapshot = Number(ledger.executed.get(repeat.command)?.index) <= this.loaded;
     const sign = `AppliedTwice${isInSnapshot ? " AfterSnapshot" : repeat.isOlder ? " Older" : ""}`;
-    this.cluster.note(call, `S${this.me} executes ${nameOf(repeat.command)} twice`, { sign, detail, variable: "values", section: "§8" });
+    this.cluster.note(call, tr(`S${this.me} executes ${nameOf(repeat.command)} twice`), {
+      sign,
+      detail,
+      variable: "values",
+      section: "§8",
+    });
   }
 
   /**
@@ -112,14 +120,14 @@ export class StoreServer extends SnapshotServer {
     const { ledger } = this.cluster;
     // Its client has gone on, and takes no answer to it any more.
     if (this.cluster.commandIn({ client: command.client, serial: Number(command.serial) + 1 })) return undefined;
-    const [answers, executed] = [`S${this.me} answers ${nameOf(command)}`, ledger.executed.get(command)];
+    const [answers, executed] = [tr(`S${this.me} answers ${nameOf(command)}`), ledger.executed.get(command)];
     if (!executed && mayRead) return this.#faultInRead(given, answers);
     if (!executed)
-      return ["Uncommitted", `${answers}, which no committed entry has`, "So it hasn't taken effect, and perhaps it never will."];
+      return ["Uncommitted", tr(`${answers}, which no committed entry has`), tr("So it hasn't taken effect, and perhaps it never will.")];
     if (command.type === "get" || ledger.isAmbiguous || result === executed.result) return undefined;
     const isRepeat = [...ledger.repeats.values()].some((repeat) => repeat.command === command);
-    const detail = `It was executed in entry ${executed.index}, with the result ${executed.result}.`;
-    return [isRepeat ? "WrongAnswer Repeat" : "WrongAnswer", `${answers} with ${result}`, detail];
+    const detail = tr(`It was executed in entry ${executed.index}, with the result ${executed.result}.`);
+    return [isRepeat ? "WrongAnswer Repeat" : "WrongAnswer", tr(`S${this.me} answers ${nameOf(command)} with ${result}`), detail];
   }
 
   /**
@@ -133,13 +141,15 @@ export class StoreServer extends SnapshotServer {
     const { log = [], commitIndex = 0, currentTerm } = this.seen ?? {};
     const others = [...this.#confirmed.values()].filter((sentIn) => arrivedIn <= sentIn).length;
     if (others < 2) {
-      const detail = `${others ? "Only one" : "No"} other server has answered a message that was sent after the read arrived.`;
-      return ["Unconfirmed", `${answers} without knowing that it still leads`, detail];
+      const detail = others
+        ? tr("Only one other server has answered a message that was sent after the read arrived.")
+        : tr("No other server has answered a message that was sent after the read arrived.");
+      return ["Unconfirmed", tr(`${answers} without knowing that it still leads`), detail];
     }
     if (committed <= lastApplied) return undefined;
-    const detail = `Entry ${committed} was committed when the read arrived, and this server has applied only ${lastApplied}.`;
+    const detail = tr(`Entry ${committed} was committed when the read arrived, and this server has applied only ${lastApplied}.`);
     return log[commitIndex - 1] === currentTerm
-      ? ["ReadBeforeApply", `${answers} before its state machine has caught up`, detail]
-      : ["ReadBeforeCommit", `${answers} before it has committed an entry of its term`, detail];
+      ? ["ReadBeforeApply", tr(`${answers} before its state machine has caught up`), detail]
+      : ["ReadBeforeCommit", tr(`${answers} before it has committed an entry of its term`), detail];
   }
 }

@@ -1,11 +1,12 @@
 // Scenes about what clients are told (§8).
+import { tr } from "../../../language.js";
 import { MAX_APPLIED } from "../snapshot_rules.js";
 /** @import { Director } from "../director.js" */
 /** @import { Scene, Steps } from "../types.js" */
 
 /** @type {Scene} */
 export const CALM = {
-  about: "There are no faults in this run.",
+  about: tr("There are no faults in this run."),
   mustFinish: true,
   *play(director, [leader]) {
     for (const words of ["add x 5", "set x 7", "get x"]) yield* director.call(1, leader, words);
@@ -31,7 +32,7 @@ function* loseAnswer(director, leader) {
 /** @type {Scene[]} Only the last one needs snapshots. */
 export const RETRIES = [
   {
-    about: "In this run, an answer is lost, and its client asks again.",
+    about: tr("In this run, an answer is lost, and its client asks again."),
     *play(director, [leader]) {
       const operation = yield* loseAnswer(director, leader);
       yield* director.call(2, leader);
@@ -39,7 +40,7 @@ export const RETRIES = [
     },
   },
   {
-    about: "In this run, a client asks a new leader again, before that one has committed the first attempt.",
+    about: tr("In this run, a client asks a new leader again, before that one has committed the first attempt."),
     *play(director, [leader, next, ...others]) {
       yield* director.do(`cut all -> ${leader}`);
       const operation = yield* director.ask(1, leader, "add x 5");
@@ -55,7 +56,7 @@ export const RETRIES = [
     },
   },
   {
-    about: "In this run, a request is so late that its client has finished the next one.",
+    about: tr("In this run, a request is so late that its client has finished the next one."),
     *play(director, [leader]) {
       yield* director.do("intercept hold from C1");
       const operation = yield* director.ask(1, leader, "add x 5");
@@ -68,7 +69,7 @@ export const RETRIES = [
     },
   },
   {
-    about: "In this run, an answer is lost, and its client asks again after a snapshot and a restart.",
+    about: tr("In this run, an answer is lost, and its client asks again after a snapshot and a restart."),
     *play(director, servers) {
       const operation = yield* loseAnswer(director, servers[0]);
       yield* director.do("intercept drop from C1");
@@ -97,7 +98,7 @@ function* waitInVain(director, leader) {
 /** @type {Scene[]} */
 export const ANSWERS = [
   {
-    about: "In this run, a leader is cut off while clients wait for it, and the next leader puts other entries at the same indexes.",
+    about: tr("In this run, a leader is cut off while clients wait for it, and the next leader puts other entries at the same indexes."),
     *play(director, [leader, next, ...others]) {
       yield* director.do(`partition ${leader}`);
       for (const client of [1, 2, 3]) {
@@ -117,7 +118,7 @@ export const ANSWERS = [
     },
   },
   {
-    about: "In this run, a deposed leader gets another leader's entry where a client waits, and then leads again.",
+    about: tr("In this run, a deposed leader gets another leader's entry where a client waits, and then leads again."),
     *play(director, [leader, next, ...others]) {
       yield* waitInVain(director, leader);
       yield* director.elect(next, others);
@@ -129,7 +130,7 @@ export const ANSWERS = [
     },
   },
   {
-    about: "In this run, a client waits at a deposed leader, and a late copy of its previous request takes that index.",
+    about: tr("In this run, a client waits at a deposed leader, and a late copy of its previous request takes that index."),
     *play(director, [leader, next, ...others]) {
       yield* director.call(2, leader);
       yield* director.do("intercept hold from C1");
@@ -167,7 +168,7 @@ function* commitInSecret(director, [leader, next, second]) {
 /** @type {Scene[]} */
 export const READS = [
   {
-    about: "In this run, a leader is cut off, and a client asks it after the others have elected another one.",
+    about: tr("In this run, a leader is cut off, and a client asks it after the others have elected another one."),
     *play(director, [leader, next, ...others]) {
       yield* director.call(1, leader, "set x 1");
       yield* director.elect(next, others);
@@ -177,7 +178,7 @@ export const READS = [
     },
   },
   {
-    about: "In this run, a leader is frozen while the others elect another one. It wakes up to a read, and to replies from before.",
+    about: tr("In this run, a leader is frozen while the others elect another one. It wakes up to a read, and to replies from before."),
     *play(director, [leader, next, ...others]) {
       yield* director.call(1, leader, "set x 1");
       yield* director.do(...[next, ...others].map((server) => `intercept hold ${server}->${leader}`));
@@ -196,7 +197,7 @@ export const READS = [
     },
   },
   {
-    about: "In this run, a leader is cut off with one follower, and a client asks it after the others have elected another one.",
+    about: tr("In this run, a leader is cut off with one follower, and a client asks it after the others have elected another one."),
     *play(director, [leader, friend, next, ...others]) {
       yield* director.call(1, leader, "set x 1");
       yield* director.pass(60);
@@ -209,7 +210,7 @@ export const READS = [
     },
   },
   {
-    about: "In this run, a client reads from a new leader, whose followers have fallen behind.",
+    about: tr("In this run, a client reads from a new leader, whose followers have fallen behind."),
     *play(director, servers) {
       const [, next, , ...behind] = servers;
       yield* commitInSecret(director, servers);
@@ -222,7 +223,7 @@ export const READS = [
     },
   },
   {
-    about: "In this run, a read waits at a deposed leader until that one leads again.",
+    about: tr("In this run, a read waits at a deposed leader until that one leads again."),
     *play(director, [leader, next, third, voter, last]) {
       yield* director.call(1, leader, "set x 1");
       yield* director.pass(110);
@@ -241,7 +242,7 @@ export const READS = [
     },
   },
   {
-    about: "In this run, a new leader gets only a read.",
+    about: tr("In this run, a new leader gets only a read."),
     mustFinish: true,
     *play(director, [leader, next, ...others]) {
       yield* director.call(1, leader);
@@ -252,7 +253,7 @@ export const READS = [
     },
   },
   {
-    about: "In this run, two of the five servers are down.",
+    about: tr("In this run, two of the five servers are down."),
     mustFinish: true,
     *play(director, [leader, first, second]) {
       yield* director.do(`crash ${first}`, `crash ${second}`);

@@ -1,4 +1,5 @@
 // Scenes about what happens around an election: finding the place in a follower's log (§5.3), and Pre-Vote (thesis 9.6).
+import { tr } from "../../../language.js";
 /** @import { Director } from "../director.js" */
 /** @import { Scene, Steps } from "../types.js" */
 
@@ -22,9 +23,12 @@ function* fallBehind(director, servers) {
 
 /** @type {Scene[]} */
 export const BACKUP = [
-  { about: "In this run, a follower misses some entries and an election.", play: fallBehind },
+  { about: tr("In this run, a follower misses some entries and an election."), play: fallBehind },
   ...[7, 1].map((count) => ({
-    about: `In this run, a deposed leader returns with ${count === 1 ? "an entry that was" : "entries that were"} never committed.`,
+    about:
+      count === 1
+        ? tr("In this run, a deposed leader returns with an entry that was never committed.")
+        : tr("In this run, a deposed leader returns with entries that were never committed."),
     /** @type {Scene["play"]} */
     *play(director, servers) {
       const [leader, next, ...others] = servers;
@@ -39,7 +43,7 @@ export const BACKUP = [
     },
   })),
   {
-    about: "In this run, a refusal arrives after its follower has caught up.",
+    about: tr("In this run, a refusal arrives after its follower has caught up."),
     *play(director, servers) {
       const [leader, follower] = servers;
       yield* fallBehind(director, servers);
@@ -69,7 +73,7 @@ function* holdPreVotes(director, [, asker, ...others]) {
 /** @type {Scene[]} */
 export const PRE_VOTE = [
   {
-    about: "In this run, a follower is cut off for two seconds.",
+    about: tr("In this run, a follower is cut off for two seconds."),
     *play(director, [leader, follower]) {
       yield* director.append(leader, 2);
       yield* director.do(`partition ${follower}`);
@@ -77,14 +81,14 @@ export const PRE_VOTE = [
     },
   },
   {
-    about: "In this run, a follower doesn't hear the leader, but reaches all others.",
+    about: tr("In this run, a follower doesn't hear the leader, but reaches all others."),
     *play(director, [leader, follower]) {
       yield* director.do(`cut ${leader} -> ${follower}`);
       yield* director.pass(1_500);
     },
   },
   {
-    about: "In this run, a follower misses entries and an election, and then reaches two others that have no leader.",
+    about: tr("In this run, a follower misses entries and an election, and then reaches two others that have no leader."),
     *play(director, [leader, follower, next, ...others]) {
       yield* director.do(`crash ${follower}`);
       yield* director.append(leader, 2);
@@ -97,7 +101,7 @@ export const PRE_VOTE = [
     },
   },
   {
-    about: "In this run, pre-votes arrive when their server hears its leader again.",
+    about: tr("In this run, pre-votes arrive when their server hears its leader again."),
     *play(director, servers) {
       yield* holdPreVotes(director, servers);
       yield* director.connect(servers[0], servers.slice(1));
@@ -106,7 +110,7 @@ export const PRE_VOTE = [
     },
   },
   {
-    about: "In this run, pre-votes arrive after the term that they were for.",
+    about: tr("In this run, pre-votes arrive after the term that they were for."),
     *play(director, servers) {
       const [, asker, next, ...others] = servers;
       yield* holdPreVotes(director, servers);

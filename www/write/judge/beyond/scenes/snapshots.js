@@ -1,4 +1,5 @@
 // Scenes about snapshots (§7, Figure 13).
+import { tr } from "../../../language.js";
 import { MAX_APPLIED } from "../snapshot_rules.js";
 /** @import { Director } from "../director.js" */
 /** @import { Scene, Steps } from "../types.js" */
@@ -70,11 +71,11 @@ const caughtUp = (director, leader, follower) => director.until(() => director.s
 /** @type {Scene[]} */
 export const TAKE = [
   {
-    about: "There are no faults in this run.",
+    about: tr("There are no faults in this run."),
     play: (director, [leader]) => director.fill(leader, 2 * MAX_APPLIED + 2),
   },
   {
-    about: "In this run, the log is full while some of its entries aren't committed yet.",
+    about: tr("In this run, the log is full while some of its entries aren't committed yet."),
     *play(director, [leader, ...others]) {
       yield* director.fill(leader, MAX_APPLIED - 1);
       yield* director.do(...others.map((server) => `intercept hold ${server}->${leader}`));
@@ -84,7 +85,7 @@ export const TAKE = [
     },
   },
   {
-    about: "In this run, all servers restart after a snapshot, and one has missed its last entries.",
+    about: tr("In this run, all servers restart after a snapshot, and one has missed its last entries."),
     *play(director, [leader, next, behind, ...others]) {
       yield* director.fill(leader, 2);
       yield* director.do(`crash ${behind}`);
@@ -98,7 +99,7 @@ export const TAKE = [
     },
   },
   {
-    about: "In this run, an AppendEntries arrives after its follower has taken a snapshot of its entries.",
+    about: tr("In this run, an AppendEntries arrives after its follower has taken a snapshot of its entries."),
     *play(director, [leader, follower, ...others]) {
       // The message spans an election, and arrives once before the snapshot and once after it.
       yield* director.fill(leader, 1);
@@ -123,7 +124,7 @@ export const TAKE = [
 /** @type {Scene[]} */
 export const SEND = [
   {
-    about: "In this run, a follower is down while the leader takes a snapshot, and leads later.",
+    about: tr("In this run, a follower is down while the leader takes a snapshot, and leads later."),
     *play(director, [leader, follower, ...others]) {
       yield* director.do(`crash ${follower}`);
       yield* nextSnapshot(director, leader);
@@ -134,7 +135,7 @@ export const SEND = [
     },
   },
   {
-    about: "In this run, a follower lacks only the last entry of the snapshot. Later, it restarts and leads.",
+    about: tr("In this run, a follower lacks only the last entry of the snapshot. Later, it restarts and leads."),
     *play(director, [leader, follower, ...others]) {
       yield* director.fill(leader, MAX_APPLIED - 1);
       yield* director.pass(140);
@@ -149,7 +150,7 @@ export const SEND = [
     },
   },
   {
-    about: "In this run, a snapshot arrives when its sender leads again, in a later term.",
+    about: tr("In this run, a snapshot arrives when its sender leads again, in a later term."),
     *play(director, [leader, follower, ...others]) {
       yield* holdSnapshots(director, leader, follower);
       yield* director.reelect(leader, [follower, others[0]]);
@@ -158,7 +159,7 @@ export const SEND = [
     },
   },
   {
-    about: "In this run, the reply to a snapshot arrives after the leader has taken the next one.",
+    about: tr("In this run, the reply to a snapshot arrives after the leader has taken the next one."),
     *play(director, [leader, follower]) {
       yield* holdSnapshots(director, leader, follower);
       yield* director.do(`intercept hold ${follower}->${leader}`, `deliver all ${leader}->${follower}`);
@@ -169,7 +170,7 @@ export const SEND = [
     },
   },
   {
-    about: "In this run, a snapshot arrives from a leader that has been deposed.",
+    about: tr("In this run, a snapshot arrives from a leader that has been deposed."),
     *play(director, [leader, follower, next, ...others]) {
       yield* holdSnapshots(director, leader, follower);
       yield* director.elect(next, [follower, others[0]]);
@@ -187,7 +188,7 @@ export const SEND = [
 /** @type {Scene[]} */
 export const INSTALL = [
   {
-    about: "In this run, old snapshots arrive after their follower has caught up.",
+    about: tr("In this run, old snapshots arrive after their follower has caught up."),
     *play(director, [leader, follower, ...others]) {
       yield* holdSnapshots(director, leader, follower);
       for (const index of [MAX_APPLIED + 2, 2 * MAX_APPLIED + 1]) {
@@ -200,7 +201,7 @@ export const INSTALL = [
     },
   },
   {
-    about: "In this run, a follower gets a snapshot of entries that it has, because its replies are late.",
+    about: tr("In this run, a follower gets a snapshot of entries that it has, because its replies are late."),
     *play(director, servers) {
       const [leader, follower, ...others] = servers;
       yield* director.fill(leader, MAX_APPLIED - 1);
@@ -221,7 +222,7 @@ export const INSTALL = [
     },
   },
   {
-    about: "In this run, a deposed leader has a longer log than the snapshot that it gets.",
+    about: tr("In this run, a deposed leader has a longer log than the snapshot that it gets."),
     *play(director, [leader, next, ...others]) {
       yield* director.do(`partition ${leader}`);
       yield* director.append(leader, MAX_APPLIED + 3);
@@ -232,7 +233,7 @@ export const INSTALL = [
     },
   },
   {
-    about: "In this run, a follower's replies are lost, and its own snapshot replaces the entries that the leader sends again.",
+    about: tr("In this run, a follower's replies are lost, and its own snapshot replaces the entries that the leader sends again."),
     *play(director, [leader, follower]) {
       yield* shiftSnapshots(director, leader, follower);
       yield* director.fill(leader, 2 * MAX_APPLIED);
@@ -242,7 +243,7 @@ export const INSTALL = [
     },
   },
   {
-    about: "In this run, a snapshot is newer than the follower's own, but older than its state machine.",
+    about: tr("In this run, a snapshot is newer than the follower's own, but older than its state machine."),
     *play(director, [leader, follower, ...others]) {
       yield* shiftSnapshots(director, leader, follower);
       yield* director.fill(leader, 2 * MAX_APPLIED - 1);
