@@ -1,5 +1,6 @@
 //! Why something is not available.
 
+use language::{tr, translatable, translated};
 use raft::{ChangeRefusal, ServerId, TransferRefusal};
 use scenario::{narrate_change_refusal, narrate_refusal, narrate_transfer_refusal};
 use sim::Refused;
@@ -7,12 +8,12 @@ use sim::Refused;
 use crate::text;
 
 /// Why a locked action does nothing.
-pub const LOCKED: &str = "This page does not allow that";
+pub const LOCKED: &str = translatable("This page does not allow that");
 
 /// Why something is not available. The sentence is only made when it is needed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unavailable {
-    /// A reason of the page itself, with its message.
+    /// A reason of the page itself, with its message in English.
     Message(&'static str),
     /// The request is invalid.
     Request,
@@ -42,15 +43,15 @@ impl Unavailable {
     /// What is wrong, and what to do.
     pub fn sentence(self) -> String {
         match self {
-            Unavailable::Message(why) => why.to_owned(),
-            Unavailable::Request => "Fix the request first. Write set x 1, add x 5 or get x".to_owned(),
-            Unavailable::Locked => LOCKED.to_owned(),
+            Unavailable::Message(why) => translated(why).to_owned(),
+            Unavailable::Request => tr!("Fix the request first. Write set x 1, add x 5 or get x"),
+            Unavailable::Locked => translated(LOCKED).to_owned(),
             Unavailable::World(refused) => text::capitalize(&narrate_refusal(refused)),
             Unavailable::Change { leader, because } => {
-                format!("{leader} would reject this. {}", narrate_change_refusal(because))
+                tr!("{leader} would reject this. {}", narrate_change_refusal(because))
             }
             Unavailable::Transfer { leader, to, because } => {
-                format!("{leader} would reject this. {}", narrate_transfer_refusal(to, because))
+                tr!("{leader} would reject this. {}", narrate_transfer_refusal(to, because))
             }
         }
     }

@@ -1,6 +1,7 @@
 //! Short texts that aren't sentences of `crates/scenario`.
 
 use experiment::{Item, Landmark, News};
+use language::{gap, tr, translatable, translated};
 use raft::{
     AppendOutcome, Body, Command, InstallOutcome, Membership, ServerId, ServerSet, Time, VotePurpose,
 };
@@ -29,7 +30,7 @@ pub fn sentence(item: &Item) -> Option<Sentence> {
         && !item.is_of_log
         && !item.is_scripted
     {
-        sentence.detail = ["You did this.", &sentence.detail].join(" ").trim_end().to_owned();
+        sentence.detail = [translated("You did this."), &sentence.detail].join(gap()).trim_end().to_owned();
     }
     Some(sentence)
 }
@@ -44,6 +45,7 @@ pub fn capitalize(text: &str) -> String {
 }
 
 /// The name of a landmark: *election*.
+// Translated where it is shown.
 pub fn landmark(landmark: Landmark) -> &'static str {
     match landmark {
         Landmark::Election => "election",
@@ -57,9 +59,34 @@ pub fn landmark(landmark: Landmark) -> &'static str {
     }
 }
 
-/// A number with its noun: *1 entry*, *1,204 entries*.
+/// A number with its noun, for texts that stay English: *1 entry*, *1,204 entries*.
 pub fn count(number: u64, one: &str, many: &str) -> String {
     format!("{} {}", thousands(number), if number == 1 { one } else { many })
+}
+
+/// A number of entries: *1 entry*, *1,204 entries*.
+pub fn entries(number: u64) -> String {
+    if number == 1 { tr!("1 entry") } else { tr!("{} entries", thousands(number)) }
+}
+
+/// A number of steps: *1 step*, *1,204 steps*.
+pub fn steps(number: u64) -> String {
+    if number == 1 { tr!("1 step") } else { tr!("{} steps", thousands(number)) }
+}
+
+/// A number of lessons: *1 lesson*, *1,204 lessons*.
+pub fn lessons(number: u64) -> String {
+    if number == 1 { tr!("1 lesson") } else { tr!("{} lessons", thousands(number)) }
+}
+
+/// A number of questions: *1 question*, *1,204 questions*.
+pub fn questions(number: u64) -> String {
+    if number == 1 { tr!("1 question") } else { tr!("{} questions", thousands(number)) }
+}
+
+/// A number of events: *1 event*, *1,204 events*.
+pub fn events(number: u64) -> String {
+    if number == 1 { tr!("1 event") } else { tr!("{} events", thousands(number)) }
 }
 
 /// Where a message comes from or goes to: *S3* or *client 1*.
@@ -75,54 +102,53 @@ pub fn message(flight: &Flight) -> String {
     let packet = &flight.packet;
     let (from, to) = (endpoint(packet.from()), endpoint(packet.to()));
     let what = match packet {
-        Packet::Raft(message) => format!("term {}, {}", message.term, summary(&message.body)),
+        Packet::Raft(message) => tr!("term {}, {}", message.term, summary(&message.body)),
         Packet::Request { ask, .. } => asked(*ask),
-        Packet::Answer { answer: Answer::Done { .. } | Answer::Accepted, .. } => "done".to_owned(),
-        Packet::Answer { answer: Answer::Refused, .. } => "no effect".to_owned(),
-        Packet::Answer { answer: Answer::SessionOpened { .. }, .. } => "session opened".to_owned(),
-        Packet::Answer { answer: Answer::NoSession, .. } => "no session".to_owned(),
+        Packet::Answer { answer: Answer::Done { .. } | Answer::Accepted, .. } => tr!("done"),
+        Packet::Answer { answer: Answer::Refused, .. } => tr!("no effect"),
+        Packet::Answer { answer: Answer::SessionOpened { .. }, .. } => tr!("session opened"),
+        Packet::Answer { answer: Answer::NoSession, .. } => tr!("no session"),
         Packet::Answer { answer: Answer::NotLeader { leader: Some(leader) }, .. } => {
-            format!("not the leader, ask {leader}")
+            tr!("not the leader, ask {leader}")
         }
-        Packet::Answer { answer: Answer::NotLeader { leader: None }, .. } => "not the leader".to_owned(),
+        Packet::Answer { answer: Answer::NotLeader { leader: None }, .. } => tr!("not the leader"),
     };
-    format!("{} from {from} to {to}, {what}", kind(packet))
+    tr!("{} from {from} to {to}, {what}", translated(kind(packet)))
 }
 
 fn summary(body: &Body) -> String {
     match body {
         Body::RequestVote(request) if request.purpose == VotePurpose::PreVote => {
-            "asks for a pre-vote".to_owned()
+            tr!("asks for a pre-vote")
         }
-        Body::RequestVote(_) => "asks for a vote".to_owned(),
-        Body::RequestVoteReply(reply) if reply.vote_granted => "vote granted".to_owned(),
-        Body::RequestVoteReply(_) => "vote refused".to_owned(),
+        Body::RequestVote(_) => tr!("asks for a vote"),
+        Body::RequestVoteReply(reply) if reply.vote_granted => tr!("vote granted"),
+        Body::RequestVoteReply(_) => tr!("vote refused"),
         Body::AppendEntries(request) => match request.entries.len() {
-            0 => "heartbeat".to_owned(),
-            n => count(n as u64, "entry", "entries"),
+            0 => tr!("heartbeat"),
+            n => entries(n as u64),
         },
         Body::AppendEntriesReply(reply) => match reply.outcome {
-            AppendOutcome::Matches { match_index } => format!("success up to entry {match_index}"),
-            AppendOutcome::Mismatch { .. } | AppendOutcome::StaleTerm => "rejected".to_owned(),
+            AppendOutcome::Matches { match_index } => tr!("success up to entry {match_index}"),
+            AppendOutcome::Mismatch { .. } | AppendOutcome::StaleTerm => tr!("rejected"),
         },
         Body::InstallSnapshot(request) => {
-            format!("snapshot up to entry {}", request.meta.last_included_index)
+            tr!("snapshot up to entry {}", request.meta.last_included_index)
         }
         Body::InstallSnapshotReply(reply) => match reply.outcome {
-            InstallOutcome::Wants { next_offset, .. } => {
-                format!("has {}", count(next_offset, "byte", "bytes"))
-            }
-            InstallOutcome::Covers { match_index } => format!("success up to entry {match_index}"),
-            InstallOutcome::StaleTerm => "rejected".to_owned(),
+            InstallOutcome::Wants { next_offset: 1, .. } => tr!("has 1 byte"),
+            InstallOutcome::Wants { next_offset, .. } => tr!("has {} bytes", thousands(next_offset)),
+            InstallOutcome::Covers { match_index } => tr!("success up to entry {match_index}"),
+            InstallOutcome::StaleTerm => tr!("rejected"),
         },
-        Body::TimeoutNow => "take over now".to_owned(),
+        Body::TimeoutNow => tr!("take over now"),
     }
 }
 
 /// The request in a client's message.
 pub fn asked(ask: Ask) -> String {
     match ask {
-        Ask::Session => "session".to_owned(),
+        Ask::Session => tr!("session"),
         Ask::Operation(asked) => operation(asked),
     }
 }
@@ -140,8 +166,8 @@ pub fn operation(operation: Operation) -> String {
 /// An entry as it appears in a log: *x←3*.
 pub fn assignment(command: &Command) -> String {
     match command {
-        Command::Noop => "no-op".to_owned(),
-        Command::Unknown => "command".to_owned(),
+        Command::Noop => translatable("no-op").to_owned(),
+        Command::Unknown => translatable("command").to_owned(),
         Command::Client(command) => Operation::from_bytes(&command.bytes).map_or("?".to_owned(), operation),
         Command::OpenSession(client) => format!("open {}", client.0),
         Command::Configure(membership) => names(membership.all()),
@@ -173,19 +199,19 @@ pub fn kind(packet: &Packet) -> &'static str {
             Body::InstallSnapshotReply(_) => "InstallSnapshotReply",
             Body::TimeoutNow => "TimeoutNow",
         },
-        Packet::Request { .. } => "Request",
-        Packet::Answer { .. } => "Answer",
+        Packet::Request { .. } => translatable("Request"),
+        Packet::Answer { .. } => translatable("Answer"),
     }
 }
 
 /// A server or none: *S3* or *none*.
 pub fn server(server: Option<ServerId>) -> String {
-    server.map_or("none".to_owned(), |server| server.to_string())
+    server.map_or(translatable("none").to_owned(), |server| server.to_string())
 }
 
 /// Several servers in a sentence: *S1, S2 and S4*.
 pub fn servers(set: ServerSet) -> String {
-    formats::list(&set.iter().map(|server| server.to_string()).collect::<Vec<_>>())
+    language::list(&set.iter().map(|server| server.to_string()).collect::<Vec<_>>())
 }
 
 /// Several servers where there is little room: *S1, S2, S4*.
@@ -197,14 +223,14 @@ fn names(set: ServerSet) -> String {
 /// A configuration: *S1–S5*, *S1–S3 → S3–S5 (joint)*, *S1–S3; S4 learns*.
 pub fn configuration(membership: Membership) -> String {
     let Membership { voters, outgoing, learners } = membership;
-    let mut text = if voters.is_empty() { "no voters".to_owned() } else { range(voters) };
+    let mut text = if voters.is_empty() { tr!("no voters") } else { range(voters) };
     if membership.is_joint() {
-        text = format!("{} → {text} (joint)", range(outgoing));
+        text = tr!("{} → {text} (joint)", range(outgoing));
     }
     match learners.len() {
         0 => text,
-        1 => format!("{text}; {} learns", range(learners)),
-        _ => format!("{text}; {} learn", range(learners)),
+        1 => tr!("{text}; {} learns", range(learners)),
+        _ => tr!("{text}; {} learn", range(learners)),
     }
 }
 

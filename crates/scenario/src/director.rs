@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::vec;
 
 use check::{Clash, Judges, Property, Unreachable};
+use language::tr;
 use raft::{Body, Role, ServerId, ServerSet, Term, Time, VotePurpose};
 use sim::{Action, Event, EventKind, MessageAction, MessageId, Packet, Refused, ServerAction, World};
 
@@ -320,7 +321,7 @@ impl Director {
         {
             self.failure = Some(Failure {
                 line: *line,
-                message: format!("this must never happen, but it did: {condition}"),
+                message: tr!("this must never happen, but it did: {condition}"),
             });
         }
         for goal in self.goals.iter_mut().filter(|goal| !goal.reached) {

@@ -1,5 +1,6 @@
 //! What a message in flight would do if it arrived now. A copy of the world receives it to find out.
 
+use language::{gap, tr, translated};
 use raft::{Body, Message, Reason, Role, Server, ServerId};
 use sim::{
     Action, Answer, Ask, Endpoint, Event, EventKind, MessageAction, MessageId, Packet, Refused, World,
@@ -34,8 +35,8 @@ pub fn foresee(world: &World, message: MessageId) -> Option<Sentence> {
     }
     // Delivery by hand ignores cut links.
     Some(Sentence {
-        detail: format!("If it did arrive: {}. {}", sentence.headline, sentence.detail),
-        headline: format!("It won't arrive: the link from {from} to {to} is cut"),
+        detail: tr!("If it did arrive: {}. {}", sentence.headline, sentence.detail),
+        headline: tr!("It won't arrive: the link from {from} to {to} is cut"),
         ..sentence
     })
 }
@@ -44,12 +45,12 @@ pub fn foresee(world: &World, message: MessageId) -> Option<Sentence> {
 fn refusal(refused: Refused) -> Sentence {
     let (headline, detail) = match refused {
         Refused::IsPaused(server) => {
-            (format!("{server} is paused"), format!("The message waits until {server} resumes."))
+            (tr!("{server} is paused"), tr!("The message waits until {server} resumes."))
         }
         Refused::IsCrashed(server) => {
-            (format!("{server} has crashed"), format!("The message is lost unless {server} restarts first."))
+            (tr!("{server} has crashed"), tr!("The message is lost unless {server} restarts first."))
         }
-        refused => (format!("It won't arrive: {}", narrate_refusal(refused)), String::new()),
+        refused => (tr!("It won't arrive: {}", narrate_refusal(refused)), String::new()),
     };
     plain(headline, detail)
 }
@@ -97,34 +98,34 @@ fn at_server(before: &World, after: &World, s: ServerId, packet: &Packet, happen
     let leads = is.is_some_and(Server::is_leader);
     let mut details = Vec::new();
     if was.is_some_and(Server::is_leader) && !leads {
-        details.push(format!("{s} is no longer the leader."));
+        details.push(tr!("{s} is no longer the leader."));
     }
     details.push(main.detail);
     sentences.retain(|other| !other.is_routine());
-    details.extend(sentences.iter().take(3).map(|other| format!("{}.", other.headline)));
+    details.extend(sentences.iter().take(3).map(|other| tr!("{}.", other.headline)));
     if was.map(Server::timer_set) != is.map(Server::timer_set) && !leads {
-        details.push("Its election timer restarts.".to_owned());
+        details.push(tr!("Its election timer restarts."));
     }
     if waits_for_disk(s, packet, happened) {
-        details.push("It answers once this is on disk.".to_owned());
+        details.push(tr!("It answers once this is on disk."));
     }
     details.retain(|detail| !detail.is_empty());
-    Sentence { detail: details.join(" "), ..main }
+    Sentence { detail: details.join(gap()), ..main }
 }
 
 /// For a message that led to no decision, and so to no reason.
 fn unexplained(s: ServerId, packet: &Packet) -> Sentence {
     match packet {
         Packet::Request { client, ask: Ask::Session, .. } => plain(
-            format!("{s} appends an entry that opens a session for {}", client_name(*client)),
-            "The session is open once the entry is committed and applied.",
+            tr!("{s} appends an entry that opens a session for {}", client_name(*client)),
+            translated("The session is open once the entry is committed and applied."),
         ),
         Packet::Raft(Message {
             from,
             body: Body::AppendEntriesReply(_) | Body::InstallSnapshotReply(_),
             ..
-        }) => plain(format!("{s} hears from {from}"), format!("{s} learns nothing new about {from}'s log.")),
-        _ => plain(format!("{s} ignores it"), "It tells the server nothing new."),
+        }) => plain(tr!("{s} hears from {from}"), tr!("{s} learns nothing new about {from}'s log.")),
+        _ => plain(tr!("{s} ignores it"), translated("It tells the server nothing new.")),
     }
 }
 
@@ -147,25 +148,27 @@ fn counted(after: &World, s: ServerId, reason: &Reason) -> Option<Sentence> {
     let narrated = narrate_reason(s, reason);
     let (headline, detail) = match (reason, server.role()) {
         (Reason::Committed { index, holders, .. }, _) => {
-            (format!("{s} counts {} and commits entry {index}", tally(membership, *holders)), narrated.detail)
+            (tr!("{s} counts {} and commits entry {index}", tally(membership, *holders)), narrated.detail)
         }
         (Reason::BecameLeader { term, voters, .. }, _) => {
             let votes = in_votes(membership, *voters);
-            (format!("{s} has {votes} and becomes leader of term {term}"), narrated.detail)
+            (tr!("{s} has {votes} and becomes leader of term {term}"), narrated.detail)
         }
         (
             Reason::CountedVote { pre_vote, .. } | Reason::WasRefusedVote { pre_vote, .. },
             Role::Candidate(candidate),
         ) if *pre_vote == candidate.is_pre_vote() => {
             let votes = candidate.granted();
-            let has = if candidate.is_pre_vote() { "would have" } else { "has" };
-            let needed = still_needed(membership, votes);
-            let refused =
-                if matches!(reason, Reason::WasRefusedVote { .. }) { narrated.detail } else { String::new() };
-            (
-                format!("{s} {has} {}: {needed}", in_votes(membership, votes)),
-                format!("{refused} It {has} the votes of {}.", list(votes)).trim_start().to_owned(),
-            )
+            let (needed, count, voters) =
+                (still_needed(membership, votes), in_votes(membership, votes), list(votes));
+            let (headline, detail) = match candidate.is_pre_vote() {
+                true => {
+                    (tr!("{s} would have {count}: {needed}"), tr!("It would have the votes of {voters}."))
+                }
+                false => (tr!("{s} has {count}: {needed}"), tr!("It has the votes of {voters}.")),
+            };
+            let is_refused = matches!(reason, Reason::WasRefusedVote { .. }) && !narrated.detail.is_empty();
+            (headline, if is_refused { narrated.detail + gap() + &detail } else { detail })
         }
         (Reason::FollowerMatched { match_index, .. }, Role::Leader(leader))
             if state.commit_index() < *match_index =>
@@ -177,8 +180,8 @@ fn counted(after: &World, s: ServerId, reason: &Reason) -> Option<Sentence> {
             }
             let needed = still_needed(membership, holders);
             (
-                format!("{s} counts {} for entry {match_index}: {needed}", tally(membership, holders)),
-                format!("As far as it knows, {}.", held_by(holders)),
+                tr!("{s} counts {} for entry {match_index}: {needed}", tally(membership, holders)),
+                tr!("As far as it knows, {}.", held_by(holders)),
             )
         }
         _ => return None,
@@ -193,7 +196,7 @@ fn at_client(after: &World, packet: &Packet, happened: &[Event]) -> Sentence {
         return sentence;
     }
     let Packet::Answer { client, answer, .. } = packet else {
-        return plain("Nothing happens", "");
+        return plain(translated("Nothing happens"), "");
     };
     let name = client_subject(*client);
     let asks = happened.iter().find_map(|event| match &event.kind {
@@ -202,15 +205,18 @@ fn at_client(after: &World, packet: &Packet, happened: &[Event]) -> Sentence {
     });
     match (answer, asks) {
         (Answer::SessionOpened { .. }, Some(Endpoint::Server(server))) => {
-            plain(format!("{name} has its session and sends its request to {server}"), "")
+            plain(tr!("{name} has its session and sends its request to {server}"), "")
         }
         (Answer::NotLeader { .. }, Some(Endpoint::Server(server))) => {
-            plain(format!("{name} asks {server} instead"), "The answer names it as the leader.")
+            plain(tr!("{name} asks {server} instead"), translated("The answer names it as the leader."))
         }
         (Answer::NotLeader { .. }, _) if after.asks_again_at(*client).is_some() => {
             let wait = after.asks_again_at(*client).unwrap_or_default().since(after.now());
-            plain(format!("{name} asks again in {}", millis(wait)), "The answer doesn't name another leader.")
+            plain(
+                tr!("{name} asks again in {}", millis(wait)),
+                translated("The answer doesn't name another leader."),
+            )
         }
-        _ => plain(format!("{name} ignores it"), "It is no longer waiting for this answer."),
+        _ => plain(tr!("{name} ignores it"), translated("It is no longer waiting for this answer.")),
     }
 }

@@ -1,5 +1,6 @@
 //! The words for what happens to a server. Parsing, printing, completion and narration all read them here.
 
+use language::{gap, tr, translatable, translated};
 use raft::{DiskWrite, Duration, LogIndex, ServerId};
 use sim::{EventKind, ServerAction};
 
@@ -10,7 +11,7 @@ pub(crate) struct Verb {
     pub(crate) operand: Operand,
     /// The statement: the word before the servers, and the one after them, if any. The value comes last.
     pub(crate) words: [&'static str; 2],
-    /// The headline after the server's name, and the detail. The value follows the headline.
+    /// The headline after the server's name, and the detail. The value follows the headline. Both are in English.
     pub(crate) sentence: [&'static str; 2],
 }
 
@@ -56,45 +57,47 @@ macro_rules! verbs {
 }
 
 /// The warning about a cluster that is started by force.
-pub(crate) const NO_MAJORITY: &str = "No majority has agreed to this, so Raft guarantees nothing. If the other servers still run or return, there are two clusters.";
+pub(crate) const NO_MAJORITY: &str = translatable(
+    "No majority has agreed to this, so Raft guarantees nothing. If the other servers still run or return, there are two clusters.",
+);
 
 verbs! {
-    TimeOut = ["timeout", ""], ["'s election timer expires", ""];
-    Campaign = ["campaign", ""], [" is told to start an election", ""];
-    Crash = ["crash", ""], [" crashes",
-        "It keeps what its disk holds of its term, vote and log. Its commit index and timers are lost."];
-    CrashSynced = ["crash", "synced"], [" crashes", "Its disk finishes the pending writes first."];
-    CrashTorn = ["crash", "torn"], [" crashes", "Its disk finished half of the pending writes, and tore the next one."];
-    CrashLossy = ["crash", "lossy"], [" crashes",
-        "Its disk loses the last write that it had already reported as durable. Raft assumes that this never happens."];
-    Restart = ["restart", ""], [" restarts", ""];
-    Pause = ["pause", ""], [" is paused", "It does nothing until it resumes, but keeps its memory."];
-    Resume = ["resume", ""], [" resumes", ""];
-    WipeDisk = ["wipe", ""], ["'s disk is wiped",
-        "It forgets its vote and the entries that it acknowledged. Raft assumes that this never happens."];
-    Compact = ["compact", ""], [" is told to compact its log", ""];
-    FillDisk = ["disk", "full"], ["'s disk is full", "It can still read, but its next write will fail."];
-    FreeDisk = ["disk", "free"], ["'s disk has room again", ""];
-    ForceNewCluster = ["force-new-cluster", ""], [" is forced to start a new cluster", NO_MAJORITY];
-    BackUp = ["backup", ""], ["'s data is backed up", "The backup has what it has applied so far. Restoring it loses every later write."];
-    Restore = ["restore", ""], [" starts a new cluster from the backup", NO_MAJORITY];
-    Prefer = ["prefer", ""], [" is now a preferred leader",
-        "Other leaders hand over once it has caught up. Clients wait during each handover, so a server that keeps failing costs time."];
-    StopPreferring = ["prefer", "off"], [" is no longer a preferred leader", ""];
-    MakeWitness = ["witness", ""], [" becomes a witness",
-        "It votes and confirms entries, but keeps no data and never leads. A committed write can now be on fewer than half of the disks."];
-    ClockForward(Duration) = ["clock", "forward"], ["'s clock jumps forward by",
-        "Its timers run out early. It can depose a healthy leader, or vote while a lease still holds."];
-    ClockBack(Duration) = ["clock", "back"], ["'s clock jumps back by",
-        "Its timers run out late. As a leader, it sends no heartbeat for that long, and trusts a lease that has ended."];
-    Corrupt(Entry) = ["corrupt", ""], ["'s disk can no longer read",
-        "The server only notices when it needs the entry: it stops if it has to send it, and it can't start again."];
-    CorruptSnapshot = ["corrupt", "snapshot"], ["'s disk can no longer read its snapshot",
-        "The server only notices when it needs the snapshot: it stops if it has to send it, and it can't start again."];
-    Repair = ["repair", ""], ["'s disk can be read again", "It holds the same as before, so nothing is lost."];
-    Truncate = ["truncate", ""], ["'s log is cut off at its corrupt entry",
-        "It forgets entries that it acknowledged, and can vote for a server that lacks them. Raft assumes that this never happens."];
-    Resign = ["resign", ""], [" is told to resign", ""];
+    TimeOut = ["timeout", ""], [translatable("'s election timer expires"), ""];
+    Campaign = ["campaign", ""], [translatable(" is told to start an election"), ""];
+    Crash = ["crash", ""], [translatable(" crashes"),
+        translatable("It keeps what its disk holds of its term, vote and log. Its commit index and timers are lost.")];
+    CrashSynced = ["crash", "synced"], [translatable(" crashes"), translatable("Its disk finishes the pending writes first.")];
+    CrashTorn = ["crash", "torn"], [translatable(" crashes"), translatable("Its disk finished half of the pending writes, and tore the next one.")];
+    CrashLossy = ["crash", "lossy"], [translatable(" crashes"),
+        translatable("Its disk loses the last write that it had already reported as durable. Raft assumes that this never happens.")];
+    Restart = ["restart", ""], [translatable(" restarts"), ""];
+    Pause = ["pause", ""], [translatable(" is paused"), translatable("It does nothing until it resumes, but keeps its memory.")];
+    Resume = ["resume", ""], [translatable(" resumes"), ""];
+    WipeDisk = ["wipe", ""], [translatable("'s disk is wiped"),
+        translatable("It forgets its vote and the entries that it acknowledged. Raft assumes that this never happens.")];
+    Compact = ["compact", ""], [translatable(" is told to compact its log"), ""];
+    FillDisk = ["disk", "full"], [translatable("'s disk is full"), translatable("It can still read, but its next write will fail.")];
+    FreeDisk = ["disk", "free"], [translatable("'s disk has room again"), ""];
+    ForceNewCluster = ["force-new-cluster", ""], [translatable(" is forced to start a new cluster"), NO_MAJORITY];
+    BackUp = ["backup", ""], [translatable("'s data is backed up"), translatable("The backup has what it has applied so far. Restoring it loses every later write.")];
+    Restore = ["restore", ""], [translatable(" starts a new cluster from the backup"), NO_MAJORITY];
+    Prefer = ["prefer", ""], [translatable(" is now a preferred leader"),
+        translatable("Other leaders hand over once it has caught up. Clients wait during each handover, so a server that keeps failing costs time.")];
+    StopPreferring = ["prefer", "off"], [translatable(" is no longer a preferred leader"), ""];
+    MakeWitness = ["witness", ""], [translatable(" becomes a witness"),
+        translatable("It votes and confirms entries, but keeps no data and never leads. A committed write can now be on fewer than half of the disks.")];
+    ClockForward(Duration) = ["clock", "forward"], [translatable("'s clock jumps forward by"),
+        translatable("Its timers run out early. It can depose a healthy leader, or vote while a lease still holds.")];
+    ClockBack(Duration) = ["clock", "back"], [translatable("'s clock jumps back by"),
+        translatable("Its timers run out late. As a leader, it sends no heartbeat for that long, and trusts a lease that has ended.")];
+    Corrupt(Entry) = ["corrupt", ""], [translatable("'s disk can no longer read"),
+        translatable("The server only notices when it needs the entry: it stops if it has to send it, and it can't start again.")];
+    CorruptSnapshot = ["corrupt", "snapshot"], [translatable("'s disk can no longer read its snapshot"),
+        translatable("The server only notices when it needs the snapshot: it stops if it has to send it, and it can't start again.")];
+    Repair = ["repair", ""], [translatable("'s disk can be read again"), translatable("It holds the same as before, so nothing is lost.")];
+    Truncate = ["truncate", ""], [translatable("'s log is cut off at its corrupt entry"),
+        translatable("It forgets entries that it acknowledged, and can vote for a server that lacks them. Raft assumes that this never happens.")];
+    Resign = ["resign", ""], [translatable(" is told to resign"), ""];
 }
 
 /// What a fault leads to: the server, the headline and the detail. None for other events.
@@ -102,49 +105,58 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
     match *event {
         EventKind::CutOff { server, ref torn } => Some((
             server,
-            format!("{server} discards a torn write"),
-            format!(
+            tr!("{server} discards a torn write"),
+            tr!(
                 "It crashed while its disk was writing {}. It had not acknowledged this write to any server, so nothing is lost.",
                 written(torn)
             ),
         )),
         EventKind::Stopped { server, ref write } => Some((
             server,
-            format!("{server} stops, because its disk is full"),
-            format!(
+            tr!("{server} stops, because its disk is full"),
+            tr!(
                 "It couldn't write {}. A server may only confirm what is on its disk, so it can't go on. It keeps what it wrote before, and needs room and a restart.",
                 written(write)
             ),
         )),
         EventKind::CouldNotRead { server, is_snapshot: true, .. } => Some((
             server,
-            format!("{server} stops, because it can't read its snapshot"),
-            "A follower needs entries that only the snapshot has, so another server must lead.".to_owned(),
+            tr!("{server} stops, because it can't read its snapshot"),
+            tr!("A follower needs entries that only the snapshot has, so another server must lead."),
         )),
         EventKind::CouldNotRead { server, index, .. } => Some((
             server,
-            format!("{server} stops, because it can't read entry {index}"),
-            "A follower needs that entry. Sending later ones without it would leave a gap in that log, so another server must lead.".to_owned(),
+            tr!("{server} stops, because it can't read entry {index}"),
+            tr!(
+                "A follower needs that entry. Sending later ones without it would leave a gap in that log, so another server must lead."
+            ),
         )),
         EventKind::StartedNewCluster { server, voters, has_id, kept, missing, lost } => {
             let lacks = match missing {
-                None => "No other server has a newer log.".to_owned(),
-                Some((first, last)) if first == last => format!("It lacks entry {last} of the newest log."),
-                Some((first, last)) => format!("It lacks entries {first} to {last} of the newest log."),
+                None => tr!("No other server has a newer log."),
+                Some((first, last)) if first == last => tr!("It lacks entry {last} of the newest log."),
+                Some((first, last)) => tr!("It lacks entries {first} to {last} of the newest log."),
             };
             let loss = match (lost, missing) {
-                (Some(index), _) => format!("Entry {index} was committed, and is lost."),
-                (None, Some(_)) => "If a client was told that a write there is done, that write is lost.".to_owned(),
-                (None, None) => "No committed entry is lost.".to_owned(),
+                (Some(index), _) => tr!("Entry {index} was committed, and is lost."),
+                (None, Some(_)) => {
+                    tr!("If a client was told that a write there is done, that write is lost.")
+                }
+                (None, None) => tr!("No committed entry is lost."),
             };
-            let data =
-                if kept.0 == 0 { "no data".to_owned() } else { format!("the data up to entry {kept}") };
-            let id = if has_id { " The cluster has a new ID, so other servers can only join it with a wiped disk." } else { "" };
-            let who = match voters.len() {
-                1 => format!("{server} is the only voter"),
-                _ => format!("{} are the voters", list(voters)),
+            let data = if kept.0 == 0 { tr!("no data") } else { tr!("the data up to entry {kept}") };
+            let headline = match voters.len() {
+                1 => tr!("{server} is the only voter of a new cluster, with {data}"),
+                _ => tr!("{} are the voters of a new cluster, with {data}", list(voters)),
             };
-            Some((server, format!("{who} of a new cluster, with {data}"), format!("{lacks} {loss}{id}")))
+            let mut detail = lacks + gap() + &loss;
+            if has_id {
+                detail += gap();
+                detail += translated(
+                    "The cluster has a new ID, so other servers can only join it with a wiped disk.",
+                );
+            }
+            Some((server, headline, detail))
         }
         _ => None,
     }
@@ -152,12 +164,12 @@ pub(crate) fn describe_fault(event: &EventKind) -> Option<(ServerId, String, Str
 
 fn written(write: &DiskWrite) -> String {
     match write {
-        DiskWrite::Vote { term, .. } => format!("term {term} and its vote"),
+        DiskWrite::Vote { term, .. } => tr!("term {term} and its vote"),
         DiskWrite::Entries(entries) => match entries.first() {
-            Some(entry) => format!("entry {}", entry.index),
-            None => "entries".to_owned(),
+            Some(entry) => tr!("entry {}", entry.index),
+            None => tr!("entries"),
         },
-        DiskWrite::Truncate(from) => format!("the deletion of its log from entry {from} on"),
-        DiskWrite::Snapshot(snapshot) => format!("its snapshot up to entry {}", snapshot.index()),
+        DiskWrite::Truncate(from) => tr!("the deletion of its log from entry {from} on"),
+        DiskWrite::Snapshot(snapshot) => tr!("its snapshot up to entry {}", snapshot.index()),
     }
 }

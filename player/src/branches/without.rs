@@ -2,13 +2,15 @@
 
 use experiment::{MarkKind, Redo, TimelineMark, WithoutError};
 
+use language::{tr, translatable, translated};
+
 use crate::playback::Motion;
 use crate::refusal::Unavailable;
 use crate::run::MAX_EVENTS_PER_FRAME;
 use crate::{Player, text};
 
 /// Why there is nothing to replay.
-pub const NO_FLAW: &str = "No flaw was on. Switch one on in the World panel (W)";
+pub const NO_FLAW: &str = translatable("No flaw was on. Switch one on in the World panel (W)");
 
 impl Player {
     /// Starts to replay the visitor's actions on a branch without the flaws.
@@ -26,9 +28,9 @@ impl Player {
 
     fn report_replay_error(&mut self, error: WithoutError) {
         self.notify(match error {
-            WithoutError::NoFlaw => NO_FLAW.to_owned(),
+            WithoutError::NoFlaw => translated(NO_FLAW).to_owned(),
             WithoutError::NothingSince => {
-                "Nothing has happened since the flaw was switched on. Press play first".to_owned()
+                tr!("Nothing has happened since the flaw was switched on. Press play first")
             }
             WithoutError::Branch(error) => text::capitalize(&error.to_string()),
             WithoutError::Refused(refused) => Unavailable::World(refused).sentence(),
@@ -51,22 +53,30 @@ impl Player {
 
     /// The result: *Without vote-twice, no guarantee is broken. 2 of 14 actions were skipped.*
     fn replay_summary(&self, redo: &Redo) -> String {
-        let name = redo.name();
-        let mut summary =
-            if redo.flaws().is_empty() { format!("On {name}") } else { text::capitalize(&name) };
+        let flaws: Vec<&str> = redo.flaws().iter().map(raft::Flaw::name).collect();
+        let run = if flaws.is_empty() {
+            tr!("On correct Raft")
+        } else {
+            tr!("Without {}", flaws.join(translated(", ")))
+        };
         let breaks = |mark: &TimelineMark| matches!(mark.kind, MarkKind::Violation(_));
-        summary.push_str(match self.run.timeline().marks().any(breaks) {
-            true => ", a guarantee is still broken.",
-            false => ", no guarantee is broken.",
-        });
+        let mut summary = match self.run.timeline().marks().any(breaks) {
+            true => tr!("{run}, a guarantee is still broken."),
+            false => tr!("{run}, no guarantee is broken."),
+        };
         let (total, skipped) = redo.counts();
         if 0 < skipped {
-            summary.push_str(&format!(
-                " {skipped} of {} were skipped, because they were not possible.",
-                text::count(total as u64, "action", "actions")
-            ));
+            summary += language::gap();
+            summary += &match total {
+                1 => tr!("{skipped} of 1 action were skipped, because they were not possible."),
+                _ => tr!(
+                    "{skipped} of {} actions were skipped, because they were not possible.",
+                    text::thousands(total as u64)
+                ),
+            };
         }
-        summary.push_str(" Press b to compare both branches.");
+        summary += language::gap();
+        summary += translated("Press b to compare both branches.");
         summary
     }
 }

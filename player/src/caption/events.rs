@@ -1,6 +1,7 @@
 //! Words for single events, including technical ones.
 
 use experiment::{Connection, Experiment, Feed, Item, News};
+use language::tr;
 use raft::{Reason, ServerId};
 use scenario::Sentence;
 use sim::{Endpoint, Moment};
@@ -12,7 +13,7 @@ pub(crate) fn describe_last_step(run: &Experiment) -> String {
     let moment = run.moment();
     let headline = headline_at(run.feed(), Some(moment), None);
     let headline = headline.or_else(|| run.chain(moment).last().map(arrived));
-    headline.unwrap_or_else(|| format!("{} seconds", text::seconds(moment.at)))
+    headline.unwrap_or_else(|| tr!("{} seconds", text::seconds(moment.at)))
 }
 
 /// The most important sentence about an event. If the receiver matters, sentences about other receivers are
@@ -47,7 +48,7 @@ pub(crate) fn headline_at(feed: &Feed, moment: Option<Moment>, to: Option<Endpoi
 pub(crate) fn arrived(link: &Connection) -> String {
     let (from, to) = (text::endpoint(link.from), text::endpoint(link.to));
     match link.message {
-        Some(_) => format!("{to} receives a message from {from}"),
-        None => format!("{to} has written this to disk"),
+        Some(_) => tr!("{to} receives a message from {from}"),
+        None => tr!("{to} has written this to disk"),
     }
 }

@@ -1,6 +1,7 @@
 //! Opening a lesson, and starting it again.
 
 use homework::{Variant, own_name};
+use language::tr;
 use lessons::Lesson;
 use scenario::{QuizQuestion, Scenario, ScenarioErrors};
 use sim::Setup;
@@ -122,7 +123,10 @@ impl Player {
     pub fn open_lesson(&mut self, lesson: &Lesson) {
         match lesson.loaded_text() {
             Some(text) => self.open_lesson_text(lesson, text),
-            None => self.notify(format!("Can't open “{}”: its text hasn't loaded", lesson.title())),
+            None => self.notify(tr!(
+                "Can't open “{}”: its text hasn't loaded",
+                language::lesson_line(lesson.title())
+            )),
         }
     }
 

@@ -2,6 +2,8 @@
 
 use experiment::{Destination, Experiment, Landmark};
 
+use language::tr;
+
 use crate::Player;
 use crate::playback::Jump;
 use crate::reading::Phase;
@@ -126,7 +128,7 @@ impl Player {
 
     fn reading_us(&self) -> u64 {
         let text = self.sentence().and_then(|index| self.sentences().nth(index));
-        let words = text.map_or(0, |(_, text)| text.as_str().split(' ').count());
+        let words = text.map_or(0, |(_, text)| language::words(&language::lesson_line(text.as_str())));
         SENTENCE_US + WORD_US * (words + self.words_of_answer()) as u64
     }
 
@@ -138,7 +140,7 @@ impl Player {
 
     pub(crate) fn jump_to_next_step(&mut self, keeps_playing: bool) {
         let seconds = Experiment::LOOK_AHEAD.as_millis() / 1_000;
-        let not_found = format!("The scenario has no step within the next {seconds} s");
+        let not_found = tr!("The scenario has no step within the next {seconds} s");
         let jump = Jump { not_found: Some(not_found), keeps_playing, ..Jump::default() };
         self.start_jump(Destination::Next(Landmark::Sentence), jump);
     }

@@ -1,6 +1,7 @@
 //! Playback, and jumps to another moment.
 
 use experiment::{Arrival, Destination, Experiment, Landmark};
+use language::{tr, translated};
 use raft::Time;
 use sim::{Moment, World};
 
@@ -15,13 +16,14 @@ impl Player {
     /// Goes to the next event of a kind, however far away.
     pub fn go_to_next(&mut self, landmark: Landmark) {
         let seconds = Experiment::LOOK_AHEAD.as_millis() / 1_000;
-        let not_found = format!("There is no {} within the next {seconds} s", text::landmark(landmark));
+        let not_found =
+            tr!("There is no {} within the next {seconds} s", translated(text::landmark(landmark)));
         self.step_to(Destination::Next(landmark), Some(not_found));
     }
 
     /// Goes back to the previous event of a kind.
     pub fn go_to_previous(&mut self, landmark: Landmark) {
-        let not_found = format!("There is no earlier {}", text::landmark(landmark));
+        let not_found = tr!("There is no earlier {}", translated(text::landmark(landmark)));
         self.step_to(Destination::Previous(landmark), Some(not_found));
     }
 

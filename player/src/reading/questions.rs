@@ -1,6 +1,7 @@
 //! The questions of the open scenario, and what the reader has answered.
 
 use experiment::{MarkKind, News};
+use language::{lesson_line, translatable, words};
 use scenario::{
     AnswerKind, Decision, Line, Quantity, Question, QuizAnswer, QuizLine, QuizQuestion, Sentence, Statement,
     Weight,
@@ -12,7 +13,7 @@ use crate::refusal::Unavailable;
 use crate::{Player, text};
 
 /// Why time does not go on.
-pub const ANSWER_FIRST: &str = "Answer first, or choose Show answer";
+pub const ANSWER_FIRST: &str = translatable("Answer first, or choose Show answer");
 
 impl Player {
     /// How many first answers of this lesson were right, and the number of its questions.
@@ -108,11 +109,11 @@ impl Player {
     /// Why the answer can't be entered yet, if so.
     pub fn answer_error(&self) -> Option<Unavailable> {
         let Some(Quiz { question, .. }) = self.quiz() else {
-            return Some(Unavailable::Message("There is no question"));
+            return Some(Unavailable::Message(translatable("There is no question")));
         };
         let missing = match question.kind {
-            AnswerKind::Number => "Enter a whole number",
-            _ => "Choose at least one server, or None",
+            AnswerKind::Number => translatable("Enter a whole number"),
+            _ => translatable("Choose at least one server, or None"),
         };
         self.entered(&question).is_none().then_some(Unavailable::Message(missing))
     }
@@ -151,9 +152,10 @@ impl Player {
             return 0;
         };
         let reply = given.and_then(|given| question.reply_to(given)).map_or("", scenario::Text::as_str);
+        let reply = lesson_line(reply);
         let reason = self.reason_of_answer().map(|sentence| [&*sentence.headline, &*sentence.detail]);
-        let texts = reason.into_iter().flatten().chain([reply]);
-        texts.map(|text| text.split_whitespace().count()).sum()
+        let texts = reason.into_iter().flatten().chain([&*reply]);
+        texts.map(words).sum()
     }
 
     /// Whether a line asks a question that is to be answered. On a page without the caption, nothing is asked.

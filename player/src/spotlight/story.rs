@@ -1,6 +1,7 @@
 //! The causes and effects of an event.
 
 use experiment::{Connection, Experiment};
+use language::tr;
 use scenario::Sentence;
 use sim::{BranchId, Endpoint, MessageId, Moment};
 
@@ -144,8 +145,8 @@ fn effects_of(run: &Experiment, moment: Moment) -> Vec<Cause> {
 fn sent(link: &Connection, from_disk: bool) -> String {
     let (from, to) = (text::endpoint(link.from), text::endpoint(link.to));
     match link.message {
-        Some(_) if from_disk => format!("{from} has written this to disk and tells {to}"),
-        Some(_) => format!("{from} sends a message to {to}"),
-        None => format!("{from} starts writing to disk"),
+        Some(_) if from_disk => tr!("{from} has written this to disk and tells {to}"),
+        Some(_) => tr!("{from} sends a message to {to}"),
+        None => tr!("{from} starts writing to disk"),
     }
 }

@@ -45,7 +45,7 @@ pub(super) struct Word<'a> {
 }
 
 /// Operators that end a word without a space. Longer ones come first.
-const OPERATORS: [&str; 9] = ["<->", "->", "<=", ">=", "<", ">", "=", "|", ":"];
+const OPERATORS: [&str; 10] = ["<->", "->", "<=", ">=", "<", ">", "=", "|", ":", "："];
 
 impl<'a> Words<'a> {
     pub(super) fn new(line: u32, text: &'a str) -> Words<'a> {
@@ -255,7 +255,7 @@ pub(crate) fn ends_word(c: char) -> bool {
 }
 
 pub(crate) fn is_operator_char(c: char) -> bool {
-    matches!(c, '<' | '>' | '=' | '|' | ':')
+    matches!(c, '<' | '>' | '=' | '|' | ':' | '：')
 }
 
 /// A word, shortened for an error.

@@ -1,6 +1,7 @@
 //! Why a client is still waiting.
 
 use check::Judges;
+use language::{tr, translated};
 use raft::{ClientId, Command, LogIndex, Role, Rule, ServerId, State};
 use sim::{Answer, Ask, Call, Client, Endpoint, Host, MessageId, Packet, World};
 
@@ -15,7 +16,7 @@ pub(super) fn why_not_answered(world: &World, judges: Option<&Judges>, id: Clien
     let known = world.clients().iter().find(|client| client.id() == id);
     let waits = known.and_then(|client| Some((client, client.call()?)));
     let Some((client, call)) = waits else {
-        let sentence = plain(format!("{} is not waiting for an answer", client_subject(id)), "");
+        let sentence = plain(tr!("{} is not waiting for an answer", client_subject(id)), "");
         return vec![sentence.predicting([Prediction::AsksNothing(id)])];
     };
     let mut sentences: Vec<Sentence> = message_in_flight(world, client).into_iter().collect();
@@ -41,36 +42,36 @@ fn message_in_flight(world: &World, client: &Client) -> Option<Sentence> {
     let (MessageId(id), flight) = world.flights().filter(|(_, flight)| mine(&flight.packet)).last()?;
     let fate = fate(world, flight);
     let status = match fate {
-        Fate::Held => "held".to_owned(),
-        Fate::Waits => "waiting because the server is paused".to_owned(),
-        Fate::Lost | Fate::Arrives(_) => format!("arriving {}", until(world, flight.arrives)),
+        Fate::Held => tr!("held"),
+        Fate::Waits => tr!("waiting because the server is paused"),
+        Fate::Lost | Fate::Arrives(_) => tr!("arriving {}", until(world, flight.arrives)),
     };
     let sentence = match &flight.packet {
         Packet::Request { to, ask, .. } => {
-            let what = if *ask == Ask::Session { "request for a session" } else { "request" };
-            let crashed = world.host(*to).is_some_and(|host| host.server().is_none());
-            let detail = if crashed {
-                format!("{to} has crashed, so the message will be lost.")
-            } else {
-                String::new()
+            let headline = match ask {
+                Ask::Session => tr!("Its request for a session is in flight to {to}: message {id}, {status}"),
+                Ask::Operation(_) => tr!("Its request is in flight to {to}: message {id}, {status}"),
             };
-            because(
-                Rule::ClientRedirect,
-                format!("Its {what} is in flight to {to}: message {id}, {status}"),
-                detail,
-            )
+            let crashed = world.host(*to).is_some_and(|host| host.server().is_none());
+            let detail =
+                if crashed { tr!("{to} has crashed, so the message will be lost.") } else { String::new() };
+            because(Rule::ClientRedirect, headline, detail)
         }
         Packet::Answer { from, answer, .. } => {
             let what = match answer {
-                Answer::Done { .. } | Answer::Accepted => "It says that the request took effect.",
-                Answer::Refused => "It says that the request had no effect.",
-                Answer::SessionOpened { .. } => "It opens the session that the client needs first.",
-                Answer::NoSession => "It says that the client has no session, so the request had no effect.",
-                Answer::NotLeader { .. } => "It says that this server is not the leader.",
+                Answer::Done { .. } | Answer::Accepted => translated("It says that the request took effect."),
+                Answer::Refused => translated("It says that the request had no effect."),
+                Answer::SessionOpened { .. } => {
+                    translated("It opens the session that the client needs first.")
+                }
+                Answer::NoSession => {
+                    translated("It says that the client has no session, so the request had no effect.")
+                }
+                Answer::NotLeader { .. } => translated("It says that this server is not the leader."),
             };
             because(
                 Rule::ClientRedirect,
-                format!("An answer from {from} is in flight: message {id}, {status}"),
+                tr!("An answer from {from} is in flight: message {id}, {status}"),
                 what,
             )
         }
@@ -102,18 +103,18 @@ fn explain_entry(
 ) -> Vec<Sentence> {
     let l = state.id();
     if index <= state.last_applied() {
-        let headline = format!("Its request took effect on {l}, as entry {index}");
-        let detail = "But the answer is no longer in flight.";
+        let headline = tr!("Its request took effect on {l}, as entry {index}");
+        let detail = translated("But the answer is no longer in flight.");
         let sentence = because(Rule::Leaders2, headline, detail);
         return vec![committed(world, index, state.log().term_at(index), sentence)];
     }
     let answers = Prediction::AnswersAfter { server: l, client, index };
     if index <= state.commit_index() {
-        let headline = format!("Its request is entry {index} of {l}, which is committed but not applied yet");
+        let headline = tr!("Its request is entry {index} of {l}, which is committed but not applied yet");
         return vec![because(Rule::AllServers1, headline, is_slow(state)).predicting([answers])];
     }
-    let headline = format!("Its request is entry {index} of {l}, which is not committed yet");
-    let detail = "The leader answers once it has applied the entry.";
+    let headline = tr!("Its request is entry {index} of {l}, which is not committed yet");
+    let detail = translated("The leader answers once it has applied the entry.");
     let mut sentences = vec![because(Rule::Leaders2, headline, detail).predicting([answers])];
     sentences.extend(why_not_committed(world, judges, l, index));
     sentences
@@ -121,7 +122,7 @@ fn explain_entry(
 
 fn is_slow(state: &State) -> String {
     let (applied, commit) = (state.last_applied(), state.commit_index());
-    format!(
+    tr!(
         "Its state machine is slow: it has applied {applied} of {commit} committed entries, and answers come from there."
     )
 }
@@ -132,11 +133,11 @@ fn at_the_server(world: &World, client: &Client, call: Call) -> Sentence {
     let reads = |host: &&Host| host.is_reading(client.id(), call.serial) && host.leading().is_some();
     let asks: ServerId = world.hosts().iter().find(reads).map_or(client.asks(), Host::id);
     let Some(host) = world.host(asks) else {
-        return because(Rule::ClientRedirect, format!("There is no {asks}"), "");
+        return because(Rule::ClientRedirect, tr!("There is no {asks}"), "");
     };
     let Some(server) = host.server() else {
-        let detail = "Everything in its memory is lost, including the request.";
-        return because(Rule::ClientRedirect, format!("It asked {asks}, which has crashed"), detail)
+        let detail = translated("Everything in its memory is lost, including the request.");
+        return because(Rule::ClientRedirect, tr!("It asked {asks}, which has crashed"), detail)
             .predicting([Prediction::Rests(asks), Prediction::GetsNoAnswer(client.id())]);
     };
     if host.is_reading(client.id(), call.serial) && server.is_leader() {
@@ -146,21 +147,23 @@ fn at_the_server(world: &World, client: &Client, call: Call) -> Sentence {
             && let Some(index) =
                 leader.read_index(client.id(), call.serial).filter(|index| state.last_applied() < *index)
         {
-            let headline = format!("{asks} has received the read, but has not applied entry {index} yet");
+            let headline = tr!("{asks} has received the read, but has not applied entry {index} yet");
             let answers = Prediction::AnswersAfter { server: asks, client: client.id(), index };
             return because(Rule::ClientQuery6, headline, is_slow(state)).predicting([answers]);
         }
         let sentence = if in_term {
             because(
                 Rule::ClientQuery4,
-                format!("{asks} has received the read, and is checking that it is still the leader"),
-                "Before it answers, a majority must reply to heartbeats that it sent after the read arrived.",
+                tr!("{asks} has received the read, and is checking that it is still the leader"),
+                translated(
+                    "Before it answers, a majority must reply to heartbeats that it sent after the read arrived.",
+                ),
             )
         } else {
             because(
                 Rule::ClientQuery2,
-                format!("{asks} has received the read, but has not committed an entry in its term yet"),
-                format!(
+                tr!("{asks} has received the read, but has not committed an entry in its term yet"),
+                tr!(
                     "Until an entry of term {} is committed, it may not know every committed entry.",
                     state.current_term()
                 ),
@@ -179,36 +182,40 @@ fn at_the_server(world: &World, client: &Client, call: Call) -> Sentence {
         {
             return because(
                 Rule::Transfer,
-                format!("{asks} is transferring leadership"),
-                "It doesn't accept requests until that is done.",
+                tr!("{asks} is transferring leadership"),
+                translated("It doesn't accept requests until that is done."),
             )
             .predicting([Prediction::GetsNoAnswer(client.id())]);
         }
         (Role::Leader(_), _) => {
-            format!("It asked {asks}, the leader, but the request is not in the log")
+            tr!("It asked {asks}, the leader, but the request is not in the log")
         }
-        (_, Some(leader)) => format!("It asked {asks}, but the leader is {leader}"),
-        (_, None) => format!("It asked {asks}, which is not the leader and doesn't know of one"),
+        (_, Some(leader)) => tr!("It asked {asks}, but the leader is {leader}"),
+        (_, None) => tr!("It asked {asks}, which is not the leader and doesn't know of one"),
     };
-    because(Rule::ClientRedirect, headline, "The request or its answer is lost, or was rejected.")
+    because(Rule::ClientRedirect, headline, translated("The request or its answer is lost, or was rejected."))
         .predicting([Prediction::GetsNoAnswer(client.id())])
 }
 
 /// When the client retries.
 fn next_retry(world: &World, client: &Client, call: Call) -> Sentence {
     let attempts = call.attempts;
-    let sent = if attempts == 1 { "once".to_owned() } else { format!("{attempts} times") };
     let gives_up = world.setup().client_attempts.is_some_and(|max_attempts| max_attempts <= attempts);
-    let next = if gives_up { "gives up" } else { "asks another server" };
     let asks_again = world.asks_again_at(client.id());
     let prediction = asks_again.map(|at| match (client.id(), gives_up) {
         (client, true) => Prediction::GivesUp { client, at },
         (client, false) => Prediction::AsksAgain { client, at },
     });
-    let headline = match asks_again {
-        Some(at) => format!("Without an answer, {} {next} {}", client_name(client.id()), until(world, at)),
-        None => format!("{} waits without a time limit", client_subject(client.id())),
+    let name = client_name(client.id());
+    let headline = match asks_again.map(|at| until(world, at)) {
+        Some(when) if gives_up => tr!("Without an answer, {name} gives up {when}"),
+        Some(when) => tr!("Without an answer, {name} asks another server {when}"),
+        None => tr!("{} waits without a time limit", client_subject(client.id())),
     };
-    let detail = format!("It has asked {sent} so far, to {}.", operation_phrase(call.operation));
+    let operation = operation_phrase(call.operation);
+    let detail = match attempts {
+        1 => tr!("It has asked once so far, to {operation}."),
+        _ => tr!("It has asked {attempts} times so far, to {operation}."),
+    };
     because(Rule::ClientRedirect, headline, detail).predicting(prediction)
 }

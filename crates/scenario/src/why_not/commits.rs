@@ -1,6 +1,7 @@
 //! Why an entry is not committed, and which servers have it.
 
 use check::Judges;
+use language::{gap, tr, translated};
 use raft::{
     AppendEntriesReply, AppendOutcome, Body, Command, Leader, LogIndex, Message, Pace, Progress, Rule,
     ServerId, ServerSet, State, Term, majority,
@@ -68,14 +69,14 @@ pub(super) fn why_not_committed(
     let Some(host) = world.host(s) else { return Vec::new() };
     let log = host.log();
     if index <= log.base_index() {
-        let headline = format!("Entry {index} is committed: {s}'s snapshot covers it");
+        let headline = tr!("Entry {index} is committed: {s}'s snapshot covers it");
         let sentence = because(Rule::Compaction, headline, "");
         return vec![committed(world, index, log.term_at(index), sentence)];
     }
     let commit = host.server().map(|server| server.state().commit_index());
     if let Some(commit) = commit.filter(|commit| index <= *commit) {
-        let headline = format!("Entry {index} is committed, and {s} knows it");
-        let detail = format!("Its commit index is {commit}.");
+        let headline = tr!("Entry {index} is committed, and {s} knows it");
+        let detail = tr!("Its commit index is {commit}.");
         let sentence = because(Rule::Leaders4, headline, detail);
         return vec![committed(world, index, log.term_at(index), sentence)];
     }
@@ -116,15 +117,15 @@ fn other_is_committed(
     let s = host.id();
     let has_it = |other: &&Host| other.log().term_at(index) == Some(term) && could_lead(world, other);
     if world.hosts().iter().any(|other| has_it(&other)) {
-        let detail = format!(
+        let detail = tr!(
             "{s}'s entry is from term {term}, and a server with it could still win an election. A correct cluster rules that \
              out, unless a disk loses data."
         );
-        let sentence = because(Rule::AppendEntries3, format!("Another entry {index} is committed"), detail);
+        let sentence = because(Rule::AppendEntries3, tr!("Another entry {index} is committed"), detail);
         return Some(sentence.predicting([Prediction::CanReturn { index, term }]));
     }
-    let headline = format!("Another entry {index} is committed, so {s} will lose its own");
-    let detail = format!(
+    let headline = tr!("Another entry {index} is committed, so {s} will lose its own");
+    let detail = tr!(
         "{s}'s entry is from term {term}, and no leader can have it. The next one that {s} hears from replaces it."
     );
     let lost = Prediction::NoLeaderHas { index, term };
@@ -139,11 +140,12 @@ pub(super) fn committed(world: &World, index: LogIndex, term: Option<Term>, sent
     if rivals.is_empty() {
         return sentence.predicting([Prediction::Stays { index, term }]);
     }
-    let loss = format!(
+    let loss = tr!(
         "But {} could still win an election without it. A correct cluster rules that out, unless a disk loses data.",
         list(rivals)
     );
-    let detail = if sentence.detail.is_empty() { loss } else { format!("{} {loss}", sentence.detail) };
+    let detail =
+        if sentence.detail.is_empty() { loss } else { format!("{}{}{loss}", sentence.detail, gap()) };
     Sentence { detail, ..sentence }.predicting([Prediction::CanBeLost { index, term }])
 }
 
@@ -158,19 +160,19 @@ fn newest_leader(world: &World) -> Option<(&Host, &State, &Leader)> {
 fn missing(world: &World, host: &Host, index: LogIndex) -> Vec<Sentence> {
     let s = host.id();
     let headline = match host.log().last_index() {
-        LogIndex::ZERO => format!("{s} has no entry {index}: its log is empty"),
-        last => format!("{s} has no entry {index}: its log ends at entry {last}"),
+        LogIndex::ZERO => tr!("{s} has no entry {index}: its log is empty"),
+        last => tr!("{s} has no entry {index}: its log ends at entry {last}"),
     };
     let mut sentences = Vec::new();
     match newest_leader(world)
         .filter(|(leader, state, _)| leader.id() != s && index <= state.log().last_index())
     {
         Some((leader, state, knows)) => {
-            let detail = format!("{}, the leader, has it.", leader.id());
+            let detail = tr!("{}, the leader, has it.", leader.id());
             sentences.push(because(Rule::Leaders3, headline, detail));
             sentences.push(not_counted(world, state, knows, index, [s].into_iter().collect()));
         }
-        _ => sentences.push(because(Rule::Leaders2, headline, "No leader has it either.")),
+        _ => sentences.push(because(Rule::Leaders2, headline, translated("No leader has it either."))),
     }
     sentences
 }
@@ -185,48 +187,47 @@ fn known(world: &World, host: &Host, index: LogIndex, term: Term) -> Option<Sent
     let leading = newest_leader(world).map(|(leader, ..)| leader).filter(knows);
     let other = leading.or_else(|| world.hosts().iter().find(knows))?;
     let from = other.id();
-    let headline = format!("Entry {index} is committed, but {s} does not know it yet");
+    let headline = tr!("Entry {index} is committed, but {s} does not know it yet");
     let leader = newest_leader(world).map(|(leader, ..)| leader.id()).filter(|leader| *leader != s);
     let mut predictions = Vec::new();
     let next = match leader.map(|leader| (leader, silence(world, leader, s))) {
         _ if host.server().is_none() => {
-            format!("{s} has crashed, and the commit index is only kept in memory.")
+            tr!("{s} has crashed, and the commit index is only kept in memory.")
         }
-        _ if host.is_paused() => format!("{s} is paused, and learns nothing until it resumes."),
+        _ if host.is_paused() => tr!("{s} is paused, and learns nothing until it resumes."),
         // It rejects what the leader sends, and its reply would make the leader step down (§5.1).
         Some((leader, None)) if world.host(leader).is_some_and(|leader| leader.term() < host.term()) => {
-            format!(
+            tr!(
                 "{s} is already in a later term than {leader}, the leader, so it will learn it from the next one."
             )
         }
         Some((leader, Some(silence))) => {
             predictions.extend(silence.predictions);
-            format!("{s} would learn it from {leader}, the leader, but {}.", silence.text)
+            tr!("{s} would learn it from {leader}, the leader, but {}.", silence.text)
         }
         Some((leader, None)) if counts_on_lost(world, leader, s) => {
-            format!("But {leader}, the leader, counts on entries that {s}'s disk has lost.")
+            tr!("But {leader}, the leader, counts on entries that {s}'s disk has lost.")
         }
         Some((leader, None)) if leader == from && !is_matched(world, from, s, index) => {
-            format!("{from}, the leader, will say so once it has {s}'s acknowledgement.")
+            tr!("{from}, the leader, will say so once it has {s}'s acknowledgement.")
         }
         Some((leader, None)) if leader == from => {
             predictions.push(Prediction::Learns { server: s, from, index });
             let appends = |body: &Body| matches!(body, Body::AppendEntries(_));
             // A message that overtakes another one is rejected.
-            let which = match first_in_flight(world, [from, s], "", &appends) {
-                Some(_) => "one of its next messages",
-                None => "its next message",
-            };
-            format!("{from}, the leader, will say so in {which}.")
+            match first_in_flight(world, [from, s], "", &appends) {
+                Some(_) => tr!("{from}, the leader, will say so in one of its next messages."),
+                None => tr!("{from}, the leader, will say so in its next message."),
+            }
         }
-        Some((leader, None)) => format!("{s} will learn it once {leader}, the leader, knows it."),
+        Some((leader, None)) => tr!("{s} will learn it once {leader}, the leader, knows it."),
         None if newest_leader(world).is_some() => {
-            format!("{s} will know it once it has committed an entry of its own term.")
+            tr!("{s} will know it once it has committed an entry of its own term.")
         }
-        None => format!("{s} will learn it from the next leader."),
+        None => tr!("{s} will learn it from the next leader."),
     };
     let commit = other.server().map_or(LogIndex::ZERO, |server| server.state().commit_index());
-    let detail = format!("{from} has committed up to entry {commit}. {next}");
+    let detail = tr!("{from} has committed up to entry {commit}. {next}");
     let sentence = because(Rule::AppendEntries5, headline, detail).predicting(predictions);
     Some(committed(world, index, Some(term), sentence))
 }
@@ -266,8 +267,8 @@ fn is_matched(world: &World, leader: ServerId, follower: ServerId, index: LogInd
 
 /// Adds that an entry is committed, although all servers that knew it have crashed since.
 fn remembered(world: &World, index: LogIndex, term: Term, sentences: Vec<Sentence>) -> Vec<Sentence> {
-    let headline = format!("Entry {index} is committed, but every server that knew it has crashed");
-    let detail = "A leader that has it commits it again with its first own entry.";
+    let headline = tr!("Entry {index} is committed, but every server that knew it has crashed");
+    let detail = translated("A leader that has it commits it again with its first own entry.");
     let forgotten = committed(world, index, Some(term), because(Rule::Leaders4, headline, detail));
     // Without a leader, there is nothing more to say.
     let rest = sentences.into_iter().filter(|_| newest_leader(world).is_some());
@@ -283,21 +284,31 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
         let held = tally(membership, on_disk.union(in_memory).intersection(voters));
         let could_lead_without = |other: &&Host| !holds(other, index, term) && could_lead(world, other);
         let (future, prediction) = if stays(world, host, index, term) {
-            ("No server without it can win an election, so it stays.", Prediction::Stays { index, term })
+            (
+                translated("No server without it can win an election, so it stays."),
+                Prediction::Stays { index, term },
+            )
         } else if world.hosts().iter().any(|other| could_lead_without(&other)) {
-            ("Whether it stays depends on the log of the next leader.", Prediction::CanBeLost { index, term })
+            (
+                translated("Whether it stays depends on the log of the next leader."),
+                Prediction::CanBeLost { index, term },
+            )
         } else {
-            ("The next leader has it, but a later one may not.", Prediction::NextLeaderHas { index, term })
+            (
+                translated("The next leader has it, but a later one may not."),
+                Prediction::NextLeaderHas { index, term },
+            )
         };
-        let detail = format!("{held} have it. {future}");
-        let headline = "There is no leader, and only a leader commits entries";
+        let detail = tr!("{held} have it. {future}");
+        let headline = translated("There is no leader, and only a leader commits entries");
         return vec![because(Rule::Leaders4, headline, detail).predicting([prediction])];
     };
     let (l, leads) = (leading.id(), state.current_term());
     let mut sentences = Vec::new();
     if leading.is_paused() {
-        let headline = format!("{l}, the leader, is paused");
-        let paused = because(Rule::Leaders4, headline, "It can't commit anything until it resumes.");
+        let headline = tr!("{l}, the leader, is paused");
+        let paused =
+            because(Rule::Leaders4, headline, translated("It can't commit anything until it resumes."));
         sentences.push(paused.predicting([Prediction::Rests(l)]));
     }
     if !holds(leading, index, term) {
@@ -312,14 +323,13 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
     let membership = state.membership();
     if term != leads {
         let old = counted_holders(state, leader, index);
-        let headline =
-            format!("Entry {index} is from term {term}, so {l} can't commit it by counting copies");
+        let headline = tr!("Entry {index} is from term {term}, so {l} can't commit it by counting copies");
         let next = if needed <= state.log().last_index() {
-            format!("Once its own entry {needed} is committed, so is this one")
+            tr!("Once its own entry {needed} is committed, so is this one")
         } else {
-            "It has none yet, and will get one with the next request".to_owned()
+            tr!("It has none yet, and will get one with the next request")
         };
-        let detail = format!(
+        let detail = tr!(
             "As far as {l} knows, {} have it. But {l} leads term {leads}, and a leader only counts copies of entries from its own term (Figure 8). {next}.",
             tally(membership, old)
         );
@@ -329,7 +339,7 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
             return sentences;
         }
     }
-    sentences.push(counted(state, leader, needed, &format!("{l}, the leader,")));
+    sentences.push(counted(state, leader, needed, &tr!("{l}, the leader,")));
     let voters = membership.voters.union(membership.outgoing);
     let without = voters.difference(counted_holders(state, leader, needed));
     if !without.is_empty() {
@@ -340,7 +350,7 @@ fn undecided(world: &World, host: &Host, index: LogIndex, term: Term) -> Vec<Sen
         && let Some(silence) = silence(world, l, s)
     {
         let why = vec![silence];
-        let headline = format!("{s} would not learn that it is committed");
+        let headline = tr!("{s} would not learn that it is committed");
         sentences
             .push(because(Rule::AppendEntries5, headline, join_clauses(&why)).predicting(predictions(why)));
     }
@@ -380,11 +390,11 @@ fn stays(world: &World, host: &Host, index: LogIndex, term: Term) -> bool {
 fn counted(state: &State, leader: &Leader, index: LogIndex, name: &str) -> Sentence {
     let (membership, holders) = (state.membership(), counted_holders(state, leader, index));
     let (held, missing) = (tally(membership, holders), still_needed(membership, holders));
-    let headline = format!("{} counts {held} for entry {index}: {missing}", state.id());
+    let headline = tr!("{} counts {held} for entry {index}: {missing}", state.id());
     let more = majority(membership.voters).saturating_sub(holders.intersection(membership.voters).len());
     let leader = state.id();
     if state.config().leader_waits && state.log().durable_index() < index {
-        let detail = format!("As far as {name} knows, {}. It also waits for its own disk.", held_by(holders));
+        let detail = tr!("As far as {name} knows, {}. It also waits for its own disk.", held_by(holders));
         return because(Rule::Leaders4, headline, detail);
     }
     let needs = if membership.is_joint() {
@@ -392,7 +402,7 @@ fn counted(state: &State, leader: &Leader, index: LogIndex, name: &str) -> Sente
     } else {
         Prediction::Needs { leader, index, more }
     };
-    because(Rule::Leaders4, headline, format!("As far as {name} knows, {}.", held_by(holders)))
+    because(Rule::Leaders4, headline, tr!("As far as {name} knows, {}.", held_by(holders)))
         .predicting([needs])
 }
 
@@ -409,19 +419,19 @@ fn not_the_leaders(host: &Host, leading: &Host, index: LogIndex, term: Term, los
     let (s, l, log): (_, _, HostLog<'_>) = (host.id(), leading.id(), leading.log());
     let leads = leading.term();
     let detail = if lost {
-        format!("But {l} counts on entries that {s}'s disk has lost.")
+        tr!("But {l} counts on entries that {s}'s disk has lost.")
     } else {
-        format!("If {l} stays the leader, {s} will delete its own entry when {l}'s log reaches it.")
+        tr!("If {l} stays the leader, {s} will delete its own entry when {l}'s log reaches it.")
     };
     let sentence = match log.term_at(index) {
         Some(other) => because(
             Rule::AppendEntries3,
-            format!("{l}, the leader of term {leads}, has a different entry {index}"),
-            format!("It is from term {other}, {s}'s from term {term}. {detail}"),
+            tr!("{l}, the leader of term {leads}, has a different entry {index}"),
+            tr!("It is from term {other}, {s}'s from term {term}. {detail}"),
         ),
         None => because(
             Rule::AppendEntries3,
-            format!("{l}, the leader of term {leads}, has no entry {index}"),
+            tr!("{l}, the leader of term {leads}, has no entry {index}"),
             detail,
         ),
     };
@@ -432,7 +442,7 @@ fn not_the_leaders(host: &Host, leading: &Host, index: LogIndex, term: Term, los
 fn not_counted(world: &World, state: &State, leader: &Leader, index: LogIndex, of: ServerSet) -> Sentence {
     let (reached, mut why) = awaited(world, state.id(), of, Rpc::ENTRIES);
     why.extend(per_server(reached, &|server| why_not_counted(world, state, leader, index, server)));
-    let sentence = because(Rule::Leaders3, format!("Not counted yet: {}", list(of)), join_clauses(&why));
+    let sentence = because(Rule::Leaders3, tr!("Not counted yet: {}", list(of)), join_clauses(&why));
     sentence.predicting(predictions(why))
 }
 
@@ -440,22 +450,24 @@ fn why_not_counted(world: &World, state: &State, leader: &Leader, index: LogInde
     let l = state.id();
     let disk = Prediction::AwaitsDisk { server: of, index };
     if of == l && world.host(l).is_some_and(Host::is_paused) {
-        return "it is paused, so it counts nothing".into();
+        return translated("it is paused, so it counts nothing").into();
     }
     if of == l {
-        return Clause::new("its own disk is still writing it", [disk]);
+        return Clause::new(translated("its own disk is still writing it"), [disk]);
     }
-    let Some(host) = world.host(of) else { return "it is not started".into() };
+    let Some(host) = world.host(of) else { return translated("it is not started").into() };
     if state.log().term_at(index).is_some_and(|term| holds(host, index, term)) {
         if host.server().is_some_and(|server| server.state().log().durable_index() < index) {
-            return Clause::new("the disk is still writing it", [disk]);
+            return Clause::new(translated("the disk is still writing it"), [disk]);
         }
-        return first_in_flight(world, [of, l], "its acknowledgement", &|body| acknowledges(body, index))
-            .unwrap_or_else(|| {
-                format!("it has the entry, and {l} will learn that with the next heartbeat").into()
-            });
+        return first_in_flight(world, [of, l], translated("its acknowledgement"), &|body| {
+            acknowledges(body, index)
+        })
+        .unwrap_or_else(|| tr!("it has the entry, and {l} will learn that with the next heartbeat").into());
     }
-    if let Some(clause) = first_in_flight(world, [l, of], "the entry", &|body| carries(body, index)) {
+    if let Some(clause) =
+        first_in_flight(world, [l, of], translated("the entry"), &|body| carries(body, index))
+    {
         return clause;
     }
     let Some((_, Progress { next_index, pace, .. })) =
@@ -463,32 +475,30 @@ fn why_not_counted(world: &World, state: &State, leader: &Leader, index: LogInde
     else {
         let is_final = world.host(l).is_some_and(|own| own.unsent().all(|message| message.to != of));
         let nothing = is_final.then_some(Prediction::HearsNothing { server: of, from: l });
-        return Clause::new(format!("{l} sends nothing to it"), nothing);
+        return Clause::new(tr!("{l} sends nothing to it"), nothing);
     };
     if let Pace::Snapshot { index, offset, .. } = pace {
-        return format!("it first gets the snapshot up to entry {index}, and has {offset} bytes of it")
-            .into();
+        return tr!("it first gets the snapshot up to entry {index}, and has {offset} bytes of it").into();
     }
     if index < *next_index {
-        return format!("the message with the entry is lost, and {l} will notice with the next heartbeat")
-            .into();
+        return tr!("the message with the entry is lost, and {l} will notice with the next heartbeat").into();
     }
     if 0 < host.disk().writing() {
-        let text = format!("the disk is still writing, and {l} waits for the answer before it sends more");
+        let text = tr!("the disk is still writing, and {l} waits for the answer before it sends more");
         return Clause::new(text, [disk]);
     }
     if world
         .host(l)
         .is_some_and(|own| own.unsent().any(|message| message.to == of && carries(&message.body, index)))
     {
-        return format!("{l} sends it once its own disk has finished writing").into();
+        return tr!("{l} sends it once its own disk has finished writing").into();
     }
     let answers = |body: &Body| matches!(body, Body::AppendEntriesReply(_));
-    let answer = format!("the answer that {l} waits for");
+    let answer = tr!("the answer that {l} waits for");
     if let Some(clause) = first_in_flight(world, [of, l], &answer, &answers) {
         return clause;
     }
-    let text = format!("{l} is waiting for an answer before it sends entry {index}");
+    let text = tr!("{l} is waiting for an answer before it sends entry {index}");
     Clause::new(text, [Prediction::AwaitsAnswer { leader: l, from: of, index }])
 }
 

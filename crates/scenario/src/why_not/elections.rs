@@ -1,5 +1,6 @@
 //! Why a server is not the leader, and why it doesn't start an election.
 
+use language::{gap, tr, translated};
 use raft::{
     Body, Candidate, Command, Entry, Flaw, LogIndex, Role, Rule, Server, ServerId, ServerSet, VotePurpose,
 };
@@ -18,13 +19,13 @@ pub(super) fn why_no_leader(world: &World, s: ServerId) -> Vec<Sentence> {
     let Some(host) = world.host(s) else { return Vec::new() };
     let Some(server) = host.server() else {
         let detail = host.disk().corrupt().map_or(
-            "It must restart first, and every server restarts as a follower.".to_owned(),
+            tr!("It must restart first, and every server restarts as a follower."),
             |index| match host.disk().has_corrupt_snapshot() {
-                true => "It can't restart, because its snapshot is corrupt.".to_owned(),
-                false => format!("It can't restart, because entry {index} on its disk is corrupt."),
+                true => tr!("It can't restart, because its snapshot is corrupt."),
+                false => tr!("It can't restart, because entry {index} on its disk is corrupt."),
             },
         );
-        let crashed = because(Rule::PersistentState, format!("{s} has crashed"), detail);
+        let crashed = because(Rule::PersistentState, tr!("{s} has crashed"), detail);
         let mut sentences = vec![crashed.predicting([Prediction::Rests(s)])];
         sentences.extend(not_electable(world, host));
         return about(s, sentences);
@@ -62,22 +63,22 @@ pub(super) fn why_no_leader(world: &World, s: ServerId) -> Vec<Sentence> {
 pub(super) fn why_no_candidate(world: &World, s: ServerId) -> Vec<Sentence> {
     let Some(host) = world.host(s) else { return Vec::new() };
     let Some(server) = host.server() else {
-        let detail = "Its timer starts when it restarts.";
-        let crashed = because(Rule::Followers2, format!("{s} has crashed"), detail);
+        let detail = translated("Its timer starts when it restarts.");
+        let crashed = because(Rule::Followers2, tr!("{s} has crashed"), detail);
         return about(s, vec![crashed.predicting([Prediction::Rests(s)])]);
     };
     let mut sentences = Vec::new();
     match server.role() {
         Role::Leader(_) => {
             let term = server.state().current_term();
-            let headline = format!("{s} is the leader of term {term}, and leaders have no election timer");
+            let headline = tr!("{s} is the leader of term {term}, and leaders have no election timer");
             let alone = [Prediction::LeadsAlone { server: s, term }];
             return about(s, vec![because(Rule::Followers2, headline, "").predicting(alone)]);
         }
         Role::Candidate(candidate) if !candidate.is_pre_vote() => {
             let votes = in_votes(server.state().membership(), candidate.granted());
-            let headline = format!("{s} is already a candidate in term {}", server.state().current_term());
-            let sentence = because(Rule::Candidates1, headline, format!("It has {votes}."));
+            let headline = tr!("{s} is already a candidate in term {}", server.state().current_term());
+            let sentence = because(Rule::Candidates1, headline, tr!("It has {votes}."));
             return about(s, vec![sentence.predicting(times_out(world, host, server))]);
         }
         Role::Candidate(candidate) => {
@@ -108,25 +109,27 @@ fn it_leads(world: &World, server: &Server) -> Sentence {
     let (s, term) = (server.state().id(), server.state().current_term());
     let newest = world.leader().filter(|newest| *newest != s).and_then(|newest| world.host(newest));
     let detail = newest.map_or(String::new(), |newest| {
-        format!("But {} leads term {}, and {s} doesn't know it yet.", newest.id(), newest.term())
+        tr!("But {} leads term {}, and {s} doesn't know it yet.", newest.id(), newest.term())
     });
-    because(Rule::ElectionSafety, format!("{s} is the leader of term {term}"), detail)
+    because(Rule::ElectionSafety, tr!("{s} is the leader of term {term}"), detail)
         .predicting([Prediction::LeadsAlone { server: s, term }])
 }
 
 fn paused(host: &Host) -> Option<Sentence> {
     let is_paused = host.is_paused();
-    let headline = format!("{} is paused", host.id());
+    let headline = tr!("{} is paused", host.id());
     let rests = [Prediction::Rests(host.id())];
-    is_paused
-        .then(|| because(Rule::Followers2, headline, "It does nothing until it resumes.").predicting(rests))
+    is_paused.then(|| {
+        because(Rule::Followers2, headline, translated("It does nothing until it resumes.")).predicting(rests)
+    })
 }
 
 fn no_voter(world: &World, host: &Host, server: &Server) -> Option<Sentence> {
     let (s, membership) = (host.id(), server.state().membership());
     if host.is_witness() {
-        let detail = "It votes and confirms entries, but keeps no data, so it never starts an election.";
-        let sentence = plain(format!("{s} is a witness"), detail);
+        let detail =
+            translated("It votes and confirms entries, but keeps no data, so it never starts an election.");
+        let sentence = plain(tr!("{s} is a witness"), detail);
         return Some(sentence.predicting([Prediction::CannotWin(s)]));
     }
     if membership.is_voter(s) {
@@ -134,37 +137,36 @@ fn no_voter(world: &World, host: &Host, server: &Server) -> Option<Sentence> {
     }
     // It may still be needed to commit its own removal (thesis 4.2.2).
     if server.deadline().is_some() {
-        let headline = format!("{s} is being removed, but it can still start an election");
-        let detail = "Its removal isn't committed yet. Only then does it stop being a voter.";
+        let headline = tr!("{s} is being removed, but it can still start an election");
+        let detail = translated("Its removal isn't committed yet. Only then does it stop being a voter.");
         return Some(because(Rule::MayCampaign, headline, detail).predicting(times_out(world, host, server)));
     }
     let detail = if membership.all().is_empty() {
-        "It doesn't know the cluster yet. A leader must send it the configuration first.".to_owned()
+        tr!("It doesn't know the cluster yet. A leader must send it the configuration first.")
     } else {
-        format!("Its configuration is {}.", configuration(membership))
+        tr!("Its configuration is {}.", configuration(membership))
     };
-    let headline = format!("{s} is not a voter in this cluster");
+    let headline = tr!("{s} is not a voter in this cluster");
     Some(because(Rule::MayCampaign, headline, detail).predicting([Prediction::CannotWin(s)]))
 }
 
 fn follows(world: &World, host: &Host, server: &Server, leader: ServerId) -> Sentence {
     let (s, now) = (host.id(), host.local_time(world.now()));
-    let heard = server
-        .state()
-        .leader_heard()
-        .map_or(String::new(), |heard| format!("It heard from {leader} {} ago. ", millis(now.since(heard))));
-    let headline = format!("{s} follows {leader}, the leader of term {}", server.state().current_term());
+    let heard = server.state().leader_heard().map_or(String::new(), |heard| {
+        tr!("It heard from {leader} {} ago.", millis(now.since(heard))) + gap()
+    });
+    let headline = tr!("{s} follows {leader}, the leader of term {}", server.state().current_term());
     let (end, predictions) = match silence(world, leader, s) {
         Some(Clause { text, mut predictions }) => {
             predictions.extend(times_out(world, host, server));
-            (format!("But {text}: {}.", timer(world, host, server)), predictions)
+            (tr!("But {text}: {}.", timer(world, host, server)), predictions)
         }
         None => {
             let end = match host.is_preferred() && !world.host(leader).is_some_and(Host::is_preferred) {
-                true => format!(
+                true => tr!(
                     "But {s} is preferred, so {leader} hands over once {s} has caught up and some election timeouts have passed."
                 ),
-                false => format!("As long as it hears from {leader}, it won't start an election."),
+                false => tr!("As long as it hears from {leader}, it won't start an election."),
             };
             (end, vec![Prediction::Hears { server: s, from: leader }])
         }
@@ -175,42 +177,39 @@ fn follows(world: &World, host: &Host, server: &Server, leader: ServerId) -> Sen
 /// The state of a server's timer: *its election timer has 140 ms left*.
 fn timer(world: &World, host: &Host, server: &Server) -> String {
     match server.deadline() {
-        Some(deadline) => format!("its election timer has {} left", millis(left(world, host, deadline))),
-        None => "it has no election timer".to_owned(),
+        Some(deadline) => tr!("its election timer has {} left", millis(left(world, host, deadline))),
+        None => tr!("it has no election timer"),
     }
 }
 
 fn waits(world: &World, host: &Host, server: &Server) -> Sentence {
     let s = host.id();
     let mut predictions: Vec<Prediction> = times_out(world, host, server).into_iter().collect();
-    let headline = format!("{s} waits: {}", timer(world, host, server));
+    let headline = tr!("{s} waits: {}", timer(world, host, server));
     let mut detail = match server.leader() {
         Some(leader) => match silence(world, leader, s) {
             Some(apart) => {
                 predictions.extend(apart.predictions);
-                format!("A heartbeat from {leader}, its leader, would reset it, but {}.", apart.text)
+                tr!("A heartbeat from {leader}, its leader, would reset it, but {}.", apart.text)
             }
             None => {
                 predictions.push(Prediction::Hears { server: s, from: leader });
-                format!("Each heartbeat from {leader}, its leader, resets it.")
+                tr!("Each heartbeat from {leader}, its leader, resets it.")
             }
         },
         None => {
-            format!(
-                "It doesn't know of a leader in term {} that could reset it.",
-                server.state().current_term()
-            )
+            tr!("It doesn't know of a leader in term {} that could reset it.", server.state().current_term())
         }
     };
     if let Some(leader) = server.leader()
-        && let Some(clause) = first_in_flight(world, [leader, s], "The next one", &is_from_leader)
+        && let Some(clause) = first_in_flight(world, [leader, s], translated("The next one"), &is_from_leader)
     {
-        detail = format!("{detail} {}.", clause.text);
+        detail = detail + gap() + &tr!("{}.", clause.text);
         predictions.extend(clause.predictions);
     } else if let Some(other) = server.state().voted_for().filter(|other| *other != s)
         && server.leader().is_none()
     {
-        detail = format!("{detail} It has voted for {other}.");
+        detail = detail + gap() + &tr!("It has voted for {other}.");
     }
     because(Rule::Followers2, headline, detail).predicting(predictions)
 }
@@ -226,26 +225,24 @@ fn missing_votes(world: &World, host: &Host, candidate: &Candidate) -> Vec<Sente
     let (rule, headline) = if candidate.is_pre_vote() {
         (
             Rule::PreVote,
-            format!("{s} is in the pre-vote for term {}: it would have {votes}, {needed}", term.next()),
+            tr!("{s} is in the pre-vote for term {}: it would have {votes}, {needed}", term.next()),
         )
     } else {
-        (Rule::Candidates2, format!("{s} is a candidate in term {term} and has {votes}: {needed}"))
+        (Rule::Candidates2, tr!("{s} is a candidate in term {term} and has {votes}: {needed}"))
     };
-    let again = host.server().and_then(Server::deadline).map_or(String::new(), |deadline| {
-        format!(" If it doesn't win, it tries again in {}.", millis(left(world, host, deadline)))
-    });
-    let detail = format!("Votes so far: {}.{again}", list(granted));
+    let mut detail = tr!("Votes so far: {}.", list(granted));
+    if let Some(deadline) = host.server().and_then(Server::deadline) {
+        let wait = millis(left(world, host, deadline));
+        detail = detail + gap() + &tr!("If it doesn't win, it tries again in {wait}.");
+    }
     let again = host.server().and_then(|server| times_out(world, host, server));
     let mut sentences = vec![because(rule, headline, detail).predicting(again)];
     let refused = voters.intersection(refused);
     if !refused.is_empty() {
         let why = per_server(refused, &|voter| {
-            why_refused(world, host, voter)
-                .unwrap_or_else(|| "the reason no longer applies".to_owned())
-                .into()
+            why_refused(world, host, voter).unwrap_or_else(|| tr!("the reason no longer applies")).into()
         });
-        let sentence =
-            because(Rule::RequestVote2, format!("Refused by {}", list(refused)), join_clauses(&why));
+        let sentence = because(Rule::RequestVote2, tr!("Refused by {}", list(refused)), join_clauses(&why));
         let refuses = |voter| Prediction::Refuses { voter, candidate: s, term };
         let stays = |voter: &ServerId| !candidate.is_pre_vote() && why_refused(world, host, *voter).is_some();
         sentences.push(sentence.predicting(refused.iter().filter(stays).map(refuses)));
@@ -254,7 +251,7 @@ fn missing_votes(world: &World, host: &Host, candidate: &Candidate) -> Vec<Sente
     if !silent.is_empty() {
         let (reached, mut why) = awaited(world, s, silent, Rpc::of_candidate(host));
         why.extend(per_server(reached, &|voter| why_silent(world, host, voter)));
-        let sentence = because(rule, format!("No answer yet from {}", list(silent)), join_clauses(&why));
+        let sentence = because(rule, tr!("No answer yet from {}", list(silent)), join_clauses(&why));
         sentences.push(sentence.predicting(predictions(why)));
     }
     sentences
@@ -262,13 +259,16 @@ fn missing_votes(world: &World, host: &Host, candidate: &Candidate) -> Vec<Sente
 
 /// Why a voter refused, if its current state still shows it.
 fn why_refused(world: &World, host: &Host, voter: ServerId) -> Option<String> {
-    let Some(other) = world.host(voter) else { return Some("it no longer exists".to_owned()) };
+    let Some(other) = world.host(voter) else { return Some(tr!("it no longer exists")) };
     Some(match other.vote() {
-        _ if refuses_log(world, other, host) => "a more up-to-date log".to_owned(),
-        _ if host.term() < other.term() => format!("now in term {}", other.term()),
+        _ if refuses_log(world, other, host) => tr!("a more up-to-date log"),
+        _ if host.term() < other.term() => tr!("now in term {}", other.term()),
         Some(vote) if vote != host.id() && other.term() == host.term() => {
-            let whom = if vote == voter { "itself".to_owned() } else { vote.to_string() };
-            format!("voted for {whom}")
+            if vote == voter {
+                tr!("voted for itself")
+            } else {
+                tr!("voted for {vote}")
+            }
         }
         _ => return None,
     })
@@ -278,23 +278,26 @@ fn why_refused(world: &World, host: &Host, voter: ServerId) -> Option<String> {
 fn why_silent(world: &World, host: &Host, voter: ServerId) -> Clause {
     let s = host.id();
     if voter == s {
-        return "its own vote counts once it is on disk".into();
+        return translated("its own vote counts once it is on disk").into();
     }
-    let asks =
-        first_in_flight(world, [s, voter], "the request", &|body| matches!(body, Body::RequestVote(_)));
+    let asks = first_in_flight(world, [s, voter], translated("the request"), &|body| {
+        matches!(body, Body::RequestVote(_))
+    });
     let answers = || {
-        first_in_flight(world, [voter, s], "its answer", &|body| matches!(body, Body::RequestVoteReply(_)))
+        first_in_flight(world, [voter, s], translated("its answer"), &|body| {
+            matches!(body, Body::RequestVoteReply(_))
+        })
     };
     if let Some(clause) = asks.or_else(answers) {
         return clause;
     }
-    let Some(asked) = world.host(voter) else { return "it no longer exists".into() };
+    let Some(asked) = world.host(voter) else { return translated("it no longer exists").into() };
     if 0 < asked.disk().writing() {
-        return "it answers once its disk has finished writing".into();
+        return translated("it answers once its disk has finished writing").into();
     }
     match stuck_to(world, asked, host) {
-        Some(leader) => format!("it follows {leader}, so it ignores candidates").into(),
-        None => "no message is in flight".into(),
+        Some(leader) => tr!("it follows {leader}, so it ignores candidates").into(),
+        None => translated("no message is in flight").into(),
     }
 }
 
@@ -321,20 +324,22 @@ fn not_electable(world: &World, host: &Host) -> Vec<Sentence> {
         return sentences;
     }
     sentences.extend(log_behind(world, host));
-    if let Some((is, detail)) = unfit_disk(world, host) {
-        let headline = format!("{s} can't win an election, because its disk is {is}");
+    if let Some((headline, detail)) = unfit_disk(world, host) {
         sentences
             .push(because(Rule::PersistentState, headline, detail).predicting([Prediction::CannotWin(s)]));
     }
     if !membership.is_quorum(reached) {
-        let itself = if voters.contains(s) { ", including itself" } else { "" };
-        let headline = format!("{s} can't reach a majority, only {}{itself}", tally(membership, reached));
+        let tally = tally(membership, reached);
+        let headline = match voters.contains(s) {
+            true => tr!("{s} can't reach a majority, only {tally}, including itself"),
+            false => tr!("{s} can't reach a majority, only {tally}"),
+        };
         let sentence = because(Rule::Candidates2, headline, join_clauses(&apart));
         sentences.push(sentence.predicting([Prediction::CannotWin(s)]));
     } else if membership.is_quorum(willing) && !membership.is_quorum(willing.intersection(reached)) {
-        let headline = format!("Too few of the servers that {s} can reach would vote for it");
+        let headline = tr!("Too few of the servers that {s} can reach would vote for it");
         let both = willing.intersection(reached);
-        let detail = format!(
+        let detail = tr!(
             "It can reach {}, but the logs of {} are more up-to-date than its own, so it can get {}.",
             list(reached),
             list(refusing.intersection(reached)),
@@ -383,16 +388,16 @@ fn log_behind(world: &World, host: &Host) -> Option<Sentence> {
         return None;
     }
     let end = |server: ServerId| match world.host(server).map(last) {
-        None | Some((_, LogIndex::ZERO)) => "no entries".into(),
-        Some((term, index)) => format!("index {index} of term {term}").into(),
+        None | Some((_, LogIndex::ZERO)) => translated("no entries").into(),
+        Some((term, index)) => tr!("index {index} of term {term}").into(),
     };
     let mut ends = per_server([host.id()].into_iter().collect(), &end);
     ends.extend(per_server(refusing, &end));
-    let detail = format!(
+    let detail = tr!(
         "Last entries: {} A leader must have every committed entry, so servers with a more up-to-date log refuse.",
         join_clauses(&ends)
     );
-    let headline = format!("{}'s log is less up-to-date than those of {}", host.id(), list(refusing));
+    let headline = tr!("{}'s log is less up-to-date than those of {}", host.id(), list(refusing));
     Some(up_to_date(headline, detail).predicting([Prediction::CannotWin(host.id())]))
 }
 
@@ -407,9 +412,9 @@ fn up_to_date(headline: String, detail: String) -> Sentence {
 fn bound_by_lease(host: &Host, world: &World) -> Option<Sentence> {
     let leader = host.server()?.state().config().lease_reads.then(|| recent_leader(world, host))??;
     let s = host.id();
-    let headline = format!("{leader}'s lease stops {s} from starting an election");
+    let headline = tr!("{leader}'s lease stops {s} from starting an election");
     let detail =
-        format!("{s} won't start one, even if it is told to, while the leader may still use its read lease.");
+        tr!("{s} won't start one, even if it is told to, while the leader may still use its read lease.");
     Some(because(Rule::Lease, headline, detail).predicting([Prediction::WouldNotStand(s)]))
 }
 
@@ -426,11 +431,14 @@ fn ignored(world: &World, host: &Host) -> Option<Sentence> {
     let ignores = |other: &Host| stuck_to(world, other, host).is_some();
     let voters = host.membership().voters.without(s);
     let ignoring: ServerSet = voters.iter().filter(|voter| world.host(*voter).is_some_and(ignores)).collect();
-    let headline = format!("If {s} started an election now, {} would ignore it", list(ignoring));
-    let they = if ignoring.len() == 1 { "It has" } else { "They have" };
+    let headline = tr!("If {s} started an election now, {} would ignore it", list(ignoring));
     let is_recent = |voter| world.host(voter).and_then(|voter| recent_leader(world, voter)).is_some();
-    let why = if ignoring.iter().all(is_recent) { "just heard from a leader" } else { "not yet timed out" };
-    let detail = format!("{they} {why}, so no election is needed.");
+    let detail = match (ignoring.len(), ignoring.iter().all(is_recent)) {
+        (1, true) => translated("It has just heard from a leader, so no election is needed."),
+        (1, false) => translated("It has not yet timed out, so no election is needed."),
+        (_, true) => translated("They have just heard from a leader, so no election is needed."),
+        (_, false) => translated("They have not yet timed out, so no election is needed."),
+    };
     let ignores = ignoring.iter().map(|voter| Prediction::WouldIgnore { voter, candidate: s });
     (!ignoring.is_empty()).then(|| because(Rule::LeaderStickiness, headline, detail).predicting(ignores))
 }

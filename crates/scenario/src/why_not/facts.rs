@@ -3,6 +3,7 @@
 //! All explanations ask here who reaches whom, so that none of them forgets a part of the world. `could.rs` tries out in a
 //! copy of the world what this says about elections, and a test compares the two.
 
+use language::{tr, translatable, translated};
 use raft::{Body, Duration, LogIndex, Message, Server, ServerId, ServerSet, Term, Time};
 use sim::{
     Endpoint, Flight, Host, HostLog, Interception, MessageId, MessageKind, MessagePattern, Packet, World,
@@ -72,44 +73,32 @@ impl Obstacle {
     ];
 
     fn describe(self, from: ServerId, others: ServerSet, [asked, answered]: [&str; 2]) -> String {
-        let is_one = others.len() == 1;
-        let several = |one: &'static str, more: &'static str| if is_one { one } else { more };
-        let ends = |direction| match direction {
-            Direction::Outbound => format!("from {from} to {}", list(others)),
-            Direction::Inbound => format!("from {} to {from}", list(others)),
+        use Obstacle::*;
+        let (is_one, asker, others) = (others.len() == 1, from.to_string(), list(others));
+        let (from, to, messages) = match self {
+            Cut(way) | Lossy(way) | Dropped(way) | Held(way) if way == Direction::Inbound => {
+                (&others, &asker, answered)
+            }
+            _ => (&asker, &others, asked),
         };
-        let what = |direction| match direction {
-            Direction::Outbound => asked,
-            Direction::Inbound => answered,
-        };
+        let messages = translated(messages);
         match self {
-            Obstacle::Crashed => format!("{} {} crashed", list(others), several("has", "have")),
-            Obstacle::Paused => format!("{} {} paused", list(others), several("is", "are")),
-            Obstacle::SlowDisk => format!(
-                "the {} of {} {} longer than an election timeout",
-                several("disk", "disks"),
-                list(others),
-                several("takes", "take")
-            ),
-            Obstacle::FullDisk => {
-                format!("the {} of {} {} full", several("disk", "disks"), list(others), several("is", "are"))
-            }
-            Obstacle::OtherCluster => {
-                format!("{} {} in a cluster with another ID", list(others), several("is", "are"))
-            }
-            Obstacle::Cut(direction) => {
-                format!("the {} {}", several("link", "links"), ends(direction))
-                    + several(" is cut", " are cut")
-            }
-            Obstacle::Lossy(direction) => {
-                format!("the {} {}", several("link", "links"), ends(direction))
-                    + several(" loses", " lose")
-                    + " every message"
-            }
-            Obstacle::Dropped(direction) => {
-                format!("a rule drops the {} {}", what(direction), ends(direction))
-            }
-            Obstacle::Held(direction) => format!("a rule holds the {} {}", what(direction), ends(direction)),
+            Crashed if is_one => tr!("{others} has crashed"),
+            Crashed => tr!("{others} have crashed"),
+            Paused if is_one => tr!("{others} is paused"),
+            Paused => tr!("{others} are paused"),
+            SlowDisk if is_one => tr!("the disk of {others} takes longer than an election timeout"),
+            SlowDisk => tr!("the disks of {others} take longer than an election timeout"),
+            FullDisk if is_one => tr!("the disk of {others} is full"),
+            FullDisk => tr!("the disks of {others} are full"),
+            OtherCluster if is_one => tr!("{others} is in a cluster with another ID"),
+            OtherCluster => tr!("{others} are in a cluster with another ID"),
+            Cut(_) if is_one => tr!("the link from {from} to {to} is cut"),
+            Cut(_) => tr!("the links from {from} to {to} are cut"),
+            Lossy(_) if is_one => tr!("the link from {from} to {to} loses every message"),
+            Lossy(_) => tr!("the links from {from} to {to} lose every message"),
+            Dropped(_) => tr!("a rule drops {messages} from {from} to {to}"),
+            Held(_) => tr!("a rule holds {messages} from {from} to {to}"),
         }
     }
 }
@@ -150,14 +139,20 @@ fn stopped(
 pub(super) struct Rpc(&'static [MessageKind], &'static [MessageKind], [&'static str; 2]);
 
 impl Rpc {
-    pub(super) const ENTRIES: Rpc =
-        Rpc(&[MessageKind::Entries], &[MessageKind::AppendEntriesReply], ["entries", "acknowledgements"]);
-    const VOTES: Rpc =
-        Rpc(&[MessageKind::RequestVote], &[MessageKind::RequestVoteReply], ["vote requests", "votes"]);
+    pub(super) const ENTRIES: Rpc = Rpc(
+        &[MessageKind::Entries],
+        &[MessageKind::AppendEntriesReply],
+        [translatable("the entries"), translatable("the acknowledgements")],
+    );
+    const VOTES: Rpc = Rpc(
+        &[MessageKind::RequestVote],
+        &[MessageKind::RequestVoteReply],
+        [translatable("the vote requests"), translatable("the votes")],
+    );
     const BOTH_VOTES: Rpc = Rpc(
         &[MessageKind::PreVote, MessageKind::RequestVote],
         &[MessageKind::PreVoteReply, MessageKind::RequestVoteReply],
-        ["vote requests", "votes"],
+        Rpc::VOTES.2,
     );
 
     /// What a candidate needs to win.
@@ -218,12 +213,19 @@ fn separated(
     (with(None), obstacles.collect())
 }
 
-/// What is wrong with a server's disk if that keeps it from winning an election, and why it does.
-pub(super) fn unfit_disk(world: &World, host: &Host) -> Option<(&'static str, &'static str)> {
-    let slow = "A candidate must write its new term and its own vote to disk before it asks for votes. Its election timer runs out earlier, so it has to start again.";
-    let full = "A candidate must write its new term and its own vote to disk before it asks for votes. That write would fail, and it would stop.";
-    let slow = is_slow(world, host.id(), host).then_some(("too slow", slow));
-    host.is_disk_full().then_some(("full", full)).or(slow)
+/// The headline and the detail if a server's disk keeps it from winning an election.
+pub(super) fn unfit_disk(world: &World, host: &Host) -> Option<(String, &'static str)> {
+    let s = host.id();
+    if host.is_disk_full() {
+        let detail = translated(
+            "A candidate must write its new term and its own vote to disk before it asks for votes. That write would fail, and it would stop.",
+        );
+        return Some((tr!("{s} can't win an election, because its disk is full"), detail));
+    }
+    let detail = translated(
+        "A candidate must write its new term and its own vote to disk before it asks for votes. Its election timer runs out earlier, so it has to start again.",
+    );
+    is_slow(world, s, host).then(|| (tr!("{s} can't win an election, because its disk is too slow"), detail))
 }
 
 /// Whether a server has to write before it can grant a request. It can repeat what is on its disk.
@@ -302,42 +304,37 @@ pub(super) fn silence(world: &World, leader: ServerId, to: ServerId) -> Option<C
     let part = |text: String| Some(Clause::new(text, is_final.then_some(nothing)));
     let stops = |kind| stopped(world, [leader, to], kind, Direction::Outbound);
     match host.leading() {
-        _ if world.host(to).is_some_and(Host::is_paused) => part(format!("{to} is paused")),
-        _ if host.server().is_none() => part(format!("{leader} has crashed")),
-        _ if host.is_paused() => part(format!("{leader} is paused")),
-        None => part(format!("{leader} is no longer the leader")),
+        _ if world.host(to).is_some_and(Host::is_paused) => part(tr!("{to} is paused")),
+        _ if host.server().is_none() => part(tr!("{leader} has crashed")),
+        _ if host.is_paused() => part(tr!("{leader} is paused")),
+        None => part(tr!("{leader} is no longer the leader")),
         // A leader only sends to the servers of its configuration (thesis 4.2.3).
         Some((_, knows)) if !knows.followers().any(|(follower, _)| follower == to) => {
-            part(format!("{leader} sends nothing to {to}, which is not in its configuration"))
+            part(tr!("{leader} sends nothing to {to}, which is not in its configuration"))
         }
         Some(_) if let Some(wait) = late_heartbeat(world, host) => Some(
-            format!(
-                "{leader}'s clock has jumped back, so its next heartbeat is only due in {}",
-                millis(wait)
-            )
-            .into(),
+            tr!("{leader}'s clock has jumped back, so its next heartbeat is only due in {}", millis(wait))
+                .into(),
         ),
         Some(_) if host.disk().corrupt().is_some() && stops_at(world, leader).is_some() => {
-            Some(format!("{leader} will stop, because it can't read its disk").into())
+            Some(tr!("{leader} will stop, because it can't read its disk").into())
         }
         Some(_) if waits_for_disk(world, host, to) => {
-            Some(format!("{leader} sends nothing while it waits for its own disk").into())
+            Some(tr!("{leader} sends nothing while it waits for its own disk").into())
         }
         Some(_) if stops(MessageKind::Heartbeat).is_none() => stops_at(world, to)
             .filter(|_| world.host(to).is_some_and(Host::is_disk_full))
-            .map(|_| format!("{to}'s full disk will stop it").into()),
+            .map(|_| tr!("{to}'s full disk will stop it").into()),
         Some(_) => match (
             stops(MessageKind::Heartbeat)?,
             stops(MessageKind::Entries),
             stops(MessageKind::InstallSnapshot),
         ) {
             (obstacle, Some(_), Some(_)) => {
-                part(obstacle.describe(leader, [to].into_iter().collect(), ["messages"; 2]))
+                part(obstacle.describe(leader, [to].into_iter().collect(), [translatable("the messages"); 2]))
             }
-            (Obstacle::Held(_), ..) => {
-                Some(format!("a rule holds the heartbeats from {leader} to {to}").into())
-            }
-            _ => Some(format!("a rule drops the heartbeats from {leader} to {to}").into()),
+            (Obstacle::Held(_), ..) => Some(tr!("a rule holds the heartbeats from {leader} to {to}").into()),
+            _ => Some(tr!("a rule drops the heartbeats from {leader} to {to}").into()),
         },
     }
 }
@@ -372,7 +369,7 @@ pub(super) fn per_server(servers: ServerSet, clause_of: &dyn Fn(ServerId) -> Cla
         }
     }
     let name = |(servers, part): (ServerSet, Clause)| Clause {
-        text: format!("{}: {}", list(servers), part.text),
+        text: tr!("{}: {}", list(servers), part.text),
         ..part
     };
     groups.into_iter().map(name).collect()
@@ -435,20 +432,20 @@ pub(super) fn first_in_flight(
     };
     let (MessageId(id), flight) = world.flights().find(|(_, flight)| fits(flight))?;
     let fate = fate(world, flight);
-    let how = match fate {
-        Fate::Held => "is held".to_owned(),
-        Fate::Waits => format!("waits until {to} resumes"),
-        Fate::Lost => "will be lost".to_owned(),
-        Fate::Arrives(at) => format!("arrives {}", until(world, at)),
+    let text = match fate {
+        Fate::Held => tr!("{what}, message {id}, is held"),
+        Fate::Waits => tr!("{what}, message {id}, waits until {to} resumes"),
+        Fate::Lost => tr!("{what}, message {id}, will be lost"),
+        Fate::Arrives(at) => tr!("{what}, message {id}, arrives {}", until(world, at)),
     };
-    Some(Clause::new(format!("{what}, message {id}, {how}"), [fate.prediction(MessageId(id))]))
+    Some(Clause::new(text, [fate.prediction(MessageId(id))]))
 }
 
 /// The time from now: *in 12 ms*, or *now*.
 pub(super) fn until(world: &World, time: Time) -> String {
     match time.since(world.now()) {
-        left if left.as_millis() == 0 => "now".to_owned(),
-        left => format!("in {}", millis(left)),
+        left if left.as_millis() == 0 => tr!("now"),
+        left => tr!("in {}", millis(left)),
     }
 }
 
@@ -473,12 +470,11 @@ fn when(world: &World, host: &Host, deadline: Time) -> Time {
 
 /// Joins reasons: *The link from S1 to S3 is cut; S2 has crashed.*
 pub(super) fn join_clauses(reasons: &[Clause]) -> String {
-    let mut join_clauses = reasons.iter().map(|part| &part.text[..]).collect::<Vec<_>>().join("; ");
-    if let Some(first) = join_clauses.get_mut(..1) {
+    let mut text = reasons.iter().map(|part| &part.text[..]).collect::<Vec<_>>().join(translated("; "));
+    if let Some(first) = text.get_mut(..1) {
         first.make_ascii_uppercase();
-        join_clauses.push('.');
     }
-    join_clauses
+    if text.is_empty() { text } else { tr!("{text}.") }
 }
 
 /// What some reasons predict.

@@ -11,6 +11,7 @@ mod prediction;
 use std::fmt;
 
 use check::Judges;
+use language::{tr, translated};
 use raft::{ClientId, LogIndex, Rule, ServerId};
 use sim::World;
 
@@ -52,14 +53,14 @@ pub fn why_not_after(world: &World, judges: &Judges, question: Question) -> Vec<
 
 fn answer(world: &World, judges: Option<&Judges>, question: Question) -> Vec<Sentence> {
     if let Question::Commits(_, LogIndex::ZERO) = question {
-        return vec![plain("There is no entry 0: every log starts with entry 1", "")];
+        return vec![plain(translated("There is no entry 0: every log starts with entry 1"), "")];
     }
     let server = match question {
         Question::Leads(server) | Question::Stands(server) | Question::Commits(server, _) => Some(server),
         Question::Answers(_) => None,
     };
     if let Some(server) = server.filter(|server| world.host(*server).is_none()) {
-        return vec![plain(format!("There is no {server} in this cluster"), "")];
+        return vec![plain(tr!("There is no {server} in this cluster"), "")];
     }
     let mut sentences = match question {
         Question::Leads(server) => elections::why_no_leader(world, server),
@@ -93,19 +94,21 @@ fn warn_of_two_clusters(sentences: &mut Vec<Sentence>) {
             )
         });
     }
-    let detail = "If servers of the old one still run, they can use the same terms and entry numbers. Then Raft's guarantees don't \
-                  hold, and these reasons may not either.";
-    sentences.push(plain("A new cluster was started without a majority", detail));
+    let detail = translated(
+        "If servers of the old one still run, they can use the same terms and entry numbers. Then Raft's guarantees don't \
+                  hold, and these reasons may not either.",
+    );
+    sentences.push(plain(translated("A new cluster was started without a majority"), detail));
 }
 
 impl fmt::Display for Question {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match *self {
-            Question::Leads(server) => write!(f, "Why isn't {server} the leader?"),
-            Question::Stands(server) => write!(f, "Why doesn't {server} start an election?"),
-            Question::Commits(server, index) => write!(f, "Why isn't entry {index} of {server} committed?"),
-            Question::Answers(client) => write!(f, "Why is {} still waiting?", client_name(client)),
-        }
+        f.write_str(&match *self {
+            Question::Leads(server) => tr!("Why isn't {server} the leader?"),
+            Question::Stands(server) => tr!("Why doesn't {server} start an election?"),
+            Question::Commits(server, index) => tr!("Why isn't entry {index} of {server} committed?"),
+            Question::Answers(client) => tr!("Why is {} still waiting?", client_name(client)),
+        })
     }
 }
 
