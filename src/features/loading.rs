@@ -117,22 +117,20 @@ pub(crate) fn placeholder(cx: &FeatureContext<State>, on: &Callback<AnyCommand>)
 /// The progress or the error of a download. The style sheet hides it for the first 200 ms, in which most downloads end.
 fn status(cx: &FeatureContext<State>, class: &'static str, on: &Callback<AnyCommand>) -> Html {
     let what = match cx.state.missing.first() {
-        Some(Need::Part(part)) => part.words(),
-        _ => "the lesson",
+        Some(Need::Part(part)) => translated(part.words()),
+        _ => translated("the lesson"),
     };
-    let cannot = if cx.state.has_retried { "Still can't load" } else { "Can't load" };
+    let cannot = if cx.state.has_retried { tr!("Still can't load {what}") } else { tr!("Can't load {what}") };
     let (state, role, sentence) = match cx.state.failure {
-        None => ("coming", "status", format!("Loading {what} …")),
-        Some(DownloadFailure::Network) => (
-            "failed",
-            "alert",
-            format!("{cannot} {what}. Check your connection and try again. Nothing is lost."),
-        ),
+        None => ("coming", "status", tr!("Loading {what} …")),
+        Some(DownloadFailure::Network) => {
+            ("failed", "alert", tr!("{cannot}. Check your connection and try again. Nothing is lost."))
+        }
         Some(DownloadFailure::Outdated) => (
             "failed",
             "alert",
-            format!(
-                "{cannot} {what}, probably because this site has been updated. Reload the page, or try again later. Nothing is lost."
+            tr!(
+                "{cannot}, probably because this site has been updated. Reload the page, or try again later. Nothing is lost."
             ),
         ),
     };

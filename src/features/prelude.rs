@@ -3,7 +3,7 @@
 pub(crate) use std::rc::Rc;
 
 pub(crate) use experiment::Experiment;
-pub(crate) use language::{tr, translatable, translated};
+pub(crate) use language::{lesson_line, tr, translatable, translated};
 pub(crate) use player::{Player, PlayerEvent, Scene, Selected, Unavailable};
 pub(crate) use raft::{Duration, ServerId, ServerSet, Time};
 pub(crate) use sim::{Host, Moment, World};

@@ -27,29 +27,29 @@ fn now(violations: &[Verdict], (index, count): (usize, usize)) -> Alert {
     let first = &violations[index];
     let Sentence { headline, detail, .. } = narrate_verdict(first);
     let control = Command::Evidence(evidence::Command::Broken(index));
-    let short = format!("{} broken", first.property.name());
+    let short = tr!("{} broken", translated(first.property.name()));
     Alert { short, headline, detail: with_repeat_count(&detail, count), at: first.at, control }
 }
 
 /// A guarantee that will be broken.
 fn later((property, moment): (Property, Moment)) -> Alert {
-    let headline = format!("{} will be broken on this branch", property.name());
+    let headline = tr!("{} will be broken on this branch", translated(property.name()));
     let control = Command::Evidence(evidence::Command::BrokenLater(moment));
-    Alert { short: "broken".to_owned(), headline, detail: String::new(), at: moment.at, control }
+    Alert { short: tr!("broken"), headline, detail: String::new(), at: moment.at, control }
 }
 
 /// A wrong decision of another implementation.
 fn decided(wrong: &WrongDecision) -> Alert {
     let Sentence { headline, detail, .. } = narrate_mistake(wrong.server, wrong.mistake);
     let control = Command::Evidence(evidence::Command::GoToBreak(wrong.moment));
-    Alert { short: "mistake".to_owned(), headline, detail, at: wrong.moment.at, control }
+    Alert { short: tr!("mistake"), headline, detail, at: wrong.moment.at, control }
 }
 
 /// The bar. On the site, its header has *Share* and *Help*.
 fn bar(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (player, has_tools) = (cx.player, cx.screen.detail(cx.player) == Detail::Tools);
-    let title =
-        html! { <b class="played">{ player.scenario_title().unwrap_or("Playground").to_owned() }</b> };
+    let title = player.scenario_title().map_or_else(|| tr!("Playground"), lesson_line);
+    let title = html! { <b class="played">{ title }</b> };
     html! {
         <div class="top">
             <p class="crumbs">{ crumbs(cx, on) }</p>
@@ -86,11 +86,17 @@ fn crumbs(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
             let chapter = lesson.chapter()?;
             let number = chapter.lessons.iter().take_while(|other| *other != lesson).count() + 1;
             let link = list(LibraryPage::Chapter(chapter))?;
-            Some(html! { <>{ link }<span>{ format!("{number} of {}", chapter.lessons.len()) }</span></> })
+            Some(html! { <>{ link }<span>{ tr!("{number} of {}", chapter.lessons.len()) }</span></> })
         }
         (_, Some(_)) => list(LibraryPage::Practice),
-        _ if !cx.screen.tools.sites.is_empty() => Some(cx.link(Route::Scene(Scene::Plan), "Your plan", on)),
-        _ => cx.screen.tools.has_incident.then(|| cx.link(Route::Scene(Scene::Incident), "Your logs", on)),
+        _ if !cx.screen.tools.sites.is_empty() => {
+            Some(cx.link(Route::Scene(Scene::Plan), translated("Your plan"), on))
+        }
+        _ => cx
+            .screen
+            .tools
+            .has_incident
+            .then(|| cx.link(Route::Scene(Scene::Incident), translated("Your logs"), on)),
     }
 }
 
@@ -101,8 +107,8 @@ fn toggle(cx: &ViewContext, is_open: bool, on: &Callback<Command>) -> Html {
     html! {
         // A host page that names only a few panels has chosen them for good.
         if cx.screen.open_panel() != Tab::Logs {
-            <button type="button" data-control={control.id} title={control.about()} aria-expanded={is_open.to_string()}
-                onclick={click(command, on)}>{ control.label }</button>
+            <button type="button" data-control={control.id} title={translated(control.about())} aria-expanded={is_open.to_string()}
+                onclick={click(command, on)}>{ translated(control.label) }</button>
         }
     }
 }
@@ -110,7 +116,7 @@ fn toggle(cx: &ViewContext, is_open: bool, on: &Callback<Command>) -> Html {
 /// The run, with a menu to restart it or to open another one.
 fn run(cx: &ViewContext, title: Html, on: &Callback<Command>) -> Html {
     let name = html! {
-        <>{ title }<small>{ "seed " }<b data-show="seed">{ cx.player.seed() }</b></small>{ icon(icon::DOWN) }</>
+        <>{ title }<small>{ translated("seed ") }<b data-show="seed">{ cx.player.seed() }</b></small>{ icon(icon::DOWN) }</>
     };
     let content = html! {
         <>
@@ -132,10 +138,10 @@ fn run(cx: &ViewContext, title: Html, on: &Callback<Command>) -> Html {
 fn sizes(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let resize = cluster::Command::Resize;
     let items = (1..=Setup::MAX_SERVERS)
-        .map(|size| (text::count(size.into(), "server", "servers"), resize(size).into()));
+        .map(|size| (if size == 1 { tr!("1 server") } else { tr!("{size} servers") }, resize(size).into()));
     html! {
         if cx.availability(resize(1)) == Availability::Enabled {
-            { draw::menu("servers", "Start again with this many servers", items.collect(), resize(cx.player.world().setup().servers), on) }
+            { draw::menu("servers", translatable("Start again with this many servers"), items.collect(), resize(cx.player.world().setup().servers), on) }
         }
     }
 }
@@ -145,22 +151,22 @@ fn stamp(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let flaws: Vec<Flaw> = cx.player.world().setup().flaws().iter().collect();
     let Some(&first) = flaws.first() else { return Html::default() };
     let control = Command::Evidence(evidence::Command::ShowFlaw(first));
-    let more = (1 < flaws.len()).then(|| format!(" and {} more", flaws.len() - 1));
+    let more = (1 < flaws.len()).then(|| tr!(" and {} more", flaws.len() - 1));
     let words = html! {
         <>
-            <span aria-hidden="true">{ "⚠ " }</span><span class="long">{ "modified Raft: " }</span>
+            <span aria-hidden="true">{ "⚠ " }</span><span class="long">{ translated("modified Raft: ") }</span>
             <b>{ first.name() }{ more }</b>
         </>
     };
     if cx.screen.tools.keeps_secret {
-        return html! { <p class="stamp">{ "⚠ broken Raft" }</p> };
+        return html! { <p class="stamp">{ translated("⚠ broken Raft") }</p> };
     }
     if !cx.screen.panels.shows(Panel::Tab(Tab::World)) {
         return html! { <p class="stamp">{ words }</p> };
     }
     html! {
         <button type="button" class="stamp" data-control={control.id()}
-            title={control.control().help} onclick={click(control, on)}>
+            title={translated(control.control().help)} onclick={click(control, on)}>
             { words }
         </button>
     }
@@ -181,27 +187,27 @@ fn verdict(player: &Player, on: &Callback<Command>) -> Html {
     let (class, short) = match (broken.first(), later.first()) {
         (Some(first), _) => ("broken", format!("✕ {}", first.short)),
         (None, _) if let Some((short, _)) = doubt => ("unread", short.to_owned()),
-        (None, Some(_)) => ("safe", "✓ safe so far".to_owned()),
-        (None, None) => ("safe", "✓ safe".to_owned()),
+        (None, Some(_)) => ("safe", tr!("✓ safe so far")),
+        (None, None) => ("safe", tr!("✓ safe")),
     };
     let name = html! {
         <>
             <span data-verdict={class}>{ short }</span>
             if let Some(next) = later.first() {
-                <span class="later">{ format!("✕ {} at {}", next.short, text::seconds(next.at)) }</span>
+                <span class="later">{ tr!("✕ {} at {}", next.short, text::seconds(next.at)) }</span>
             } else if class != "unread" {
-                <small>{ format!("{} properties", Property::ALL.len()) }</small>
+                <small>{ tr!("{} properties", Property::ALL.len()) }</small>
             }
         </>
     };
-    let events = text::count(player.world().events(), "event", "events");
+    let events = text::events(player.world().events());
     let details = html! {
         <ul>
             if let Some((_, why)) = doubt {
                 <li>{ why }</li>
             } else if broken.is_empty() {
                 // In the bar itself, this number would cause a new layout of the page several times a second.
-                <li><b>{ "✓ All guarantees hold so far" }</b>{ format!(", after {events}") }</li>
+                <li><b>{ translated("✓ All guarantees hold so far") }</b>{ tr!(", after {events}") }</li>
             }
             for found in broken.iter().chain(&later) {
                 { violation(found, on) }
@@ -224,32 +230,32 @@ fn doubt(player: &Player) -> Option<(&'static str, &'static str)> {
         player.log().is_some_and(|(log, shown)| matches!(log.suspicions.get(shown), Some(Some(_))));
     if is_in_file || !world.suspicions().is_empty() {
         return Some((
-            "? suspicious",
-            "A decision is wrong, unless something happened that the log doesn't show.",
+            translated("? suspicious"),
+            translated("A decision is wrong, unless something happened that the log doesn't show."),
         ));
     }
     (!trace.has_decisions()).then_some((
-        "? nothing checked",
-        "The events of this log have no decision, so there is nothing to check.",
+        translated("? nothing checked"),
+        translated("The events of this log have no decision, so there is nothing to check."),
     ))
 }
 
 /// *✓ Election Safety, §5.2*. For some keys, the answers to clients can't be checked.
 fn holds(property: Property, judges: &Judges) -> String {
-    let (name, section) = (property.name(), property.section());
+    let (name, section) = (translated(property.name()), translated(property.section()));
     let unjudged: Vec<String> = judges.unjudged().map(|key| key.to_string()).collect();
     if property != Property::Linearizability || unjudged.is_empty() {
-        return format!("✓ {name}, {section}");
+        return tr!("✓ {name}, {section}");
     }
     let symbol = if unjudged.len() < judges.keys().count() { '✓' } else { '–' };
-    format!("{symbol} {name}, {section}, not checked for {}", formats::list(&unjudged))
+    tr!("{symbol} {name}, {section}, not checked for {}", language::list(&unjudged))
 }
 
 fn with_repeat_count(detail: &str, count: usize) -> String {
     match count {
         1 => detail.to_owned(),
-        2 => format!("{detail} It happened once more."),
-        count => format!("{detail} It happened {} more times.", count - 1),
+        2 => tr!("{detail} It happened once more."),
+        count => tr!("{detail} It happened {} more times.", count - 1),
     }
 }
 
@@ -258,7 +264,7 @@ fn violation(Alert { headline, detail, at, control, .. }: &Alert, on: &Callback<
     let description = control.control();
     html! {
         <li>
-            <button type="button" class="violation" data-control={description.id} title={description.help}
+            <button type="button" class="violation" data-control={description.id} title={translated(description.help)}
                 onclick={click(control, on)}>
                 <b>{ "✕ " }{ headline }</b><time>{ text::seconds(*at) }</time>
                 if !detail.is_empty() {

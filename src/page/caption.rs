@@ -19,20 +19,23 @@ pub(crate) fn spoken(player: &Player) -> Html {
 /// committed.*
 pub(crate) fn summary(run: &Experiment) -> String {
     let world = run.world();
-    let servers = number(world.hosts().len() as u64);
-    let leader = world.leader().and_then(|leader| world.host(leader)).map_or_else(
-        || "There is no leader".to_owned(),
-        |host| format!("{} leads term {}", host.id(), host.term()),
-    );
+    let servers = match world.hosts().len() {
+        1 => tr!("One server"),
+        many => tr!("{} servers", number(many as u64)),
+    };
+    let leader = world
+        .leader()
+        .and_then(|leader| world.host(leader))
+        .map_or_else(|| tr!("There is no leader"), |host| tr!("{} leads term {}", host.id(), host.term()));
 
-    let s = if world.hosts().len() == 1 { "" } else { "s" };
-    format!("{servers} server{s}. {leader}. {}", committed(run))
+    tr!("{servers}. {leader}. {}", committed(run))
 }
 
-/// A number at the beginning of a sentence.
+/// A number from two on, at the beginning of a sentence.
 fn number(number: u64) -> String {
-    const WORDS: [&str; 10] = ["No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];
-    WORDS.get(number as usize).map_or_else(|| text::thousands(number), |word| (*word).to_owned())
+    // Translated where it is shown.
+    const WORDS: [&str; 8] = ["Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];
+    WORDS.get(number as usize - 2).map_or_else(|| text::thousands(number), |word| translated(word).to_owned())
 }
 
 /// The latest event. If the list of events has it already, how things stand instead.
@@ -54,34 +57,39 @@ pub(super) fn latest(cx: &ViewContext) -> Html {
 fn status(run: &Experiment) -> (String, String) {
     let world = run.world();
     let those = |is: fn(&Host) -> bool| {
-        world.hosts().iter().filter(|host| is(host)).map(Host::id).collect::<ServerSet>()
-    };
-    let that = |servers: ServerSet, [one, many]: [&str; 2], what: &str| {
-        let verb = if servers.len() == 1 { one } else { many };
-        (!servers.is_empty()).then(|| format!("{} {verb} {what}", text::servers(servers)))
+        let servers: ServerSet = world.hosts().iter().filter(|host| is(host)).map(Host::id).collect();
+        (servers.len(), text::servers(servers))
     };
     let leaders = world.hosts().iter().filter(|host| host.status() == Status::Leader);
-    let leaders: Vec<String> =
-        leaders.map(|host| format!("{} leads term {}", host.id(), host.term())).collect();
-    let headline = match that(those(|host| host.status() == Status::Candidate), ["asks", "ask"], "for votes")
-    {
-        _ if !leaders.is_empty() => formats::list(&leaders),
-        Some(candidates) => format!("There is no leader, and {candidates}"),
-        None => "There is no leader".to_owned(),
+    let leaders: Vec<String> = leaders.map(|host| tr!("{} leads term {}", host.id(), host.term())).collect();
+    let headline = match those(|host| host.status() == Status::Candidate) {
+        _ if !leaders.is_empty() => language::list(&leaders),
+        (0, _) => tr!("There is no leader"),
+        (1, server) => tr!("There is no leader, and {server} asks for votes"),
+        (_, servers) => tr!("There is no leader, and {servers} ask for votes"),
     };
-    let cut = || if sides(world).is_empty() { "Not all links work." } else { "The network is split." };
-    let facts = [
-        that(those(|host| host.status() == Status::Crashed), ["has", "have"], "crashed."),
-        that(those(Host::is_paused), ["is", "are"], "paused."),
-        is_any_cut(world).then(|| cut().to_owned()),
-        Some(committed(run)),
-    ];
-    (headline, facts.into_iter().flatten().collect::<Vec<_>>().join(" "))
+    let crashed = match those(|host| host.status() == Status::Crashed) {
+        (0, _) => None,
+        (1, server) => Some(tr!("{server} has crashed.")),
+        (_, servers) => Some(tr!("{servers} have crashed.")),
+    };
+    let paused = match those(Host::is_paused) {
+        (0, _) => None,
+        (1, server) => Some(tr!("{server} is paused.")),
+        (_, servers) => Some(tr!("{servers} are paused.")),
+    };
+    let cut =
+        || if sides(world).is_empty() { tr!("Not all links work.") } else { tr!("The network is split.") };
+    let facts = [crashed, paused, is_any_cut(world).then(cut), Some(committed(run))];
+    (headline, facts.into_iter().flatten().collect::<Vec<_>>().join(language::gap()))
 }
 
 fn committed(run: &Experiment) -> String {
-    let committed = Commits::of(run).last().0;
-    format!("{} {} committed.", number(committed), if committed < 2 { "entry is" } else { "entries are" })
+    match Commits::of(run).last().0 {
+        0 => tr!("No entry is committed."),
+        1 => tr!("One entry is committed."),
+        many => tr!("{} entries are committed.", number(many)),
+    }
 }
 
 fn draw((headline, detail): &(String, String)) -> Html {
@@ -96,13 +104,14 @@ fn draw((headline, detail): &(String, String)) -> Html {
 fn beginning(servers: usize) -> (String, String) {
     match servers {
         1 => (
-            "One server has just started".to_owned(),
-            "It is a majority of one, so it elects itself when its timer expires.".to_owned(),
+            tr!("One server has just started"),
+            tr!("It is a majority of one, so it elects itself when its timer expires."),
         ),
         servers => (
-            format!("{servers} servers have just started, and there is no leader yet"),
-            "The first server whose timer expires asks the others for their votes. The arcs show the timers."
-                .to_owned(),
+            tr!("{servers} servers have just started, and there is no leader yet"),
+            tr!(
+                "The first server whose timer expires asks the others for their votes. The arcs show the timers."
+            ),
         ),
     }
 }

@@ -4,6 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::features::prelude::*;
+use crate::features::shared::draw::english;
 use crate::features::{look, scenarios};
 use crate::ui::memo;
 
@@ -42,13 +43,16 @@ pub(super) fn drawer(
     on: &Callback<Command>,
 ) -> Html {
     let (has_tabs, name) = (1 < tabs.len(), chosen(cx).control().name);
+    // Of the tools, only the events are translated.
+    let lang = english(!cx.screen.is_open(Tab::Why));
+    let name = if lang.is_some() { name } else { translated(name) };
     html! {
         <div class="drawer">
             if has_tabs {
                 { memo(list, TabsProps { tabs, chosen: chosen(cx), on: on.clone() }) }
             }
             { card }
-            <div class="panel" id={PANEL} tabindex="-1" role={if has_tabs { "tabpanel" } else { "group" }} aria-label={name}>
+            <div class="panel" {lang} id={PANEL} tabindex="-1" role={if has_tabs { "tabpanel" } else { "group" }} aria-label={name}>
                 <h2 class="unseen">{ name }</h2>
                 { panel }
                 if matches!(cx.screen.open_panel(), Tab::Compare | Tab::Scenario) {
@@ -88,12 +92,12 @@ fn list(TabsProps { tabs, chosen, on }: &TabsProps) -> Html {
         html! {
             <button type="button" role="tab" data-control={control.id} {tabindex}
                 aria-selected={selected.to_string()} aria-controls={PANEL} onclick={click(command.clone(), on)}>
-                { control.label }
+                { translated(control.label) }
             </button>
         }
     };
     html! {
-        <div class="tab-list" role="tablist" aria-label="Panels" {onkeydown}>
+        <div class="tab-list" role="tablist" aria-label={translated("Panels")} {onkeydown}>
             { for tabs.iter().map(tab) }
         </div>
     }

@@ -7,9 +7,11 @@ use crate::features::lesson::review::due;
 use crate::features::lesson::step::{self, OFF_COURSE, StepText, flaws, has_words, is_led, live, said};
 use crate::features::lesson::{class, question, task};
 use crate::features::prelude::*;
+use crate::features::shared::draw::english;
 use crate::features::stage::{plain, state, toolbar};
 use crate::ui::{aloud, memo};
 
+// Translated where it is shown.
 const RAFT: &str =
     "Raft is a way to keep the same data on several servers, so that it survives when some of them crash.";
 
@@ -52,7 +54,7 @@ pub(super) fn guide(cx: &ViewContext, on: &Callback<Command>) -> Html {
                     // For beginners, the events have too many technical words.
                     { if is_plain || !is_led(player) { spoken(player) } else { caption::spoken(player) } }
                 </div>
-                <div class="turn" role="group" aria-label="Your turn" tabindex="-1">
+                <div class="turn" role="group" aria-label={translated("Your turn")} tabindex="-1">
                     // It is always there, because a screen reader only reads what changes in it.
                     <div class="told" aria-live={live(player)}>{ feedback(cx, is_plain, on) }</div>
                     { acts }
@@ -78,7 +80,7 @@ fn sentence(cx: &ViewContext, is_plain: bool) -> Html {
     let is_new = prompt(player) == Prompt::Step && (player.is_at_step() || player.sentence().is_none());
     html! {
         <div class="lesson" role="group" aria-labelledby="sentence" tabindex="-1">
-            <div id="sentence" aria-live={if is_new { live(player) } else { "off" }}>
+            <div id="sentence" lang={english(prompt(player) != Prompt::Event && player.practice().is_some())} aria-live={if is_new { live(player) } else { "off" }}>
                 if is_plain {
                     <p class="sentence" data-sentence="" aria-atomic="true">{ text }</p>
                 } else {
@@ -115,7 +117,7 @@ fn prompt(player: &Player) -> Prompt {
 
 fn words(player: &Player, is_plain: bool) -> String {
     match prompt(player) {
-        _ if player.scene == Scene::Welcome => RAFT.to_owned(),
+        _ if player.scene == Scene::Welcome => translated(RAFT).to_owned(),
         Prompt::Step => said(player, 0),
         // The question itself follows.
         Prompt::StepBefore => said(player, 1),
@@ -130,7 +132,7 @@ fn words(player: &Player, is_plain: bool) -> String {
 }
 
 fn happened(player: &Player) -> String {
-    player.caption.shown().map_or_else(String::new, |sentence| sentence.headline.clone() + ".")
+    player.caption.shown().map_or_else(String::new, |sentence| tr!("{}.", sentence.headline))
 }
 
 /// The question, its answer, and what to remember.
@@ -154,7 +156,7 @@ fn feedback(cx: &ViewContext, is_plain: bool, on: &Callback<Command>) -> Html {
                 { due(player, on) }
             }
             if player.has_diverged() {
-                <p class="known">{ if player.is_at_task() { task::broken_rule(player) } else { OFF_COURSE.to_owned() } }</p>
+                <p class="known">{ if player.is_at_task() { task::broken_rule(player) } else { translated(OFF_COURSE).to_owned() } }</p>
             } else if is_led(player) && step::is_at_end(player) {
                 { turn::known(cx, on) }
             } else if is_led(player) {

@@ -29,20 +29,21 @@ fn way(player: &Player, other: Html, main: Html) -> Html {
 }
 
 fn welcome(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let lessons = format!("{} short lessons, 10 minutes", lessons::basics().count());
+    let lessons = tr!("{} short lessons, 10 minutes", lessons::basics().count());
     let next = cx.player.progress.next().or_else(|| lessons::basics().next());
     let choice = |route, words, about: &str| html! { <div class="choice">{ cx.link(route, words, on) }<small>{ about }</small></div> };
     let audience = |audience| {
         let route = Route::Scene(Scene::For(audience));
-        cx.link(route, route.command().control().label, on)
+        cx.link(route, translated(route.command().control().label), on)
     };
     html! {
         <>
             if let Some(lesson) = next {
-                { choice(Route::Lesson(lesson), "Learn Raft", if lesson.is_basic() { &lessons } else { lesson.title() }) }
+                { choice(Route::Lesson(lesson), translated("Learn Raft"), &if lesson.is_basic() { lessons } else { lesson_line(lesson.title()) }) }
             }
-            { choice(Route::Playground, "Let me play", "crash a server and watch") }
+            { choice(Route::Playground, translated("Let me play"), translated("crash a server and watch")) }
             <p class="audiences">{ for Audience::ALL.map(audience) }</p>
+            { cx.translation() }
         </>
     }
 }
@@ -70,12 +71,12 @@ fn tools_for_task(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let words = match player.caption.shown().filter(|_| !player.is_at_step()) {
         _ if player.hint().is_some() || player.has_diverged() => String::new(),
         Some(_) if player.is_for_beginners() => state::sentence(player.world()),
-        Some(sentence) => format!("{}.", sentence.headline),
+        Some(sentence) => tr!("{}.", sentence.headline),
         None if player.is_presenting => String::new(),
         None if has_long_timers(player.world()) => {
-            format!("{CLICK} Some election timers are very long here.")
+            tr!("{} Some election timers are very long here.", translated(CLICK))
         }
-        None => CLICK.to_owned(),
+        None => translated(CLICK).to_owned(),
     };
     html! {
         <>
@@ -100,19 +101,24 @@ fn has_long_timers(world: &World) -> bool {
 
 /// At the end of a lesson: what to remember, and what comes next.
 pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
-    let known = cx.player.reading.known();
-    let credit = if cx.player.shows_solution() { "That is one way. " } else { "✓ You did it. " };
+    let known = cx.player.reading.text().map_or_else(String::new, |text| lessons::translated_known(text));
+    let credit = if cx.player.shows_solution() {
+        translated("That is one way. ")
+    } else {
+        translated("✓ You did it. ")
+    };
     let credit = cx.player.is_hands_on_task().then_some(credit);
     html! {
         <>
             if !known.is_empty() && cx.player.practice().is_none() {
                 <p class="known">
-                    <small>{ credit }{ "You now know" }</small>{ " " }{ known }
+                    <small>{ credit }{ translated("You now know") }</small>{ " " }{ known }
                 </p>
             }
             if let Some(related) = task::related(cx, on) {
                 <p class="related">{ related }</p>
             }
+            { cx.translation() }
         </>
     }
 }
@@ -120,7 +126,7 @@ pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
 /// The title of the lesson that the main button leads to.
 pub(super) fn up_next(cx: &ViewContext) -> Option<Html> {
     let (_, next) = after(cx, cx.player.current_lesson().filter(|_| is_at_end(cx.player))?)?;
-    Some(html! { <p class="hint">{ "Next: " }{ next.title() }</p> })
+    Some(html! { <p class="hint">{ translated("Next: ") }{ lesson_line(next.title()) }</p> })
 }
 
 /// Whether the open lesson is the last one of its chapter, on a page that has the map of the course.
@@ -135,9 +141,9 @@ fn ends_chapter(cx: &ViewContext) -> bool {
 fn after(cx: &ViewContext, lesson: &'static Lesson) -> Option<(&'static str, &'static Lesson)> {
     let following = match lesson.next().filter(|next| next.is_basic() || !lesson.is_basic()) {
         _ if cx.player.reviews_left() != 0 || ends_chapter(cx) => return None,
-        _ if cx.player.is_review() => ("Continue the course", cx.player.progress.next()?),
-        Some(next) => ("Next lesson", next),
-        None => ("More lessons", cx.player.progress.next()?),
+        _ if cx.player.is_review() => (translated("Continue the course"), cx.player.progress.next()?),
+        Some(next) => (translated("Next lesson"), next),
+        None => (translated("More lessons"), cx.player.progress.next()?),
     };
     (cx.availability(lesson::Command::Open(following.1.name)) != Availability::Hidden).then_some(following)
 }
@@ -149,32 +155,37 @@ fn onward(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> {
         return Some(cx.button(practice::Command::Review, on));
     }
     if let Some(practice) = cx.player.practice() {
-        return Some(labeled_button(practice::Command::Practice(practice), "Next question", on));
+        return Some(labeled_button(
+            practice::Command::Practice(practice),
+            translatable("Next question"),
+            on,
+        ));
     }
     match lesson.and_then(|lesson| after(cx, lesson)) {
         Some((words, next)) => Some(cx.link(Route::Lesson(next), words, on)),
         None if ends_chapter(cx) => {
-            Some(list(LibraryPage::Chapter(lesson?.chapter()?), "Finish the chapter"))
+            Some(list(LibraryPage::Chapter(lesson?.chapter()?), translated("Finish the chapter")))
         }
-        None => cx.screen.location.site.as_ref().map(|_| list(LibraryPage::Map, "More lessons")),
+        None => cx.screen.location.site.as_ref().map(|_| list(LibraryPage::Map, translated("More lessons"))),
     }
 }
 
 // ── Playing ──
 
+// Translated where it is shown.
 const CLICK: &str = "Click or tap a server for its actions.";
 
 fn play_or_pause(player: &Player, on: &Callback<Command>) -> Html {
     match player.is_playing() {
-        true => labeled_button(time::Command::Pause, "Pause", on),
-        false => labeled_button(time::Command::Play, "Play", on),
+        true => labeled_button(time::Command::Pause, translatable("Pause"), on),
+        false => labeled_button(time::Command::Play, translatable("Play"), on),
     }
 }
 
 /// A timeout and a request are always in sight.
 fn play(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     let (player, world) = (cx.player, cx.player.world());
-    let send = labeled_button(stage::Command::Send, "Send a request", on);
+    let send = labeled_button(stage::Command::Send, translatable("Send a request"), on);
     let acts = html! {
         <>
             <div class="task">
@@ -182,13 +193,17 @@ fn play(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
                 { network(world, on) }
                 { player.is_trying().then(|| send.clone()) }
             </div>
-            <p class="hint">{ "Click or tap a server. Time out starts an election." }</p>
+            <p class="hint">{ translated("Click or tap a server. Time out starts an election.") }</p>
         </>
     };
     if player.is_trying() {
         return (
             acts,
-            way(player, Html::default(), labeled_button(lesson::Command::Next, "Back to the lesson", on)),
+            way(
+                player,
+                Html::default(),
+                labeled_button(lesson::Command::Next, translatable("Back to the lesson"), on),
+            ),
         );
     }
     let waits =
@@ -197,7 +212,7 @@ fn play(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
     let server = chosen.into_iter().chain(world.hosts()).find(waits).map_or(ServerId::new(1), Host::id);
     let time_out = server::Command::TimeOutOne(server);
     let time_out = html! {
-        <button type="button" data-control={time_out.control().id} onclick={click(time_out, on)}>{ format!("Time out {server}") }</button>
+        <button type="button" data-control={time_out.control().id} onclick={click(time_out, on)}>{ tr!("Time out {server}") }</button>
     };
     (acts, way(player, time_out, send))
 }
@@ -205,10 +220,11 @@ fn play(cx: &ViewContext, on: &Callback<Command>) -> (Html, Html) {
 /// Splits the network, with the leader on the smaller side, or connects all servers again.
 fn network(world: &World, on: &Callback<Command>) -> Option<Html> {
     if is_any_cut(world) {
-        return Some(labeled_button(stage::Command::HealAll, "Reconnect", on));
+        return Some(labeled_button(stage::Command::HealAll, translatable("Reconnect"), on));
     }
     let smaller = (world.hosts().len().saturating_sub(1) / 2).max(1);
     let others = all_servers(world).iter().filter(|server| Some(*server) != world.leader());
     let group: ServerSet = world.leader().into_iter().chain(others).take(smaller).collect();
-    (1 < world.hosts().len()).then(|| labeled_button(stage::Command::Split(group), "Split the network", on))
+    (1 < world.hosts().len())
+        .then(|| labeled_button(stage::Command::Split(group), translatable("Split the network"), on))
 }

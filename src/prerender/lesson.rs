@@ -1,11 +1,13 @@
 //! A lesson as text. It is written down while the lesson is played, so it says what the playground says.
 
+use language::{gap, lesson_line, tr, translated};
 use lessons::{LESSONS, Lesson};
 use player::{Quiz, QuizStage};
 use yew::prelude::*;
 
 use super::{Site, picture};
 use crate::features::lesson::{question, step};
+use crate::features::shared::draw::translation;
 use crate::features::shared::library_page::LibraryPage;
 use crate::features::shared::route::Route;
 use crate::features::{Page, lesson, stage, time};
@@ -30,45 +32,46 @@ pub(super) fn page(lesson: &'static Lesson, site: &Site) -> (String, Html) {
     let Transcript { parts, first_step } = Transcript::of(lesson, site, Pictures::OfEachChange);
     let fold = |rest: Option<Html>, part: Vec<Html>| {
         let rest = rest.map(
-            |rest| html! { <details><summary>{ "Show the answer, and read on" }</summary>{ rest }</details> },
+            |rest| html! { <details><summary>{ translated("Show the answer, and read on") }</summary>{ rest }</details> },
         );
         Some(html! { <>{ for part }{ rest }</> })
     };
     let neighbor = |words: &str, lesson: &'static Lesson| {
         site.link(
             &Route::Lesson(lesson).path(),
-            html! { <><small>{ words }</small>{ " " }{ lesson.title() }</> },
+            html! { <><small>{ words }</small>{ " " }{ lesson_line(lesson.title()) }</> },
         )
     };
     let previous = LESSONS.iter().take_while(|other| *other != lesson).last();
     let chapter = lesson.chapter().map(|chapter| {
-        let name = format!("Chapter {}: {}", chapter.number, chapter.title());
+        let name = tr!("Chapter {}: {}", chapter.number, translated(chapter.title()));
         site.link(&Route::Library(LibraryPage::Chapter(chapter)).path(), name)
     });
     let text = html! {
         <>
-            <p class="above">{ chapter }{ " · The lesson as text" }</p>
-            <h1>{ lesson.title() }</h1>
+            <p class="above">{ chapter }{ translated(" · The lesson as text") }</p>
+            <h1>{ lesson_line(lesson.title()) }</h1>
             { parts.into_iter().rev().fold(None, fold) }
-            <nav class="neighbors" aria-label="Lessons">
-                { previous.map(|lesson| neighbor("Previous lesson", lesson)) }
-                { lesson.next().map(|lesson| neighbor("Next lesson", lesson)) }
+            <nav class="neighbors" aria-label={translated("Lessons")}>
+                { previous.map(|lesson| neighbor(translated("Previous lesson"), lesson)) }
+                { lesson.next().map(|lesson| neighbor(translated("Next lesson"), lesson)) }
             </nav>
             { site.more() }
+            { translation(&site.root, "") }
         </>
     };
     (
-        format!(
+        tr!(
             "{} Raft explained step by step, in a cluster that you control.",
-            about(lesson).unwrap_or(&first_step)
+            about(lesson).unwrap_or(first_step)
         ),
         text,
     )
 }
 
 /// What a lesson is about. For beginners, that would answer its question.
-pub(super) fn about(lesson: &Lesson) -> Option<&'static str> {
-    (!lesson.is_basic()).then(|| lesson.about())
+pub(super) fn about(lesson: &Lesson) -> Option<String> {
+    (!lesson.is_basic()).then(|| lesson_line(lesson.about()))
 }
 
 impl Transcript {
@@ -104,7 +107,7 @@ impl Transcript {
             reader.add(answer(&page, &Quiz { question, stage: QuizStage::Decided, given: None }));
         }
         reader.draw(&page);
-        reader.add(html! { <p class="known"><small>{ "You now know" }</small>{ " " }{ lesson.known() }</p> });
+        reader.add(html! { <p class="known"><small>{ translated("You now know") }</small>{ " " }{ lessons::translated_known(lesson.text()) }</p> });
         Transcript { parts: reader.parts, first_step }
     }
 }
@@ -168,7 +171,7 @@ impl Reader<'_> {
             let options = question::labels(page, &question);
             self.add(html! {
                 <div class="question">
-                    <p><b>{ question.text.as_str() }</b></p>
+                    <p><b>{ lesson_line(question.text.as_str()) }</b></p>
                     // Where the answer is typed or is a set of servers, only "None" has a button.
                     if options.len() > 1 {
                         <ul>{ for options.into_iter().map(|option| html! { <li>{ option }</li> }) }</ul>
@@ -246,10 +249,10 @@ fn answer(page: &Page, quiz: &Quiz) -> Html {
     let wrong = question.replies.iter().filter(|(_, given, _)| Some(*given) != question.answer);
     html! {
         <>
-            <p class="right"><small>{ "The answer" }</small>{ " " }{ question::right_answer(quiz) }</p>
+            <p class="right"><small>{ translated("The answer") }</small>{ " " }{ question::right_answer(quiz) }</p>
             { question::rule(page, quiz).filter(|_| !page.is_for_beginners()) }
             for (_, given, reply) in wrong {
-                <p class="wrong"><b>{ format!("Why not “{}”?", question::words(question, *given)) }</b>{ " " }{ reply.as_str() }</p>
+                <p class="wrong"><b>{ tr!("Why not “{}”?", question::words(question, *given)) }</b>{ gap() }{ lesson_line(reply.as_str()) }</p>
             }
         </>
     }

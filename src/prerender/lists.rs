@@ -1,10 +1,12 @@
 //! The map, the chapters, the questions and the glossary as text.
 
+use language::{gap, lesson_line, tr, translated};
 use lessons::{ASKED, Chapter, LESSONS, Lesson, chapters};
 use yew::prelude::*;
 
 use super::Site;
 use super::lesson::{Pictures, Transcript, about};
+use crate::features::shared::draw::translation;
 use crate::features::shared::library_page::LibraryPage;
 use crate::features::shared::route::Route;
 use crate::text::capitalize;
@@ -12,7 +14,7 @@ use crate::words::WORDS;
 
 /// The description and the text of the map.
 pub(super) fn map(site: &Site) -> (String, Html) {
-    let description = format!(
+    let description = tr!(
         "Learn the Raft consensus algorithm in {} short lessons: predict what a cluster does, and watch it decide.",
         LESSONS.len()
     );
@@ -21,11 +23,12 @@ pub(super) fn map(site: &Site) -> (String, Html) {
             <h1>{ LibraryPage::Map.title() }</h1>
             <p class="lead">{ &description }</p>
             for chapter in chapters() {
-                <h2>{ site.link(&Route::Library(LibraryPage::Chapter(chapter)).path(), chapter.title()) }</h2>
-                <p>{ chapter.about() }</p>
+                <h2>{ site.link(&Route::Library(LibraryPage::Chapter(chapter)).path(), translated(chapter.title())) }</h2>
+                <p>{ translated(chapter.about()) }</p>
                 { lessons(chapter, site) }
             }
             { site.more() }
+            { translation(&site.root, "") }
         </>
     };
     (description, text)
@@ -36,7 +39,7 @@ pub(super) fn chapter(chapter: Chapter, site: &Site) -> (String, Html) {
     let (mut tasks, mut answers) = (Vec::new(), Vec::new());
     for (number, lesson) in (1..).zip(chapter.lessons) {
         let mut parts = Transcript::of(lesson, site, Pictures::Few).parts.into_iter();
-        let title = format!("{number}. {}", lesson.title());
+        let title = format!("{number}. {}", lesson_line(lesson.title()));
         tasks
             .push(html! { <article><h2>{ &title }</h2>{ for parts.next().into_iter().flatten() }</article> });
         answers.extend(
@@ -46,18 +49,19 @@ pub(super) fn chapter(chapter: Chapter, site: &Site) -> (String, Html) {
     }
     let text = html! {
         <>
-            <p class="above">{ site.link(&Route::Library(LibraryPage::Map).path(), "Learn Raft") }{ format!(" · Chapter {}", chapter.number) }</p>
-            <h1>{ chapter.title() }</h1>
-            <p class="lead">{ chapter.about() }</p>
+            <p class="above">{ site.link(&Route::Library(LibraryPage::Map).path(), translated("Learn Raft")) }{ tr!(" · Chapter {}", chapter.number) }</p>
+            <h1>{ translated(chapter.title()) }</h1>
+            <p class="lead">{ translated(chapter.about()) }</p>
             { lessons(chapter, site) }
-            <div class="handout">{ for tasks }<h2 class="answers">{ "Answers" }</h2>{ for answers }</div>
+            <div class="handout">{ for tasks }<h2 class="answers">{ translated("Answers") }</h2>{ for answers }</div>
             { site.more() }
+            { translation(&site.root, "") }
         </>
     };
     (
-        format!(
+        tr!(
             "{} {} short lessons on Raft, each with a cluster that you control.",
-            chapter.about(),
+            translated(chapter.about()),
             chapter.lessons.len()
         ),
         text,
@@ -73,37 +77,41 @@ pub(super) fn questions(site: &Site) -> (String, Html) {
             <p class="lead">{ page.about() }</p>
             <ul class="lessons">
                 for asked in ASKED {
-                    <li>{ Lesson::named(asked.lesson).map(|lesson| site.link(&Route::Lesson(lesson).path(), asked.text)) }</li>
+                    <li>{ Lesson::named(asked.lesson).map(|lesson| site.link(&Route::Lesson(lesson).path(), translated(asked.text))) }</li>
                 }
             </ul>
             { site.more() }
+            { translation(&site.root, "") }
         </>
     };
-    (format!("Questions about Raft. {}", page.about()), text)
+    (tr!("Questions about Raft. {}", page.about()), text)
 }
 
 fn lessons(chapter: Chapter, site: &Site) -> Html {
     html! {
         <ol class="lessons">
             for lesson in chapter.lessons {
-                <li>{ site.link(&Route::Lesson(lesson).path(), lesson.title()) }{ " " }<small>{ about(lesson) }</small></li>
+                <li>{ site.link(&Route::Lesson(lesson).path(), lesson_line(lesson.title())) }{ " " }<small>{ about(lesson) }</small></li>
             }
         </ol>
     }
 }
 
-/// The entries of `docs/glossary.md`, in the order of the alphabet.
+/// The entries of `docs/glossary.md`, in the order of the alphabet. A translated one has its English name, too.
 pub fn glossary() -> String {
     let mut words: Vec<_> = WORDS.iter().collect();
     words.sort_by_key(|word| word.name.to_lowercase());
     let entries = words.into_iter().map(|word| {
         let lesson = word.lesson.and_then(Lesson::named);
-        let lesson =
-            lesson.map(|lesson| format!(" Lesson: [{}](../scenarios/{}.raft)", lesson.title(), lesson.name));
+        let lesson = lesson.map(|lesson| {
+            let link = format!("[{}](../scenarios/{}.raft)", lesson_line(lesson.title()), lesson.name);
+            format!("{}{}{link}", gap(), translated("Lesson: "))
+        });
         // Names from the paper keep their spelling.
         let name =
             if word.name.contains(char::is_uppercase) { word.name.to_owned() } else { capitalize(word.name) };
-        format!("## {name}\n\n{}{}\n\n", word.meaning, lesson.unwrap_or_default())
+        let name = if language::tag() == "en" { name } else { tr!("{} ({name})", translated(word.name)) };
+        format!("## {name}\n\n{}{}\n\n", translated(word.meaning), lesson.unwrap_or_default())
     });
     entries.collect()
 }

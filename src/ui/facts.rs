@@ -1,5 +1,6 @@
 //! Facts with names.
 
+use language::translated;
 use yew::prelude::*;
 
 /// A fact.
@@ -22,7 +23,7 @@ pub(crate) fn facts(facts: &[CardFact]) -> Html {
     html! {
         <dl>
             for CardFact { name, value, changed } in facts.iter() {
-                <div class={changed.then_some("changed")}><dt>{ *name }</dt><dd>{ value }</dd></div>
+                <div class={changed.then_some("changed")}><dt>{ translated(name) }</dt><dd>{ value }</dd></div>
             }
         </dl>
     }

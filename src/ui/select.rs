@@ -1,5 +1,6 @@
 //! A menu with one selected item.
 
+use language::translated;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -51,7 +52,7 @@ pub(crate) fn Select(SelectProps { id, label, help, names, chosen, on }: &Select
         usize::try_from(menu.selected_index()).unwrap_or(0)
     });
     html! {
-        <select ref={node} data-menu={*id} aria-label={label} title={help.map_or_else(|| label.clone(), AttrValue::from)}
+        <select ref={node} data-menu={*id} aria-label={translated(label).to_owned()} title={translated(help.unwrap_or(label)).to_owned()}
             {onpointerdown} {onkeydown} {onchange}>
             for (index, name) in names.iter().enumerate() {
                 <option selected={index == chosen}>{ name }</option>

@@ -1,5 +1,6 @@
 //! The section that states a rule.
 
+use language::translated;
 use scenario::Source;
 use yew::prelude::*;
 
@@ -12,17 +13,21 @@ pub(crate) fn source(source: Option<Source>) -> Html {
         return Html::default();
     };
     let is_thesis = section.starts_with("thesis");
-    let (href, title) = if is_thesis { (THESIS, "Open the thesis") } else { (PAPER, "Open the Raft paper") };
+    let (href, title) = if is_thesis {
+        (THESIS, translated("Open the thesis"))
+    } else {
+        (PAPER, translated("Open the Raft paper"))
+    };
     // The item that contains the link reacts to clicks, too.
     let onclick = |event: MouseEvent| event.stop_propagation();
     html! {
-        <a class="source" {href} {title} target="_blank" rel="noopener" {onclick}>{ section }{ " · " }{ rule }</a>
+        <a class="source" {href} {title} target="_blank" rel="noopener" {onclick}>{ translated(section) }{ " · " }{ translated(rule) }</a>
     }
 }
 
 /// The section and the rule without a link, for long lists: the links would have to be passed with the Tab key.
 pub(crate) fn source_name(source: Option<Source>) -> Html {
     source.map_or_else(Html::default, |Source { section, rule }| {
-        html! { <small class="source">{ section }{ " · " }{ rule }</small> }
+        html! { <small class="source">{ translated(section) }{ " · " }{ translated(rule) }</small> }
     })
 }

@@ -12,6 +12,7 @@ pub struct Chapter {
 }
 
 /// A sentence for each chapter, in their order.
+// Translated where it is shown.
 const ABOUT: [&str; 10] = [
     "The whole idea, without jargon.",
     "How one server gets to lead.",

@@ -9,6 +9,7 @@ use crate::features::prelude::*;
 use crate::features::shared::draw::field;
 
 /// What the first press says at a question.
+// Translated where it is shown.
 const ASK_CLASS: &str = "What do you think? Press again for the answer";
 
 impl State {
@@ -21,7 +22,11 @@ impl State {
         }
         if waits_for_class(player) {
             self.is_asked = !self.is_asked;
-            if self.is_asked { player.inform(ASK_CLASS) } else { screen.then(lesson::Command::ShowMe) }
+            if self.is_asked {
+                player.inform(translated(ASK_CLASS))
+            } else {
+                screen.then(lesson::Command::ShowMe)
+            }
         } else if player.has_next_step() {
             player.next_step();
         } else {
@@ -66,7 +71,8 @@ pub(crate) fn answers(cx: &FeatureContext<State>, question: &QuizQuestion, on: &
     let (typed, counted) =
         cx.state.votes(cx.player).map_or(("", &[][..]), |votes| (&votes.typed, &votes.counted));
     let vote = on.reform(|votes| lesson::Command::Vote(votes).into());
-    let field = field("Votes, such as 12 31", typed, None, lesson::Command::ShowMe, None, vote, on);
+    let field =
+        field(translatable("Votes, such as 12 31"), typed, None, lesson::Command::ShowMe, None, vote, on);
     question::answers(cx.player, question, counted, field, on)
 }
 
@@ -80,7 +86,7 @@ pub(crate) fn votes(cx: &FeatureContext<State>) -> Html {
     };
     html! {
         if !typed.is_empty() {
-            <p class="votes">{ "The class: " }{ counted.is_empty().then_some(typed) }{ for counted.iter().map(one) }</p>
+            <p class="votes">{ translated("The class: ") }{ counted.is_empty().then_some(typed) }{ for counted.iter().map(one) }</p>
         }
     }
 }

@@ -79,15 +79,18 @@ impl CommandHandler<State> for Command {
             Command::Next | Command::StartAutoPlay if cx.player.waits_for_answer() => {
                 Availability::Disabled(ANSWER_FIRST.into())
             }
-            Command::Next => Availability::disabled_if(!cx.player.has_next_step(), "This is the last step"),
-            Command::Back => {
-                Availability::disabled_if(!cx.player.has_previous_step(), "This is the beginning")
+            Command::Next => {
+                Availability::disabled_if(!cx.player.has_next_step(), translatable("This is the last step"))
             }
+            Command::Back => Availability::disabled_if(
+                !cx.player.has_previous_step(),
+                translatable("This is the beginning"),
+            ),
             Command::StopAutoPlay => {
                 Availability::visible_if(cx.player.has_scenario() && cx.player.reading.is_auto_playing())
             }
             Command::Hint if cx.player.hint().is_some() => {
-                Availability::disabled_if(!cx.player.has_hint_left(), "There are no more hints")
+                Availability::disabled_if(!cx.player.has_hint_left(), translatable("There are no more hints"))
             }
             Command::Hint => Availability::visible_if(cx.player.has_hint_left()),
             Command::StartOver => Availability::visible_if(cx.player.is_at_task()),
@@ -143,7 +146,9 @@ impl CommandHandler<State> for Command {
                 player.progress.reviews.is_off = !is_on;
                 screen.save_progress(player);
                 if !is_on {
-                    player.inform("Questions won't come back. You can turn them on again under Learn");
+                    player.inform(translated(
+                        "Questions won't come back. You can turn them on again under Learn",
+                    ));
                 }
             }
             Command::Hint => player.show_hint(),

@@ -9,7 +9,7 @@ use sim::Operation;
 
 use crate::features::lesson;
 use crate::features::prelude::*;
-use crate::features::shared::draw::field;
+use crate::features::shared::draw::{english, field};
 use crate::ui::source;
 
 /// The answers with a button of their own.
@@ -70,11 +70,14 @@ pub(crate) fn words(question: &QuizQuestion, answer: QuizAnswer) -> String {
     match answer {
         QuizAnswer::Choice(index) => {
             let choice = question.choices.get(usize::from(index));
-            choice.map_or_else(String::new, |(_, text)| text::capitalize(text.as_str()))
+            choice.map_or_else(String::new, |(_, text)| text::capitalize(&lesson_line(text.as_str())))
         }
         QuizAnswer::Servers(servers) => text::servers(servers),
-        QuizAnswer::None if question.kind == AnswerKind::Number => "No value".to_owned(),
-        answer => text::capitalize(&answer.to_string()),
+        QuizAnswer::None if question.kind == AnswerKind::Number => tr!("No value"),
+        QuizAnswer::None => tr!("None"),
+        QuizAnswer::Yes => tr!("Yes"),
+        QuizAnswer::No => tr!("No"),
+        QuizAnswer::Number(number) => number.to_string(),
     }
 }
 
@@ -88,6 +91,7 @@ pub(crate) fn right_answer(quiz: &Quiz) -> Option<String> {
     right(quiz).map(|right| words(&quiz.question, right))
 }
 
+// Translated where it is shown.
 const CHANGE: &str = "Change something in the cluster, or choose Next to see what happens.";
 
 /// The right answer, once the run has decided.
@@ -104,12 +108,12 @@ pub(crate) fn try_it(cx: &ViewContext, quiz: &Quiz, on: &Callback<Command>) -> O
 pub(crate) fn explained(player: &Player, quiz: &Quiz) -> Html {
     html! {
         <>
-            <p class="asked" aria-atomic="true">{ quiz.question.text.as_str() }</p>
+            <p class="asked" lang={english(player.practice().is_some())} aria-atomic="true">{ lesson_line(quiz.question.text.as_str()) }</p>
             if quiz.stage != QuizStage::Open {
                 { graded(player, quiz) }
             }
             if quiz.stage == QuizStage::Answered && !player.is_for_beginners() && !player.is_moving() {
-                <p class="said-reply">{ CHANGE }</p>
+                <p class="said-reply">{ translated(CHANGE) }</p>
             }
         </>
     }
@@ -119,7 +123,7 @@ pub(crate) fn explained(player: &Player, quiz: &Quiz) -> Html {
 pub(crate) fn rule(player: &Player, quiz: &Quiz) -> Option<Html> {
     let reason = right(quiz).and(player.reason_of_answer())?;
     Some(
-        html! { <p class="rule"><b>{ &reason.headline }{ "." }</b>{ " " }{ &reason.detail }{ " " }{ source(reason.source) }</p> },
+        html! { <p class="rule"><b>{ tr!("{}.", reason.headline) }</b>{ language::gap() }{ &reason.detail }{ language::gap() }{ source(reason.source) }</p> },
     )
 }
 
@@ -147,11 +151,12 @@ fn graded(player: &Player, quiz: &Quiz) -> Html {
         };
         html! { <li {class}>{ mark }{ words(question, answer) }</li> }
     };
-    let verdict =
-        given.zip(right).map(|(given, right)| if given == right { "Right. " } else { "Not quite. " });
+    let verdict = given
+        .zip(right)
+        .map(|(given, right)| if given == right { translated("Right. ") } else { translated("Not quite. ") });
     let reply =
         given.filter(|_| right.is_some() && given != right).and_then(|given| question.reply_to(given));
-    let sentence = |start, answer| format!("{start}{}. ", words(question, answer).trim_end_matches('.'));
+    let bare = |answer| words(question, answer).trim_end_matches(['.', '。']).to_owned();
     html! {
         <>
             // A screen reader gets the marks as sentences.
@@ -159,11 +164,11 @@ fn graded(player: &Player, quiz: &Quiz) -> Html {
             <p class="said-reply" aria-atomic="true">
                 <b>{ verdict }</b>
                 <span class="unseen">
-                    { given.map(|given| sentence("You said: ", given)) }
-                    { right.filter(|_| given != right).map(|right| sentence("The answer: ", right)) }
+                    { given.map(|given| tr!("You said: {}. ", bare(given))) }
+                    { right.filter(|_| given != right).map(|right| tr!("The answer: {}. ", bare(right))) }
                 </span>
-                { reply.map(|reply| reply.as_str()) }
-                { (right.is_none() && player.is_moving() && !player.is_trying()).then_some("Watch what happens.") }
+                { reply.map(|reply| lesson_line(reply.as_str())) }
+                { (right.is_none() && player.is_moving() && !player.is_trying()).then_some(translated("Watch what happens.")) }
             </p>
         </>
     }
@@ -182,9 +187,9 @@ pub(super) fn answers(
     let (chosen, type_answer) = (player.reading.chosen_servers(), on.reform(|text| TypeAnswer(text).into()));
     let count = |(_, votes): &(String, u32)| html! { <>{ " " }<b class="count">{ votes }</b></> };
     html! {
-        <div class={classes!("quiz", is_long(question))} role="group" aria-label="Your answer" tabindex="-1">
+        <div class={classes!("quiz", is_long(question))} role="group" aria-label={translated("Your answer")} tabindex="-1">
             if is_typed(question, &buttons) {
-                { field("Number", player.reading.typed_answer(), None, EnterAnswer, missing, type_answer, on) }
+                { field(translatable("Number"), player.reading.typed_answer(), None, EnterAnswer, missing, type_answer, on) }
             }
             if question.kind == AnswerKind::Servers {
                 for server in player.world().hosts().iter().map(Host::id) {

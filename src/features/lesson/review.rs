@@ -11,9 +11,9 @@ pub(crate) fn due(player: &Player, on: &Callback<Command>) -> Html {
         if due != 0 {
             <p class="review">
                 <button type="button" data-control={practice::Command::Review.control().id} onclick={click(practice::Command::Review, on)}>
-                    { text::count(due, "question", "questions") }{ " from last time" }
+                    { tr!("{} from last time", text::questions(due)) }
                 </button>
-                { labeled_button(lesson::Command::RemindMe(false), "Turn off", on) }
+                { labeled_button(lesson::Command::RemindMe(false), translatable("Turn off"), on) }
             </p>
         }
     }

@@ -10,6 +10,7 @@ use crate::features::{lesson, scenarios};
 use crate::words::{Explained, marked};
 
 /// What to do if the lesson can't go on.
+// Translated where it is shown.
 pub(crate) const OFF_COURSE: &str =
     "You have changed the cluster, so the lesson can't go on. Next continues without your changes.";
 
@@ -40,10 +41,11 @@ pub(crate) fn live(player: &Player) -> &'static str {
 
 /// What is wrong in a lesson that breaks Raft on purpose, so that nobody takes it for Raft.
 pub(crate) fn flaws(cx: &ViewContext) -> Html {
-    let does: Vec<&str> = cx.player.world().setup().flaws().iter().map(flaw_does).collect();
+    let does: Vec<&str> =
+        cx.player.world().setup().flaws().iter().map(|flaw| translated(flaw_does(flaw))).collect();
     html! {
         if cx.player.has_scenario() && !does.is_empty() && !cx.screen.tools.keeps_secret {
-            <p class="flawed">{ "In this lesson, Raft is wrong on purpose: " }{ does.join("; ") }{ "." }</p>
+            <p class="flawed">{ tr!("In this lesson, Raft is wrong on purpose: {}.", does.join(translated("; "))) }</p>
         }
     }
 }
@@ -57,7 +59,7 @@ pub(crate) fn is_announced(player: &Player) -> bool {
 pub(crate) fn said(player: &Player, steps_ago: usize) -> String {
     let index = player.sentence().and_then(|index| index.checked_sub(steps_ago));
     let text = index.and_then(|index| player.sentences().nth(index));
-    text.map_or_else(|| intro(player), |(_, text)| text.as_str().to_owned())
+    text.map_or_else(|| intro(player), |(_, text)| lesson_line(text.as_str()))
 }
 
 /// The text before the first step.
@@ -65,11 +67,11 @@ fn intro(player: &Player) -> String {
     match player.reading.about() {
         // The description gives answers away.
         _ if player.is_presenting || player.current_lesson().is_some() && !player.shows.host_panels => {
-            player.scenario_title().unwrap_or_default().to_owned()
+            lesson_line(player.scenario_title().unwrap_or_default())
         }
-        "" if player.is_over() => "The scenario has ended.".to_owned(),
-        "" => "This scenario has no description.".to_owned(),
-        about => about.to_owned(),
+        "" if player.is_over() => tr!("The scenario has ended."),
+        "" => tr!("This scenario has no description."),
+        about => lesson_line(about),
     }
 }
 
@@ -84,16 +86,16 @@ fn conclusions(player: &Player) -> Vec<Conclusion> {
     let is_missed = director.goals().iter().any(|goal| !goal.reached);
     if conclusions.is_empty() && !is_missed && (expects(experiment) || !violations.is_empty()) {
         conclusions.push(match player.prediction_score() {
-            (right, all) if right < all => ('·', format!("You predicted {right} of {all} answers."), 0),
+            (right, all) if right < all => ('·', tr!("You predicted {right} of {all} answers."), 0),
             _ => ('✓', success(violations), 0),
         });
     }
     conclusions.extend(director.warnings().map(|warning| ('⚠', warning.message.clone(), line(warning.line))));
     conclusions.extend(director.goals().iter().map(|goal| {
         let (symbol, words) = match goal.reached {
-            true if player.shows_solution() => ('·', "The solution has reached the goal"),
-            true => ('✓', "Goal reached"),
-            false => ('·', "Goal not reached yet"),
+            true if player.shows_solution() => ('·', translated("The solution has reached the goal")),
+            true => ('✓', translated("Goal reached")),
+            false => ('·', translated("Goal not reached yet")),
         };
         (symbol, words.to_owned(), line(goal.line))
     }));
@@ -108,11 +110,12 @@ fn expects(experiment: &Experiment) -> bool {
 }
 
 fn success(violations: &[Verdict]) -> String {
-    let name = |(index, _): (usize, usize)| violations.get(index).map(|first| first.property.name());
+    let name =
+        |(index, _): (usize, usize)| violations.get(index).map(|first| translated(first.property.name()));
     let broken: Vec<&str> = broken(violations).into_iter().filter_map(name).collect();
     match &broken[..] {
-        [] => "Everything went as predicted.".to_owned(),
-        broken => format!("As predicted, the run broke {}.", formats::list(broken)),
+        [] => tr!("Everything went as predicted."),
+        broken => tr!("As predicted, the run broke {}.", language::list(broken)),
     }
 }
 
@@ -139,9 +142,9 @@ pub(crate) fn position(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let auto_play = if is_on { lesson::Command::StopAutoPlay } else { lesson::Command::StartAutoPlay };
     let is_at_end = here != 0 && is_at_end(cx.player);
     let label = match here {
-        0 => text::count(count as u64, "step", "steps"),
-        _ if is_at_end => "The end".to_owned(),
-        _ => format!("Step {here} of {count}"),
+        0 => text::steps(count as u64),
+        _ if is_at_end => tr!("The end"),
+        _ => tr!("Step {here} of {count}"),
     };
     html! {
         <div class="lesson-top">
@@ -178,8 +181,8 @@ fn draw_conclusion(cx: &ViewContext, (symbol, words, line): &Conclusion, on: &Ca
             if *line != 0 && cx.screen.panels.shows(Panel::Tab(Tab::Scenario)) {
                 { " " }
                 <button type="button" class="small" data-control={control.id()}
-                    title={control.control().name} onclick={click(control, on)}>
-                    { format!("line {line}") }
+                    title={translated(control.control().name)} onclick={click(control, on)}>
+                    { tr!("line {line}") }
                 </button>
             }
         </p>

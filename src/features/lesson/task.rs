@@ -8,14 +8,14 @@ use crate::features::{catch, lesson};
 pub(crate) fn broken_rule(player: &Player) -> String {
     let what =
         player.run.director().failure().map_or_else(String::new, |failure| format!(" ({})", failure.message));
-    format!("That breaks a rule of the task{what}. Start over, and try another way.")
+    tr!("That breaks a rule of the task{what}. Start over, and try another way.")
 }
 
 /// The latest hint that the reader has asked for.
 pub(crate) fn hint(player: &Player) -> Html {
     html! {
         if let Some(hint) = player.hint() {
-            <p class="task-hint"><b>{ "Hint: " }</b>{ hint.as_str() }</p>
+            <p class="task-hint"><b>{ translated("Hint: ") }</b>{ lesson_line(hint.as_str()) }</p>
         }
     }
 }
@@ -26,7 +26,7 @@ pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
         <div class="task">
             { cx.visible_buttons([lesson::Command::Hint, lesson::Command::StartOver], on) }
             if cx.player.has_open_task() {
-                { labeled_button(lesson::Command::ShowMe, "Show me how", on) }
+                { labeled_button(lesson::Command::ShowMe, translatable("Show me how"), on) }
             }
         </div>
     }
@@ -40,8 +40,8 @@ pub(crate) fn related(cx: &ViewContext, on: &Callback<Command>) -> Option<Html> 
     if let Some(flaw) = lesson.flaw() {
         let catch = catch::Command::Open(flaw);
         return (!cx.is_locked(catch.clone()))
-            .then(|| labeled_button(catch, "Catch this bug with a test", on));
+            .then(|| labeled_button(catch, translatable("Catch this bug with a test"), on));
     }
     let address = format!("{}?write={}", cx.screen.location.address, lesson.exercise()?);
-    Some(html! { <a href={address}>{ "Write this rule yourself" }</a> })
+    Some(html! { <a href={address}>{ translated("Write this rule yourself") }</a> })
 }

@@ -169,7 +169,7 @@ impl CommandHandler<State> for Command {
                         screen.focus(Focus::On(Selected::Message(id)));
                         player.select(Selected::Message(id), has_card);
                     }
-                    None => player.notify("No message is in flight at the moment".to_owned()),
+                    None => player.notify(tr!("No message is in flight at the moment")),
                 }
             }
             Command::EnterCard => screen.focus(Focus::Card),

@@ -18,8 +18,8 @@ impl CommandHandler<State> for Command {
     fn run(self, _: &mut State, player: &mut Player, _: &mut Screen) {
         match self {
             Command::Dismiss(id) => player.notices.dismiss(id),
-            Command::Notify(text) => player.notify(text.to_owned()),
-            Command::Inform(text) => player.inform(text),
+            Command::Notify(text) => player.notify(translated(text).to_owned()),
+            Command::Inform(text) => player.inform(translated(text)),
         }
     }
 }

@@ -8,9 +8,9 @@ use crate::features::prelude::*;
 pub(crate) fn overlay(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     let cluster = cx.screen.tools.percent_read;
     let what = if cx.player.is_opening_log() || cluster.is_some() {
-        "Opening the log … "
+        translated("Opening the log … ")
     } else {
-        "Replaying to this moment … "
+        translated("Replaying to this moment … ")
     };
     html! {
         <>
@@ -22,7 +22,7 @@ pub(crate) fn overlay(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
                 </div>
             }
             if cx.state.is_dragged {
-                <p class="drop">{ "Drop logs, a session or a scenario. They stay on this computer" }</p>
+                <p class="drop">{ translated("Drop logs, a session or a scenario. They stay on this computer") }</p>
             }
         </>
     }

@@ -74,8 +74,12 @@ pub enum Job {
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "experiments",
     shows: "measurements in many runs, and a search for violations",
-    control: crate::control::button("open-experiments", "Experiments", "Experiments")
-        .help("Measure something in many runs, or search for a violation")
-        .keys(&["T"]),
+    control: crate::control::button(
+        "open-experiments",
+        translatable("Experiments"),
+        translatable("Experiments"),
+    )
+    .help(translatable("Measure something in many runs, or search for a violation"))
+    .keys(&["T"]),
     pane: Pane::lazy(Follows::Events, LazyFeature::Experiments),
 };

@@ -13,10 +13,10 @@ impl Feature for State {}
 commands! {
     "scenario", "Lessons" {
         /// Ask the questions of a finished lesson again.
-        AskAgain = button("ask-again", "Ask me again", "Ask me again")
-            .help("Repeat a question with other servers").always();
+        AskAgain = button("ask-again", translatable("Ask me again"), translatable("Ask me again"))
+            .help(translatable("Repeat a question with other servers")).always();
         /// Ask the next question that is due.
-        Review = button("review", "Next question", "Answer earlier questions again").always();
+        Review = button("review", translatable("Next question"), translatable("Answer earlier questions again")).always();
         /// Ask a question about a new cluster.
         Practice(Practice) = button("practice", "", "Answer a question about a new cluster").always();
     }

@@ -17,7 +17,7 @@ pub(crate) fn card(
     close: Html,
 ) -> Html {
     html! {
-        <div role="group" class={classes!("card", term_class(term))} aria-label={format!("{name}, {subtitle}")}>
+        <div role="group" class={classes!("card", term_class(term))} aria-label={tr!("{name}, {subtitle}")}>
             <div class="card-top">
                 <h2>{ name }<span>{ subtitle }</span></h2>
                 <div class="acts">{ actions }</div>
@@ -25,7 +25,7 @@ pub(crate) fn card(
             </div>
             { more }
             if let Some(details) = details {
-                <div class="holds" tabindex="0" role="group" aria-label="Details">{ details }</div>
+                <div class="holds" tabindex="0" role="group" aria-label={translated("Details")}>{ details }</div>
             }
         </div>
     }
@@ -36,7 +36,7 @@ pub(crate) fn section(title: &'static str, list: &[CardFact]) -> Html {
     html! {
         <section>
             if !title.is_empty() {
-                <h3>{ title }</h3>
+                <h3>{ translated(title) }</h3>
             }
             { facts(list) }
         </section>

@@ -1,13 +1,20 @@
 //! Buttons, menus, inputs and switches for commands. If a command is not available, a click tells the visitor why.
 
+use language::{tr, translated};
 use player::Unavailable;
 use yew::prelude::*;
 
 use crate::features::Command;
 use crate::features::shared::context::ViewContext;
+use crate::features::shared::route::page_href;
 use crate::ui::{Select, input_value};
 
 impl ViewContext<'_> {
+    /// See [`translation`].
+    pub(crate) fn translation(&self) -> Html {
+        translation(self.screen.root().unwrap_or_default(), &self.screen.location.address)
+    }
+
     /// The button of a command, if it isn't locked.
     pub(crate) fn button(&self, command: impl Into<Command>, on: &Callback<Command>) -> Html {
         let (command, refusal) = self.checked(command);
@@ -51,18 +58,18 @@ fn any_button(command: Command, refusal: Option<Unavailable>, on: &Callback<Comm
     let control = command.control();
     let title = match (refusal, control.key()) {
         (Some(why), _) => why.sentence(),
-        (None, Some(key)) => format!("{} ({key})", control.about()),
-        (None, None) => control.about().to_owned(),
+        (None, Some(key)) => tr!("{} ({key})", translated(control.about())),
+        (None, None) => translated(control.about()).to_owned(),
     };
     // A symbol needs an accessible name; a word does not.
     let is_word = control.label.is_ascii() && 1 < control.label.len();
-    let label = (!is_word).then_some(control.name);
+    let label = (!is_word).then_some(translated(control.name));
     // The attribute `disabled` would take the focus away from a button that was just pressed.
     let disabled = refusal.map(|_| "true");
     html! {
         <button type="button" data-control={control.id} {title} aria-label={label}
             aria-disabled={disabled} onclick={click(command, on)}>
-            { icon(control.icon) }{ control.label }
+            { icon(control.icon) }{ translated(control.label) }
         </button>
     }
 }
@@ -84,7 +91,7 @@ pub(crate) fn labeled_button(
 ) -> Html {
     let command = command.into();
     html! {
-        <button type="button" data-control={command.id()} onclick={click(command, on)}>{ label }</button>
+        <button type="button" data-control={command.id()} onclick={click(command, on)}>{ translated(label) }</button>
     }
 }
 
@@ -118,9 +125,9 @@ pub(crate) fn choice(command: impl Into<Command>, is_chosen: bool, on: &Callback
     let command = command.into();
     let control = command.control();
     html! {
-        <button type="button" data-control={control.id} title={control.about()}
+        <button type="button" data-control={control.id} title={translated(control.about())}
             aria-pressed={is_chosen.to_string()} onclick={click(command, on)}>
-            { control.label }
+            { translated(control.label) }
         </button>
     }
 }
@@ -158,7 +165,7 @@ pub(crate) fn field(
     html! {
         <form class="field" {onsubmit}>
             <label>
-                <span>{ label }</span>
+                <span>{ translated(label) }</span>
                 <input value={text.to_owned()} maxlength="40" autocomplete="off" spellcheck="false"
                     aria-invalid={error.is_some().to_string()} {oninput} />
             </label>
@@ -193,4 +200,21 @@ pub(crate) fn switch(
             <span class="state" aria-hidden="true">{ if is_on { "on" } else { "off" } }</span>
         </label>
     }
+}
+
+/// Says who made the translation, unless the page is English. The arguments are those of [`page_href`].
+pub(crate) fn translation(root: &str, address: &str) -> Html {
+    html! {
+        if language::tag() != "en" {
+            <p class="translation">
+                { translated("This translation is model-made, and no native reader has checked it.") }{ language::gap() }
+                <a href={page_href("manual/translating/", root, address)}>{ translated("Help to correct it") }</a>
+            </p>
+        }
+    }
+}
+
+/// The attribute `lang` for a part that may stay English in a translated page.
+pub(crate) fn english(stays: bool) -> Option<&'static str> {
+    (stays && language::tag() != "en").then_some("en")
 }

@@ -1,5 +1,6 @@
 //! The pages of the library.
 
+use language::{translatable, translated};
 use lessons::Chapter;
 
 /// What the library shows while nothing is searched for.
@@ -22,24 +23,26 @@ pub enum LibraryPage {
 
 impl LibraryPage {
     pub(crate) fn title(self) -> &'static str {
-        match self {
-            LibraryPage::Map => "Learn Raft",
+        translated(match self {
+            LibraryPage::Map => translatable("Learn Raft"),
             LibraryPage::Chapter(chapter) => chapter.title(),
-            LibraryPage::Practice => "Practice",
-            LibraryPage::Questions => "Questions people ask",
-            LibraryPage::Study => "The Raft user study",
-            LibraryPage::Search => "Search",
-        }
+            LibraryPage::Practice => translatable("Practice"),
+            LibraryPage::Questions => translatable("Questions people ask"),
+            LibraryPage::Study => translatable("The Raft user study"),
+            LibraryPage::Search => translatable("Search"),
+        })
     }
 
     pub(crate) fn about(self) -> &'static str {
-        match self {
+        translated(match self {
             LibraryPage::Map => "",
             LibraryPage::Chapter(chapter) => chapter.about(),
-            LibraryPage::Practice => "Each question is about a new cluster, and they get harder.",
-            LibraryPage::Questions => "From forums and bug trackers, each with its lesson.",
-            LibraryPage::Study => "Compare your answers with those of 45 students.",
-            LibraryPage::Search => "Type a word, such as snapshot, or ask a question.",
-        }
+            LibraryPage::Practice => {
+                translatable("Each question is about a new cluster, and they get harder.")
+            }
+            LibraryPage::Questions => translatable("From forums and bug trackers, each with its lesson."),
+            LibraryPage::Study => translatable("Compare your answers with those of 45 students."),
+            LibraryPage::Search => translatable("Type a word, such as snapshot, or ask a question."),
+        })
     }
 }

@@ -4,6 +4,7 @@
 //! which declares what it depends on. `page::drawings` redraws it a few times a second if that has changed. So there are
 //! no dirty flags or counters to forget.
 
+use language::{tr, translated};
 use player::{ANSWER_FIRST, Player};
 use yew::{Callback, Html, html};
 
@@ -99,7 +100,7 @@ impl From<Html> for Drawing {
 
 /// The placeholder for a view that would give away the answer to a question.
 pub(crate) fn answer_first() -> Html {
-    html! { <p class="answer-first">{ ANSWER_FIRST }{ "." }</p> }
+    html! { <p class="answer-first">{ tr!("{}.", translated(ANSWER_FIRST)) }</p> }
 }
 
 /// The description of a panel beside the stage: the type of a feature's `PANEL` constant.

@@ -6,6 +6,7 @@
 //!
 //! - People bookmark these addresses, so none may change or disappear.
 
+use language::{lesson_line, translatable, translated};
 use lessons::{LESSONS, Lesson, Practice, chapters};
 use player::{Audience, Scene};
 
@@ -41,23 +42,34 @@ const NAMED: [(Route, &str, &str); 14] = [
     (Route::Library(LibraryPage::Questions), "questions/", ""),
     (Route::Library(LibraryPage::Study), "study/", ""),
     (Route::Library(LibraryPage::Search), "search/", ""),
-    (Route::Playground, "playground/", "Playground"),
-    (Route::Catch, "tools/catch/", "Catch the bug"),
-    (Route::Scene(Scene::For(Audience::Implementers)), "test/", "Test your Raft"),
-    (Route::Scene(Scene::For(Audience::Operators)), "cluster/", "Your cluster"),
-    (Route::Scene(Scene::Incident), "cluster/logs/", "Your logs"),
-    (Route::Scene(Scene::Plan), "cluster/plan/", "Plan a cluster"),
-    (Route::Scene(Scene::For(Audience::Lecturers)), "teach/", "Teach"),
-    (Route::Help, "help/", "Help"),
+    (Route::Playground, "playground/", translatable("Playground")),
+    (Route::Catch, "tools/catch/", translatable("Catch the bug")),
+    (Route::Scene(Scene::For(Audience::Implementers)), "test/", translatable("Test your Raft")),
+    (Route::Scene(Scene::For(Audience::Operators)), "cluster/", translatable("Your cluster")),
+    (Route::Scene(Scene::Incident), "cluster/logs/", translatable("Your logs")),
+    (Route::Scene(Scene::Plan), "cluster/plan/", translatable("Plan a cluster")),
+    (Route::Scene(Scene::For(Audience::Lecturers)), "teach/", translatable("Teach")),
+    (Route::Help, "help/", translatable("Help")),
 ];
 
 /// The pages that are only text (`xtask/site/manual.mjs`), with their addresses, titles and descriptions. The single file and
 /// the npm package don't have them.
 pub(crate) const PAGES: [(&str, &str, &str); 3] = [
-    ("glossary/", "Glossary", "Raft's words, each in a plain sentence."),
-    ("paxos/", "Raft and Paxos", "What is the same, and what differs."),
-    ("manual/", "Manual", "How to teach, embed, implement and operate."),
+    ("glossary/", translatable("Glossary"), translatable("Raft's words, each in a plain sentence.")),
+    ("paxos/", translatable("Raft and Paxos"), translatable("What is the same, and what differs.")),
+    ("manual/", translatable("Manual"), translatable("How to teach, embed, implement and operate.")),
 ];
+
+/// The link to a page of text. `root` is the folder of the site in this language, and `address` that of the playground,
+/// which is unknown while the site is built. A translation is a folder below the top, and its only such page is the glossary.
+pub(crate) fn page_href(path: &str, root: &str, address: &str) -> String {
+    let (folder, up) = match address.rsplit_once('/') {
+        _ if language::tag() == "en" || path == PAGES[0].0 => (root, ""),
+        Some((top, _)) => (top, "/"),
+        None => (root, "../"),
+    };
+    format!("{folder}{up}{path}")
+}
 
 impl Route {
     /// All places.
@@ -93,10 +105,10 @@ impl Route {
     pub fn title(self) -> String {
         let title = match self {
             Route::Library(page) => page.title(),
-            Route::Lesson(lesson) => lesson.title(),
+            Route::Lesson(lesson) => &lesson_line(lesson.title()),
             Route::Practice(practice) => practice.title(),
-            Route::Tool(tab) => tab.entry().control.name,
-            _ => self.named().1,
+            Route::Tool(tab) => translated(tab.entry().control.name),
+            _ => translated(self.named().1),
         };
         format!("{title}{}Raft Playground", if title.is_empty() { "" } else { " · " })
     }

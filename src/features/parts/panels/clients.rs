@@ -40,8 +40,12 @@ impl Feature for State {
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "clients",
     shows: "requests and answers of the clients",
-    control: crate::control::button("open-clients", "Clients", "Requests and answers")
-        .help("Show requests and answers of the clients")
-        .keys(&["G"]),
+    control: crate::control::button(
+        "open-clients",
+        translatable("Clients"),
+        translatable("Requests and answers"),
+    )
+    .help(translatable("Show requests and answers of the clients"))
+    .keys(&["G"]),
     pane: Pane::lazy(Follows::Time, LazyFeature::Clients).unless(Player::hides_commits),
 };

@@ -13,8 +13,12 @@ pub use command::Command;
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "compare",
     shows: "two branches side by side",
-    control: crate::control::button("open-compare", "Branches", "Branch comparison")
-        .help("Compare two branches"),
+    control: crate::control::button(
+        "open-compare",
+        translatable("Branches"),
+        translatable("Branch comparison"),
+    )
+    .help(translatable("Compare two branches")),
     pane: Pane::lazy(Follows::Time, LazyFeature::Compare).unless(Player::waits_for_answer),
 };
 

@@ -20,9 +20,13 @@ use lines::{FigureBox, RuleLine, Visibility};
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "figure-2",
     shows: "rules of Figure 2, which light up when they fire",
-    control: crate::control::button("open-figure-2", "Figure 2", "Figure 2: the rules of Raft")
-        .help("Show the rules of Raft, and when they fire")
-        .keys(&["F"]),
+    control: crate::control::button(
+        "open-figure-2",
+        translatable("Figure 2"),
+        translatable("Figure 2: the rules of Raft"),
+    )
+    .help(translatable("Show the rules of Raft, and when they fire"))
+    .keys(&["F"]),
     pane: Pane::lazy(Follows::Events, LazyFeature::FigureTwo),
 };
 

@@ -42,7 +42,11 @@ impl State {
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "cluster",
     shows: "members and election timers",
-    control: crate::control::button("open-cluster", "Members", "Members and timers")
-        .help("Manage members and timers"),
+    control: crate::control::button(
+        "open-cluster",
+        translatable("Members"),
+        translatable("Members and timers"),
+    )
+    .help(translatable("Manage members and timers")),
     pane: Pane::lazy(Follows::Events, LazyFeature::Members).unless(Player::hides_commits),
 };

@@ -16,9 +16,13 @@ pub use state::{Pixel, State};
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "space-time",
     shows: "messages between servers, with time from left to right",
-    control: crate::control::button("open-space-time", "Messages", "Messages in a space–time diagram")
-        .help("Show messages between servers over time")
-        .keys(&["S"]),
+    control: crate::control::button(
+        "open-space-time",
+        translatable("Messages"),
+        translatable("Messages in a space–time diagram"),
+    )
+    .help(translatable("Show messages between servers over time"))
+    .keys(&["S"]),
     pane: Pane::lazy(Follows::Time, LazyFeature::SpaceTime).unless(Player::waits_for_answer),
 };
 

@@ -21,8 +21,8 @@ impl Feature for State {
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "why-not",
     shows: "reasons why something has not happened",
-    control: crate::control::button("open-why-not", "Why not?", "Why not?")
-        .help("Explain why something has not happened")
+    control: crate::control::button("open-why-not", translatable("Why not?"), translatable("Why not?"))
+        .help(translatable("Explain why something has not happened"))
         .keys(&["w"]),
     pane: Pane::lazy(Follows::Events, LazyFeature::WhyNot).unless(Player::waits_for_answer),
 };

@@ -53,9 +53,13 @@ impl Feature for State {
 pub(in crate::features) const PANEL: PanelEntry = PanelEntry {
     name: "world",
     shows: "network, disks, clocks, and the options and flaws of Raft",
-    control: crate::control::button("open-world", "World", "Network, options and flaws")
-        .help("Change the network, Raft's options and its flaws")
-        .keys(&["W"]),
+    control: crate::control::button(
+        "open-world",
+        translatable("World"),
+        translatable("Network, options and flaws"),
+    )
+    .help(translatable("Change the network, Raft's options and its flaws"))
+    .keys(&["W"]),
     pane: Pane::lazy(Follows::Actions, LazyFeature::World),
 };
 

@@ -5,6 +5,7 @@ use lessons::{ASKED, Chapter, Lesson, Practice, study};
 use super::{State, map};
 use crate::features::prelude::*;
 use crate::features::scenarios;
+use crate::features::shared::draw::english;
 use crate::ui::input_value;
 
 /// The library, with its heading and its search field.
@@ -12,11 +13,11 @@ pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     let oninput = on.reform(|event: InputEvent| scenarios::Command::Search(input_value(event)).into());
     let (words, page) = (cx.state.search.trim(), cx.screen.tools.library);
     let found = (!words.is_empty()).then(|| lessons::search(words));
-    let count = found.as_ref().map(|found| text::count(found.len() as u64, "lesson", "lessons"));
+    let count = found.as_ref().map(|found| text::lessons(found.len() as u64));
     let (title, about) = match (&count, page) {
         // The manual may still have something.
-        (Some(_), _) if found.as_ref().is_some_and(Vec::is_empty) => ("Search", String::new()),
-        (Some(count), _) => ("Search", count.clone()),
+        (Some(_), _) if found.as_ref().is_some_and(Vec::is_empty) => (translated("Search"), String::new()),
+        (Some(count), _) => (translated("Search"), count.clone()),
         (None, LibraryPage::Map) => (page.title(), map::summary(&cx.player.progress)),
         (None, page) => (page.title(), page.about().to_owned()),
     };
@@ -25,15 +26,15 @@ pub(crate) fn library(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
             <div class="course-head">
                 <div>
                     if page != LibraryPage::Map {
-                        { cx.view.link(Route::Library(LibraryPage::Map), "All chapters", on) }
+                        { cx.view.link(Route::Library(LibraryPage::Map), translated("All chapters"), on) }
                     }
                     <h2 tabindex="-1">{ title }</h2>
                     <p>{ about }</p>
                 </div>
                 <label class="search">
-                    <span class="unseen">{ "Search lessons" }</span>
+                    <span class="unseen">{ translated("Search lessons") }</span>
                     <input type="search" value={cx.state.search.clone()} maxlength="120" autocomplete="off" spellcheck="false"
-                        placeholder="Search, or ask a question" {oninput} />
+                        placeholder={translated("Search, or ask a question")} {oninput} />
                 </label>
             </div>
             <p class="unseen" role="status">{ count }</p>
@@ -54,7 +55,7 @@ fn results(words: &str, found: &[&'static Lesson], cx: &ViewContext, on: &Callba
     html! {
         <>
             if found.is_empty() {
-                <p class="no-lesson">{ "No lesson has these words. Try other words, or fewer." }</p>
+                <p class="no-lesson">{ translated("No lesson has these words. Try other words, or fewer.") }</p>
             } else {
                 <ul class="lessons">{ for found.iter().map(|lesson| entry(lesson, true, cx, on)) }</ul>
             }
@@ -72,10 +73,10 @@ fn chapter(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let (done, all) = (progress.count_done(chapter.lessons), chapter.lessons.len());
     let right = chapter.lessons.iter().filter(|lesson| progress.was_right(lesson)).count();
     let score = match all - done {
-        0 => format!(
+        0 => tr!(
             "You have finished this chapter, and got {right} of its {all} lessons right at the first try."
         ),
-        left => format!("{done} of {all} lessons done, {left} left."),
+        left => tr!("{done} of {all} lessons done, {left} left."),
     };
     let unfinished = |chapter: Chapter| {
         let mut lessons = progress.next().into_iter().chain(chapter.lessons);
@@ -87,11 +88,11 @@ fn chapter(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
             <p class="score">{ score }{ map::bar(chapter, progress) }</p>
             { next.map(|lesson| map::resume(lesson, cx, on)) }
             if done == all {
-                <h3>{ "What you have learned" }</h3>
+                <h3>{ translated("What you have learned") }</h3>
             }
             <ol class="lessons numbered">{ for chapter.lessons.iter().map(|lesson| entry(lesson, false, cx, on)) }</ol>
             if cx.screen.root().is_some() {
-                <p class="also">{ "Print this page to get the chapter as a handout, with its pictures, and the answers at the end." }</p>
+                <p class="also">{ translated("Print this page to get the chapter as a handout, with its pictures, and the answers at the end.") }</p>
             }
         </>
     }
@@ -99,7 +100,7 @@ fn chapter(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
 
 fn practice(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
-        <ul class="lessons">
+        <ul class="lessons" lang={english(true)}>
             for practice in Practice::ALL {
                 <li>{ cx.link(Route::Practice(practice), practice.title(), on) }</li>
             }
@@ -111,7 +112,7 @@ fn common_questions(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <ul class="lessons">
             for asked in ASKED {
-                <li>{ Lesson::named(asked.lesson).map(|lesson| cx.link(Route::Lesson(lesson), asked.text, on)) }</li>
+                <li>{ Lesson::named(asked.lesson).map(|lesson| cx.link(Route::Lesson(lesson), translated(asked.text), on)) }</li>
             }
         </ul>
     }
@@ -125,15 +126,15 @@ fn user_study(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <>
             <p>
-                { "In 2013, 45 students answered eight questions after an hour's lecture by Raft's authors. " }
-                { format!("{all} of them are lessons here.") }
+                { translated("In 2013, 45 students answered eight questions after an hour's lecture by Raft's authors. ") }
+                { tr!("{all} of them are lessons here.") }
             </p>
             <ul class="lessons">{ for study::lessons().map(|lesson| entry(lesson, true, cx, on)) }</ul>
             if is_done {
                 <p role="status">
-                    { format!("Your answers were right in {right} of {all}. ") }
-                    { format!("{} of the 45 students got a smaller share of the points. ", study::surpassed(right, all)) }
-                    { "They had an hour and wrote their answers in their own words, so this is only a rough comparison." }
+                    { tr!("Your answers were right in {right} of {all}. ") }
+                    { tr!("{} of the 45 students got a smaller share of the points. ", study::surpassed(right, all)) }
+                    { translated("They had an hour and wrote their answers in their own words, so this is only a rough comparison.") }
                 </p>
             }
         </>
@@ -146,19 +147,19 @@ fn entry(lesson: &'static Lesson, names_chapter: bool, cx: &ViewContext, on: &Ca
     let current = (player.lesson() == Some(lesson.name)).then_some("true");
     let (is_done, is_task) = (player.progress.has_done(lesson), lesson.is_task());
     let about = if is_done {
-        Some(lesson.known())
+        Some(lessons::translated_known(lesson.text()))
     } else {
         // What a lesson for beginners teaches would answer its question.
-        (!lesson.is_basic()).then(|| lesson.about().to_owned())
+        (!lesson.is_basic()).then(|| lesson_line(lesson.about()))
     };
     html! {
         <li key={lesson.name} class={classes!(is_done.then_some("done"), is_task.then_some("hands-on"))} aria-current={current}>
-            { cx.link(Route::Lesson(lesson), html! { <>{ lesson.title() }<span class="unseen">{ is_done.then_some(" (finished)") }</span></> }, on) }
+            { cx.link(Route::Lesson(lesson), html! { <>{ lesson_line(lesson.title()) }<span class="unseen">{ is_done.then_some(translated(" (finished)")) }</span></> }, on) }
             if is_task {
-                <small class="kind">{ "Task" }</small>
+                <small class="kind">{ translated("Task") }</small>
             }
             if let Some(chapter) = lesson.chapter().filter(|_| names_chapter) {
-                <small>{ chapter.title() }</small>
+                <small>{ translated(chapter.title()) }</small>
             }
             if let Some(about) = about {
                 <p>{ about }</p>

@@ -6,15 +6,15 @@ use player::{Audience, LearningProgress};
 use crate::features::prelude::*;
 use crate::features::shared::context::Slot;
 use crate::features::shared::draw::labeled_button;
-use crate::features::shared::route::PAGES;
+use crate::features::shared::route::{PAGES, page_href};
 use crate::features::{lesson, opening, practice, scenarios};
 
 /// The number of chapters, and of finished lessons.
 pub(super) fn summary(progress: &LearningProgress) -> String {
     let (chapters, lessons) = (chapters().count(), LESSONS.len());
     match progress.count_done(LESSONS) {
-        0 => format!("{chapters} chapters · {lessons} lessons"),
-        done => format!("{chapters} chapters · {done} of {lessons} lessons done"),
+        0 => tr!("{chapters} chapters · {lessons} lessons"),
+        done => tr!("{chapters} chapters · {done} of {lessons} lessons done"),
     }
 }
 
@@ -26,16 +26,16 @@ pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
         <>
             { cx.slot(Slot::DueReviews, on) }
             { progress.next().map(|lesson| resume(lesson, cx, on)) }
-            <ol class="chapters" aria-label="Chapters">
+            <ol class="chapters" aria-label={translated("Chapters")}>
                 { for chapters().map(|chapter| chapter_card(chapter, cx, on)) }
             </ol>
-            <ul class="chapters others" aria-label="More ways to learn">
+            <ul class="chapters others" aria-label={translated("More ways to learn")}>
                 for page in others {
                     <li>{ page_link(page, cx, on) }<p>{ page.about() }</p></li>
                 }
                 if let Some(root) = cx.screen.root() {
                     for (path, title, about) in PAGES {
-                        <li><a href={format!("{root}{path}")}>{ title }</a><p>{ about }</p></li>
+                        <li><a href={page_href(path, root, &cx.screen.location.address)}>{ translated(title) }</a><p>{ translated(about) }</p></li>
                     }
                 }
             </ul>
@@ -43,6 +43,7 @@ pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
             if progress.has_any() || progress.reviews.is_off {
                 { progress_controls(progress, on) }
             }
+            { cx.translation() }
         </>
     }
 }
@@ -51,18 +52,18 @@ pub(super) fn map(cx: &ViewContext, on: &Callback<Command>) -> Html {
 pub(super) fn resume(lesson: &'static Lesson, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
     let (why, verb) = match () {
-        () if progress.left() == Some(lesson) => ("The lesson you left", "Continue"),
-        () if progress.has_any() => ("Next", "Start"),
-        () => ("Start here", "Start"),
+        () if progress.left() == Some(lesson) => (translated("The lesson you left"), translated("Continue")),
+        () if progress.has_any() => (translated("Next"), translated("Start")),
+        () => (translated("Start here"), translated("Start")),
     };
     let position = lesson.chapter().map(|chapter| {
         let number = chapter.lessons.iter().take_while(|other| *other != lesson).count() + 1;
-        format!(" · {}, lesson {number} of {}", chapter.title(), chapter.lessons.len())
+        tr!(" · {}, lesson {number} of {}", translated(chapter.title()), chapter.lessons.len())
     });
-    let words = html! { <>{ verb }<span class="unseen">{ ": " }{ lesson.title() }</span></> };
+    let words = html! { <>{ verb }<span class="unseen">{ translated(": ") }{ lesson_line(lesson.title()) }</span></> };
     html! {
         <div class="resume">
-            <p><small>{ why }{ position }</small><b>{ lesson.title() }</b></p>
+            <p><small>{ why }{ position }</small><b>{ lesson_line(lesson.title()) }</b></p>
             { cx.link(Route::Lesson(lesson), words, on) }
         </div>
     }
@@ -71,12 +72,12 @@ pub(super) fn resume(lesson: &'static Lesson, cx: &ViewContext, on: &Callback<Co
 fn chapter_card(chapter: Chapter, cx: &ViewContext, on: &Callback<Command>) -> Html {
     let progress = &cx.player.progress;
     let (done, all) = (progress.count_done(chapter.lessons), chapter.lessons.len());
-    let count = if done == 0 { format!("{all} lessons") } else { format!("{done} of {all} done") };
+    let count = if done == 0 { tr!("{all} lessons") } else { tr!("{done} of {all} done") };
     html! {
         <li class={(done == all).then_some("done")}>
-            <small>{ format!("Chapter {}", chapter.number) }{ chapter.sections().map(|sections| format!(" · {sections}")) }</small>
+            <small>{ tr!("Chapter {}", chapter.number) }{ chapter.sections().map(|sections| format!(" · {sections}")) }</small>
             { page_link(LibraryPage::Chapter(chapter), cx, on) }
-            <p>{ chapter.about() }</p>
+            <p>{ translated(chapter.about()) }</p>
             <small class="tally">{ count }</small>
             { bar(chapter, progress) }
         </li>
@@ -103,9 +104,9 @@ fn page_link(page: LibraryPage, cx: &ViewContext, on: &Callback<Command>) -> Htm
 fn for_experts(cx: &ViewContext, on: &Callback<Command>) -> Html {
     html! {
         <div class="also">
-            <p>{ "Do you know Raft already?" }</p>
-            { cx.link(Route::Catch, "Catch the bug", on) }
-            { cx.link(Route::Scene(Scene::For(Audience::Implementers)), "Test your own Raft", on) }
+            <p>{ translated("Do you know Raft already?") }</p>
+            { cx.link(Route::Catch, translated("Catch the bug"), on) }
+            { cx.link(Route::Scene(Scene::For(Audience::Implementers)), translated("Test your own Raft"), on) }
         </div>
     }
 }
@@ -113,13 +114,16 @@ fn for_experts(cx: &ViewContext, on: &Callback<Command>) -> Html {
 /// The buttons to review, save, open and reset progress.
 fn progress_controls(progress: &LearningProgress, on: &Callback<Command>) -> Html {
     let is_off = progress.reviews.is_off;
-    let reminders =
-        if is_off { "Turn on questions from last time" } else { "Turn off questions from last time" };
+    let reminders = if is_off {
+        translatable("Turn on questions from last time")
+    } else {
+        translatable("Turn off questions from last time")
+    };
     html! {
         <div class="progress">
             { button(practice::Command::AskAgain, None, on) }
             { labeled_button(lesson::Command::RemindMe(is_off), reminders, on) }
-            <p>{ "Your progress stays in this browser." }</p>
+            <p>{ translated("Your progress stays in this browser.") }</p>
             { button(scenarios::Command::SaveProgress, None, on) }
             { button(opening::Command::PickFile, None, on) }
             { button(scenarios::Command::ForgetProgress, None, on) }

@@ -10,7 +10,7 @@ const TOO_LONG: &str = "The link is too long. Save a file instead";
 commands! {
     "share", "Sharing" {
         /// Open the dialog for the current moment.
-        Open = button("share", "Share", "Share this moment, save it, or open a file").icon(icon::SHARE).keys(&["s"]);
+        Open = button("share", translatable("Share"), translatable("Share this moment, save it, or open a file")).icon(icon::SHARE).keys(&["s"]);
         /// Close the dialog.
         Close = button("close-share", "", "Close").icon(icon::CLOSE).always();
         /// Share the current moment instead of the short address.
