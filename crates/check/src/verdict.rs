@@ -68,6 +68,7 @@ impl Property {
 
     /// The name. Properties of Figure 3 have the paper's names.
     #[must_use]
+    // Translated where it is shown.
     pub const fn name(self) -> &'static str {
         match self {
             Property::ElectionSafety => "Election Safety",
@@ -138,6 +139,7 @@ impl Property {
 
     /// The section of the paper that explains it.
     #[must_use]
+    // Translated where it is shown.
     pub const fn section(self) -> &'static str {
         match self {
             Property::ElectionSafety => "§5.2",

@@ -1,6 +1,7 @@
 //! Evidence for broken properties: witnesses in order, each with its moment.
 
 use check::{Property, Verdict};
+use language::tr;
 use raft::{Command, DiskWrite, Entry, LogIndex, Reason, ServerId, ServerSet, Term, Time};
 use scenario::{client_name, narrate};
 use sim::{Event, EventKind, Moment, Operation, Target};
@@ -202,7 +203,7 @@ fn witness(verdict: &Verdict, server: Option<ServerId>, happened: &[Event]) -> O
             if Some(*owner) == server && verdict.property == Property::LogMatching =>
         {
             let entry = entries.iter().find(|entry| Some(entry.index) == index(0))?;
-            Some(format!(
+            Some(tr!(
                 "{owner} writes entry {} of term {}: {}",
                 entry.index,
                 entry.term,
@@ -224,7 +225,7 @@ fn witness(verdict: &Verdict, server: Option<ServerId>, happened: &[Event]) -> O
     let Some(sentence) = sentences.max_by_key(|sentence| sentence.weight) else {
         // The step has no sentence of its own, so use the verdict's.
         let headline = scenario::narrate_verdict(verdict).detail;
-        let headline = headline.trim_end_matches('.').to_owned();
+        let headline = headline.trim_end_matches(['.', '。']).to_owned();
         return Some(Witness { moment, server, headline, detail: String::new() });
     };
     Some(Witness { moment, server, headline: sentence.headline, detail: sentence.detail })
@@ -239,21 +240,20 @@ fn witness_of(event: &Event, server: ServerId) -> Option<Witness> {
 fn applied(server: ServerId, entry: &Entry) -> String {
     let Entry { index, term, command: ref what } = *entry;
     let LogIndex(index) = index;
-    format!("{server} applies entry {index} of term {term}: {}", command(what))
+    tr!("{server} applies entry {index} of term {term}: {}", command(what))
 }
 
 /// An entry's command: *“set x 1” (request 3 of client 1)*.
 fn command(command: &Command) -> String {
     match command {
-        Command::Noop => "an empty entry".to_owned(),
-        Command::Unknown => "a command".to_owned(),
+        Command::Noop => tr!("an empty entry"),
+        Command::Unknown => tr!("a command"),
         Command::Client(asked) => {
             let what = Operation::from_bytes(&asked.bytes);
-            let what =
-                what.map_or_else(|| "an unknown command".to_owned(), |operation| operation.to_string());
-            format!("“{what}” (request {} of {})", asked.serial, client_name(asked.client))
+            let what = what.map_or_else(|| tr!("an unknown command"), |operation| operation.to_string());
+            tr!("“{what}” (request {} of {})", asked.serial, client_name(asked.client))
         }
-        Command::OpenSession(client) => format!("a session for {}", client_name(*client)),
-        Command::Configure(_) => "a configuration".to_owned(),
+        Command::OpenSession(client) => tr!("a session for {}", client_name(*client)),
+        Command::Configure(_) => tr!("a configuration"),
     }
 }

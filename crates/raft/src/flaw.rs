@@ -160,6 +160,7 @@ impl Flaw {
 
     /// The section of the paper or thesis that states the rule.
     #[must_use]
+    // Translated where it is shown.
     pub const fn section(self) -> &'static str {
         match self {
             Flaw::SkipElectionRestriction | Flaw::CompareLogByIndexOnly => "§5.4.1",

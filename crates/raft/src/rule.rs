@@ -162,6 +162,7 @@ impl Rule {
 
     /// The rule's name: the heading in its figure and the line number, if it has one.
     #[must_use]
+    // Translated where it is shown.
     pub const fn name(self) -> &'static str {
         match self {
             Rule::AllServers1 => "All servers 1",
@@ -218,6 +219,7 @@ impl Rule {
 
     /// The section of the paper or thesis that states the rule.
     #[must_use]
+    // Translated where it is shown.
     pub const fn section(self) -> &'static str {
         match self {
             Rule::AllServers1
@@ -348,6 +350,7 @@ impl Reason {
 
     /// The section of the paper or thesis that states the rule.
     #[must_use]
+    // Translated where it is shown.
     pub const fn section(&self) -> &'static str {
         match self {
             Reason::RefusedVote { because: Refusal::LogBehind { .. }, pre_vote: false, .. } => "§5.4.1",

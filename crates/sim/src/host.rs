@@ -66,6 +66,7 @@ pub enum Status {
 impl Status {
     /// The name used in the paper, or *crashed*.
     #[must_use]
+    // Translated where it is shown.
     pub const fn name(self) -> &'static str {
         match self {
             Status::Crashed => "crashed",
@@ -214,6 +215,7 @@ impl Host {
     }
 
     /// Checks whether an action is possible, as far as the host knows.
+    // Translated where it is shown.
     pub(crate) fn check(&self, action: &ServerAction, now: Time) -> Result<(), Refused> {
         let needs = |holds: bool, or: fn(ServerId) -> Refused| if holds { Ok(()) } else { Err(or(self.id)) };
         let unless = |is_unfit: bool, why| if is_unfit { Err(Refused::Unfit(self.id, why)) } else { Ok(()) };

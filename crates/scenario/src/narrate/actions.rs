@@ -1,5 +1,6 @@
 //! Text about actions: what a visitor or a scenario does to the cluster.
 
+use language::{tr, translatable, translated};
 use raft::ServerSet;
 use sim::{Action, ClusterAction, LinkAction, Links, MessageAction, MessageId, ServerAction, Setting};
 
@@ -20,95 +21,100 @@ pub(super) fn describe(action: &Action) -> Sentence {
             let value = match value {
                 OperandValue::None => String::new(),
                 OperandValue::Duration(length) => format!(" {}", millis(length)),
-                OperandValue::Entry(None) => " its last entry".to_owned(),
-                OperandValue::Entry(Some(index)) => format!(" entry {index}"),
+                OperandValue::Entry(None) => tr!(" its last entry"),
+                OperandValue::Entry(Some(index)) => tr!(" entry {index}"),
             };
-            (Some(*server), format!("{server}{does}{value}"), *detail)
+            (Some(*server), format!("{server}{}{value}", translated(does)), *detail)
         }
         Action::Cluster(ClusterAction::Request { client, via, operation }) => {
-            let via_server = via.map_or(String::new(), |server| format!(", via {server}"));
-            let headline = format!(
-                "New request for {}: {}{via_server}",
-                client_name(*client),
-                operation_phrase(*operation)
-            );
+            let request = tr!("New request for {}: {}", client_name(*client), operation_phrase(*operation));
+            let headline = match via {
+                Some(server) => tr!("{request}, via {server}"),
+                None => request,
+            };
             return Sentence { server: *via, ..plain(headline, "") };
         }
         Action::Server(server, ServerAction::SetState(_)) => (
             Some(*server),
-            format!("{server}'s state is set by hand"),
-            "It starts from the given state, which it did not reach by itself.",
+            tr!("{server}'s state is set by hand"),
+            translatable("It starts from the given state, which it did not reach by itself."),
         ),
         Action::Set(Setting::ApplyTime(Some(time)))
         | Action::Server(_, ServerAction::Set(Setting::ApplyTime(Some(time)))) => {
             let server = if let Action::Server(server, _) = action { Some(*server) } else { None };
-            let whose = server.map_or("Each".to_owned(), |server| format!("{server}'s"));
+            let time = millis(*time);
             (
                 server,
-                format!("{whose} state machine now takes {} for an entry", millis(*time)),
-                "Entries are committed as fast as before, but answers and reads wait until they are applied. Clients that ask again make the queue longer.",
+                match server {
+                    Some(server) => tr!("{server}'s state machine now takes {time} for an entry"),
+                    None => tr!("Each state machine now takes {time} for an entry"),
+                },
+                translatable(
+                    "Entries are committed as fast as before, but answers and reads wait until they are applied. Clients that ask again make the queue longer.",
+                ),
             )
         }
-        Action::Links(links, LinkAction::Cut) => (None, links_are(*links, "cut"), ""),
-        Action::Links(links, LinkAction::Heal) => (None, links_are(*links, "healed"), ""),
-        Action::Message(MessageId(id), action) => {
-            let (becomes, detail) = fate(*action);
-            (None, format!("Message {id} {becomes}"), detail)
+        Action::Links(links, LinkAction::Cut) => (None, links_are(*links, true), ""),
+        Action::Links(links, LinkAction::Heal) => (None, links_are(*links, false), ""),
+        Action::Message(id, action) => {
+            let (headline, detail) = fate(*id, *action);
+            (None, headline, detail)
         }
         Action::Cluster(ClusterAction::Partition(groups)) => (None, partition(groups), ""),
         Action::Cluster(ClusterAction::ChangeMembership { change, .. }) => {
-            (None, format!("Membership change requested: {}", membership::requested_change(*change)), "")
+            (None, tr!("Membership change requested: {}", membership::requested_change(*change)), "")
         }
         Action::Cluster(ClusterAction::TransferLeadership { to, .. }) => {
-            (Some(*to), format!("Leadership transfer to {to} requested"), "")
+            (Some(*to), tr!("Leadership transfer to {to} requested"), "")
         }
         Action::Cluster(ClusterAction::ForceNewCluster(voters)) => {
-            (None, format!("{} are forced to start a new cluster", list(*voters)), NO_MAJORITY)
+            (None, tr!("{} are forced to start a new cluster", list(*voters)), NO_MAJORITY)
         }
         Action::Cluster(ClusterAction::Restore(voters)) => {
-            (None, format!("{} start a new cluster from the backup", list(*voters)), NO_MAJORITY)
+            (None, tr!("{} start a new cluster from the backup", list(*voters)), NO_MAJORITY)
         }
         Action::Cluster(ClusterAction::SpreadTimers) => {
-            (None, "The election timers will expire one after the other".to_owned(), "")
+            (None, tr!("The election timers will expire one after the other"), "")
         }
         Action::Cluster(ClusterAction::LineUpTimers) => {
-            (None, "All election timers will expire at the same time".to_owned(), "")
+            (None, tr!("All election timers will expire at the same time"), "")
         }
         Action::Cluster(ClusterAction::FollowRaft) => (
             None,
-            "From here on, the servers follow Raft".to_owned(),
-            "They keep their terms, votes and logs, and the messages in flight.",
+            tr!("From here on, the servers follow Raft"),
+            translatable("They keep their terms, votes and logs, and the messages in flight."),
         ),
         // As the scenario language writes it.
         action => (None, Instruction::from(action).to_string(), ""),
     };
-    Sentence { server, ..plain(headline, detail) }
+    Sentence { server, ..plain(headline, translated(detail)) }
 }
 
 /// The headline for an action on links: *The link from S1 to S2 is cut*.
-fn links_are(Links { from, to, both_ways }: Links, what: &str) -> String {
-    let whom = if to == Links::ALL.to { "the others".to_owned() } else { list(to) };
-    let (link, is) = if from.len() == 1 && to.len() == 1 { ("link", "is") } else { ("links", "are") };
-    if from == to {
-        format!("All links are {what}")
-    } else if both_ways {
-        format!("The {link} between {} and {whom} {is} {what}", list(from))
-    } else {
-        format!("The {link} from {} to {whom} {is} {what}", list(from))
+fn links_are(Links { from, to, both_ways }: Links, is_cut: bool) -> String {
+    let whom = if to == Links::ALL.to { tr!("the others") } else { list(to) };
+    let who = list(from);
+    let ends = if both_ways { tr!("between {who} and {whom}") } else { tr!("from {who} to {whom}") };
+    match (from.len() == 1 && to.len() == 1, is_cut) {
+        (_, true) if from == to => tr!("All links are cut"),
+        (_, false) if from == to => tr!("All links are healed"),
+        (true, true) => tr!("The link {ends} is cut"),
+        (true, false) => tr!("The link {ends} is healed"),
+        (false, true) => tr!("The links {ends} are cut"),
+        (false, false) => tr!("The links {ends} are healed"),
     }
 }
 
 /// What happens to a message.
-fn fate(action: MessageAction) -> (String, &'static str) {
-    let (becomes, detail) = match action {
-        MessageAction::Drop => ("is dropped", "It will never arrive."),
-        MessageAction::Hold => ("is held", "It waits until it is released."),
-        MessageAction::Release => ("is released", ""),
-        MessageAction::Delay(length) => return (format!("arrives {} later", millis(length)), ""),
-        MessageAction::Duplicate => ("is duplicated", ""),
-        MessageAction::Deliver => ("arrives now", ""),
-    };
-    (becomes.to_owned(), detail)
+fn fate(MessageId(id): MessageId, action: MessageAction) -> (String, &'static str) {
+    match action {
+        MessageAction::Drop => (tr!("Message {id} is dropped"), translatable("It will never arrive.")),
+        MessageAction::Hold => (tr!("Message {id} is held"), translatable("It waits until it is released.")),
+        MessageAction::Release => (tr!("Message {id} is released"), ""),
+        MessageAction::Delay(length) => (tr!("Message {id} arrives {} later", millis(length)), ""),
+        MessageAction::Duplicate => (tr!("Message {id} is duplicated"), ""),
+        MessageAction::Deliver => (tr!("Message {id} arrives now"), ""),
+    }
 }
 
 /// The headline for a partition: *The network is partitioned: S1 and S2 | the others*. Several groups usually include
@@ -116,9 +122,9 @@ fn fate(action: MessageAction) -> (String, &'static str) {
 fn partition(groups: &[ServerSet]) -> String {
     let mut groups: Vec<String> = groups.iter().map(|group| list(*group)).collect();
     if groups.len() == 1 {
-        groups.push("the others".to_owned());
+        groups.push(tr!("the others"));
     }
-    format!("The network is partitioned: {}", groups.join(" | "))
+    tr!("The network is partitioned: {}", groups.join(" | "))
 }
 
 #[cfg(test)]

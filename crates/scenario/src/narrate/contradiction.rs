@@ -1,6 +1,7 @@
 //! Text about client answers that are not linearizable.
 
 use check::Exchange;
+use language::{tr, translated};
 use sim::{Answer, Operation};
 
 use super::words::operation_phrase;
@@ -12,22 +13,27 @@ use super::{Sentence, Source, Weight, client_name, client_subject, plain};
 pub fn narrate_contradiction(exchanges: &[Exchange]) -> Option<Sentence> {
     let last = exchanges.iter().max_by_key(|exchange| exchange.answered.map(|(event, _)| event))?;
     let others: Vec<&Exchange> = exchanges.iter().filter(|exchange| *exchange != last).collect();
-    let needed = needed(last).map(becomes);
-    let headline = match (needed, &others[..]) {
-        (Some(needed), []) => {
-            format!("{}, but no operation could have made it {needed} by then", narrate_exchange(last))
+    let answer = narrate_exchange(last);
+    let headline = match (needed(last), &others[..]) {
+        (Some(Some(value)), []) => tr!("{answer}, but no operation could have made it {value} by then"),
+        (Some(None), []) => tr!("{answer}, but no operation could have made it lose its value by then"),
+        (Some(needed), [other]) if other.answered.is_some_and(|(event, _)| event <= last.called) => {
+            let late = tr!("{answer}, but asked only after {}", over(other));
+            match needed {
+                Some(value) => tr!("{late}, and no operation since then could have made it {value}"),
+                None => tr!("{late}, and no operation since then could have made it lose its value"),
+            }
         }
-        (Some(needed), [other]) if other.answered.is_some_and(|(event, _)| event <= last.called) => format!(
-            "{}, but asked only after {}, and no operation since then could have made it {needed}",
-            narrate_exchange(last),
-            over(other)
-        ),
-        _ => format!("{}, but no order of the operations explains that", narrate_exchange(last)),
+        _ => tr!("{answer}, but no order of the operations explains that"),
     };
     let rest = match exchanges.len() {
-        1 => "No order of the operations explains this answer, even if unanswered requests took effect.",
-        2 => "Each of these two answers is possible, but not both together.",
-        _ => "These answers are not possible together, but they would be if any one of them were missing.",
+        1 => translated(
+            "No order of the operations explains this answer, even if unanswered requests took effect.",
+        ),
+        2 => translated("Each of these two answers is possible, but not both together."),
+        _ => translated(
+            "These answers are not possible together, but they would be if any one of them were missing.",
+        ),
     };
     let source = Some(Source { section: "§8", rule: "Linearizability" });
     Some(Sentence { source, weight: Weight::Broken, ..plain(headline, rest) })
@@ -39,31 +45,28 @@ pub fn narrate_exchange(exchange: &Exchange) -> String {
     let Exchange { client, operation, .. } = *exchange;
     let (name, key) = (client_subject(client), operation.key());
     let value = match exchange.answered {
-        None => return format!("{name} asked to {} and got no answer", operation_phrase(operation)),
+        None => return tr!("{name} asked to {} and got no answer", operation_phrase(operation)),
         Some((_, Answer::Done { value })) => value,
         Some((_, Answer::Accepted)) => {
-            return format!("{name} asked to {} and was told that it succeeded", operation_phrase(operation));
+            return tr!("{name} asked to {} and was told that it succeeded", operation_phrase(operation));
         }
         Some(_) => {
-            return format!(
-                "{name} asked to {} and was told that it had no effect",
-                operation_phrase(operation)
-            );
+            return tr!("{name} asked to {} and was told that it had no effect", operation_phrase(operation));
         }
     };
     match operation {
         Operation::Get { .. } => match value {
-            Some(value) => format!("{name} read {key} = {value}"),
-            None => format!("{name} read {key} and found no value"),
+            Some(value) => tr!("{name} read {key} = {value}"),
+            None => tr!("{name} read {key} and found no value"),
         },
         Operation::Set { value: new, .. } => {
-            format!("{name} set {key} to {new} and learned that {}", before(value))
+            tr!("{name} set {key} to {new} and learned that {}", before(value))
         }
         Operation::Swap { .. } => {
-            format!("{name} asked to {} and learned that {}", operation_phrase(operation), before(value))
+            tr!("{name} asked to {} and learned that {}", operation_phrase(operation), before(value))
         }
         Operation::Add { by, .. } => {
-            format!("{name} added {by} to {key} and learned that this made it {}", or_none(value))
+            tr!("{name} added {by} to {key} and learned that this made it {}", or_none(value))
         }
     }
 }
@@ -73,19 +76,19 @@ fn over(Exchange { client, operation, answered, .. }: &Exchange) -> String {
     let name = client_name(*client);
     match (answered, operation) {
         (Some((_, Answer::Done { value })), Operation::Get { key }) => match value {
-            Some(value) => format!("{name} had read {key} = {value}"),
-            None => format!("{name} had found no value in {key}"),
+            Some(value) => tr!("{name} had read {key} = {value}"),
+            None => tr!("{name} had found no value in {key}"),
         },
         (Some((_, Answer::Done { .. } | Answer::Accepted)), Operation::Set { key, value }) => {
-            format!("{name} had set {key} to {value}")
+            tr!("{name} had set {key} to {value}")
         }
         (Some((_, Answer::Done { .. } | Answer::Accepted)), Operation::Add { key, by }) => {
-            format!("{name} had added {by} to {key}")
+            tr!("{name} had added {by} to {key}")
         }
         (Some((_, Answer::Done { .. } | Answer::Accepted)), Operation::Swap { .. }) => {
-            format!("{name} had asked to {}", operation_phrase(*operation))
+            tr!("{name} had asked to {}", operation_phrase(*operation))
         }
-        _ => format!("{name} was told that its request had no effect"),
+        _ => tr!("{name} was told that its request had no effect"),
     }
 }
 
@@ -100,18 +103,13 @@ fn needed(exchange: &Exchange) -> Option<Option<i64>> {
     })
 }
 
-/// What an operation must have done to the key, after *can have made it*.
-fn becomes(value: Option<i64>) -> String {
-    value.map_or("lose its value".to_owned(), |value| value.to_string())
-}
-
 /// A key's previous value, as a clause: *it was 5 before*.
 fn before(value: Option<i64>) -> String {
-    value.map_or("it had no value before".to_owned(), |value| format!("it was {value} before"))
+    value.map_or(tr!("it had no value before"), |value| tr!("it was {value} before"))
 }
 
 fn or_none(value: Option<i64>) -> String {
-    value.map_or("no value".to_owned(), |value| value.to_string())
+    value.map_or(tr!("no value"), |value| value.to_string())
 }
 
 #[cfg(test)]

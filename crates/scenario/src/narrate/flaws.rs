@@ -4,6 +4,7 @@ use raft::Flaw;
 
 /// What a server with this flaw does, in a short sentence without a full stop.
 #[must_use]
+// Translated where it is shown.
 pub fn flaw_does(flaw: Flaw) -> &'static str {
     match flaw {
         Flaw::VoteTwice => "votes are not written to disk, so a restart forgets them",

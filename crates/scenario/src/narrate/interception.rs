@@ -1,5 +1,6 @@
 //! Text about rules that intercept new messages.
 
+use language::{tr, translated};
 use sim::{Endpoint, Interception, MessageId, MessagePattern, Packet};
 
 use super::words::millis;
@@ -9,21 +10,21 @@ use crate::Selection;
 /// The sentence for a new rule.
 pub(super) fn begins(pattern: MessagePattern, how: Interception) -> Sentence {
     let which = Selection::from(pattern);
-    let what = match how {
-        Interception::Drop => "dropped".to_owned(),
-        Interception::Hold => "held".to_owned(),
-        Interception::Delay(length) => format!("delayed by {}", millis(length)),
+    let headline = match how {
+        Interception::Drop => tr!("New messages will be dropped: {which}"),
+        Interception::Hold => tr!("New messages will be held: {which}"),
+        Interception::Delay(length) => tr!("New messages will be delayed by {}: {which}", millis(length)),
     };
-    plain(format!("New messages will be {what}: {which}"), "Messages already in flight are not affected.")
+    plain(headline, translated("Messages already in flight are not affected."))
 }
 
 /// The sentence for the end of one rule, or of all.
 pub(super) fn ends(pattern: Option<MessagePattern>) -> Sentence {
     let headline = match pattern {
-        None => "Messages are no longer intercepted".to_owned(),
-        Some(pattern) => format!("These messages are no longer intercepted: {}", Selection::from(pattern)),
+        None => tr!("Messages are no longer intercepted"),
+        Some(pattern) => tr!("These messages are no longer intercepted: {}", Selection::from(pattern)),
     };
-    plain(headline, "Held messages stay held until they are released.")
+    plain(headline, translated("Held messages stay held until they are released."))
 }
 
 /// The sentence for an intercepted message.
@@ -32,14 +33,19 @@ pub(super) fn describe(MessageId(id): MessageId, packet: &Packet, how: Intercept
         Endpoint::Server(server) => (Some(server), server.to_string()),
         Endpoint::Client(client) => (None, client_name(client)),
     };
-    let (what, detail) = match how {
-        Interception::Drop => ("dropped", "A rule drops all messages of this kind.".to_owned()),
-        Interception::Hold => ("held", "A rule holds all messages of this kind.".to_owned()),
-        Interception::Delay(length) => {
-            ("delayed", format!("A rule delays all messages of this kind by {}.", millis(length)))
+    let (headline, detail) = match how {
+        Interception::Drop => {
+            (tr!("Message {id} for {to} is dropped"), tr!("A rule drops all messages of this kind."))
         }
+        Interception::Hold => {
+            (tr!("Message {id} for {to} is held"), tr!("A rule holds all messages of this kind."))
+        }
+        Interception::Delay(length) => (
+            tr!("Message {id} for {to} is delayed"),
+            tr!("A rule delays all messages of this kind by {}.", millis(length)),
+        ),
     };
-    Sentence { server, ..plain(format!("Message {id} for {to} is {what}"), detail) }
+    Sentence { server, ..plain(headline, detail) }
 }
 
 #[cfg(test)]

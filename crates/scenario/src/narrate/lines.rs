@@ -1,5 +1,7 @@
 //! Text from a scenario's own lines, and about its failed expectations.
 
+use language::{lesson_line, translated};
+
 use super::{Sentence, Weight, plain};
 use crate::{Failure, Line};
 
@@ -7,12 +9,12 @@ use crate::{Failure, Line};
 #[must_use]
 pub fn narrate_line(line: &Line) -> Option<Sentence> {
     let prose = line.statement.prose()?;
-    Some(Sentence { weight: Weight::Said, ..plain(prose.as_str(), "") })
+    Some(Sentence { weight: Weight::Said, ..plain(lesson_line(prose.as_str()), "") })
 }
 
 /// A sentence about an expectation that failed.
 #[must_use]
 pub fn narrate_failure(failure: &Failure) -> Sentence {
-    let sentence = plain("The scenario stops: an expectation failed", format!("{failure}."));
+    let sentence = plain(translated("The scenario stops: an expectation failed"), format!("{failure}."));
     Sentence { weight: Weight::Broken, ..sentence }
 }

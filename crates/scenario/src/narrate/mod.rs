@@ -21,6 +21,7 @@ mod verdicts;
 mod weight;
 pub(crate) mod words;
 
+use language::{tr, translated};
 use raft::{ClientId, ServerId, Term};
 use sim::{Answer, Endpoint, Event, EventKind, LossCause, MessageId, Operation, Packet};
 
@@ -67,7 +68,7 @@ impl Sentence {
     }
 }
 
-/// Where the paper or the thesis states a rule.
+/// Where the paper or the thesis states a rule. Both texts are English, and are translated where they are shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Source {
     /// The section of the paper: *§5.4.1*.
@@ -94,28 +95,28 @@ pub fn narrate(event: &Event) -> Option<Sentence> {
         EventKind::Lost { packet, cause, id } => narrate_loss(*id, packet, *cause)?,
         EventKind::Intercepted { id, packet, how } => interception::describe(*id, packet, *how),
         EventKind::Called { client, serial, operation } => plain(
-            format!("{} asks to {}", client_subject(*client), operation_phrase(*operation)),
-            format!("This is request {serial}."),
+            tr!("{} asks to {}", client_subject(*client), operation_phrase(*operation)),
+            tr!("This is request {serial}."),
         ),
         EventKind::Mistook { server, line, mistake } => {
             let sentence = narrate_mistake(*server, *mistake);
-            Sentence { detail: format!("{} This is line {line} of the trace.", sentence.detail), ..sentence }
+            Sentence { detail: tr!("{} This is line {line} of the trace.", sentence.detail), ..sentence }
         }
         EventKind::GaveUp { client, serial, operation } => narrate_giving_up(*client, *serial, *operation),
         EventKind::Returned { client, answer: Answer::NoSession, .. } => plain(
-            format!("{} is told that it has no session", client_subject(*client)),
-            "Its session has expired or was never opened, so this attempt had no effect.",
+            tr!("{} is told that it has no session", client_subject(*client)),
+            translated("Its session has expired or was never opened, so this attempt had no effect."),
         ),
         EventKind::Returned { client, serial, answer: Answer::Refused, .. } => plain(
-            format!("{} is told that nothing has changed", client_subject(*client)),
-            format!("This answers request {serial}."),
+            tr!("{} is told that nothing has changed", client_subject(*client)),
+            tr!("This answers request {serial}."),
         ),
         EventKind::Returned { client, serial, operation, answer: Answer::Done { value } } => {
             narrate_answer(*client, *serial, *operation, *value)
         }
         EventKind::Returned { client, serial, answer: Answer::Accepted, .. } => plain(
-            format!("{} is told that it's done", client_subject(*client)),
-            format!("This answers request {serial}."),
+            tr!("{} is told that it's done", client_subject(*client)),
+            tr!("This answers request {serial}."),
         ),
         other => {
             let (server, headline, detail) = describe_fault(other)?;
@@ -129,20 +130,22 @@ fn narrate_loss(MessageId(id): MessageId, packet: &Packet, cause: LossCause) -> 
     let detail = match cause {
         // The action that dropped it has its own sentence.
         LossCause::Dropped => return None,
-        LossCause::ReceiverCrashed => "The receiver has crashed.",
-        LossCause::LinkCut => "The link is cut.",
-        LossCause::Chance => "The link drops some messages at random.",
-        LossCause::OtherCluster => {
-            "The receiver refuses it, because its cluster has another ID. To join the other cluster, a server needs a wiped disk."
-        }
-        LossCause::Intercepted => "A rule drops all messages of this kind.",
+        LossCause::ReceiverCrashed => translated("The receiver has crashed."),
+        LossCause::LinkCut => translated("The link is cut."),
+        LossCause::Chance => translated("The link drops some messages at random."),
+        LossCause::OtherCluster => translated(
+            "The receiver refuses it, because its cluster has another ID. To join the other cluster, a server needs a wiped disk.",
+        ),
+        LossCause::Intercepted => translated("A rule drops all messages of this kind."),
     };
-    let (server, to) = match packet.to() {
-        Endpoint::Server(server) => (Some(server), format!(" for {server}")),
-        Endpoint::Client(_) => (None, String::new()),
+    let server = match packet.to() {
+        Endpoint::Server(server) => Some(server),
+        Endpoint::Client(_) => None,
     };
-    let fate = if cause == LossCause::OtherCluster { "refused" } else { "lost" };
-    Some(Sentence { server, ..plain(format!("Message {id}{to} is {fate}"), detail) })
+    let message = server.map_or_else(|| tr!("Message {id}"), |to| tr!("Message {id} for {to}"));
+    let headline =
+        if cause == LossCause::OtherCluster { tr!("{message} is refused") } else { tr!("{message} is lost") };
+    Some(Sentence { server, ..plain(headline, detail) })
 }
 
 fn narrate_answer(client: ClientId, serial: u64, operation: Operation, value: Option<i64>) -> Sentence {
@@ -150,30 +153,32 @@ fn narrate_answer(client: ClientId, serial: u64, operation: Operation, value: Op
     let name = client_subject(client);
     if operation.is_read() {
         let headline = match value {
-            Some(value) => format!("{name} reads {key} = {value}"),
-            None => format!("{name} reads {key} and finds no value"),
+            Some(value) => tr!("{name} reads {key} = {value}"),
+            None => tr!("{name} reads {key} and finds no value"),
         };
-        return plain(headline, format!("This answers request {serial}."));
+        return plain(headline, tr!("This answers request {serial}."));
     }
     let change = match (operation, value) {
-        (Operation::Add { .. }, Some(value)) => format!("It changed {key} to {value}."),
-        (_, Some(value)) => format!("Before, {key} was {value}."),
-        (_, None) => format!("Before, {key} had no value."),
+        (Operation::Add { .. }, Some(value)) => tr!("It changed {key} to {value}."),
+        (_, Some(value)) => tr!("Before, {key} was {value}."),
+        (_, None) => tr!("Before, {key} had no value."),
     };
-    let (outcome, had) = match operation {
-        Operation::Swap { expected, .. } if value != Some(expected) => ("nothing has changed", "had no"),
-        _ => ("done", "took"),
-    };
-    plain(format!("{name} gets its answer: {outcome}"), format!("Request {serial} {had} effect. {change}"))
+    match operation {
+        Operation::Swap { expected, .. } if value != Some(expected) => plain(
+            tr!("{name} gets its answer: nothing has changed"),
+            tr!("Request {serial} had no effect. {change}"),
+        ),
+        _ => plain(tr!("{name} gets its answer: done"), tr!("Request {serial} took effect. {change}")),
+    }
 }
 
 fn narrate_giving_up(client: ClientId, serial: u64, operation: Operation) -> Sentence {
     let detail = if operation.is_read() {
-        format!("Request {serial} got no answer.")
+        tr!("Request {serial} got no answer.")
     } else {
-        format!("Request {serial} got no answer, but may still take effect.")
+        tr!("Request {serial} got no answer, but may still take effect.")
     };
-    plain(format!("{} gives up trying to {}", client_subject(client), operation_phrase(operation)), detail)
+    plain(tr!("{} gives up trying to {}", client_subject(client), operation_phrase(operation)), detail)
 }
 
 /// A sentence without source, server or term.

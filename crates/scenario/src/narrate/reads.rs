@@ -1,18 +1,20 @@
 //! Text about reads: how a leader makes sure that it is still the leader.
 
+use language::tr;
 use raft::{ReadProof, Round};
 
 /// What the leader does before it answers.
 pub(super) fn pending_proof(proof: ReadProof) -> String {
     match proof {
-        ReadProof::Round(Round(round)) => format!(
+        ReadProof::Round(Round(round)) => tr!(
             "Before it answers, a majority must confirm that it is still the leader, by answering heartbeat round {round}."
         ),
         ReadProof::Lease { .. } => {
-            "A majority answered so recently that there can be no other leader yet, unless a clock is too fast or too slow."
-                .to_owned()
+            tr!(
+                "A majority answered so recently that there can be no other leader yet, unless a clock is too fast or too slow."
+            )
         }
-        ReadProof::Nothing => "It does not check whether it is still the leader.".to_owned(),
+        ReadProof::Nothing => tr!("It does not check whether it is still the leader."),
     }
 }
 
@@ -20,9 +22,11 @@ pub(super) fn pending_proof(proof: ReadProof) -> String {
 pub(super) fn obtained_proof(proof: ReadProof) -> String {
     match proof {
         ReadProof::Round(Round(round)) => {
-            format!("A majority has answered heartbeat round {round}, so it was still the leader")
+            tr!(
+                "A majority has answered heartbeat round {round}, so it was still the leader when the read arrived."
+            )
         }
-        ReadProof::Lease { .. } => "By its lease, it was still the leader".to_owned(),
-        ReadProof::Nothing => "It did not check whether it was still the leader".to_owned(),
+        ReadProof::Lease { .. } => tr!("By its lease, it was still the leader when the read arrived."),
+        ReadProof::Nothing => tr!("It did not check whether it was still the leader when the read arrived."),
     }
 }

@@ -1,5 +1,6 @@
 //! Why an action is refused, and what to do instead.
 
+use language::{gap, tr, translated};
 use raft::{ChangeRefusal, ClientId, ServerId, TransferRefusal};
 use sim::{MessageId, Refused, Setup, SetupError, World};
 
@@ -9,74 +10,74 @@ use super::membership;
 #[must_use]
 pub fn narrate_refusal(refused: Refused) -> String {
     match refused {
-        Refused::NoSuchServer(server) => format!("there is no {server} in this cluster"),
-        Refused::IsCrashed(server) => format!("{server} has crashed: restart it first"),
-        Refused::IsRunning(server) => format!("{server} is running: crash it first"),
-        Refused::IsPaused(server) => format!("{server} is paused: resume it first"),
-        Refused::IsNotPaused(server) => format!("{server} is not paused"),
+        Refused::NoSuchServer(server) => tr!("there is no {server} in this cluster"),
+        Refused::IsCrashed(server) => tr!("{server} has crashed: restart it first"),
+        Refused::IsRunning(server) => tr!("{server} is running: crash it first"),
+        Refused::IsPaused(server) => tr!("{server} is paused: resume it first"),
+        Refused::IsNotPaused(server) => tr!("{server} is not paused"),
         Refused::Leads(server) => {
-            format!("{server} leads already, and leaders have no election timer: crash it or choose another server")
+            tr!(
+                "{server} leads already, and leaders have no election timer: crash it or choose another server"
+            )
         }
         Refused::DoesNotVote(server) => {
-            format!("{server} is not a voter, so it has no election timer: add it as a voter first")
+            tr!("{server} is not a voter, so it has no election timer: add it as a voter first")
         }
-        Refused::NoTimers => "no running server has an election timer".to_owned(),
-        Refused::NotInFlight(MessageId(id)) => format!("message {id} is no longer in flight"),
-        Refused::IsHeld(MessageId(id)) => format!("message {id} is already held"),
-        Refused::IsNotHeld(MessageId(id)) => format!("message {id} is not held"),
-        Refused::NoSuchRule => "there is no such intercept rule".to_owned(),
+        Refused::NoTimers => tr!("no running server has an election timer"),
+        Refused::NotInFlight(MessageId(id)) => tr!("message {id} is no longer in flight"),
+        Refused::IsHeld(MessageId(id)) => tr!("message {id} is already held"),
+        Refused::IsNotHeld(MessageId(id)) => tr!("message {id} is not held"),
+        Refused::NoSuchRule => tr!("there is no such intercept rule"),
         Refused::TooManyRules => {
-            format!("there are already {} intercept rules: end one first", World::MAX_RULES)
+            tr!("there are already {} intercept rules: end one first", World::MAX_RULES)
         }
-        Refused::NoLeader => "there is no leader: elect one first".to_owned(),
-        Refused::NothingToChange => "nothing would change".to_owned(),
+        Refused::NoLeader => tr!("there is no leader: elect one first"),
+        Refused::NothingToChange => tr!("nothing would change"),
         Refused::TooLong(length) => SetupError::TooLong(length).to_string(),
         Refused::NothingToTear(server) => {
-            format!("{server}'s disk is not writing, so there is no write to tear")
+            tr!("{server}'s disk is not writing, so there is no write to tear")
         }
         Refused::NothingToLose(server) => {
-            format!("{server}'s disk has written nothing yet, so there is no write to lose")
+            tr!("{server}'s disk has written nothing yet, so there is no write to lose")
         }
-        Refused::Unfit(server, why) => format!("{server}{why}"),
+        Refused::Unfit(server, why) => format!("{server}{}", translated(why)),
         Refused::NothingToCompact(server) => {
-            format!("{server} has applied no entries since its last snapshot")
+            tr!("{server} has applied no entries since its last snapshot")
         }
         Refused::NoSuchClient(ClientId(client)) => {
-            format!("there is no client C{client}: choose C1 to C9")
+            tr!("there is no client C{client}: choose C1 to C9")
         }
         Refused::ClientIsBusy(ClientId(client)) => {
-            format!("client C{client} has too many waiting requests: let it get some answers first")
+            tr!("client C{client} has too many waiting requests: let it get some answers first")
         }
-        Refused::ClientIsIdle(ClientId(client)) => format!("client C{client} is not waiting for an answer"),
+        Refused::ClientIsIdle(ClientId(client)) => tr!("client C{client} is not waiting for an answer"),
         Refused::NotTheNextServer(server) => {
-            format!(
+            tr!(
                 "{server} can't be started: new servers get the next free number, up to S{}",
                 Setup::MAX_SERVERS
             )
         }
-        Refused::InTwoGroups(server) => format!("{server} is in two groups"),
+        Refused::InTwoGroups(server) => tr!("{server} is in two groups"),
         Refused::TermsOutOfOrder(server) => {
-            format!(
-                "{server}'s log: terms start at 1, never decrease, and can't exceed the server's own term"
-            )
+            tr!("{server}'s log: terms start at 1, never decrease, and can't exceed the server's own term")
         }
-        Refused::LogTooLong(server) => format!("{server}'s log: at most 1,000 entries"),
+        Refused::LogTooLong(server) => tr!("{server}'s log: at most 1,000 entries"),
         Refused::BeyondLog(server) => {
-            format!("{server}'s snapshot and commit index can't be past the end of its log")
+            tr!("{server}'s snapshot and commit index can't be past the end of its log")
         }
         Refused::NoSuchMembership(server) => {
-            format!(
+            tr!(
                 "{server}'s configuration: a server can't be both voter and learner, and a joint configuration needs voters on both sides"
             )
         }
         Refused::BadSetting(error) => error.to_string(),
         Refused::TooLate => {
-            "this can only be set before the first entry, because all servers must execute entries the same way"
-                .to_owned()
+            tr!(
+                "this can only be set before the first entry, because all servers must execute entries the same way"
+            )
         }
         Refused::TooManyBranches => {
-            "there are too many branches to open a new one: delete one, or go to the end of this one"
-                .to_owned()
+            tr!("there are too many branches to open a new one: delete one, or go to the end of this one")
         }
     }
 }
@@ -84,6 +85,7 @@ pub fn narrate_refusal(refused: Refused) -> String {
 /// Why a leader refuses a membership change, and what to do about it. *It* is the leader.
 #[must_use]
 pub fn narrate_change_refusal(because: ChangeRefusal) -> String {
+    // Translated where it is shown.
     let remedy = match because {
         ChangeRefusal::ChangeUnderWay => {
             "Wait until it is. A new leader without no-op needs a request for that."
@@ -95,19 +97,20 @@ pub fn narrate_change_refusal(because: ChangeRefusal) -> String {
         ChangeRefusal::NotCaughtUp => "Wait until it has them.",
         ChangeRefusal::TransferUnderWay => "Wait until that is done.",
     };
-    format!("{} {remedy}", membership::why_change_refused(because))
+    format!("{}{}{}", membership::why_change_refused(because), gap(), translated(remedy))
 }
 
 /// Why a leader refuses a leadership transfer, and what to do about it. *It* is the leader.
 #[must_use]
 pub fn narrate_transfer_refusal(to: ServerId, because: TransferRefusal) -> String {
+    // Translated where it is shown.
     let remedy = match because {
         TransferRefusal::Witness => "Choose a server with data.",
         TransferRefusal::LeadsAlready => "Choose another server.",
         TransferRefusal::NotVoter => "Choose a voter.",
         TransferRefusal::UnderWay { .. } => "Wait until that is done.",
     };
-    format!("{} {remedy}", membership::why_transfer_refused(to, because))
+    format!("{}{}{}", membership::why_transfer_refused(to, because), gap(), translated(remedy))
 }
 
 #[cfg(test)]

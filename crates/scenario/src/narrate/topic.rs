@@ -29,6 +29,7 @@ impl Topic {
 
     /// The topic's name.
     #[must_use]
+    // Translated where it is shown.
     pub const fn name(self) -> &'static str {
         match self {
             Topic::Elections => "elections",

@@ -1,6 +1,7 @@
 //! Text about broken properties, with their evidence.
 
 use check::{Clash, Misplaced, Property, Unreachable, Verdict};
+use language::{tr, translated};
 use raft::LogIndex;
 use sim::Answer;
 
@@ -12,7 +13,7 @@ use super::{Sentence, Source, Weight, client_subject};
 pub fn narrate_verdict(verdict: &Verdict) -> Sentence {
     let property = verdict.property;
     Sentence {
-        headline: format!("{} is broken", property.name()),
+        headline: tr!("{} is broken", translated(property.name())),
         detail: detail(verdict),
         source: Some(Source { section: property.section(), rule: property.name() }),
         server: verdict.servers.last().copied(),
@@ -33,55 +34,51 @@ fn detail(verdict: &Verdict) -> String {
         return detail;
     }
     match property {
-        Property::ElectionSafety => format!("{first} and {last} were both elected in term {term}."),
+        Property::ElectionSafety => tr!("{first} and {last} were both elected in term {term}."),
         Property::LeaderAppendOnly => {
-            format!(
-                "{last}, the leader of term {term}, deleted entries from its own log, from entry {index} on."
-            )
+            tr!("{last}, the leader of term {term}, deleted entries from its own log, from entry {index} on.")
         }
-        Property::LogMatching => format!(
+        Property::LogMatching => tr!(
             "{first} and {last} both have entry {index} of term {term}, but that entry or an earlier one differs."
         ),
         Property::LeaderCompleteness => {
-            format!(
-                "{first} committed entry {index}, but {last}, the leader of term {term}, does not have it."
-            )
+            tr!("{first} committed entry {index}, but {last}, the leader of term {term}, does not have it.")
         }
-        Property::StateMachineSafety if 1 < indexes.len() => format!(
+        Property::StateMachineSafety if 1 < indexes.len() => tr!(
             "{first} and {last} both applied entry {index}, but only one of them executed its command, so their state machines differ."
         ),
         Property::StateMachineSafety => {
-            format!("{first} and {last} applied different entries at index {index}.")
+            tr!("{first} and {last} applied different entries at index {index}.")
         }
         Property::CommittedStays => match indexes[..] {
             [committed, end] => {
-                format!("{first} has committed up to entry {committed}, but its log ends at entry {end}.")
+                tr!("{first} has committed up to entry {committed}, but its log ends at entry {end}.")
             }
-            _ => format!(
+            _ => tr!(
                 "{last}, the leader of term {term}, told {first} to delete entry {index}, which {first} knows to be committed."
             ),
         },
         Property::Monotonicity => match indexes[..] {
             [from, to] if first == last => {
-                format!("{first}'s commit index went back from {from} to {to}.")
+                tr!("{first}'s commit index went back from {from} to {to}.")
             }
             [from, to] => {
-                format!(
+                tr!(
                     "{first} is the leader of term {term}, and its match index for {last} went back from {from} to {to}."
                 )
             }
-            _ => format!("{first} went back from term {term} to an earlier one."),
+            _ => tr!("{first} went back from term {term} to an earlier one."),
         },
         Property::Durability if !indexes.is_empty() => {
-            format!("{first} acknowledged the log up to entry {index} before it was on disk.")
+            tr!("{first} acknowledged the log up to entry {index} before it was on disk.")
         }
         Property::Durability if 1 < servers.len() => {
-            format!("{first} voted for {last} in term {term}, and sent that vote before it was on disk.")
+            tr!("{first} voted for {last} in term {term}, and sent that vote before it was on disk.")
         }
         Property::Durability => {
-            format!("{first} sent a message of term {term} before that term was on disk.")
+            tr!("{first} sent a message of term {term} before that term was on disk.")
         }
-        Property::CommitQuorum => format!(
+        Property::CommitQuorum => tr!(
             "{first} committed entry {index} of term {term}, but too few disks in its configuration hold it."
         ),
         Property::Linearizability => misplaced.as_ref().map_or(String::new(), misplacement),
@@ -96,19 +93,19 @@ fn detail(verdict: &Verdict) -> String {
 fn own_contradiction(server: &str, verdict: &Verdict, index: LogIndex) -> Option<String> {
     let Verdict { property, term, indexes, .. } = verdict;
     Some(match property {
-        Property::LogMatching => format!(
+        Property::LogMatching => tr!(
             "{server} stored entry {index} of term {term} twice, but that entry or an earlier one was different."
         ),
-        Property::LeaderCompleteness => format!(
-            "{server} committed entry {index}, but as the leader of term {term}, it no longer has it."
-        ),
-        Property::StateMachineSafety if 1 < indexes.len() => {
-            format!("{server} applied entry {index} twice, but executed its command only once.")
+        Property::LeaderCompleteness => {
+            tr!("{server} committed entry {index}, but as the leader of term {term}, it no longer has it.")
         }
-        Property::StateMachineSafety => format!("{server} applied two different entries {index}."),
+        Property::StateMachineSafety if 1 < indexes.len() => {
+            tr!("{server} applied entry {index} twice, but executed its command only once.")
+        }
+        Property::StateMachineSafety => tr!("{server} applied two different entries {index}."),
         Property::ExactlyOnce => {
             let again = indexes.last().copied().unwrap_or_default();
-            format!("{server} executed a command in entry {index}, and again in entry {again}.")
+            tr!("{server} executed a command in entry {index}, and again in entry {again}.")
         }
         _ => return None,
     })
@@ -155,7 +152,7 @@ pub(crate) fn narrate_unreachable(unreachable: &Unreachable) -> String {
 }
 
 fn executed_twice(first: &str, last: &str, index: LogIndex, again: LogIndex) -> String {
-    format!(
+    tr!(
         "{first} executed a command in entry {index}, and {last} executed the same command again in entry {again}."
     )
 }
@@ -165,15 +162,20 @@ fn misplacement(misplaced: &Misplaced) -> String {
     let client = client_subject(*client);
     let answer_text = match answer {
         Answer::Done { value: Some(value) } => value.to_string(),
-        Answer::Done { value: None } => "no value".to_owned(),
-        _ => "no effect".to_owned(),
+        Answer::Done { value: None } => tr!("no value"),
+        _ => tr!("no effect"),
     };
-    let against = if against.is_some() { ", given the earlier answers" } else { "" };
-    format!(
-        "{client} asked to {} (request {serial}) and got the answer “{answer_text}”. No order of the operations on {} allows that{against}.",
-        operation_phrase(*operation),
-        operation.key()
-    )
+    let asked = tr!(
+        "{client} asked to {} (request {serial}) and got the answer “{answer_text}”",
+        operation_phrase(*operation)
+    );
+    let key = operation.key();
+    match against {
+        Some(_) => {
+            tr!("{asked}. No order of the operations on {key} allows that, given the earlier answers.")
+        }
+        None => tr!("{asked}. No order of the operations on {key} allows that."),
+    }
 }
 
 #[cfg(test)]

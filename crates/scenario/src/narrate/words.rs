@@ -1,44 +1,45 @@
 //! Words that many sentences share.
 
+use language::tr;
 use raft::{ClientId, Duration, LogIndex, Membership, ServerSet, majority};
 use sim::{Operation, World};
 
 /// The name of a client within a sentence.
 #[must_use]
 pub fn client_name(client: ClientId) -> String {
-    if client == World::LOAD { "the client".to_owned() } else { format!("client {}", client.0) }
+    if client == World::LOAD { tr!("the client") } else { tr!("client {}", client.0) }
 }
 
 /// The name of a client at the beginning of a sentence.
 pub(crate) fn client_subject(client: ClientId) -> String {
     // Without `to_uppercase`, which would add tables for all scripts to the download.
-    if client == World::LOAD { "A client".to_owned() } else { format!("Client {}", client.0) }
+    if client == World::LOAD { tr!("A client") } else { tr!("Client {}", client.0) }
 }
 
 /// What a client asks for, as a verb: *set x to 1*.
 pub(crate) fn operation_phrase(operation: Operation) -> String {
     match operation {
-        Operation::Set { key, value } => format!("set {key} to {value}"),
-        Operation::Add { key, by } => format!("add {by} to {key}"),
-        Operation::Swap { key, expected, value } => format!("change {key} from {expected} to {value}"),
-        Operation::Get { key } => format!("read {key}"),
+        Operation::Set { key, value } => tr!("set {key} to {value}"),
+        Operation::Add { key, by } => tr!("add {by} to {key}"),
+        Operation::Swap { key, expected, value } => tr!("change {key} from {expected} to {value}"),
+        Operation::Get { key } => tr!("read {key}"),
     }
 }
 
 /// Which servers have an entry: *S2 and S3 have it*.
 pub(crate) fn held_by(holders: ServerSet) -> String {
     match holders.len() {
-        0 => "no server has it".to_owned(),
-        1 => format!("only {} has it", list(holders)),
-        _ => format!("{} have it", list(holders)),
+        0 => tr!("no server has it"),
+        1 => tr!("only {} has it", list(holders)),
+        _ => tr!("{} have it", list(holders)),
     }
 }
 
 /// How many of the voters are among these servers: *3 of 5*.
 pub(crate) fn tally(membership: Membership, servers: ServerSet) -> String {
-    let of = |half: ServerSet| format!("{} of {}", servers.intersection(half).len(), half.len());
+    let of = |half: ServerSet| tr!("{} of {}", servers.intersection(half).len(), half.len());
     if membership.is_joint() {
-        format!("{} old voters and {} new ones", of(membership.outgoing), of(membership.voters))
+        tr!("{} old voters and {} new ones", of(membership.outgoing), of(membership.voters))
     } else {
         of(membership.voters)
     }
@@ -47,17 +48,17 @@ pub(crate) fn tally(membership: Membership, servers: ServerSet) -> String {
 /// How many votes these servers are: *3 of 5 votes*.
 pub(crate) fn in_votes(membership: Membership, servers: ServerSet) -> String {
     let tally = tally(membership, servers);
-    if membership.is_joint() { format!("the votes of {tally}") } else { format!("{tally} votes") }
+    if membership.is_joint() { tr!("the votes of {tally}") } else { tr!("{tally} votes") }
 }
 
 /// How many more servers a quorum needs.
 pub(crate) fn still_needed(membership: Membership, servers: ServerSet) -> String {
     let missing = majority(membership.voters).saturating_sub(servers.intersection(membership.voters).len());
     match missing {
-        _ if membership.is_quorum(servers) => "that is a majority".to_owned(),
-        _ if membership.is_joint() => "it needs a majority of each".to_owned(),
-        1 => "one more is needed".to_owned(),
-        missing => format!("{missing} more are needed"),
+        _ if membership.is_quorum(servers) => tr!("that is a majority"),
+        _ if membership.is_joint() => tr!("it needs a majority of each"),
+        1 => tr!("one more is needed"),
+        missing => tr!("{missing} more are needed"),
     }
 }
 
@@ -67,40 +68,41 @@ pub(crate) fn millis(duration: Duration) -> String {
 
 /// A range of entries: *entry 3* or *entries 3–5*.
 pub(super) fn range(first: LogIndex, last: LogIndex) -> String {
-    if first == last { format!("entry {first}") } else { format!("entries {first}–{last}") }
+    if first == last { tr!("entry {first}") } else { tr!("entries {first}–{last}") }
 }
 
 /// A list of servers: *S1, S2 and S4*.
 pub(crate) fn list(servers: ServerSet) -> String {
     let names: Vec<String> = servers.iter().map(|server| server.to_string()).collect();
-    if names.is_empty() { "no server".to_owned() } else { formats::list(&names) }
+    if names.is_empty() { tr!("no server") } else { language::list(&names) }
 }
 
 /// A tally, and whether it is a quorum: *3 of 5, a majority*. A joint configuration needs a majority of each half (§6).
 /// Servers with a flaw accept less, and so do those of other implementations.
 pub(super) fn share(membership: Membership, servers: ServerSet) -> String {
-    let what = if membership.is_joint() { "a majority of each" } else { "a majority" };
     let tally = tally(membership, servers);
-    if membership.is_quorum(servers) {
-        format!("{tally}, {what}")
-    } else {
-        format!("{tally}, not {what}, but it ignores that")
+    match (membership.is_quorum(servers), membership.is_joint()) {
+        (true, false) => tr!("{tally}, a majority"),
+        (true, true) => tr!("{tally}, a majority of each"),
+        (false, false) => tr!("{tally}, not a majority, but it ignores that"),
+        (false, true) => tr!("{tally}, not a majority of each, but it ignores that"),
     }
 }
 
 /// A list of learners: *learner S6* or *learners S6 and S7*.
 pub(crate) fn learner_list(learners: ServerSet) -> String {
-    format!("{} {}", if learners.len() == 1 { "learner" } else { "learners" }, list(learners))
+    let names = list(learners);
+    if learners.len() == 1 { tr!("learner {names}") } else { tr!("learners {names}") }
 }
 
 pub(crate) fn configuration(membership: Membership) -> String {
     let Membership { voters, outgoing, learners } = membership;
     let mut text = list(voters);
     if membership.is_joint() {
-        text = format!("{} jointly with {text}", list(outgoing));
+        text = tr!("{} jointly with {text}", list(outgoing));
     }
     if !learners.is_empty() {
-        text = format!("{text} with {}", learner_list(learners));
+        text = tr!("{text} with {}", learner_list(learners));
     }
     text
 }

@@ -55,6 +55,7 @@ impl World {
 
     // ── Servers ──
 
+    // Translated where it is shown.
     fn check_server(&self, server: ServerId, action: &ServerAction) -> Result<(), Refused> {
         self.existing(server)?.check(action, self.now)?;
         match *action {
