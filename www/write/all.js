@@ -1,5 +1,6 @@
 // All of Raft: the empty file, and the mistakes that a run shows.
 import { ALL_FAULTS } from "./exercises.js";
+import { tr } from "./language.js";
 /** @import { Mistake, Task } from "./types.js" */
 
 const EMPTY = `\
@@ -54,22 +55,25 @@ const MISTAKES = [
   {
     sign: /CommittedWithoutMajority/,
     when: ({ heard, after }) => heard.some(({ args, reply }) => reply.success && args.term < after.currentTerm),
-    reply:
+    reply: tr(
       "In this term, the leader has got a yes to a request of an earlier one. Its log has changed since, so that yes confirms nothing. Compare `args.term` with `currentTerm`.",
+    ),
   },
   {
     sign: /Thrown|Misuse/,
     when: ({ heard, before }) =>
       heard.some(({ args }) => args.term < before.currentTerm && before.log.length < args.prevLogIndex + args.entries?.length) &&
       Object.values(before.nextIndex ?? {}).some((next) => before.log.length + 1 < next),
-    reply:
+    reply: tr(
       "`nextIndex` is beyond the log, after a reply to a request of an earlier term. The log was longer then. Compare `args.term` with `currentTerm`.",
+    ),
   },
   {
     sign: /LedWithoutMajority/,
     when: ({ heard, after }) => heard.some(({ args, reply }) => reply.voteGranted && args.term < after.currentTerm),
-    reply:
+    reply: tr(
       "In this election, the candidate has got a yes that answers its request in an earlier term. Compare `args.term` with `currentTerm`.",
+    ),
   },
   {
     sign: /LedWithoutMajority/,
@@ -77,27 +81,30 @@ const MISTAKES = [
       heard.some(
         ({ peer, reply }, at) => reply.voteGranted && heard.slice(0, at).some((other) => other.peer === peer && other.reply.voteGranted),
       ),
-    reply: "The network has delivered one server's yes twice in this election. Count the voters, not the replies.",
+    reply: tr("The network has delivered one server's yes twice in this election. Count the voters, not the replies."),
   },
   {
     sign: /CommittedOldTerm/,
-    reply: "You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of `currentTerm`.",
+    reply: tr("You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of `currentTerm`."),
   },
   {
     sign: /Thrown/,
     when: (_, { headline }) => /\.\w+ is not a function/.test(headline),
-    reply: "Messages and the disk carry only data. An instance of a class comes back from them as a plain object, without its methods.",
+    reply: tr("Messages and the disk carry only data. An instance of a class comes back from them as a plain object, without its methods."),
   },
   {
     sign: /Storm/,
-    reply:
+    reply: tr(
       "If each reply leads to a new request, every heartbeat and every duplicate starts one more chain of them. Send again only if the reply has moved `nextIndex`.",
+    ),
   },
 ];
 
 /** @type {Task} */
 export const ALL_OF_RAFT = {
-  task: "Write Figure 2, and let it survive 1,000 runs with crashes, lost messages and an adversary. Begin with elections: the result says what is missing next. With the empty file:",
+  task: tr(
+    "Write Figure 2, and let it survive 1,000 runs with crashes, lost messages and an adversary. Begin with elections: the result says what is missing next. With the empty file:",
+  ),
   start: EMPTY,
   mistakes: MISTAKES,
   check: { faults: ALL_FAULTS, runs: 1_000, seconds: 10, isStrict: false },

@@ -1,5 +1,6 @@
 // On a phone, code is hard to type. So the lines of the solution stand there to choose from, mixed with wrong ones.
 import { button, fill, make } from "./dom.js";
+import { tr } from "./language.js";
 /** @import { Exercise } from "./types.js" */
 
 const linesOf = (/** @type {string} */ text) =>
@@ -32,9 +33,9 @@ export function choicesOf({ solution, start, mistakes }, text, set) {
   const chosen = () => (text() === start ? [] : linesOf(text()));
   const put = (/** @type {string[]} */ lines) => set(lines.length ? indented(lines, Number(solution.startsWith(" "))) : start);
   return fill(
-    make("div", { className: "choices", role: "group", "aria-label": "Lines to choose from" }),
-    make("p", {}, "Tap the lines that you need, in their order."),
+    make("div", { className: "choices", role: "group", "aria-label": tr("Lines to choose from") }),
+    make("p", {}, tr("Tap the lines that you need, in their order.")),
     all.map((line) => button(make("code", {}, line), () => put([...chosen(), line]))),
-    button("Remove the last line", () => put(chosen().slice(0, -1)), { className: "undo" }),
+    button(tr("Remove the last line"), () => put(chosen().slice(0, -1)), { className: "undo" }),
   );
 }

@@ -1,4 +1,5 @@
 // What the editor offers while the learner types: the names in scope, and the fields of messages and entries.
+import { tr } from "./language.js";
 import { syntaxTree } from "./libraries.js";
 import { Outline } from "./syntax.js";
 /** @import { Completion, CompletionSource } from "@codemirror/autocomplete" */
@@ -7,44 +8,44 @@ import { Outline } from "./syntax.js";
 const options = (details) => Object.entries(details).map(([label, detail]) => ({ label, detail }));
 
 const OURS = options({
-  me: "this server's number",
-  peers: "the numbers of the others",
+  me: tr("this server's number"),
+  peers: tr("the numbers of the others"),
   send: "(peer, name, args)",
   restartElectionTimer: "()",
-  console: "prints to the tab Console",
+  console: tr("prints to the tab Console"),
 });
 const [REQUEST_VOTE, VOTE, APPEND_ENTRIES, APPENDED, ENTRY] = [
   options({
-    term: "the candidate's term",
-    candidateId: "its number",
-    lastLogIndex: "the index of its last entry",
-    lastLogTerm: "the term of that entry",
+    term: tr("the candidate's term"),
+    candidateId: tr("its number"),
+    lastLogIndex: tr("the index of its last entry"),
+    lastLogTerm: tr("the term of that entry"),
   }),
-  options({ term: "the voter's term", voteGranted: "true or false" }),
+  options({ term: tr("the voter's term"), voteGranted: tr("true or false") }),
   options({
-    term: "the leader's term",
-    leaderId: "its number",
-    prevLogIndex: "the index before the new entries",
-    prevLogTerm: "the term of that entry",
-    entries: "the new entries, if any",
-    leaderCommit: "the leader's commitIndex",
+    term: tr("the leader's term"),
+    leaderId: tr("its number"),
+    prevLogIndex: tr("the index before the new entries"),
+    prevLogTerm: tr("the term of that entry"),
+    entries: tr("the new entries, if any"),
+    leaderCommit: tr("the leader's commitIndex"),
   }),
-  options({ term: "the follower's term", success: "true or false" }),
-  options({ term: "when the leader got it", command: "what a client has asked for" }),
+  options({ term: tr("the follower's term"), success: tr("true or false") }),
+  options({ term: tr("when the leader got it"), command: tr("what a client has asked for") }),
 ];
 const INSTALL_SNAPSHOT = options({
-  term: "the leader's term",
-  leaderId: "its number",
-  lastIncludedIndex: "the last entry in the snapshot",
-  lastIncludedTerm: "the term of that entry",
-  data: "the snapshot",
+  term: tr("the leader's term"),
+  leaderId: tr("its number"),
+  lastIncludedIndex: tr("the last entry in the snapshot"),
+  lastIncludedTerm: tr("the term of that entry"),
+  data: tr("the snapshot"),
 });
 const COMMAND = options({
-  client: "its number",
-  serial: "counts its requests",
-  type: '"get", "set" or "add"',
-  key: "a name",
-  value: "a number",
+  client: tr("its number"),
+  serial: tr("counts its requests"),
+  type: tr('"get", "set" or "add"'),
+  key: tr("a name"),
+  value: tr("a number"),
 });
 const CONSOLE = options({ log: "(…values)", warn: "(…values)", error: "(…values)", assert: "(condition, …values)" });
 

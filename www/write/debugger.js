@@ -1,5 +1,6 @@
 // The run in the picture from within: what the code has printed, and each server's variables at the picture's moment.
-import { button, factList, fill, make, paragraph } from "./dom.js";
+import { button, factList, fill, make, paragraph, sentences } from "./dom.js";
+import { tr } from "./language.js";
 /** @import { Fact, Moment } from "./types.js" */
 /** @import { Picture } from "./picture.js" */
 
@@ -45,11 +46,11 @@ export class Debugger {
     className: "prints",
     role: "listbox",
     tabIndex: 0,
-    "aria-label": "What your code has printed. Choose a line to go to its moment",
+    "aria-label": tr("What your code has printed. Choose a line to go to its moment"),
   });
   #values = make("div", { className: "values" });
   #servers = SERVERS.map((server) => button(`S${server}`, () => this.choose(server)));
-  #steps = [button("‹ Previous call", () => this.#step(-1)), button("Next call ›", () => this.#step(1))];
+  #steps = [button(tr("‹ Previous call"), () => this.#step(-1)), button(tr("Next call ›"), () => this.#step(1))];
   console = make("div");
   variables = make("div", {}, make("div", { className: "acts" }, this.#servers, this.#steps), this.#values);
 
@@ -80,7 +81,10 @@ export class Debugger {
       this.console,
       this.#lines.length
         ? this.#list
-        : paragraph("What your code prints with `console.log` in the picture's run appears here, with its server and its time.", "where"),
+        : paragraph(
+            tr("What your code prints with `console.log` in the picture's run appears here, with its server and its time."),
+            "where",
+          ),
     );
     return this.#lines.length;
   }
@@ -159,15 +163,16 @@ export class Debugger {
     this.#drawn = `${server} ${at} ${isDown}`;
     for (const [index, element] of this.#servers.entries()) element.ariaPressed = String(index + 1 === server);
     for (const [index, element] of this.#steps.entries()) element.ariaDisabled = calls[at + 2 * index - 1] ? null : "true";
-    if (!call) return void fill(this.#values, paragraph("When your code runs, each server shows its variables here.", "where"));
+    if (!call) return void fill(this.#values, paragraph(tr("When your code runs, each server shows its variables here."), "where"));
     const variables = [...new Map(calls.slice(0, at + 1).flatMap(({ changes }) => changes))];
     // The log and the constants would push the others out of sight.
     const isFirst = (/** @type {Fact} */ [name]) => name !== "log" && /^[a-z]/.test(name);
-    const what = call.name === "start" ? "has started" : `has run \`${call.name}\``;
+    const time = seconds(call.at);
+    const what = call.name === "start" ? tr(`At ${time}, S${server} has started.`) : tr(`At ${time}, S${server} has run \`${call.name}\`.`);
     const isNew = (/** @type {string} */ name) => call.name !== "start" && call.changes.some(([changed]) => changed === name);
     fill(
       this.#values,
-      paragraph(`At ${seconds(call.at)}, S${server} ${what}.${isDown ? " Since then, it has crashed." : ""}`, "where"),
+      paragraph(sentences([what, isDown ? tr("Since then, it has crashed.") : ""]), "where"),
       factList(variables.filter(isFirst), isNew),
       factList([...call.facts, ...call.printed.map((line) => ["console.log", line])]),
       factList(

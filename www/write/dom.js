@@ -1,4 +1,5 @@
 // Makes elements. Text never becomes HTML.
+import { tr } from "./language.js";
 
 /** @typedef {Node | string | false | null | undefined} Part What is false is left out. */
 /** @typedef {Part | Part[]} Content */
@@ -35,6 +36,12 @@ export const button = (words, onclick, properties = {}) => make("button", { type
 
 /** @typedef {(line: number) => void} GoTo */
 
+/** How a text names a line, or one of several, in each language. */
+const LINE = /(\b[Ll]ine \d+|\blines \d+|(?<=\blines [\d, ]+(?:and )?)\b\d+|第 \d+ 行|\d+(?=[\d、 和]* 行))/;
+
+/** One after the other, without the empty ones. @param {string[]} all */
+export const sentences = (all) => all.reduce((first, second) => (first && second ? tr(`${first} ${second}`) : first || second), "");
+
 /**
  * A text with `code` in backticks. With `goTo`, *line 72* leads there.
  *
@@ -45,9 +52,9 @@ export const button = (words, onclick, properties = {}) => make("button", { type
 export function worded(text, goTo) {
   /** @type {(words: string) => Part[]} */
   const linked = (words) =>
-    words.split(/(\b[Ll]ine \d+|\blines \d+|(?<=\blines [\d, ]+(?:and )?)\b\d+)/).map((part, at) => {
+    words.split(LINE).map((part, at) => {
       const line = Number(part.match(/\d+/));
-      return at % 2 && goTo ? button(part, () => goTo(line), { className: "line", title: `Go to line ${line}` }) : part;
+      return at % 2 && goTo ? button(part, () => goTo(line), { className: "line", title: tr(`Go to line ${line}`) }) : part;
     });
   return text.split("`").flatMap((part, at) => (at % 2 ? make("code", {}, part) : linked(part)));
 }
@@ -65,7 +72,14 @@ export const factList = (facts, isNew = () => false) =>
   make(
     "dl",
     {},
-    facts.map(([label, value]) => make("div", { className: isNew(label) ? "changed" : "" }, make("dt", {}, label), make("dd", {}, value))),
+    facts.map(([label, value]) =>
+      make(
+        "div",
+        { className: isNew(label) ? "changed" : "" },
+        make("dt", {}, label === "returned" ? tr("returned") : label),
+        make("dd", {}, value),
+      ),
+    ),
   );
 
 /**
@@ -80,10 +94,10 @@ export function copying(words, text, properties) {
     const copied = await text();
     try {
       await navigator.clipboard.writeText(copied);
-      element.textContent = "Copied";
+      element.textContent = tr("Copied");
       setTimeout(() => (element.textContent = words), 2_000);
     } catch {
-      prompt("Copy this:", copied);
+      prompt(tr("Copy this:"), copied);
     }
   };
   const element = button(words, copy, properties);

@@ -1,5 +1,6 @@
 // The text of one task in this tab. Other tabs may change it, and no version of it is lost.
 import { button, copying, make } from "./dom.js";
+import { tr } from "./language.js";
 import { MAX_CODE, linkTo } from "./link.js";
 /** @import { Store } from "./store.js" */
 
@@ -19,12 +20,12 @@ export class Draft {
   #options;
   /** The stored text as this tab has last read or written it. */
   #known;
-  #startAgain = button("Start again", () => this.#replace(this.#options.start), {
-    title: "Put back the code from the beginning. You can undo this",
+  #startAgain = button(tr("Start again"), () => this.#replace(this.#options.start), {
+    title: tr("Put back the code from the beginning. You can undo this"),
   });
   #switch = button("", () => this.#takeOther());
-  #takeOurs = button("Start with our Raft", () => this.#replace(this.#options.ours ?? this.text));
-  #adopt = button("Keep as my code", () => this.#replace(this.text), { title: "Your own code is kept as another version" });
+  #takeOurs = button(tr("Start with our Raft"), () => this.#replace(this.#options.ours ?? this.text));
+  #adopt = button(tr("Keep as my code"), () => this.#replace(this.text), { title: tr("Your own code is kept as another version") });
 
   /** @param {string} name the task @param {DraftOptions} options */
   constructor(name, options) {
@@ -37,7 +38,9 @@ export class Draft {
     this.isLinked = linked !== undefined;
     const link =
       page &&
-      copying("Copy link", () => linkTo(page, name, this.text), { title: "A link with this code, for another computer or another person" });
+      copying(tr("Copy link"), () => linkTo(page, name, this.text), {
+        title: tr("A link with this code, for another computer or another person"),
+      });
     this.element = make("span", { className: "versions" }, this.#adopt, link, this.#switch, this.#takeOurs, this.#startAgain);
     this.#draw();
   }
@@ -49,7 +52,7 @@ export class Draft {
     if (this.#isStale) {
       store.keep(this.#name, text);
       this.follow();
-      return warn("Another tab has a newer version, which is now here. What you had in this tab is kept: choose Earlier version.");
+      return warn(tr("Another tab has a newer version, which is now here. What you had in this tab is kept: choose Earlier version."));
     }
     this.#save();
   }
@@ -67,7 +70,9 @@ export class Draft {
   refuse(length) {
     const [wanted, most] = [length, MAX_CODE].map((count) => count.toLocaleString("en"));
     this.#options.warn(
-      `That wasn't inserted: your code would have ${wanted} characters, and it can have ${most}. Leave out comments or functions that you don't need.`,
+      tr(
+        `That wasn't inserted: your code would have ${wanted} characters, and it can have ${most}. Leave out comments or functions that you don't need.`,
+      ),
     );
   }
 
@@ -106,7 +111,7 @@ export class Draft {
     const { store, warn } = this.#options;
     if (!this.isLinked) {
       this.#known = this.text;
-      if (!store.save(this.#name, { text: this.text })) warn("This browser doesn't keep your code. Copy it before you leave.");
+      if (!store.save(this.#name, { text: this.text })) warn(tr("This browser doesn't keep your code. Copy it before you leave."));
     }
     this.#draw();
   }
@@ -116,8 +121,8 @@ export class Draft {
     this.#takeOurs.hidden = this.isLinked || !isStart || !this.#options.ours;
     this.#adopt.hidden = !this.isLinked;
     this.#switch.hidden = this.isLinked || !this.#others.length;
-    this.#switch.textContent = isStart ? "Undo Start again" : "Earlier version";
-    this.#switch.title = "Bring back the code that was replaced. This code is kept, too";
+    this.#switch.textContent = isStart ? tr("Undo Start again") : tr("Earlier version");
+    this.#switch.title = tr("Bring back the code that was replaced. This code is kept, too");
     this.#startAgain.hidden = this.isLinked || (isStart && !this.#switch.hidden);
   }
 }

@@ -2,6 +2,7 @@
 import { colored, highlighter } from "./colors.js";
 import { completionsBetween } from "./completion.js";
 import { make } from "./dom.js";
+import { tr } from "./language.js";
 import {
   acceptCompletion,
   autocompletion,
@@ -56,7 +57,7 @@ export class Editor {
     const open = make("div", { className: "open" });
     const scroller = make("div", { className: "file" }, ...folded(this.#above, true), open, ...folded(this.#below, false));
     /** Popups stand outside of what scrolls. */
-    this.element = make("div", { className: "editor", role: "group", "aria-label": "The code of each server" }, scroller);
+    this.element = make("div", { className: "editor", role: "group", "aria-label": tr("The code of each server") }, scroller);
     const indent = functionAround(file, at) ? 2 : 0;
     const runNow = () => {
       run();
@@ -170,7 +171,7 @@ function typeOver({ inputType, data }, view) {
 /** @param {Piece} piece */
 const givenLines = ({ text, isOwn, exercise }) =>
   colored(text).map((line) =>
-    Object.assign(line, isOwn ? { className: "given own", title: `Your part from exercise ${exercise}` } : { className: "given" }),
+    Object.assign(line, isOwn ? { className: "given own", title: tr(`Your part from exercise ${exercise}`) } : { className: "given" }),
   );
 
 /**
@@ -187,7 +188,7 @@ function folded(lines, isAbove) {
     : edge < 0
       ? [lines, []]
       : [lines.slice(0, edge), lines.slice(edge)];
-  const fold =
-    0 < far.length && make("details", { open: true }, make("summary", {}, `${far.length} given lines ${isAbove ? "above" : "below"}`), far);
+  const summary = isAbove ? tr(`${far.length} given lines above`) : tr(`${far.length} given lines below`);
+  const fold = 0 < far.length && make("details", { open: true }, make("summary", {}, summary), far);
   return isAbove ? [fold, near] : [near, fold];
 }

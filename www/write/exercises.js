@@ -1,4 +1,5 @@
 // The exercises, in the order in which Raft can be built. raft.js has the rest of the file, and tasks.js the titles.
+import { tr } from "./language.js";
 /** @import { Exercise } from "./types.js" */
 
 const NETWORK = "partitions messages";
@@ -8,11 +9,15 @@ export const ALL_FAULTS = "crashes pauses partitions messages disks clocks";
 export const EXERCISES = [
   {
     lesson: "election-one-vote",
-    why: "Time is divided into terms, and each begins with an election. A candidate needs three of the five votes, so a term can't have two leaders, as long as each server votes only once.",
-    task: "Change `vote`, which says yes to every candidate of the current term. A server keeps its term in `currentTerm`, and its vote in that term in `votedFor`.",
+    why: tr(
+      "Time is divided into terms, and each begins with an election. A candidate needs three of the five votes, so a term can't have two leaders, as long as each server votes only once.",
+    ),
+    task: tr(
+      "Change `vote`, which says yes to every candidate of the current term. A server keeps its term in `currentTerm`, and its vote in that term in `votedFor`.",
+    ),
     figure: "Reply false if term < currentTerm. If votedFor is null or candidateId, … grant vote.",
-    source: "Figure 2, RequestVote RPC",
-    hint: "`votedFor` is null until the server votes. Return false if the vote already belongs to another candidate.",
+    source: tr("Figure 2, RequestVote RPC"),
+    hint: tr("`votedFor` is null until the server votes. Return false if the vote already belongs to another candidate."),
     faults: NETWORK,
     start: "  if (term < currentTerm) return false;\n  votedFor = candidateId;\n  return true;",
     solution: `\
@@ -24,29 +29,35 @@ export const EXERCISES = [
       {
         change: [" && votedFor !== candidateId", ""],
         sign: /RefusedVoteAgain/,
-        reply: "The network can deliver a request twice. If `votedFor` is already this candidate, the answer is still yes.",
+        reply: tr("The network can deliver a request twice. If `votedFor` is already this candidate, the answer is still yes."),
       },
       {
         change: ["  votedFor = candidateId;\n", ""],
         sign: /GrantedVote AlreadyVoted|ChangedVote/,
         when: ({ before }) => before.votedFor === null,
-        reply: "The server had said yes before, but `votedFor` was still null. Remember the vote, so that the next candidate is refused.",
+        reply: tr(
+          "The server had said yes before, but `votedFor` was still null. Remember the vote, so that the next candidate is refused.",
+        ),
       },
       {
         change: ["  if (term < currentTerm) return false;\n", ""],
         sign: /GrantedVote StaleTerm/,
-        reply: "This request is from a term that is over. Compare `term` with `currentTerm` first.",
+        reply: tr("This request is from a term that is over. Compare `term` with `currentTerm` first."),
       },
     ],
   },
   {
     lesson: "election-higher-term",
-    why: "A server that was cut off may have missed several elections. Every message carries its sender's term, so the first one tells the server that it is out of date.",
-    task: "Write `seeTerm`. It may change `currentTerm`, `votedFor` and `state`.",
+    why: tr(
+      "A server that was cut off may have missed several elections. Every message carries its sender's term, so the first one tells the server that it is out of date.",
+    ),
+    task: tr("Write `seeTerm`. It may change `currentTerm`, `votedFor` and `state`."),
     figure:
       "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower. votedFor: candidateId that received vote in current term (or null if none).",
-    source: "Figure 2, All Servers, and State",
-    hint: 'Do nothing unless `term` is higher. If it is, three things change: the term, the vote, which was for the old term, and the state, which becomes "follower".',
+    source: tr("Figure 2, All Servers, and State"),
+    hint: tr(
+      'Do nothing unless `term` is higher. If it is, three things change: the term, the vote, which was for the old term, and the state, which becomes "follower".',
+    ),
     faults: NETWORK,
     start: "",
     solution: `\
@@ -59,30 +70,34 @@ export const EXERCISES = [
       {
         change: ["    votedFor = null;\n", ""],
         sign: /KeptVote|RefusedVote$/,
-        reply: "`votedFor` is the vote in the current term. In a new term, the server hasn't voted yet.",
+        reply: tr("`votedFor` is the vote in the current term. In a new term, the server hasn't voted yet."),
       },
       {
         change: ['    state = "follower";\n', ""],
         sign: /KeptRole|LedWithoutMajority|StayedCandidate|ChangedVote|GrantedVote|KeptTerm/,
         when: ({ after }) => after.state !== "follower",
-        reply: "It was a leader or a candidate in the old term, and that doesn't count in the new one. Set `state`, too.",
+        reply: tr("It was a leader or a candidate in the old term, and that doesn't count in the new one. Set `state`, too."),
       },
       {
         change: ["term > currentTerm", "term !== currentTerm"],
         sign: /./,
         when: ({ before, after }) => after.currentTerm < before.currentTerm,
-        reply: "A late message can carry an older term. Take on only a term that is higher.",
+        reply: tr("A late message can carry an older term. Take on only a term that is higher."),
       },
     ],
   },
   {
     lesson: "election-split-vote",
-    why: "No server is in charge at first. Each waits for a random time, and the first one whose timer elapses becomes a candidate.",
-    task: 'Write `onElectionTimeout`. Ask each of `peers` with `send(peer, "RequestVote", { term, candidateId, lastLogIndex, lastLogTerm })`. Replace `votes` with a new set that has only this server. The timer restarts by itself.',
+    why: tr("No server is in charge at first. Each waits for a random time, and the first one whose timer elapses becomes a candidate."),
+    task: tr(
+      'Write `onElectionTimeout`. Ask each of `peers` with `send(peer, "RequestVote", { term, candidateId, lastLogIndex, lastLogTerm })`. Replace `votes` with a new set that has only this server. The timer restarts by itself.',
+    ),
     figure:
       "On conversion to candidate, start election: increment currentTerm, vote for self, reset election timer, send RequestVote RPCs to all other servers.",
-    source: "Figure 2, Candidates",
-    hint: "Set `state`, `currentTerm`, `votedFor` and `votes = new Set([me])`. Then loop over `peers`. `lastIndex()` and `lastTerm()` describe the log.",
+    source: tr("Figure 2, Candidates"),
+    hint: tr(
+      "Set `state`, `currentTerm`, `votedFor` and `votes = new Set([me])`. Then loop over `peers`. `lastIndex()` and `lastTerm()` describe the log.",
+    ),
     faults: NETWORK,
     start: "",
     solution: `\
@@ -100,33 +115,39 @@ export const EXERCISES = [
       {
         change: ["  currentTerm += 1;\n", ""],
         sign: /KeptTerm/,
-        reply: "The others may have used their vote in this term. A new election needs a new term: raise `currentTerm` before you ask.",
+        reply: tr("The others may have used their vote in this term. A new election needs a new term: raise `currentTerm` before you ask."),
       },
       {
         change: ["  votedFor = me;\n", ""],
         sign: /NoOwnVote|ChangedVote|KeptVote|GrantedVote|LedWithoutMajority/,
         when: ({ name, before, after }) => (name === "onElectionTimeout" ? after : before).votedFor !== after.me,
-        reply: "A candidate counts its own vote, so it must not give that vote to another server. Set `votedFor`.",
+        reply: tr("A candidate counts its own vote, so it must not give that vote to another server. Set `votedFor`."),
       },
       {
         change: ['  state = "candidate";\n', ""],
         sign: /NoCandidate/,
-        reply: "Only a candidate counts the replies. Set `state`.",
+        reply: tr("Only a candidate counts the replies. Set `state`."),
       },
       {
         change: ["votes = new Set([me])", "votes.add(me)"],
         sign: /LedWithoutMajority/,
-        reply: "Does `votes` still have the voters of an earlier election? Each election begins with a new set.",
+        reply: tr("Does `votes` still have the voters of an earlier election? Each election begins with a new set."),
       },
     ],
   },
   {
     lesson: "election-two-of-four",
-    why: "Replies can come late, twice, or not at all. A candidate must count only what is true now: who has voted for it in this election.",
-    task: "Finish `onVote`. Collect the voters in the set `votes`, which has this server already, and call `becomeLeader()` when `isMajority(votes.size)`.",
+    why: tr(
+      "Replies can come late, twice, or not at all. A candidate must count only what is true now: who has voted for it in this election.",
+    ),
+    task: tr(
+      "Finish `onVote`. Collect the voters in the set `votes`, which has this server already, and call `becomeLeader()` when `isMajority(votes.size)`.",
+    ),
     figure: "If votes received from majority of servers: become leader.",
-    source: "Figure 2, Candidates",
-    hint: "Return early unless this server is still a candidate, `args.term` is still its term, and the vote was granted. A set counts each voter once.",
+    source: tr("Figure 2, Candidates"),
+    hint: tr(
+      "Return early unless this server is still a candidate, `args.term` is still its term, and the vote was granted. A set counts each voter once.",
+    ),
     faults: NETWORK,
     start: "",
     solution: `\
@@ -140,35 +161,39 @@ export const EXERCISES = [
         change: ["  if (!reply.voteGranted) return;\n", ""],
         sign: /LedWithoutMajority/,
         when: ({ heard }) => 1 < heard.length && heard.filter(({ reply }) => reply.voteGranted).length < 2,
-        reply: "One of the replies that it counted was a no. Look at `reply.voteGranted`.",
+        reply: tr("One of the replies that it counted was a no. Look at `reply.voteGranted`."),
       },
       {
         change: ["  if (args.term !== currentTerm) return;\n", ""],
         sign: /LedWithoutMajority/,
         when: ({ heard, after }) => heard.some(({ args }) => args.term < after.currentTerm),
-        reply: "One of the replies that it counted belongs to an earlier election. Compare `args.term` with `currentTerm`.",
+        reply: tr("One of the replies that it counted belongs to an earlier election. Compare `args.term` with `currentTerm`."),
       },
       {
         change: ["votes.add(peer)", "votes.add(reply)"],
         sign: /LedWithoutMajority/,
         when: ({ heard }) => new Set(heard.map(({ peer }) => peer)).size < heard.length,
-        reply: "The network delivered the same reply twice, and both were counted. Count the voters, not the replies.",
+        reply: tr("The network delivered the same reply twice, and both were counted. Count the voters, not the replies."),
       },
       {
         change: ["isMajority(votes.size)", "votes.size >= peers.length / 2"],
         sign: /LedWithoutMajority/,
-        reply: "A majority is more than half of all five servers: three, with the candidate itself.",
+        reply: tr("A majority is more than half of all five servers: three, with the candidate itself."),
       },
     ],
   },
   {
     lesson: "election-two-candidates",
-    why: "A leader sends a message to every server each 100 ms, even if it has nothing to say. As long as these heartbeats arrive, no election is needed.",
-    task: "Write `follow`. If the leader's term isn't over, this server is its follower, and calls `restartElectionTimer()`.",
+    why: tr(
+      "A leader sends a message to every server each 100 ms, even if it has nothing to say. As long as these heartbeats arrive, no election is needed.",
+    ),
+    task: tr("Write `follow`. If the leader's term isn't over, this server is its follower, and calls `restartElectionTimer()`."),
     figure:
       "Reply false if term < currentTerm. If AppendEntries RPC received from new leader: convert to follower. If election timeout elapses without receiving AppendEntries RPC from current leader …: convert to candidate.",
-    source: "Figure 2, AppendEntries RPC, Candidates, and Followers",
-    hint: "Refuse an older term first. Otherwise set `state`, because this server may be a candidate that has lost, restart the timer, and return true.",
+    source: tr("Figure 2, AppendEntries RPC, Candidates, and Followers"),
+    hint: tr(
+      "Refuse an older term first. Otherwise set `state`, because this server may be a candidate that has lost, restart the timer, and return true.",
+    ),
     faults: NETWORK,
     start: '  state = "follower";\n  return true;',
     solution: `\
@@ -182,29 +207,36 @@ export const EXERCISES = [
         sign: /./,
         when: ({ args, before, after, result }) =>
           args.term < before.currentTerm && (Boolean(result.success) || after.state !== before.state),
-        reply:
+        reply: tr(
           "A leader that was cut off doesn't know that its term is over, and keeps sending. Refuse it: your reply tells it the new term.",
+        ),
       },
       {
         change: ['  state = "follower";\n', ""],
         sign: /StayedCandidate/,
-        reply: "Another server has won this term, so this one has lost. Set `state`.",
+        reply: tr("Another server has won this term, so this one has lost. Set `state`."),
       },
       {
         change: ["  restartElectionTimer();\n", ""],
         sign: /TimerNotRestarted|Restless/,
-        reply: "A heartbeat must postpone the next election. Call `restartElectionTimer()`.",
+        reply: tr("A heartbeat must postpone the next election. Call `restartElectionTimer()`."),
       },
     ],
   },
   {
     lesson: "log-slow-follower",
-    why: "The leader adds each command to its log, and copies the log to the others. `nextIndex[peer]` is the first entry that it believes a follower lacks.",
-    task: "Change `sendEntries`, which sends only heartbeats. Send all entries from `nextIndex[peer]` on, the index and term of the entry before them, and the leader's `commitIndex`. Without new entries, the same message is the heartbeat.",
+    why: tr(
+      "The leader adds each command to its log, and copies the log to the others. `nextIndex[peer]` is the first entry that it believes a follower lacks.",
+    ),
+    task: tr(
+      "Change `sendEntries`, which sends only heartbeats. Send all entries from `nextIndex[peer]` on, the index and term of the entry before them, and the leader's `commitIndex`. Without new entries, the same message is the heartbeat.",
+    ),
     figure:
       "If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex. prevLogIndex: index of log entry immediately preceding new ones.",
-    source: "Figure 2, Leaders, and AppendEntries RPC",
-    hint: "`log.slice(i)` has the entries from index `i` on. The entry before them has the index `nextIndex[peer] - 1`, and `log[0]` stands for the empty log.",
+    source: tr("Figure 2, Leaders, and AppendEntries RPC"),
+    hint: tr(
+      "`log.slice(i)` has the entries from index `i` on. The entry before them has the index `nextIndex[peer] - 1`, and `log[0]` stands for the empty log.",
+    ),
     faults: NETWORK,
     start: `\
   send(peer, "AppendEntries", {
@@ -225,27 +257,29 @@ export const EXERCISES = [
       {
         change: ["slice(nextIndex[peer])", "slice(nextIndex[peer] + 1)"],
         sign: /LateEntries/,
-        reply: "The first entry that the follower lacks isn't in the message. `entries[0]` must be `log[prevLogIndex + 1]`.",
+        reply: tr("The first entry that the follower lacks isn't in the message. `entries[0]` must be `log[prevLogIndex + 1]`."),
       },
       {
         change: ["slice(nextIndex[peer])", "slice(prevLogIndex)"],
         sign: /EarlyEntries/,
-        reply: "`log[prevLogIndex]` is the entry before the new ones, so it isn't sent. `entries[0]` must be `log[prevLogIndex + 1]`.",
+        reply: tr("`log[prevLogIndex]` is the entry before the new ones, so it isn't sent. `entries[0]` must be `log[prevLogIndex + 1]`."),
       },
       {
         change: ["  send(", "  if (lastIndex() >= nextIndex[peer]) send("],
         sign: /NoHeartbeat/,
-        reply: "Send the message even if it has no entries. It tells the follower that its leader is alive.",
+        reply: tr("Send the message even if it has no entries. It tells the follower that its leader is alive."),
       },
     ],
   },
   {
     lesson: "log-heartbeat-check",
-    why: "A follower may have missed entries, or have others from an old leader. If it has the leader's entry just before the new ones, then its whole log up to there is the leader's.",
-    task: "Write `fits`. If it returns false, the leader tries again with earlier entries.",
+    why: tr(
+      "A follower may have missed entries, or have others from an old leader. If it has the leader's entry just before the new ones, then its whole log up to there is the leader's.",
+    ),
+    task: tr("Write `fits`. If it returns false, the leader tries again with earlier entries."),
     figure: "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm.",
-    source: "Figure 2, AppendEntries RPC",
-    hint: "`log[prevLogIndex]` is undefined if the log is too short. Otherwise, compare its `term`.",
+    source: tr("Figure 2, AppendEntries RPC"),
+    hint: tr("`log[prevLogIndex]` is undefined if the log is too short. Otherwise, compare its `term`."),
     faults: NETWORK,
     start: "  return true;",
     solution: "  return log[prevLogIndex]?.term === prevLogTerm;",
@@ -254,29 +288,33 @@ export const EXERCISES = [
         change: ["?.term === prevLogTerm", " !== undefined"],
         sign: /SkippedCheck/,
         when: ({ args, before }) => args.prevLogIndex <= before.log.length,
-        reply: "The server has an entry at this index, but from another term, so it is another entry. Compare the terms.",
+        reply: tr("The server has an entry at this index, but from another term, so it is another entry. Compare the terms."),
       },
       {
         change: ["log[prevLogIndex]?.term === prevLogTerm", "lastIndex() === prevLogIndex && lastTerm() === prevLogTerm"],
         sign: /RefusedEntries/,
-        reply: "The log may go on after `prevLogIndex`, for example if a message arrives twice. Look only at that one entry.",
+        reply: tr("The log may go on after `prevLogIndex`, for example if a message arrives twice. Look only at that one entry."),
       },
       {
         change: ["]?.term", "].term"],
         sign: /Thrown/,
         when: ({ name, args, before }) => name === "AppendEntries" && before.log.length < args.prevLogIndex,
-        reply: "This server has missed entries, so `log[prevLogIndex]` is undefined. That is a reason to return false.",
+        reply: tr("This server has missed entries, so `log[prevLogIndex]` is undefined. That is a reason to return false."),
       },
     ],
   },
   {
     lesson: "log-late-message",
-    why: "An old leader may have left entries that were never committed. The current leader's log is the one that counts, so a follower replaces them.",
-    task: "Change `store`, which never replaces an entry. `log.length = index` deletes the entry at `index` and all that follow.",
+    why: tr(
+      "An old leader may have left entries that were never committed. The current leader's log is the one that counts, so a follower replaces them.",
+    ),
+    task: tr("Change `store`, which never replaces an entry. `log.length = index` deletes the entry at `index` and all that follow."),
     figure:
       "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and all that follow it. Append any new entries not already in the log.",
-    source: "Figure 2, AppendEntries RPC",
-    hint: "For each entry, look at what the log has at its index. If that has the same term, leave everything alone. Otherwise cut the log there, and push the entry.",
+    source: tr("Figure 2, AppendEntries RPC"),
+    hint: tr(
+      "For each entry, look at what the log has at its index. If that has the same term, leave everything alone. Otherwise cut the log there, and push the entry.",
+    ),
     faults: NETWORK,
     start: `\
   for (const [i, entry] of entries.entries()) {
@@ -296,37 +334,42 @@ export const EXERCISES = [
       {
         change: ["    if (log[index]?.term === entry.term) continue;\n", ""],
         sign: /DeletedEntries/,
-        reply: "This message was overtaken by a newer one, so the log is already longer. Cut the log only where a term differs.",
+        reply: tr("This message was overtaken by a newer one, so the log is already longer. Cut the log only where a term differs."),
       },
       {
         change: ["    log.length = index;\n    log.push(entry);", "    log[index] = entry;"],
         sign: /KeptConflict/,
         when: ({ before, after }) => before.log.some((term, at) => after.log[at] !== term),
-        reply: "What follows a replaced entry is from the old leader, too. Delete all of it.",
+        reply: tr("What follows a replaced entry is from the old leader, too. Delete all of it."),
       },
       {
         change: ["    if (log[index]?.term === entry.term) continue;\n    log.length = index;\n", ""],
         sign: /KeptConflict|OtherCommand/,
         when: ({ args, before, after }) => Math.max(before.log.length, args.prevLogIndex + args.entries.length) < after.log.length,
-        reply: "The log has grown beyond the last entry in the message. An entry belongs at its index, which isn't always the end.",
+        reply: tr("The log has grown beyond the last entry in the message. An entry belongs at its index, which isn't always the end."),
       },
       {
         change: ["]?.term", "].term"],
         sign: /Thrown/,
         when: ({ args, before }, { headline }) => /undefined/.test(headline) && before.log.length < args.prevLogIndex + args.entries.length,
-        reply:
+        reply: tr(
           "The message has an entry that is new for this server, so the log has nothing at its index yet. `log[index]?.term` allows for that.",
+        ),
       },
     ],
   },
   {
     lesson: "log-next-index",
-    why: "A new leader guesses that every follower has its whole log. The replies correct it: `matchIndex[peer]` is the last entry that a follower has confirmed, and `nextIndex[peer]` the next one to send.",
-    task: "Finish `onAppended`. `args` is the request that this reply answers. The leader may have sent others since.",
+    why: tr(
+      "A new leader guesses that every follower has its whole log. The replies correct it: `matchIndex[peer]` is the last entry that a follower has confirmed, and `nextIndex[peer]` the next one to send.",
+    ),
+    task: tr("Finish `onAppended`. `args` is the request that this reply answers. The leader may have sent others since."),
     figure:
       "If successful: update nextIndex and matchIndex for follower. If AppendEntries fails because of log inconsistency: decrement nextIndex and retry.",
-    source: "Figure 2, Leaders",
-    hint: "A yes confirms the entries up to `args.prevLogIndex + args.entries.length`. A no means that entry `args.prevLogIndex` doesn't match, so the next message begins with that one.",
+    source: tr("Figure 2, Leaders"),
+    hint: tr(
+      "A yes confirms the entries up to `args.prevLogIndex + args.entries.length`. A no means that entry `args.prevLogIndex` doesn't match, so the next message begins with that one.",
+    ),
     faults: NETWORK,
     start: "",
     solution: `\
@@ -341,36 +384,39 @@ export const EXERCISES = [
       {
         change: ["args.prevLogIndex + args.entries.length", "lastIndex()"],
         sign: /CommittedWithoutMajority/,
-        reply: "The leader's log may have grown since it sent this request. The reply confirms only what was in `args`.",
+        reply: tr("The leader's log may have grown since it sent this request. The reply confirms only what was in `args`."),
       },
       {
         change: ["= Math.max(matchIndex[peer] + 1, args.prevLogIndex)", "-= 1"],
         sign: /Thrown/,
         when: ({ before }) => Object.values(before.nextIndex ?? {}).some((next) => next < 1),
-        reply:
+        reply: tr(
           "`nextIndex` has fallen below 1. Several requests can be rejected at the same place, and after each, the next one should begin with entry `args.prevLogIndex`.",
+        ),
       },
       {
         change: ["args.prevLogIndex + args.entries.length", "nextIndex[peer]"],
         sign: /Thrown/,
         when: ({ before }) => Object.values(before.nextIndex ?? {}).some((next) => before.log.length + 1 < next),
-        reply: "`nextIndex` has risen beyond the leader's log. A reply confirms only the entries in `args`, and a heartbeat has none.",
+        reply: tr("`nextIndex` has risen beyond the leader's log. A reply confirms only the entries in `args`, and a heartbeat has none."),
       },
       {
         change: ["    nextIndex[peer] = Math.max(matchIndex[peer] + 1, args.prevLogIndex);\n", ""],
         sign: /Behind/,
-        reply: "The follower keeps saying no, and the leader keeps sending the same. After a no, `nextIndex[peer]` must go back.",
+        reply: tr("The follower keeps saying no, and the leader keeps sending the same. After a no, `nextIndex[peer]` must go back."),
       },
     ],
   },
   {
     lesson: "log-figure-8",
-    why: "An entry is committed when no future leader can lack it. Only then is it applied, and its client answered.",
-    task: "Write `commit`. It runs on the leader after each reply. `matchIndex[peer]` is the last entry that a follower has.",
+    why: tr("An entry is committed when no future leader can lack it. Only then is it applied, and its client answered."),
+    task: tr("Write `commit`. It runs on the leader after each reply. `matchIndex[peer]` is the last entry that a follower has."),
     figure:
       "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N.",
-    source: "Figure 2, Leaders",
-    hint: "Try each `n` from `commitIndex + 1` to `lastIndex()`. Count the peers that have it, and the leader itself. Don't forget the last condition in Figure 2.",
+    source: tr("Figure 2, Leaders"),
+    hint: tr(
+      "Try each `n` from `commitIndex + 1` to `lastIndex()`. Count the peers that have it, and the leader itself. Don't forget the last condition in Figure 2.",
+    ),
     faults: NETWORK,
     start: "",
     solution: `\
@@ -383,30 +429,33 @@ export const EXERCISES = [
       {
         change: ["if (isMajority(others + 1)) ", ""],
         sign: /CommittedWithoutMajority/,
-        reply: "If the servers that have this entry crash, the others can elect a leader without it. Wait for three of five.",
+        reply: tr("If the servers that have this entry crash, the others can elect a leader without it. Wait for three of five."),
       },
       {
         change: ["others + 1", "others"],
         sign: /NoCommit/,
         when: (_, { running }) => running === 3,
-        reply: "The leader has the entry, too. With it, two followers are a majority.",
+        reply: tr("The leader has the entry, too. With it, two followers are a majority."),
       },
       {
         change: ["    if (log[n].term !== currentTerm) continue;\n", ""],
         sign: /CommittedOldTerm/,
-        reply:
+        reply: tr(
           "You have found the most famous trap in Raft, Figure 8 of the paper. Count only for entries of `currentTerm`: the earlier ones are committed with them.",
+        ),
       },
     ],
   },
   {
     lesson: "election-later-term",
-    why: "A leader never takes entries from others, so it must have every committed entry when it is elected. A majority has each of them, and so one of its voters can say no.",
-    task: "Write `isUpToDate`. `lastTerm()` and `lastIndex()` describe this server's own log.",
+    why: tr(
+      "A leader never takes entries from others, so it must have every committed entry when it is elected. A majority has each of them, and so one of its voters can say no.",
+    ),
+    task: tr("Write `isUpToDate`. `lastTerm()` and `lastIndex()` describe this server's own log."),
     figure:
       "If … candidate's log is at least as up-to-date as receiver's log, grant vote. §5.4.1: If the logs have last entries with different terms, then the log with the later term is more up-to-date. If the logs end with the same term, then whichever log is longer is more up-to-date.",
-    source: "Figure 2, RequestVote RPC",
-    hint: "If the last terms differ, they decide alone. Otherwise the lengths do, and the same length is enough.",
+    source: tr("Figure 2, RequestVote RPC"),
+    hint: tr("If the last terms differ, they decide alone. Otherwise the lengths do, and the same length is enough."),
     faults: `${NETWORK} crashes`,
     start: "  return true;",
     solution: `\
@@ -417,29 +466,35 @@ export const EXERCISES = [
         change: ["!== lastTerm()) return lastLogTerm > lastTerm()", "> lastTerm()) return true"],
         sign: /GrantedVote LogBehind/,
         when: ({ args, before }) => before.log.length <= args.lastLogIndex && args.lastLogTerm < (before.log.at(-1) ?? 0),
-        reply: "A long log can be full of entries that were never committed. Compare the terms of the last entries first.",
+        reply: tr("A long log can be full of entries that were never committed. Compare the terms of the last entries first."),
       },
       {
         change: [">= lastIndex()", "> lastIndex()"],
         sign: /RefusedVote|NoLeader/,
         when: (call) =>
           !call || (call.args.lastLogIndex === call.before.log.length && call.args.lastLogTerm === (call.before.log.at(-1) ?? 0)),
-        reply: "The two logs are the same, and “at least as up-to-date” includes that.",
+        reply: tr("The two logs are the same, and “at least as up-to-date” includes that."),
       },
       {
         change: ["return lastLogTerm > lastTerm()", "return lastLogTerm > lastTerm() && lastLogIndex >= lastIndex()"],
         sign: /RefusedVote/,
-        reply: "The candidate's last entry is from a later term. Then the lengths don't matter.",
+        reply: tr("The candidate's last entry is from a later term. Then the lengths don't matter."),
       },
     ],
   },
   {
     lesson: "log-restart",
-    why: "A server that crashes starts this file again, and has forgotten everything that wasn't on its disk. But others rely on what it has told them.",
-    task: "List the names of the variables that must survive, each in quotes. They are saved before any message is sent. Three are enough.",
+    why: tr(
+      "A server that crashes starts this file again, and has forgotten everything that wasn't on its disk. But others rely on what it has told them.",
+    ),
+    task: tr(
+      "List the names of the variables that must survive, each in quotes. They are saved before any message is sent. Three are enough.",
+    ),
     figure: "Persistent state on all servers (updated on stable storage before responding to RPCs): …",
-    source: "Figure 2, State",
-    hint: "What has a server promised to others? That it won't follow an older leader, that it won't vote twice, and that it has the entries that it confirmed.",
+    source: tr("Figure 2, State"),
+    hint: tr(
+      "What has a server promised to others? That it won't follow an older leader, that it won't vote twice, and that it has the entries that it confirmed.",
+    ),
     faults: ALL_FAULTS,
     start: "const onDisk = [];",
     solution: 'const onDisk = ["currentTerm", "votedFor", "log"];',
@@ -447,24 +502,25 @@ export const EXERCISES = [
       {
         change: ['"currentTerm", ', ""],
         sign: /ForgotTerm/,
-        reply: "Without its term, a server would follow a deposed leader, or vote again in a term that it has been through.",
+        reply: tr("Without its term, a server would follow a deposed leader, or vote again in a term that it has been through."),
       },
       {
         change: ['"votedFor", ', ""],
         sign: /ForgotVote/,
-        reply: "A server can restart while an election is still going on. Then it could vote a second time in the same term.",
+        reply: tr("A server can restart while an election is still going on. Then it could vote a second time in the same term."),
       },
       {
         change: [', "log"', ""],
         sign: /ForgotEntries/,
-        reply: "The leader has counted this server's copy to commit the entry.",
+        reply: tr("The leader has counted this server's copy to commit the entry."),
       },
       {
         change: ['"log"', '"log", "state"'],
         sign: /Thrown/,
         when: ({ before }) => before.state === "leader",
-        reply:
+        reply: tr(
           "A leader that restarts has lost `nextIndex`, and may have been replaced. Every server starts as a follower, so `state` isn't saved.",
+        ),
       },
     ],
   },

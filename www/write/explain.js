@@ -1,4 +1,6 @@
 // What went wrong, in the words of the learner's code: its function, its variable and its line.
+import { sentences } from "./dom.js";
+import { tr } from "./language.js";
 import { Outline } from "./syntax.js";
 /** @import { DescribedCall, Fact, Piece, Seen, Task, Wrong } from "./types.js" */
 
@@ -52,7 +54,13 @@ function text(value, longest = 600) {
 }
 
 /** @param {number[]} lines */
-const numbers = (lines) => `${lines.length === 1 ? "line" : "lines"} ${new Intl.ListFormat("en-GB").format(lines.map(String))}`;
+function numbers(lines) {
+  const [others, last] = [lines.slice(0, -1).join(tr(", ")), lines.at(-1)];
+  return others ? tr(`lines ${others} and ${last}`) : tr(`line ${last}`);
+}
+
+/** A headline about one line. @type {(line: number, headline: string) => string} */
+export const atLine = (line, headline) => tr(`Line ${line}: ${headline}`);
 
 /** A file with the numbers of its lines. */
 class File {
@@ -79,7 +87,7 @@ export function unsupportedIn(file) {
   return (
     first && {
       sign: "Unsupported",
-      headline: `Line ${first.line}: \`${first.word}\` can't work here`,
+      headline: atLine(first.line, tr(`\`${first.word}\` can't work here`)),
       detail: first.instead,
       lines: [first.line],
     }
@@ -96,23 +104,23 @@ export function explain(wrong, task, pieces) {
   try {
     const file = new File(pieces);
     const told = { headline: text(wrong.headline), detail: text(wrong.detail), facts: [], lines: [] };
-    if (wrong.sign === "Broken") return { ...told, headline: "Your code can't run here", detail: told.headline };
+    if (wrong.sign === "Broken") return { ...told, headline: tr("Your code can't run here"), detail: told.headline };
     if (wrong.sign === "Unsupported") return { ...told, lines: (wrong.lines ?? []).map(Number) };
     if (wrong.sign === "Syntax") return { ...told, ...syntaxError(wrong, file) };
     if (wrong.sign === "Endless") return { ...told, ...endless(wrong, file) };
     const isUnchanged = file.part === task.start;
     const reply = isUnchanged ? "" : task.mistakes.find((mistake) => fits(mistake, wrong, file.part))?.reply;
     const variable = text(wrong.variable) || VARIABLES.find(([sign]) => sign.test(wrong.sign))?.[1];
-    const source = text(wrong.section) && `(${text(wrong.section)})`;
-    const detail = [told.detail.replace(/([Tt])he trace/g, "$1his run"), source, text(wrong.about)].filter(Boolean).join(" ");
+    const section = text(wrong.section);
+    const detail = sentences([told.detail.replace(/([Tt])he trace/g, "$1his run"), section && tr(`(${section})`), text(wrong.about)]);
     const found = { ...told, detail, reply, aside: hidden(wrong, file, variable) ?? sortsAsText(file, variable) };
     return wrong.call
       ? located(found, wrong, wrong.call, file, isUnchanged ? undefined : variable)
       : { ...found, ...beginning(wrong, file) };
   } catch {
     return {
-      headline: "The sandbox's answer makes no sense",
-      detail: "Does your code change what JavaScript has built in?",
+      headline: tr("The sandbox's answer makes no sense"),
+      detail: tr("Does your code change what JavaScript has built in?"),
       facts: [],
       lines: [],
     };
@@ -135,16 +143,16 @@ function syntaxError(wrong, { open, part }) {
     const { bracket, partner, isOpening } = lonely;
     const line = open[lonely.line - 1];
     const headline = isOpening
-      ? `A \`${partner}\` is missing: the \`${bracket}\` in line ${line} is never closed`
-      : `Line ${line}: this \`${bracket}\` has no \`${partner}\` to close`;
+      ? tr(`A \`${partner}\` is missing: the \`${bracket}\` in line ${line} is never closed`)
+      : atLine(line, tr(`this \`${bracket}\` has no \`${partner}\` to close`));
     return { headline, lines: [line] };
   }
   const line = open.find((number) => number === wrong.lines?.[0]);
   const last = open[open.length - 1];
-  if (line) return { headline: `Line ${line}: ${text(wrong.headline)}`, lines: [line] };
+  if (line) return { headline: atLine(line, text(wrong.headline)), lines: [line] };
   // The browser would name a token of ours.
   const headline = /Unexpected|Invalid|unterminated|missing|expected/i.test(wrong.headline)
-    ? `Something before the end of line ${last} is not finished`
+    ? tr(`Something before the end of line ${last} is not finished`)
     : text(wrong.headline);
   return { headline, lines: [last] };
 }
@@ -154,9 +162,10 @@ function endless({ cause }, { outline, own, isWhole }) {
   // In an exercise, the function that we have called is often a given one.
   const called = isWhole ? outline.find(text(cause)) : undefined;
   const loops = outline.loops.filter((line) => own.includes(line));
-  const headline = called ? `\`${called.name}\` never returns` : "Your code never comes to its end";
-  const where = loops.length === 1 ? "Look at the loop" : "Your loops are";
-  return { headline, detail: `It was stopped. ${loops.length ? `${where} in ${numbers(loops)}.` : ""}`, lines: loops };
+  const headline = called ? tr(`\`${called.name}\` never returns`) : tr("Your code never comes to its end");
+  const lines = numbers(loops);
+  const where = 1 < loops.length ? tr(`Your loops are in ${lines}.`) : loops.length ? tr(`Look at the loop in ${lines}.`) : "";
+  return { headline, detail: tr(`It was stopped. ${where}`), lines: loops };
 }
 
 /**
@@ -173,7 +182,9 @@ function hidden({ sign, headline }, { outline, own }, variable) {
   );
   return (
     found &&
-    `Line ${found.line} declares a second \`${found.name}\`, which hides the server's. To change that one, leave out \`${found.keyword}\`.`
+    tr(
+      `Line ${found.line} declares a second \`${found.name}\`, which hides the server's. To change that one, leave out \`${found.keyword}\`.`,
+    )
   );
 }
 
@@ -181,7 +192,7 @@ function hidden({ sign, headline }, { outline, own }, variable) {
 function sortsAsText({ part, open }, variable) {
   const at = part.split("\n").findIndex((line) => /^[^/]*\.(sort|toSorted)\(\)/.test(line));
   return variable === "commitIndex" && 0 <= at
-    ? `Line ${open[at]} sorts numbers as texts, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`
+    ? tr(`Line ${open[at]} sorts numbers as texts, so 10 comes before 9. Use \`sort((a, b) => a - b)\`.`)
     : undefined;
 }
 
@@ -197,7 +208,7 @@ function beginning({ cause, suspects = [] }, { outline, isWhole }) {
     return body?.name === "Block" && !body.getChild("Statement");
   };
   const found = isWhole && outline.find(cause ?? suspects.find(isEmpty) ?? "");
-  return found ? { where: `Begin with \`${found.name}\`, in line ${found.line}.`, lines: [found.line] } : {};
+  return found ? { where: tr(`Begin with \`${found.name}\`, in line ${found.line}.`), lines: [found.line] } : {};
 }
 
 /**
@@ -213,16 +224,17 @@ function beginning({ cause, suspects = [] }, { outline, isWhole }) {
 function located(told, { lines: stack = [] }, call, { outline, open, own, isWhole }, variable) {
   const [name, server] = [text(call.name), `S${Number(call.server)}`];
   const begins = outline.find(name)?.line;
-  const inCall = name === "start" ? `When ${server} starts:` : `On ${server}, in \`${name}\`${begins ? ` (line ${begins})` : ""}:`;
+  const inFunction = begins ? tr(`On ${server}, in \`${name}\` (line ${begins}):`) : tr(`On ${server}, in \`${name}\`:`);
   const facts = factsOf(call, variable);
+  const inCall = facts.length ? (name === "start" ? tr(`When ${server} starts:`) : inFunction) : "";
   // The innermost line of the learner's own code says the most.
   const line = stack.find((line) => own.includes(line)) ?? stack[0];
   if (line) {
-    const detail = own.includes(line) ? told.detail : "This line is given. It fails because of a value that comes from your part.";
-    return { ...told, headline: `Line ${Number(line)}: ${told.headline}`, detail, where: facts.length ? inCall : "", facts, lines: [line] };
+    const detail = own.includes(line) ? told.detail : tr("This line is given. It fails because of a value that comes from your part.");
+    return { ...told, headline: atLine(Number(line), told.headline), detail, where: inCall, facts, lines: [line] };
   }
   const isBlank = !isWhole && call.facts.some(([label, value]) => label === "returned" && /(voteGranted|success): undefined/.test(value));
-  const aside = told.aside ?? (isBlank ? "Your function has returned nothing here, which counts as no." : undefined);
+  const aside = told.aside ?? (isBlank ? tr("Your function has returned nothing here, which counts as no.") : undefined);
   const declared = outline.find(variable ?? "");
   const isElsewhere = (/** @type {number} */ line) =>
     HANDLERS.some((other) => {
@@ -232,7 +244,7 @@ function located(told, { lines: stack = [] }, call, { outline, open, own, isWhol
   const isDeclared = name === "start" || variable === "onDisk";
   const setting = isDeclared ? [declared?.line ?? 0] : [...new Set(declared?.changedIn)].filter((line) => !isElsewhere(line));
   const lines = setting.filter((line) => open.includes(line));
-  const where = `${lines.length ? `You set \`${variable}\` in ${numbers(lines)}. ` : ""}${facts.length ? inCall : ""}`;
+  const where = lines.length ? tr(`You set \`${variable}\` in ${numbers(lines)}. ${inCall}`) : inCall;
   return { ...told, aside, where, facts, lines: lines.length ? lines : isWhole ? [begins ?? []].flat() : open };
 }
 
@@ -249,7 +261,7 @@ function factsOf({ name, facts, variables, before, after, printed }, variable) {
   for (const [own, ...values] of variables) {
     const [old, now] = own === "log" ? termsOf([before ?? after, after ?? before]) : values.map((value) => text(value, 200));
     const isSuspect = own === "matchIndex" ? variable === "commitIndex" : !after && /^(votedFor|log|commitIndex|nextIndex)$/.test(own);
-    const label = own === "log" ? "log (terms)" : text(own);
+    const label = own === "log" ? tr("log (terms)") : text(own);
     if (old !== now) all.push([label, `${old} → ${now}`]);
     else if ((isSuspect || [variable, "state", "currentTerm"].includes(own)) && name !== "start") all.push([label, now]);
   }
@@ -261,7 +273,7 @@ function termsOf(states) {
   const common = Math.max(Math.min(...states.map((seen) => seen?.log.length ?? 0)) - 6, 0);
   return states.map((seen) => {
     const replaced = Number(seen?.lastIncludedIndex);
-    const before = replaced ? `(snapshot up to ${replaced})` : common && `(${common} earlier)`;
+    const before = replaced ? tr(`(snapshot up to ${replaced})`) : common && tr(`(${common} earlier)`);
     return text(`[${[before || [], seen?.log.slice(replaced || common) ?? []].flat().join(", ")}]`, 200);
   });
 }

@@ -1,5 +1,6 @@
 // The groups of tasks with their progress, and the tasks of the group that is open.
 import { make } from "./dom.js";
+import { tr } from "./language.js";
 import { GROUPS, titleOf } from "./tasks.js";
 /** @import { Content } from "./dom.js" */
 
@@ -19,7 +20,8 @@ export function listOf(here, isSolved, go) {
     return make("a", { href: `?write=${name}`, onclick, ...properties }, ...content);
   };
   const task = (/** @type {string} */ name) => {
-    const label = `${Number(name) ? `${name}. ` : ""}${titleOf(name)}${isSolved(name) ? ", solved" : ""}`;
+    const title = `${Number(name) ? `${name}. ` : ""}${titleOf(name)}`;
+    const label = isSolved(name) ? tr(`${title}, solved`) : title;
     const properties = { title: label, "aria-label": label, "aria-current": name === here ? "page" : undefined };
     return link(
       name,
@@ -31,7 +33,7 @@ export function listOf(here, isSolved, go) {
     const [names, isOpen] = [Object.keys(titles), here in titles];
     const solved = names.filter(isSolved).length;
     const first = isOpen ? here : (names.find((name) => !isSolved(name)) ?? names[0]);
-    const element = link(first, { "aria-current": isOpen || undefined }, group, " ", make("small", {}, `${solved} of ${names.length}`));
+    const element = link(first, { "aria-current": isOpen || undefined }, group, " ", make("small", {}, tr(`${solved} of ${names.length}`)));
     element.style.setProperty("--done", `${(100 * solved) / names.length}%`);
     return element;
   });

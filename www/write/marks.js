@@ -1,4 +1,5 @@
 // What the editor marks in place: syntax errors while the learner types, and the lines of a result.
+import { tr } from "./language.js";
 import { Decoration, EditorView, StateEffect, StateField, syntaxTree } from "./libraries.js";
 import { Outline } from "./syntax.js";
 /** @import { EditorState, StateEffectType } from "@codemirror/state" */
@@ -32,7 +33,7 @@ function underlined(state) {
       // Something is missing after the character before.
       const end = from < to ? to : text.slice(0, from).trimEnd().length;
       if (0 < end)
-        all.push(underline(Math.min(from, end - 1), end, from < to ? "This can't stand here" : "Something is missing after this"));
+        all.push(underline(Math.min(from, end - 1), end, from < to ? tr("This can't stand here") : tr("Something is missing after this")));
     },
   });
   return Decoration.set(all, true);

@@ -1,16 +1,17 @@
 // The tabs beside the code: the result, the console, and the variables.
 import { Debugger } from "./debugger.js";
 import { button, fill, make } from "./dom.js";
+import { tr } from "./language.js";
 /** @import { Content } from "./dom.js" */
 /** @import { Picture } from "./picture.js" */
 
 const [RESULT, CONSOLE, VARIABLES] = [0, 1, 2];
 
 export class Pane {
-  result = make("div", { className: "result", tabIndex: 0, role: "group", "aria-label": "Result" });
+  result = make("div", { className: "result", tabIndex: 0, role: "group", "aria-label": tr("Result") });
   #debugger;
   #notes = [make("small"), make("small"), undefined];
-  #tabs = ["Result", "Console", "Variables"].map((name, at) =>
+  #tabs = [tr("Result"), tr("Console"), tr("Variables")].map((name, at) =>
     button([name, this.#notes[at]], () => this.#open(at), { role: "tab", id: `tab-${at}`, "aria-controls": `panel-${at}` }),
   );
   #panels;
@@ -31,7 +32,7 @@ export class Pane {
     this.element = make(
       "div",
       { className: "pane" },
-      make("div", { role: "tablist", "aria-label": "The latest run", onkeydown }, this.#tabs),
+      make("div", { role: "tablist", "aria-label": tr("The latest run"), onkeydown }, this.#tabs),
       this.#panels,
     );
     this.#open(RESULT);

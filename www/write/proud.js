@@ -1,5 +1,6 @@
 // The result for a summit that has survived. Its picture has a dot for each run, in the colors of the terms.
 import { button, copying, fill, make, paragraph, title } from "./dom.js";
+import { tr } from "./language.js";
 /** @import { Part } from "./dom.js" */
 /** @import { Counts } from "./types.js" */
 
@@ -8,11 +9,11 @@ const TERMS = ["#56b4e9", "#e69f00", "#009e73", "#cc79a7", "#0072b2"];
 const count = (/** @type {unknown} */ number) => (Number(number) || 0).toLocaleString("en");
 
 const summary = (/** @type {Partial<Counts>} */ { elections, starts, commits } = {}) =>
-  `${count(elections)} elections, ${count(starts)} crashes, and ${count(commits)} committed entries`;
+  tr(`${count(elections)} elections, ${count(starts)} crashes, and ${count(commits)} committed entries`);
 
 /** @param {string} survived @param {number} runs @param {Counts | undefined} counts @param {number} lines */
 function proudPicture(survived, runs, counts, lines) {
-  const canvas = make("canvas", { width: WIDTH, height: HEIGHT, role: "img", "aria-label": `${survived}: ${summary(counts)}` });
+  const canvas = make("canvas", { width: WIDTH, height: HEIGHT, role: "img", "aria-label": tr(`${survived}: ${summary(counts)}`) });
   const pen = canvas.getContext("2d");
   if (!pen) return canvas;
   /** @type {(text: string, y: number, font: string, color: string) => void} */
@@ -23,7 +24,7 @@ function proudPicture(survived, runs, counts, lines) {
   pen.fillStyle = "#f6f4ef";
   pen.fillRect(0, 0, WIDTH, HEIGHT);
   write(survived, 130, "600 68px", "#171b24");
-  write(`${summary(counts)}. No wrong decision.`, 186, "27px", "#5b616d");
+  write(tr(`${summary(counts)}. No wrong decision.`), 186, "27px", "#5b616d");
   const COLUMNS = 63;
   for (let run = 0; run < runs; run += 1) {
     pen.fillStyle = TERMS[Math.floor((TERMS.length * run) / runs)];
@@ -31,7 +32,7 @@ function proudPicture(survived, runs, counts, lines) {
     pen.arc(79 + 16.8 * Math.floor(run / 16), 246 + 17.4 * (run % 16), WIDTH / COLUMNS / 3, 0, 2 * Math.PI);
     pen.fill();
   }
-  write(`${count(lines)} lines of JavaScript, written in Raft Playground`, 574, "600 25px", "#171b24");
+  write(tr(`${count(lines)} lines of JavaScript, written in Raft Playground`), 574, "600 25px", "#171b24");
   return canvas;
 }
 
@@ -42,14 +43,16 @@ function nextStep(page) {
     "div",
     { className: "next-step" },
     paragraph(
-      "Your next step: the same faults and the same adversary for your own Raft in Go, Python or Java. Install `raft-lab` in a clone of this project, and run `raft-lab try`.",
+      tr(
+        "Your next step: the same faults and the same adversary for your own Raft in Go, Python or Java. Install `raft-lab` in a clone of this project, and run `raft-lab try`.",
+      ),
     ),
     make(
       "p",
       { className: "code" },
       make("code", {}, install),
-      copying("Copy", () => install),
-      page && make("a", { href: `${page}?at=test/` }, "More"),
+      copying(tr("Copy"), () => install),
+      page && make("a", { href: `${page}?at=test/` }, tr("More")),
     ),
   );
 }
@@ -76,22 +79,22 @@ export function proudResult({ survived, next, page, runs, counts, remarks, text,
     fill(
       code,
       made
-        ? [make("code", {}, made), copying("Copy code", () => made)]
-        : "A number has letters from A to Z, digits and - . _ @, but no spaces.",
+        ? [make("code", {}, made), copying(tr("Copy code"), () => made)]
+        : tr("A number has letters from A to Z, digits and - . _ @, but no spaces."),
     );
   };
   const form = make(
     "form",
     { className: "acts", onsubmit },
-    make("label", {}, "Your student number ", number),
-    make("button", {}, "Make the code"),
+    make("label", {}, tr("Your student number "), number),
+    make("button", {}, tr("Make the code")),
   );
   return [
     title("★", survived, "safe"),
-    paragraph(`${summary(counts)}, without one wrong decision.`),
+    paragraph(tr(`${summary(counts)}, without one wrong decision.`)),
     ...remarks.map((remark) => paragraph(remark, "remark")),
-    make("div", { className: "proud" }, picture, button("Save picture", save, { className: next ? "" : "main" }), next),
+    make("div", { className: "proud" }, picture, button(tr("Save picture"), save, { className: next ? "" : "main" }), next),
     !next && nextStep(page),
-    codeFor && make("details", {}, make("summary", {}, "Hand it in as homework"), form, code),
+    codeFor && make("details", {}, make("summary", {}, tr("Hand it in as homework")), form, code),
   ];
 }

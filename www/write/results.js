@@ -1,6 +1,7 @@
 // What the tab Result shows after a run.
 import { colored } from "./colors.js";
 import { factList, make, paragraph, title } from "./dom.js";
+import { tr } from "./language.js";
 /** @import { GoTo, Part } from "./dom.js" */
 /** @import { Explanation } from "./explain.js" */
 /** @import { Exercise } from "./types.js" */
@@ -26,13 +27,13 @@ export const wrongResult = ({ headline, detail, reply, aside, where, facts }, be
 export const solutionOf = ({ solution }, words) =>
   make("details", {}, make("summary", {}, words), make("div", { className: "solution" }, colored(solution)));
 
-export const followed = (/** @type {number} */ runs) => `Your servers followed Raft in all ${runs} runs`;
+export const followed = (/** @type {number} */ runs) => tr(`Your servers followed Raft in all ${runs} runs`);
 
 /** @type {(exercise: Exercise, runs: number, remarks: string[], next: Part) => Part[]} */
 export const passedResult = (exercise, runs, remarks, next) => [
   title("✓", followed(runs), "safe"),
   ...remarks.map((remark) => paragraph(remark, "remark")),
-  paragraph("The cluster is running your code. Click a server to see its variables or to crash it, or cut the network."),
+  paragraph(tr("The cluster is running your code. Click a server to see its variables or to crash it, or cut the network.")),
   next,
-  solutionOf(exercise, "Compare with our solution"),
+  solutionOf(exercise, tr("Compare with our solution")),
 ];

@@ -1,4 +1,5 @@
 // What a parser can tell about a file: its names with their scopes, its brackets, and what can't work in the sandbox.
+import { tr } from "./language.js";
 import { parser } from "./libraries.js";
 /** @import { SyntaxNode, Tree } from "@lezer/common" */
 
@@ -18,11 +19,13 @@ const BLOCKS = ["Block", "ForStatement", "SwitchBody", "CatchClause"];
 const LOOPS = ["ForStatement", "WhileStatement", "DoStatement"];
 const CHANGING_METHODS = /^\.(push|pop|splice|shift|unshift|add|set|delete|clear)$/;
 
-const NO_TIMERS =
-  "Time is simulated. You have two timers: `onHeartbeat` runs on the leader every 100 ms, and `onElectionTimeout` after `restartElectionTimer()`.";
-const NO_WAITING =
-  "Each function must return at once, so it can't be `async` or wait for a promise. `send` returns nothing: the reply comes later, to `onVote` or `onAppended`.";
-const NO_MODULES = "The file stands alone. Declare your functions at its top level, and the server finds them by their names.";
+const NO_TIMERS = tr(
+  "Time is simulated. You have two timers: `onHeartbeat` runs on the leader every 100 ms, and `onElectionTimeout` after `restartElectionTimer()`.",
+);
+const NO_WAITING = tr(
+  "Each function must return at once, so it can't be `async` or wait for a promise. `send` returns nothing: the reply comes later, to `onVote` or `onAppended`.",
+);
+const NO_MODULES = tr("The file stands alone. Declare your functions at its top level, and the server finds them by their names.");
 /** What can't work in the sandbox, and what to use instead. */
 const UNSUPPORTED = new Map([
   ...["setTimeout", "setInterval", "setImmediate", "clearTimeout", "clearInterval", "requestAnimationFrame"].map(

@@ -1,45 +1,46 @@
 // What a learner can work on: an exercise by its number, or a summit, which is a whole file. Each knows its file, and how it is checked.
 import { EXERCISES } from "./exercises.js";
+import { tr } from "./language.js";
 import { pieces } from "./raft.js";
 /** @import { Check, Exercise, Piece, Task } from "./types.js" */
 
 /** @type {{ group: string, titles: Record<string, string> }[]} The titles, by the names in the setting `write`. */
 export const GROUPS = [
   {
-    group: "Elections",
+    group: tr("Elections"),
     titles: {
-      1: "One vote in each term",
-      2: "A newer term",
-      3: "Start an election",
-      4: "Count the votes",
-      5: "Follow a leader",
+      1: tr("One vote in each term"),
+      2: tr("A newer term"),
+      3: tr("Start an election"),
+      4: tr("Count the votes"),
+      5: tr("Follow a leader"),
     },
   },
   {
-    group: "The log",
+    group: tr("The log"),
     titles: {
-      6: "Send entries",
-      7: "The consistency check",
-      8: "Entries in conflict",
-      9: "Find the place in a follower's log",
-      10: "Commit",
-      11: "Who may lead",
-      12: "What is on disk",
-      all: "All of Raft",
+      6: tr("Send entries"),
+      7: tr("The consistency check"),
+      8: tr("Entries in conflict"),
+      9: tr("Find the place in a follower's log"),
+      10: tr("Commit"),
+      11: tr("Who may lead"),
+      12: tr("What is on disk"),
+      all: tr("All of Raft"),
     },
   },
   {
-    group: "Beyond Figure 2",
+    group: tr("Beyond Figure 2"),
     titles: {
-      13: "Catch up quickly",
-      14: "Take a snapshot",
-      15: "Send a snapshot",
-      16: "Install a snapshot",
-      17: "Exactly once",
-      18: "Answer the right client",
-      19: "Read without the log",
-      20: "Pre-Vote",
-      store: "A key–value store",
+      13: tr("Catch up quickly"),
+      14: tr("Take a snapshot"),
+      15: tr("Send a snapshot"),
+      16: tr("Install a snapshot"),
+      17: tr("Exactly once"),
+      18: tr("Answer the right client"),
+      19: tr("Read without the log"),
+      20: tr("Pre-Vote"),
+      store: tr("A key–value store"),
     },
   },
 ];

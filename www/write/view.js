@@ -13,6 +13,7 @@ import { markSection, shareAddress } from "../site.js";
 import { dividerOf } from "./divider.js";
 import { button, fill, make, paragraph } from "./dom.js";
 import { style } from "./files.js";
+import { tr } from "./language.js";
 import { codeIn } from "./link.js";
 import { listOf } from "./list.js";
 import { Pane } from "./pane.js";
@@ -58,19 +59,24 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
   const pane = new Pane(picture);
   const root = /** @type {Document | ShadowRoot} */ (place.getRootNode());
 
-  const nav = make("nav", { "aria-label": "Exercises" });
+  const nav = make("nav", { "aria-label": tr("Exercises") });
   const notice = make("div", { className: "notice", role: "alert" });
-  const elsewhere = make("a", { href: `${page}?at=test/`, className: "elsewhere" }, "Test your own Raft");
+  const elsewhere = make("a", { href: `${page}?at=test/`, className: "elsewhere" }, tr("Test your own Raft"));
   const parts = make("div", { className: "work" });
-  const left = make("div", { className: "left" }, ownsAddress && make("header", {}, make("b", {}, "Write Raft"), nav), parts);
-  const stage = make("div", { className: "shown" }, make("p", {}, "Your five servers appear here when your code runs."), picture.element);
-  const divider = dividerOf("Height of the result", "--pane", { isVertical: false, percent: 33 });
+  const left = make("div", { className: "left" }, ownsAddress && make("header", {}, make("b", {}, tr("Write Raft")), nav), parts);
+  const stage = make(
+    "div",
+    { className: "shown" },
+    make("p", {}, tr("Your five servers appear here when your code runs.")),
+    picture.element,
+  );
+  const divider = dividerOf(tr("Height of the result"), "--pane", { isVertical: false, percent: 33 });
   const right = make("div", { className: "right" }, ownsAddress && elsewhere, pane.element, divider, picture.above, stage);
   const main = make(
     "div",
     { className: "halves" },
     left,
-    dividerOf("Width of the code", "--left", { isVertical: true, percent: 52 }),
+    dividerOf(tr("Width of the code"), "--left", { isVertical: true, percent: 52 }),
     right,
   );
 
@@ -96,19 +102,19 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
     wanted = name;
     const isThere = await loadTask(name).then(
       () => true,
-      () => complain(`“${titleOf(name)}” could not be loaded. Check your connection, and reload the page.`),
+      () => complain(tr(`“${titleOf(name)}” could not be loaded. Check your connection, and reload the page.`)),
     );
     if (!isThere || name !== wanted || signal.aborted) return;
     work?.end();
     const following = NAMES[NAMES.indexOf(name) + 1];
-    const next = ownsAddress && following && button(`Next: ${titleOf(following)}`, () => go(following), { className: "main" });
+    const next = ownsAddress && following && button(tr(`Next: ${titleOf(following)}`), () => go(following), { className: "main" });
     work = new Work(
       name,
       { store, sandbox, picture, pane, root, student, page, tell, codeFor, solved: () => list(name) },
       { linked, next },
     );
     list(name);
-    if (ownsAddress) document.title = `${titleOf(name)} · Write Raft · Raft Playground`;
+    if (ownsAddress) document.title = `${titleOf(name)} · ${tr("Write Raft")} · Raft Playground`;
     fill(parts, work.parts);
     work.begin();
   }
@@ -133,7 +139,7 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
     await open(NAMES.find((name) => name === asked) ?? NAMES.find((name) => !isSolved(name)) ?? "store", linked);
   }
 
-  place.append(make("div", { className: "writing", role: "group", "aria-label": "Write Raft", lang: "en" }, notice, main));
+  place.append(make("div", { className: "writing", role: "group", "aria-label": tr("Write Raft"), lang: tr("en") }, notice, main));
   const listening = new AbortController();
   const { signal } = listening;
   // A phone freezes hidden tabs, so they miss what happens in the storage.

@@ -1,10 +1,11 @@
 // The work on one task: its words, its code, and the runs of that code.
 import { choicesOf } from "./choices.js";
-import { button, fill, make, paragraph, worded } from "./dom.js";
+import { button, fill, make, paragraph, sentences, worded } from "./dom.js";
 import { Draft } from "./draft.js";
 import { Editor } from "./editor.js";
-import { ERRORS, explain, unsupportedIn } from "./explain.js";
+import { atLine, ERRORS, explain, unsupportedIn } from "./explain.js";
 import { passes } from "./grading.js";
+import { tr } from "./language.js";
 import { joined } from "./raft.js";
 import { followed, passedResult, solutionOf, wrongResult } from "./results.js";
 import { Outline } from "./syntax.js";
@@ -50,8 +51,11 @@ export class Work {
   #ran;
   #isRunning = false;
   #pause = 0;
-  #runButton = button("Run", () => (this.#isRunning ? this.#stop() : this.#run()), { className: "run" });
-  #watch = button("Replay", () => this.#around.picture.watch(), { hidden: true, title: "Watch the run in the picture from its start" });
+  #runButton = button(tr("Run"), () => (this.#isRunning ? this.#stop() : this.#run()), { className: "run" });
+  #watch = button(tr("Replay"), () => this.#around.picture.watch(), {
+    hidden: true,
+    title: tr("Watch the run in the picture from its start"),
+  });
   #progress = make("span", { className: "progress" });
   #warning = make("p", { className: "warning", role: "alert" });
   #spoken = make("p", { className: "unseen", role: "status" });
@@ -85,7 +89,7 @@ export class Work {
     });
     this.#draft = draft;
     this.#editor = new Editor(this.#file(), {
-      label: exercise ? "Your part of the code" : "Your Raft",
+      label: exercise ? tr("Your part of the code") : tr("Your Raft"),
       root,
       changed: (text) => this.#type(text),
       refused: (length) => draft.refuse(length),
@@ -103,7 +107,7 @@ export class Work {
       title,
       exercise && wordsOf(exercise, !student, page),
     );
-    const keys = make("small", { id: "keys" }, "Ctrl+Enter runs. Esc, then Tab, leaves.");
+    const keys = make("small", { id: "keys" }, tr("Ctrl+Enter runs. Esc, then Tab, leaves."));
     this.parts = [
       this.heading,
       this.#editor.element,
@@ -124,11 +128,14 @@ export class Work {
     this.#runButton.classList.add("main");
     const { isLinked } = this.#draft;
     pane.show("", [
-      make("h3", {}, "This code came with a link"),
+      make("h3", {}, tr("This code came with a link")),
       paragraph(
-        `It runs only if you choose Run, in a sandbox without any access to this page or the network.${isLinked ? " Your own code stays as it is." : ""}`,
+        sentences([
+          tr("It runs only if you choose Run, in a sandbox without any access to this page or the network."),
+          isLinked ? tr("Your own code stays as it is.") : "",
+        ]),
       ),
-      isLinked && make("a", { href: `?write=${this.#name}` }, "Go to your own code"),
+      isLinked && make("a", { href: `?write=${this.#name}` }, tr("Go to your own code")),
     ]);
   }
 
@@ -150,7 +157,7 @@ export class Work {
 
   /** Hears of the run after a click. @param {News | null} news */
   changed(news) {
-    if (news?.wrong && !this.#isRunning) this.#report("wrong", this.#showWrong(news.wrong, "In the run with your clicks:").headline);
+    if (news?.wrong && !this.#isRunning) this.#report("wrong", this.#showWrong(news.wrong, tr("In the run with your clicks:")).headline);
   }
 
   end() {
@@ -179,13 +186,13 @@ export class Work {
     fill(this.#warning);
     if (isOwnWish && this.#isAgreed) return void this.#run();
     // The other tab runs it.
-    if (!isOwnWish && !this.#isRunning) this.#progress.textContent = "Changed in another tab.";
+    if (!isOwnWish && !this.#isRunning) this.#progress.textContent = tr("Changed in another tab.");
   }
 
   /** @param {boolean} isRunning @param {string} words */
   #setRunning(isRunning, words) {
     this.#isRunning = isRunning;
-    this.#runButton.textContent = isRunning ? "Stop" : "Run";
+    this.#runButton.textContent = isRunning ? tr("Stop") : tr("Run");
     this.#runButton.classList.remove("main");
     this.#progress.textContent = words;
     this.#around.pane.result.classList.toggle("old", isRunning);
@@ -194,8 +201,8 @@ export class Work {
   #stop() {
     this.#ran &&= { ...this.#ran };
     this.#around.sandbox.stop();
-    this.#setRunning(false, "Stopped.");
-    this.#report("stopped", "Stopped");
+    this.#setRunning(false, tr("Stopped."));
+    this.#report("stopped", tr("Stopped"));
   }
 
   async #run() {
@@ -206,7 +213,7 @@ export class Work {
     clearTimeout(this.#pause);
     if (!this.#isAgreed && !this.#draft.isLinked) store.save(this.#name, { isFromLink: undefined });
     this.#isAgreed = true;
-    this.#setRunning(true, "Running …");
+    this.#setRunning(true, tr("Running …"));
     const hear = (/** @type {News} */ news) => {
       if (ran !== this.#ran) return;
       if (news.film) {
@@ -214,15 +221,17 @@ export class Work {
         pane.show(
           "",
           paragraph(
-            `So far, so good: your servers elect a leader and commit entries. Now they get ${check.runs.toLocaleString("en")} runs with faults …`,
+            tr(
+              `So far, so good: your servers elect a leader and commit entries. Now they get ${check.runs.toLocaleString("en")} runs with faults …`,
+            ),
           ),
         );
       }
       if (news.wrong) this.#showWrong(news.wrong);
       if (news.wrong || news.runs)
         this.#progress.textContent = news.wrong
-          ? "Looking for a shorter run …"
-          : `${Number(news.runs)} of ${check.runs.toLocaleString("en")} runs`;
+          ? tr("Looking for a shorter run …")
+          : tr(`${Number(news.runs)} of ${check.runs.toLocaleString("en")} runs`);
     };
     const unsupported = unsupportedIn(ran.file);
     if (unsupported) sandbox.stop();
@@ -239,7 +248,9 @@ export class Work {
     if (isInOtherPart)
       return this.#pass(ran.text, {
         remarks: [
-          `Your part is right, but not together with your parts of earlier exercises: ${told.headline}. The picture shows that run. Run those exercises again.`,
+          tr(
+            `Your part is right, but not together with your parts of earlier exercises: ${told.headline}. The picture shows that run. Run those exercises again.`,
+          ),
         ],
       });
     this.#setRunning(false, "");
@@ -270,14 +281,15 @@ export class Work {
     const told = explain(wrong, task, file);
     const isStart = text === task.start;
     const hasPassed = text === store.solved(this.#name) && !wrong.isUnavailable;
-    const first = exerciseOf(this.#name) ? "Without your part:" : task.task;
-    const before = about ?? (isStart ? first : hasPassed ? "This code has passed before, but today's check is stricter:" : "");
+    const first = exerciseOf(this.#name) ? tr("Without your part:") : task.task;
+    const before = about ?? (isStart ? first : hasPassed ? tr("This code has passed before, but today's check is stricter:") : "");
     pane.show(
       "✕",
       wrongResult(told, before, (line) => this.#editor.goTo(line)),
       Number(wrong.call?.server),
     );
-    const note = ["Syntax", "Unsupported", "Thrown"].includes(wrong.sign) ? told.headline.replace(/^Line \d+: |`/g, "") : undefined;
+    const hasNote = ["Syntax", "Unsupported", "Thrown"].includes(wrong.sign);
+    const note = hasNote ? told.headline.replace(atLine(told.lines[0], ""), "").replaceAll("`", "") : undefined;
     // The lines may have moved since.
     if (text === this.#draft.text) this.#editor.mark(isStart || about ? [] : told.lines, note);
     return told;
@@ -296,7 +308,8 @@ export class Work {
       solved();
     }
     const next = isMine && this.#next;
-    const survived = `My ${name === "all" ? "Raft" : "store"} survived ${runs.toLocaleString("en")} runs`;
+    const count = runs.toLocaleString("en");
+    const survived = name === "all" ? tr(`My Raft survived ${count} runs`) : tr(`My store survived ${count} runs`);
     const proud = {
       survived,
       next,
@@ -308,14 +321,14 @@ export class Work {
       codeFor: isMine && !student && ((/** @type {string} */ number) => codeFor(name, number, text)),
     };
     pane.show("✓", exercise ? passedResult(exercise, runs, remarks, next) : this.#task.proudResult?.(proud));
-    this.#report("passed", exercise ? followed(runs) : survived, remarks.join(" "));
+    this.#report("passed", exercise ? followed(runs) : survived, sentences(remarks));
     if (student) tell("complete", { code: await codeFor(name, student, text), right: 0, questions: 0, task: "solved" });
   }
 
   /** @param {string} result @param {string} message @param {string} [more] */
   #report(result, message, more) {
     // A new element is announced even if the text is the same.
-    fill(this.#spoken, make("span", {}, [message, more].filter(Boolean).join(". ").replaceAll("`", "")));
+    fill(this.#spoken, make("span", {}, [message, more].filter(Boolean).join(tr(". ")).replaceAll("`", "")));
     this.#around.tell("result", { exercise: this.#name, result, message: message.replaceAll("`", ""), code: this.#ran?.text });
   }
 }
@@ -327,9 +340,15 @@ const wordsOf = (exercise, hasSolution, page) => [
     { className: "reason" },
     worded(exercise.why),
     " ",
-    page && make("a", { href: `${page}?scenario=${exercise.lesson}`, target: "_blank" }, "See the lesson"),
+    page && make("a", { href: `${page}?scenario=${exercise.lesson}`, target: "_blank" }, tr("See the lesson")),
   ),
   paragraph(exercise.task),
   make("blockquote", {}, make("cite", {}, exercise.source), " ", exercise.figure),
-  make("details", {}, make("summary", {}, "Hint"), paragraph(exercise.hint), hasSolution && solutionOf(exercise, "Show our solution")),
+  make(
+    "details",
+    {},
+    make("summary", {}, tr("Hint")),
+    paragraph(exercise.hint),
+    hasSolution && solutionOf(exercise, tr("Show our solution")),
+  ),
 ];

@@ -2,6 +2,7 @@
 //! judges them. `www/write/judge` has those servers, and decides what to run.
 
 use guests::{Attempt, Programs, Wrong};
+use language::translated;
 use raft::{ServerId, Time};
 use scenario::{Instruction, Statement};
 use serde_json::json;
@@ -124,7 +125,7 @@ impl Judged for Attempt {
                 "at": at.as_micros(),
                 "headline": headline,
                 "detail": detail,
-                "section": section,
+                "section": translated(section),
             })
         };
         let verdict = json!({

@@ -1,4 +1,5 @@
 // Chooses the runs in which the learner's servers are tried, and plays single runs for the picture.
+import { tr } from "../language.js";
 import { momentsOf, wrongIn } from "./report.js";
 import { remarkOnWaste, symptom } from "./symptoms.js";
 /** @import { Failure, Run, Simulation, Verdict } from "./types.js" */
@@ -24,22 +25,22 @@ const requests = (from, until) =>
 
 /** Runs in which a cluster must get something done by their `end`. */
 const SCENES = [
-  { about: "There are no faults in this run.", isCalm: true, acts: requests(1_000, 2_200), end: 3 * SECOND },
-  { about: "In this run, there is only one request.", isCalm: true, acts: requests(1_400, 1_400), end: 2.2 * SECOND },
+  { about: tr("There are no faults in this run."), isCalm: true, acts: requests(1_000, 2_200), end: 3 * SECOND },
+  { about: tr("In this run, there is only one request."), isCalm: true, acts: requests(1_400, 1_400), end: 2.2 * SECOND },
   // Two candidates in one term are rare otherwise.
   {
-    about: "In this run, messages are slow at first.",
+    about: tr("In this run, messages are slow at first."),
     acts: ["0 latency 60ms", `${0.6 * SECOND} latency 5ms`, ...requests(1_600, 2_000)],
     end: 2.6 * SECOND,
   },
   {
-    about: "In this run, no server can reach another in the first second.",
+    about: tr("In this run, no server can reach another in the first second."),
     acts: ["0 partition S1 | S2 | S3 | S4", `${SECOND} heal`, ...requests(2_000, 2_400)],
     end: 3 * SECOND,
   },
-  { about: "In this run, S4 and S5 are down.", acts: ["0 crash S4", "0 crash S5", ...requests(1_000, 2_200)], end: 3 * SECOND },
+  { about: tr("In this run, S4 and S5 are down."), acts: ["0 crash S4", "0 crash S5", ...requests(1_000, 2_200)], end: 3 * SECOND },
   {
-    about: "In this run, S5 misses some entries and an election, and then the network is healed.",
+    about: tr("In this run, S5 misses some entries and an election, and then the network is healed."),
     acts: [
       "0 partition S5",
       ...requests(1_000, 1_800),
@@ -147,7 +148,7 @@ export class Judge {
       const attempt = () => this.simulation.attempt(cluster, seed, isAttack ? "adversary" : faults, seconds);
       const wrong = using(attempt(), (verdict, run) => {
         const wrong = this.wrongIn(verdict, run, isStrict);
-        return wrong && { about: isAttack ? "In this run, an adversary has chosen the faults." : undefined, ...wrong };
+        return wrong && { about: isAttack ? tr("In this run, an adversary has chosen the faults.") : undefined, ...wrong };
       });
       if (wrong) return yield* this.#fail({ wrong, film: () => this.#shortFilm(seed, attempt(), wrong) }, check);
       counts.elections += cluster.calls.filter(({ name }) => name === "onElectionTimeout").length;

@@ -1,5 +1,6 @@
 // The five servers of one run after another. src/features/parts/sandbox.rs calls `begin`, `start`, `tell` and `stop`, with the
 // lines of docs/own-raft.md, and `nextStep`.
+import { tr } from "../language.js";
 import { Fault } from "./fault.js";
 import { Server } from "./server.js";
 /** @import { Anything, Command, Create, RecordedCall } from "./types.js" */
@@ -106,9 +107,11 @@ export class Cluster {
     const sent = new Map();
     for (const call of recent) sent.set(call.name, (sent.get(call.name) ?? 0) + call.sent.length);
     const [[name]] = [...sent].sort(([, one], [, other]) => other - one);
-    return new Fault("The servers send too many messages", {
+    return new Fault(tr("The servers send too many messages"), {
       sign: "Storm",
-      detail: `One run was stopped after ${MAX_CALLS.toLocaleString("en")} calls, where a few thousand are enough. In the end, most requests came from \`${name}\`.`,
+      detail: tr(
+        `One run was stopped after ${MAX_CALLS.toLocaleString("en")} calls, where a few thousand are enough. In the end, most requests came from \`${name}\`.`,
+      ),
       call: recent.findLast((call) => call.name === name && call.sent.length),
     });
   }

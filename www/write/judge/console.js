@@ -1,4 +1,5 @@
 // The `console` of a server. Only a film keeps what it prints.
+import { tr } from "../language.js";
 import { written } from "./values.js";
 /** @import { Anything } from "./types.js" */
 
@@ -42,10 +43,10 @@ export function consoleOf(print, now) {
     ...Object.fromEntries(["clear", "profile", "profileEnd", "timeStamp"].map((name) => [name, () => {}])),
     ...Object.fromEntries(["log", "info", "debug", "trace", "dirxml"].map((name) => [name, log])),
     ...Object.fromEntries(["dir", "table"].map((name) => [name, (/** @type {Anything} */ value) => log(value)])),
-    warn: printing("Warning: "),
-    error: printing("Error: "),
+    warn: printing(tr("Warning: ")),
+    error: printing(tr("Error: ")),
     assert: (/** @type {Anything} */ holds, /** @type {Anything[]} */ ...values) =>
-      void (holds || printing("Assertion failed. ")(...values)),
+      void (holds || printing(tr("Assertion failed. "))(...values)),
     count: (label = "default") => log(`${label}: ${counts.set(label, (counts.get(label) ?? 0) + 1).get(label)}`),
     countReset: (label = "default") => void counts.delete(label),
     group,

@@ -1,4 +1,5 @@
 // The messages between the learner's servers. They may have any other fields, and other names than those of Figure 2.
+import { tr } from "../language.js";
 import { Fault } from "./fault.js";
 import { copy, isIndex, quoted } from "./values.js";
 /** @import { Anything, Message } from "./types.js" */
@@ -31,22 +32,22 @@ const PRE_VOTE = /pre[_-]?(vote|elect)|^(is_?)?(pre|trial|probe|dry_?run)$/i;
 export function requestOf(server, to, name, given) {
   const { me, peers, code } = server;
   if (!peers.includes(to)) {
-    const why = peers.includes(Number(to)) ? " `for … in` and `Object.keys` give texts: use `for (const peer of peers)`." : "";
-    throw new Fault(`\`send\` needs one of \`peers\` first, but got ${quoted(to)}.${why}`);
+    const why = peers.includes(Number(to)) ? ` ${tr("`for … in` and `Object.keys` give texts: use `for (const peer of peers)`.")}` : "";
+    throw new Fault(tr(`\`send\` needs one of \`peers\` first, but got ${quoted(to)}.${why}`));
   }
   if (!RPCS.has(name) && typeof code[name] !== "function") {
     throw new Fault(
-      `\`send\` needs "RequestVote", "AppendEntries" or the name of another of your functions second, but got ${quoted(name)}.`,
+      tr(`\`send\` needs "RequestVote", "AppendEntries" or the name of another of your functions second, but got ${quoted(name)}.`),
     );
   }
   const args = copy(given);
   const numbers = RPCS.get(name)?.numbers ?? [];
   for (const field of numbers) {
     if (!isIndex(args?.[field]))
-      throw new Fault(`${name} needs \`${field}\`, a whole number from 0 on, but it is ${quoted(args?.[field])}.`);
+      throw new Fault(tr(`${name} needs \`${field}\`, a whole number from 0 on, but it is ${quoted(args?.[field])}.`));
   }
   const [, sender] = numbers;
-  if (sender && args[sender] !== me) throw new Fault(`\`${sender}\` must be \`me\`, which is ${me}, but it is ${args[sender]}.`);
+  if (sender && args[sender] !== me) throw new Fault(tr(`\`${sender}\` must be \`me\`, which is ${me}, but it is ${args[sender]}.`));
   if (name === "AppendEntries") checkEntries(server, args);
   const marks = name === "RequestVote" ? Object.entries(args).filter(([field, value]) => value && !numbers.includes(field)) : [];
   const isMarked = marks.flat().some((word) => typeof word === "string" && PRE_VOTE.test(word));
@@ -60,7 +61,7 @@ export function requestOf(server, to, name, given) {
  * @param {Anything} args
  */
 function checkEntries({ code: { log }, cluster, offset }, { entries, prevLogIndex }) {
-  if (!Array.isArray(entries)) throw new Fault(`AppendEntries needs \`entries\`, a list, but it is ${quoted(entries)}.`);
+  if (!Array.isArray(entries)) throw new Fault(tr(`AppendEntries needs \`entries\`, a list, but it is ${quoted(entries)}.`));
   /** @param {number} first */
   const isAt = (first) =>
     entries.every(
@@ -69,11 +70,9 @@ function checkEntries({ code: { log }, cluster, offset }, { entries, prevLogInde
     );
   if (isAt(prevLogIndex + 1 - offset)) return;
   const first = [...log.keys()].findIndex(isAt);
-  const [what, sign] =
-    first < 0
-      ? ["are not those in its log", "Misuse"]
-      : [`begin with entry ${first + offset}`, first + offset <= prevLogIndex ? "EarlyEntries" : "LateEntries"];
-  throw new Fault(`\`prevLogIndex\` is ${prevLogIndex}, but the entries in the message ${what}.`, { sign });
+  if (first < 0) throw new Fault(tr(`\`prevLogIndex\` is ${prevLogIndex}, but the entries in the message are not those in its log.`));
+  const sign = first + offset <= prevLogIndex ? "EarlyEntries" : "LateEntries";
+  throw new Fault(tr(`\`prevLogIndex\` is ${prevLogIndex}, but the entries in the message begin with entry ${first + offset}.`), { sign });
 }
 
 /**
@@ -87,7 +86,7 @@ export function checkTruth({ name, args, isPreVote }, { state, currentTerm, comm
   if (!RPCS.has(name)) return;
   const termAt = (/** @type {number} */ index) => (index === 0 ? 0 : log[index - 1]);
   if (name === "AppendEntries" && log.length < args.prevLogIndex) {
-    throw new Fault(`AppendEntries is sent with \`prevLogIndex: ${args.prevLogIndex}\`, but this server's log ends at ${log.length}.`);
+    throw new Fault(tr(`AppendEntries is sent with \`prevLogIndex: ${args.prevLogIndex}\`, but this server's log ends at ${log.length}.`));
   }
   const truth =
     name === "RequestVote"
@@ -96,8 +95,8 @@ export function checkTruth({ name, args, isPreVote }, { state, currentTerm, comm
   for (const [field, value] of Object.entries(truth)) {
     if (args[field] === value) continue;
     const isAhead = name === "RequestVote" && field === "term" && args.term === currentTerm + 1 && state !== "leader";
-    const detail = isAhead ? "A candidate raises its term before it asks. If this is a pre-vote, add `preVote: true`." : undefined;
-    throw new Fault(`${name} is sent with \`${field}: ${args[field]}\`, but this server's is ${value}.`, { detail });
+    const detail = isAhead ? tr("A candidate raises its term before it asks. If this is a pre-vote, add `preVote: true`.") : undefined;
+    throw new Fault(tr(`${name} is sent with \`${field}: ${args[field]}\`, but this server's is ${value}.`), { detail });
   }
 }
 
@@ -136,5 +135,5 @@ export function replyOf({ name, isPreVote }, reply) {
   const answer = RPCS.get(isPreVote ? "RequestVote" : name)?.answer;
   if (answer && isIndex(reply?.term) && answer in reply) return { term: reply.term, [answer]: Boolean(reply[answer]) };
   if (!RPCS.has(name)) return undefined;
-  throw new Fault(`\`${name}\` must return \`{ term, ${answer} }\`, but it returned ${quoted(reply)}.`, { sign: "NoResult" });
+  throw new Fault(tr(`\`${name}\` must return \`{ term, ${answer} }\`, but it returned ${quoted(reply)}.`), { sign: "NoResult" });
 }

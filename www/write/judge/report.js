@@ -1,4 +1,5 @@
 // What the view is told about the latest run: its first wrong decision, and its calls.
+import { tr } from "../language.js";
 import { Fault } from "./fault.js";
 import { symptom } from "./symptoms.js";
 import { brief } from "./variables.js";
@@ -24,7 +25,9 @@ export function wrongIn({ wrong, harmless, isStuck, end }, cluster, isStrict) {
     if (isStrict || (finding.sign !== "IgnoredReply" && !cluster.isEarlier)) return fromLog(finding, cluster);
     cluster.remark(
       "term",
-      "Your servers drop a late reply before they look at its term. That is safe, but they learn of a newer term later than they could (§5.1).",
+      tr(
+        "Your servers drop a late reply before they look at its term. That is safe, but they learn of a newer term later than they could (§5.1).",
+      ),
     );
   }
   if (cluster.failure) {
@@ -35,10 +38,10 @@ export function wrongIn({ wrong, harmless, isStuck, end }, cluster, isStrict) {
   if (!isStuck) return undefined;
   const found = symptom(cluster, false, cluster.hasSessions) ?? {
     sign: "NoAnswer",
-    headline: "No client gets an answer",
+    headline: tr("No client gets an answer"),
     suspects: ["onCommand"],
   };
-  return { ...found, about: "In this run, all faults were repaired in the end." };
+  return { ...found, about: tr("In this run, all faults were repaired in the end.") };
 }
 
 /** @param {Anything} error @param {RecordedCall | undefined} call @param {Cluster} cluster @returns {Wrong} */
@@ -118,7 +121,7 @@ export function momentsOf(cluster, log) {
       if (MAX_PRINTED < lines) return [];
       printedLeft -= line.length;
       lines = printedLeft < 0 ? MAX_PRINTED + 1 : lines + 1;
-      return lines <= MAX_PRINTED ? [line] : ["(The rest of this run's output is left out.)"];
+      return lines <= MAX_PRINTED ? [line] : [tr("(The rest of this run's output is left out.)")];
     });
     /** @type {(fact: Fact) => Fact} */
     const limited = ([label, value]) => {

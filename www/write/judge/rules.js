@@ -1,4 +1,5 @@
 // The rules of Figure 2 that a log doesn't show, because they are about timers or about a single call. crates/sim judges the others.
+import { tr } from "../language.js";
 import { Fault } from "./fault.js";
 /** @import { FinishedCall } from "./types.js" */
 /** @import { Server } from "./server.js" */
@@ -21,13 +22,17 @@ export function checkRules(server, call) {
   if (after.state === "leader" && before?.state !== "leader" && !sent.length) {
     server.cluster.remark(
       "late",
-      "A new leader waits 100 ms for its first heartbeat. If it sends one at once, fewer others start an election (§5.2).",
+      tr("A new leader waits 100 ms for its first heartbeat. If it sends one at once, fewer others start an election (§5.2)."),
     );
   }
   const stray = after.state !== "leader" && before?.state !== "leader" && sent.some(({ name }) => name === "AppendEntries");
   if (stray) {
-    const detail = "The others take whoever sends it for the leader of that term.";
-    throw new Fault(`S${after.me} sends AppendEntries, but is a ${after.state}`, { sign: "NotLeader", detail, section: "§5.2" });
+    const detail = tr("The others take whoever sends it for the leader of that term.");
+    const headline =
+      after.state === "candidate"
+        ? tr(`S${after.me} sends AppendEntries, but is a candidate`)
+        : tr(`S${after.me} sends AppendEntries, but is a follower`);
+    throw new Fault(headline, { sign: "NotLeader", detail, section: "§5.2" });
   }
 }
 
@@ -38,11 +43,11 @@ export function checkRules(server, call) {
  */
 function checkCommit({ server, args, result, before, after }) {
   if (!before || before.commitIndex <= after.commitIndex || (result && args && before.commitIndex < args.leaderCommit)) return;
-  const detail = "What is committed stays committed. A late message or a new leader may know less than this server.";
-  throw new Fault(`S${server} lowers \`commitIndex\` from ${before.commitIndex} to ${after.commitIndex}`, {
+  const detail = tr("What is committed stays committed. A late message or a new leader may know less than this server.");
+  throw new Fault(tr(`S${server} lowers \`commitIndex\` from ${before.commitIndex} to ${after.commitIndex}`), {
     sign: "CommittedLess",
     detail,
-    section: "Figure 2",
+    section: tr("Figure 2"),
   });
 }
 
@@ -53,19 +58,23 @@ function checkCommit({ server, args, result, before, after }) {
  */
 function checkStepDown({ server, peer, message, args, reply, before, after, sent }) {
   if (!before) return;
-  const detail = "A higher term makes every server enter that term as a follower.";
+  const detail = tr("A higher term makes every server enter that term as a follower.");
   if (before.currentTerm < after.currentTerm && after.state === "candidate" && after.votedFor !== server) {
     if (sent.some(({ name }) => name === "RequestVote")) {
-      const detail = "It counts its own vote, so it must not be able to give that to another candidate.";
-      throw new Fault(`S${server} starts an election, but doesn't vote for itself`, { sign: "NoOwnVote", detail, section: "§5.2" });
+      const detail = tr("It counts its own vote, so it must not be able to give that to another candidate.");
+      throw new Fault(tr(`S${server} starts an election, but doesn't vote for itself`), { sign: "NoOwnVote", detail, section: "§5.2" });
     }
-    throw new Fault(`S${server} enters term ${after.currentTerm}, but stays a candidate`, { sign: "KeptRole", detail, section: "§5.1" });
+    throw new Fault(tr(`S${server} enters term ${after.currentTerm}, but stays a candidate`), {
+      sign: "KeptRole",
+      detail,
+      section: "§5.1",
+    });
   }
   if (!args) return;
   // A reply that the server no longer waits for may be dropped unread.
   const isAwaited = args.term === before.currentTerm && before.state === (args.entries ? "leader" : "candidate") && !message?.isPreVote;
   if (reply && isAwaited && after.currentTerm < reply.term) {
-    const headline = `S${server} stays in term ${after.currentTerm}, but S${peer}'s reply has term ${reply.term}`;
+    const headline = tr(`S${server} stays in term ${after.currentTerm}, but S${peer}'s reply has term ${reply.term}`);
     throw new Fault(headline, { sign: "IgnoredReply", detail, section: "§5.1" });
   }
 }
@@ -83,16 +92,18 @@ function checkTimer(server, call) {
   /** @type {(headline: string, sign: string, detail: string) => Fault} */
   const fault = (headline, sign, detail) => new Fault(headline, { sign, detail, section: "§5.2" });
   if (name === "onElectionTimeout" && call.sent.length && postponing && call.now - postponing.now < MIN_TIMEOUT_US - LEEWAY_US) {
-    const what = postponing.name === "AppendEntries" ? "has heard from its leader" : "has voted";
-    throw new Fault(`S${me} starts an election ${Math.round((call.now - postponing.now) / 1_000)} ms after it ${what}`, {
-      sign: "TimerNotRestarted",
-      detail:
-        postponing.name === "AppendEntries"
-          ? "Every AppendEntries from the current leader restarts the election timer, even one whose entries don't fit."
-          : "A server that grants its vote restarts its election timer, so that the candidate has time to win.",
-      section: "§5.2",
-      call: postponing,
-    });
+    const time = Math.round((call.now - postponing.now) / 1_000);
+    const [headline, detail] =
+      postponing.name === "AppendEntries"
+        ? [
+            tr(`S${me} starts an election ${time} ms after it has heard from its leader`),
+            tr("Every AppendEntries from the current leader restarts the election timer, even one whose entries don't fit."),
+          ]
+        : [
+            tr(`S${me} starts an election ${time} ms after it has voted`),
+            tr("A server that grants its vote restarts its election timer, so that the candidate has time to win."),
+          ];
+    throw new Fault(headline, { sign: "TimerNotRestarted", detail, section: "§5.2", call: postponing });
   }
   if (!before || !args || !result || message?.isPreVote) return;
   const isNewVote = result.voteGranted && (before.votedFor !== after.votedFor || before.currentTerm !== after.currentTerm);
@@ -100,17 +111,22 @@ function checkTimer(server, call) {
   if (args.entries ? before.currentTerm <= args.term : isNewVote) server.postponing = name === "InstallSnapshot" ? postponing : call;
   else if (!restartsTimer || result.voteGranted) return;
   else if (args.entries) {
-    const detail = `S${args.leaderId}'s message is from term ${args.term}, but S${me} is in term ${before.currentTerm}. Only the current leader postpones an election.`;
-    throw fault(`S${me} restarts its election timer for a deposed leader`, "TimerForDeposed", detail);
+    const detail = tr(
+      `S${args.leaderId}'s message is from term ${args.term}, but S${me} is in term ${before.currentTerm}. Only the current leader postpones an election.`,
+    );
+    throw fault(tr(`S${me} restarts its election timer for a deposed leader`), "TimerForDeposed", detail);
   } else if (before.currentTerm === after.currentTerm) {
-    const detail =
-      "Only a vote that is granted postpones an election. Otherwise, a candidate that can't win keeps the others from starting theirs.";
-    throw fault(`S${me} refuses its vote to S${args.candidateId}, but restarts its election timer`, "TimerForRefused", detail);
+    const detail = tr(
+      "Only a vote that is granted postpones an election. Otherwise, a candidate that can't win keeps the others from starting theirs.",
+    );
+    throw fault(tr(`S${me} refuses its vote to S${args.candidateId}, but restarts its election timer`), "TimerForRefused", detail);
   } else if (before.state !== "leader") {
     // Many implementations do this, etcd among them.
     server.cluster.remark(
       "timer",
-      "A higher term restarts your election timer even if the vote is refused. A candidate that can't win then delays the others (§5.2).",
+      tr(
+        "A higher term restarts your election timer even if the vote is refused. A candidate that can't win then delays the others (§5.2).",
+      ),
     );
   }
 }

@@ -1,5 +1,6 @@
 // Everything around the learner's code that makes it a server: its timers, its disk, the key-value store, and the log that the
 // judge reads (docs/trace.md). The folder beyond has subclasses.
+import { tr } from "../language.js";
 import { consoleOf } from "./console.js";
 import { Fault } from "./fault.js";
 import { argsOf, checkTruth, replyHandlerOf, replyOf, requestOf } from "./messages.js";
@@ -53,8 +54,8 @@ export class Server {
     this.call = this.#begin("start", {});
     this.watcher = new Watcher(cluster);
     const send = (/** @type {Anything[]} */ ...[to, name, args]) => {
-      if (!this.code) throw new Fault("`send` works only in your functions, not while the file starts.");
-      if (MAX_SENT < this.call.sent.length) throw new Fault(`One call sends more than ${MAX_SENT} messages.`);
+      if (!this.code) throw new Fault(tr("`send` works only in your functions, not while the file starts."));
+      if (MAX_SENT < this.call.sent.length) throw new Fault(tr(`One call sends more than ${MAX_SENT} messages.`));
       this.call.sent.push(this.request(to, name, args));
     };
     const restartElectionTimer = () => {
@@ -80,12 +81,13 @@ export class Server {
 
   /** @returns {string[]} */
   #namesOnDisk() {
-    if (!this.code) throw new Fault("`return` belongs in a function.");
+    if (!this.code) throw new Fault(tr("`return` belongs in a function."));
     const names = this.code.onDisk instanceof Set ? [...this.code.onDisk] : this.code.onDisk;
-    const detail = 'It lists the variables that survive a crash by their names in quotes, such as `["commitIndex"]`.';
-    if (!Array.isArray(names)) throw new Fault(`\`onDisk\` must be a list, but it is ${quoted(names)}.`, { detail });
+    const detail = tr('It lists the variables that survive a crash by their names in quotes, such as `["commitIndex"]`.');
+    if (!Array.isArray(names)) throw new Fault(tr(`\`onDisk\` must be a list, but it is ${quoted(names)}.`), { detail });
     const at = names.findIndex((name) => typeof name !== "string" || !Object.hasOwn(this.code, name));
-    if (0 <= at) throw new Fault(`\`onDisk\` has ${quoted(names[at])}, which names no variable at the top level of the file.`, { detail });
+    if (0 <= at)
+      throw new Fault(tr(`\`onDisk\` has ${quoted(names[at])}, which names no variable at the top level of the file.`), { detail });
     return [...names];
   }
 
@@ -188,9 +190,10 @@ export class Server {
     this.finish(lines);
     const added = this.entries.slice(length);
     if (name === "onCommand" && added.length && !added.some((entry) => this.cluster.commandIn(entry.command))) {
-      const detail =
-        "Its field `command` must be what `onCommand` gets, or a copy: `{ term: currentTerm, command }`. Other fields may stand beside it.";
-      throw new Fault(`The new entry has no command to apply: it is ${quoted(added[0])}.`, { detail });
+      const detail = tr(
+        "Its field `command` must be what `onCommand` gets, or a copy: `{ term: currentTerm, command }`. Other fields may stand beside it.",
+      );
+      throw new Fault(tr(`The new entry has no command to apply: it is ${quoted(added[0])}.`), { detail });
     }
   }
 
@@ -218,7 +221,7 @@ export class Server {
   run(name, about, ...values) {
     this.call = this.#begin(name, about);
     const handler = this.code[name];
-    if (typeof handler !== "function") throw new Fault(`There is no function \`${name}\`.`);
+    if (typeof handler !== "function") throw new Fault(tr(`There is no function \`${name}\`.`));
     return handler(...values);
   }
 
@@ -315,16 +318,16 @@ export function isUpToDate({ lastLogTerm, lastLogIndex }, { log }) {
  */
 function checkLog({ server, args, result, before, after: { log, commitIndex } }) {
   if (result?.success && args && log.length < args.prevLogIndex) {
-    throw new Fault(`S${server} accepts entries that follow entry ${args.prevLogIndex}, but its log ends at ${log.length}`, {
+    throw new Fault(tr(`S${server} accepts entries that follow entry ${args.prevLogIndex}, but its log ends at ${log.length}`), {
       sign: "Gap",
     });
   }
   if (commitIndex <= log.length) return;
   if (before && commitIndex <= before.commitIndex)
-    throw new Fault(`S${server} deletes entry ${commitIndex}, which is committed`, {
+    throw new Fault(tr(`S${server} deletes entry ${commitIndex}, which is committed`), {
       sign: "DeletedEntries",
-      detail: "A server deletes only entries that conflict with the leader's. A message may have fewer entries than it has.",
+      detail: tr("A server deletes only entries that conflict with the leader's. A message may have fewer entries than it has."),
       section: "§5.3",
     });
-  throw new Fault(`\`commitIndex\` is ${commitIndex}, but the log ends at ${log.length}.`);
+  throw new Fault(tr(`\`commitIndex\` is ${commitIndex}, but the log ends at ${log.length}.`));
 }

@@ -1,4 +1,5 @@
 // Why a cluster gets nothing done, which no rule for a single decision forbids. A function is the `cause` only if its calls show it.
+import { tr } from "../language.js";
 /** @import { RecordedCall } from "./types.js" */
 /** @import { Seen, Wrong } from "../types.js" */
 /** @import { Cluster } from "./cluster.js" */
@@ -43,20 +44,20 @@ function leaderless(calls) {
   const cause = "onElectionTimeout";
   if (lately(timeouts, ({ sent }) => !sent.length)) {
     const headline = timeouts.some(({ sent }) => sent.length)
-      ? "The servers have stopped asking for votes"
-      : "No server ever asks for votes";
+      ? tr("The servers have stopped asking for votes")
+      : tr("No server ever asks for votes");
     return {
       sign: "NoElection",
       headline,
-      detail: "The election timers elapse, but nothing is sent. Without a leader, no client gets an answer.",
+      detail: tr("The election timers elapse, but nothing is sent. Without a leader, no client gets an answer."),
       cause,
     };
   }
   if (lately(timeouts, ({ sent, after }) => after?.state === "follower" && !sent.some(({ isPreVote }) => isPreVote))) {
     return {
       sign: "NoCandidate",
-      headline: "Servers ask for votes, but none becomes a candidate",
-      detail: "So no server wins, and no client gets an answer.",
+      headline: tr("Servers ask for votes, but none becomes a candidate"),
+      detail: tr("So no server wins, and no client gets an answer."),
       cause,
     };
   }
@@ -66,10 +67,10 @@ function leaderless(calls) {
   )
     return {
       sign: "NoElection",
-      headline: "There are pre-votes, but no election",
-      detail: "So no server wins, and no client gets an answer.",
+      headline: tr("There are pre-votes, but no election"),
+      detail: tr("So no server wins, and no client gets an answer."),
     };
-  const found = { sign: "NoLeader", headline: "There are elections, but no leader", suspects: ["RequestVote", "onVote"] };
+  const found = { sign: "NoLeader", headline: tr("There are elections, but no leader"), suspects: ["RequestVote", "onVote"] };
   const votes = named(calls, "onVote").filter(
     ({ reply, args, message, before }) =>
       reply?.voteGranted && !message?.isPreVote && before?.state === "candidate" && args?.term === before.currentTerm,
@@ -79,27 +80,27 @@ function leaderless(calls) {
     votes.filter(({ server, args }) => server === last?.server && args?.term === last.args?.term).map(({ peer }) => peer),
   );
   if (voters.size < 2 || last?.after?.state !== "candidate")
-    return { ...found, detail: "No candidate gets the votes of a majority, and no client gets an answer." };
+    return { ...found, detail: tr("No candidate gets the votes of a majority, and no client gets an answer.") };
   return {
     ...found,
-    detail: `S${last.server} has ${voters.size + 1} votes in term ${last.args?.term}, with its own, but stays a candidate.`,
+    detail: tr(`S${last.server} has ${voters.size + 1} votes in term ${last.args?.term}, with its own, but stays a candidate.`),
     cause: "onVote",
   };
 }
 
 /** @param {RecordedCall[]} calls @param {number} term @returns {Wrong} */
 function restless(calls, term) {
-  const headline = `The servers hold ${term} elections in three seconds`;
+  const headline = tr(`The servers hold ${term} elections in three seconds`);
   const beats = named(calls, "onHeartbeat");
   if (beats.some(({ sent }) => new Set(sent.map(({ to }) => to)).size < 4)) {
     return {
       sign: "NoHeartbeat",
       headline,
-      detail: "Their leader doesn't send each of them a message every 100 ms, so they give up on it.",
+      detail: tr("Their leader doesn't send each of them a message every 100 ms, so they give up on it."),
       cause: "onHeartbeat",
     };
   }
-  return { sign: "Restless", headline, detail: "No leader lasts, although no message is lost.", suspects: ["AppendEntries"] };
+  return { sign: "Restless", headline, detail: tr("No leader lasts, although no message is lost."), suspects: ["AppendEntries"] };
 }
 
 /** @param {RecordedCall[]} calls @param {Seen} leader @param {Seen[]} running @returns {Wrong | undefined} */
@@ -110,24 +111,24 @@ function unfinished(calls, leader, running) {
     const cause = named(own, "onCommand").length ? "onCommand" : undefined;
     return {
       sign: "NoEntry",
-      headline: `S${me} leads, but its log stays empty`,
-      detail: "Clients send it commands, and get no answer.",
+      headline: tr(`S${me} leads, but its log stays empty`),
+      detail: tr("Clients send it commands, and get no answer."),
       cause,
     };
   }
   const behind = running.find((seen) => seen.log.length < log.length);
   if (behind) {
-    const headline = `S${behind.me} never gets entry ${behind.log.length + 1}`;
+    const headline = tr(`S${behind.me} never gets entry ${behind.log.length + 1}`);
     const found = {
       sign: "Behind",
       headline,
-      detail: `S${me} leads, has the entry, and can reach S${behind.me}.`,
+      detail: tr(`S${me} leads, has the entry, and can reach S${behind.me}.`),
       suspects: ["onHeartbeat", "onAppended"],
     };
     if (lately(named(own, "onHeartbeat"), ({ sent }) => sent.every(({ to }) => to !== behind.me))) {
       return {
         ...found,
-        detail: `S${me} leads and has the entry, but its heartbeats send nothing to S${behind.me}.`,
+        detail: tr(`S${me} leads and has the entry, but its heartbeats send nothing to S${behind.me}.`),
         cause: "onHeartbeat",
       };
     }
@@ -136,15 +137,15 @@ function unfinished(calls, leader, running) {
     if (RECENT <= replies.length && lately(replies, ({ reply, args }) => !reply?.success && args?.prevLogIndex === index)) {
       return {
         ...found,
-        detail: `S${behind.me} refuses \`prevLogIndex: ${index}\` again and again, and S${me} keeps sending it.`,
+        detail: tr(`S${behind.me} refuses \`prevLogIndex: ${index}\` again and again, and S${me} keeps sending it.`),
         cause: "onAppended",
       };
     }
     return found;
   }
   if (commitIndex < log.length) {
-    const detail = `${running.length} of the 5 servers have it, but its client gets no answer.`;
-    return { sign: "NoCommit", headline: `S${me} never commits entry ${commitIndex + 1}`, detail, suspects: ["onAppended"] };
+    const detail = tr(`${running.length} of the 5 servers have it, but its client gets no answer.`);
+    return { sign: "NoCommit", headline: tr(`S${me} never commits entry ${commitIndex + 1}`), detail, suspects: ["onAppended"] };
   }
   const uninformed = running.find((seen) => seen.commitIndex < commitIndex);
   if (!uninformed) return undefined;
@@ -155,8 +156,10 @@ function unfinished(calls, leader, running) {
   );
   return {
     sign: "Uninformed",
-    headline: `S${uninformed.me} never learns that entry ${index} is committed`,
-    detail: `S${me} has committed it, ${wasTold ? "and says so in `leaderCommit`" : "but no `leaderCommit` that arrives with this entry or after it says so"}.`,
+    headline: tr(`S${uninformed.me} never learns that entry ${index} is committed`),
+    detail: wasTold
+      ? tr(`S${me} has committed it, and says so in \`leaderCommit\`.`)
+      : tr(`S${me} has committed it, but no \`leaderCommit\` that arrives with this entry or after it says so.`),
     cause: wasTold ? "AppendEntries" : undefined,
   };
 }
@@ -179,10 +182,12 @@ export function remarkOnWaste(cluster) {
   if (messages < 4 * repeated) {
     cluster.remark(
       "repeats",
-      `Without any fault, ${repeated} of ${messages} AppendEntries repeat entries that their follower has confirmed. \`nextIndex\` is there to avoid that (§5.3).`,
+      tr(
+        `Without any fault, ${repeated} of ${messages} AppendEntries repeat entries that their follower has confirmed. \`nextIndex\` is there to avoid that (§5.3).`,
+      ),
     );
   }
   const needed = 4 * cluster.calls.filter(({ name }) => ["onHeartbeat", "onCommand"].includes(name)).length;
   if (3 * needed < messages)
-    cluster.remark("many", `Without any fault, the leader sends ${messages} AppendEntries, where about ${needed} are enough.`);
+    cluster.remark("many", tr(`Without any fault, the leader sends ${messages} AppendEntries, where about ${needed} are enough.`));
 }

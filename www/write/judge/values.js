@@ -1,4 +1,5 @@
 // Copies, compares and prints the learner's values.
+import { tr } from "../language.js";
 import { Fault } from "./fault.js";
 /** @import { Anything } from "./types.js" */
 
@@ -20,9 +21,9 @@ const isObject = (value) => typeof value === "object" && value !== null;
  * @returns {Anything}
  */
 export function copy(value, depth = 0) {
-  if (typeof value === "function") throw new Fault("Messages, entries and the disk carry only data, but here is a function.");
+  if (typeof value === "function") throw new Fault(tr("Messages, entries and the disk carry only data, but here is a function."));
   if (!isObject(value)) return value;
-  if (DEEPEST < depth) throw new Fault("Messages, entries and the disk can't carry an object that contains itself.");
+  if (DEEPEST < depth) throw new Fault(tr("Messages, entries and the disk can't carry an object that contains itself."));
   if (Array.isArray(value)) return value.map((item) => copy(item, depth + 1));
   if (value instanceof Set) return new Set(copy([...value], depth));
   if (value instanceof Map) return new Map(copy([...value], depth));
@@ -88,7 +89,7 @@ export function written(value, shorten) {
       return text;
     }
     left -= 2;
-    if (around.includes(value)) return "(itself)";
+    if (around.includes(value)) return tr("(itself)");
     /** @param {Anything} part */
     const inner = (part) => write(part, [...around, value]);
     /** @param {string[]} parts */
@@ -102,13 +103,13 @@ export function written(value, shorten) {
     return braced(Object.entries(value).map(([key, item]) => `${/^[\w$]+$/.test(key) ? key : JSON.stringify(key)}: ${inner(item)}`));
   };
   const text = write(value, []);
-  return left < 0 ? `${text.slice(0, LONGEST)} … (the rest is cut off)` : text;
+  return left < 0 ? `${text.slice(0, LONGEST)} … ${tr("(the rest is cut off)")}` : text;
 }
 
 /** @param {Anything} value */
 function writtenAtom(value) {
   if (typeof value === "string") return JSON.stringify(value);
-  if (typeof value === "function") return "a function";
+  if (typeof value === "function") return tr("a function");
   return typeof value === "bigint" ? `${value}n` : String(value);
 }
 

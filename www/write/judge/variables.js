@@ -1,4 +1,5 @@
 // Reads a server's variables: those of Figure 2 for the judge, and all of them for the learner.
+import { tr } from "../language.js";
 import { Fault } from "./fault.js";
 import { copy, isIndex, isSame, quoted, written } from "./values.js";
 /** @import { Anything, Sight } from "./types.js" */
@@ -28,23 +29,26 @@ export function look(server) {
   const needs = (name, what, value = code[name]) => {
     const isMissing = /^\w+$/.test(name) && !(name in code);
     const headline = isMissing
-      ? `The file needs a variable \`${name}\` at its top level: ${what}.`
-      : `\`${name}\` must be ${what}, but it is ${quoted(value)}.`;
+      ? tr(`The file needs a variable \`${name}\` at its top level: ${what}.`)
+      : tr(`\`${name}\` must be ${what}, but it is ${quoted(value)}.`);
     return new Fault(headline, { variable: name.match(/\w+/)?.[0] });
   };
   const state = STATES.includes(code.state) ? code.state : (stateIn(code.state) ?? constantFor(code));
   const votedFor = NO_VOTE.includes(code.votedFor) ? null : code.votedFor;
-  if (!state) throw needs("state", '"follower", "candidate" or "leader"');
-  if (!isIndex(currentTerm)) throw needs("currentTerm", "a whole number");
+  if (!state) throw needs("state", tr('"follower", "candidate" or "leader"'));
+  if (!isIndex(currentTerm)) throw needs("currentTerm", tr("a whole number"));
   if (!("votedFor" in code) || (votedFor !== null && votedFor !== me && !peers.includes(votedFor)))
-    throw needs("votedFor", "null or the number of a server");
-  if (!isIndex(commitIndex)) throw needs("commitIndex", "a whole number");
+    throw needs("votedFor", tr("null or the number of a server"));
+  if (!isIndex(commitIndex)) throw needs("commitIndex", tr("a whole number"));
   if (!Array.isArray(log) || (offset ? !log.length : log[0]?.term !== 0))
-    throw needs("log", `a list that begins with ${offset ? "a stand-in for the snapshot's last entry" : "{ term: 0 }"}`);
-  if (MAX_ENTRIES < log.length) throw needs("log.length", "about the number of commands", log.length);
+    throw needs(
+      "log",
+      offset ? tr("a list that begins with a stand-in for the snapshot's last entry") : tr("a list that begins with { term: 0 }"),
+    );
+  if (MAX_ENTRIES < log.length) throw needs("log.length", tr("about the number of commands"), log.length);
   const isNew = !seen || !isSame(old, log);
   for (let at = 1; isNew && at < log.length; at += 1)
-    if (!isIndex(log[at]?.term)) throw needs(`log[${at}]`, "an entry with a `term`", log[at]);
+    if (!isIndex(log[at]?.term)) throw needs(`log[${at}]`, tr("an entry with a `term`"), log[at]);
   const terms = isNew ? log.slice(1).map(({ term }) => term) : seen.log;
   const progress = state === "leader" && { nextIndex: byPeer(nextIndex), matchIndex: byPeer(matchIndex) };
   const sight = { seen: { me, state, currentTerm, votedFor, commitIndex, log: terms, ...progress }, entries: isNew ? copy(log) : old };
@@ -88,7 +92,7 @@ export const brief = (value, cluster) =>
     const command = cluster.commandIn(part);
     if (!command || !isSame(command, part)) return undefined;
     const { client, serial, type, key, value } = command;
-    return `‹${(serial ? [`C${client}.${serial}`, type, key, value] : [type, value]).join(" ").trim()}›`;
+    return tr(`‹${(serial ? [`C${client}.${serial}`, type, key, value] : [type, value]).join(" ").trim()}›`);
   });
 
 /** Finds the variables that a call has changed. */
