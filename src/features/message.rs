@@ -9,7 +9,7 @@ use crate::features::prelude::*;
 pub use command::Command;
 
 /// Why a command is unavailable while no message is selected.
-pub const NO_MESSAGE: &str = "Select a message first. Click it or press m";
+pub const NO_MESSAGE: &str = translatable("Select a message first. Click it or press m");
 /// The extra time of a delayed message.
 pub const EXTRA_DELAY: Duration = Duration::from_millis(20);
 

@@ -12,7 +12,7 @@ pub(crate) use card::server_card;
 pub use command::{Command, ServerSetting};
 
 /// Why a command is unavailable while no server is selected.
-pub const NO_SERVER: &str = "Select a server first. Click it or press its number";
+pub const NO_SERVER: &str = translatable("Select a server first. Click it or press its number");
 
 /// What is being typed in the card of the selected server.
 #[derive(Default)]

@@ -7,7 +7,7 @@ use sim::Setting;
 use super::State;
 use crate::features::prelude::*;
 
-const NOTHING_BROKEN: &str = "No guarantee is broken on this branch";
+const NOTHING_BROKEN: &str = translatable("No guarantee is broken on this branch");
 
 commands! {
     "promises", "Broken guarantees" {
@@ -36,7 +36,7 @@ commands! {
 
 /// Goes to where a guarantee breaks, and shows the evidence of the violation at this index, or of the latest one.
 fn show_evidence(broken: Option<(Moment, Option<usize>)>, player: &mut Player, screen: &mut Screen) {
-    let Some((moment, index)) = broken else { return player.notify(NOTHING_BROKEN.to_owned()) };
+    let Some((moment, index)) = broken else { return player.notify(translated(NOTHING_BROKEN).to_owned()) };
     player.deselect();
     player.spotlight = Spotlight::Awaited(moment, index);
     player.go_to_moment(moment);

@@ -22,15 +22,17 @@ pub(crate) fn entry(player: &Player, on: &Callback<Command>) -> Html {
     let (name, what, known) = match index {
         Some(index) => {
             let holders = term.map_or_else(Vec::new, |term| holders(player.world(), index, term));
-            (format!("Entry {index} on {}", host.id()), content(host, index), holders)
+            (tr!("Entry {index} on {}", host.id()), content(host, index), holders)
         }
-        None => {
-            (format!("State of {}", host.id()), applied(host), vec![CardFact::new("values", machine(host))])
-        }
+        None => (
+            tr!("State of {}", host.id()),
+            applied(host),
+            vec![CardFact::new(translatable("values"), machine(host))],
+        ),
     };
     let class = classes!("entry-card", term_class(term.unwrap_or_default()));
     html! {
-        <div role="group" {class} aria-label={format!("{name}, {what}")}>
+        <div role="group" {class} aria-label={tr!("{name}, {what}")}>
             <div class="card-top">
                 <h3>{ name }<span>{ what }</span></h3>
                 if index.is_some() {
@@ -49,10 +51,10 @@ pub(crate) fn entry(player: &Player, on: &Callback<Command>) -> Html {
 
 fn content(host: &Host, index: LogIndex) -> String {
     match (host.log().entry(index), host.log().term_at(index)) {
-        (Some(entry), _) => format!("term {} · {}", entry.term, text::assignment(&entry.command)),
-        (None, Some(term)) => format!("term {term} · in the snapshot"),
-        (None, None) if index <= host.log().base_index() => "in the snapshot".to_owned(),
-        (None, None) => "no entry".to_owned(),
+        (Some(entry), _) => tr!("term {} · {}", entry.term, text::assignment(&entry.command)),
+        (None, Some(term)) => tr!("term {term} · in the snapshot"),
+        (None, None) if index <= host.log().base_index() => tr!("in the snapshot"),
+        (None, None) => tr!("no entry"),
     }
 }
 
@@ -60,21 +62,25 @@ fn content(host: &Host, index: LogIndex) -> String {
 fn holders(world: &World, index: LogIndex, term: Term) -> Vec<CardFact> {
     let holders = scenario::holders(world, index, term);
     let missing = all_servers(world).difference(holders.on_disk).difference(holders.in_memory);
-    let kinds = [("on disk", holders.on_disk), ("in memory only", holders.in_memory), ("missing", missing)];
+    let kinds = [
+        (translatable("on disk"), holders.on_disk),
+        (translatable("in memory only"), holders.in_memory),
+        (translatable("missing"), missing),
+    ];
     let some = kinds.into_iter().filter(|(_, servers)| !servers.is_empty());
     some.map(|(name, servers)| CardFact::new(name, text::servers(servers))).collect()
 }
 
 fn applied(host: &Host) -> String {
     let state = host.server().map(raft::Server::state);
-    state.map_or_else(String::new, |state| format!("after entry {}", state.last_applied()))
+    state.map_or_else(String::new, |state| tr!("after entry {}", state.last_applied()))
 }
 
 fn machine(host: &Host) -> String {
     match host.server() {
         Some(_) if host.key_value().iter().next().is_some() => text::machine(host),
-        Some(_) => "empty".to_owned(),
-        None => "lost in the crash".to_owned(),
+        Some(_) => tr!("empty"),
+        None => tr!("lost in the crash"),
     }
 }
 
@@ -84,7 +90,7 @@ fn commit_reason(player: &Player, server: ServerId, index: LogIndex) -> Html {
     let answers = scenario::why_not_after(player.world(), player.run.judges(), question);
     html! {
         if let Some(because) = answers.first() {
-            <p><b>{ &because.headline }{ "." }</b>{ " " }{ &because.detail }{ " " }{ source(because.source) }</p>
+            <p><b>{ tr!("{}.", because.headline) }</b>{ language::gap() }{ &because.detail }{ " " }{ source(because.source) }</p>
         }
     }
 }
@@ -96,24 +102,29 @@ fn origin(
     entry: (LogIndex, Term),
     on: &Callback<Command>,
 ) -> Option<Html> {
-    let (item, how, leader) = run.feed().latest(true).find_map(|item| {
+    let (item, is_created, leader) = run.feed().latest(true).find_map(|item| {
         let News::Explained(_, decided, reason) = &item.news else { return None };
-        let created = (item, "Created by", *decided);
+        let created = (item, true, *decided);
         match *reason {
             Reason::AppendedCommand { index, term, .. } | Reason::AppendedNoop { index, term } => {
                 ((index, term) == entry).then_some(created)
             }
             Reason::ChangedMembership { index, .. } => (index == entry.0).then_some(created),
             Reason::AppendedEntries { leader, first, last, .. } if *decided == server => {
-                (first <= entry.0 && entry.0 <= last).then_some((item, "Received from", leader))
+                (first <= entry.0 && entry.0 <= last).then_some((item, false, leader))
             }
             _ => None,
         }
     })?;
     let onclick = click(why::Command::Explain(item.moment(), Some(item.number)), on);
+    let at = text::seconds(item.moment().at);
+    let how = match is_created {
+        true => tr!("Created by the leader {leader} at {at} s. "),
+        false => tr!("Received from the leader {leader} at {at} s. "),
+    };
     Some(html! {
-        <p>{ format!("{how} the leader {leader} at {} s. ", text::seconds(item.moment().at)) }
-            <button type="button" class="small" data-do="tell" {onclick}>{ "Go there" }</button>
+        <p>{ how }
+            <button type="button" class="small" data-do="tell" {onclick}>{ translated("Go there") }</button>
         </p>
     })
 }

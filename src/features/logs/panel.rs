@@ -71,9 +71,9 @@ pub(crate) fn Logs(LogsProps { table, entry, on }: &LogsProps) -> Html {
     let (onfocusin, onkeyup) = (track_focus.reform(Event::from), track_focus.reform(Event::from));
     let onfocusout = track_focus.reform(Event::from);
     html! {
-        <div role="group" class="logs" aria-label="Logs">
+        <div role="group" class="logs" aria-label={translated("Logs")}>
             <div class="heading">
-                <h2>{ "Logs" }<small>{ " The number is the entry's term." }</small></h2>
+                <h2>{ translated("Logs") }<small>{ translated(" The number is the entry's term.") }</small></h2>
                 if table.view.from.is_some() {
                     { button(logs::Command::End, None, on) }
                 }
@@ -93,8 +93,8 @@ fn legend() -> Html {
         <ul class="legend">
             <li>{ words::entry_symbol(true) }</li>
             <li>{ words::entry_symbol(false) }</li>
-            <li class="leaders"><i class="swatch unsynced" />{ "not on disk" }</li>
-            <li class="leaders"><i class="tick next" />{ "next to send\u{2003}" }<i class="tick match" />{ "matching" }</li>
+            <li class="leaders"><i class="swatch unsynced" />{ translated("not on disk") }</li>
+            <li class="leaders"><i class="tick next" />{ translated("next to send") }{ "\u{2003}" }<i class="tick match" />{ translated("matching") }</li>
         </ul>
     }
 }
@@ -136,7 +136,7 @@ fn grid(table: &Rc<Table>, scroller: NodeRef, scrolled: Callback<()>, on: &Callb
     // A prerendered table has no style property. `xtask/site/places.mjs` writes a rule for each such attribute.
     let prerendered = (!cfg!(target_arch = "wasm32")).then(|| size.clone());
     html! {
-        <table {class} ~style={style(size)} data-style={prerendered} role="grid" tabindex="0" aria-label="Logs of all servers" aria-activedescendant={chosen}
+        <table {class} ~style={style(size)} data-style={prerendered} role="grid" tabindex="0" aria-label={translated("Logs of all servers")} aria-activedescendant={chosen}
             aria-colcount={(last + 2).to_string()} {onkeydown} {onclick}>
             { indexes(&table.columns) }
             <tbody>
@@ -164,16 +164,16 @@ fn indexes(columns: &Columns) -> Html {
     html! {
         <thead>
             <tr aria-rowindex="1">
-                <th scope="col"><span class="unseen">{ "Server" }</span></th>
+                <th scope="col"><span class="unseen">{ translated("Server") }</span></th>
                 if 1 < start {
-                    <th scope="col" class="base">{ "up to " }{ start - 1 }</th>
+                    <th scope="col" class="base">{ tr!("up to {}", start - 1) }</th>
                 }
                 { spacer(first - start) }
                 for index in first..=until {
                     <th scope="col" key={index} aria-colindex={(index + 1).to_string()}>{ index }</th>
                 }
                 { spacer(last - until) }
-                <th scope="col" class="kv"><span>{ "state" }</span></th>
+                <th scope="col" class="kv"><span>{ translated("state") }</span></th>
             </tr>
         </thead>
     }
@@ -212,8 +212,8 @@ fn log_row((row, columns): &(Rc<Row>, Columns)) -> Html {
 
 /// The snapshot of a server: its last index and term, with a short text if there is little room.
 fn snapshot_label(row: &Row, columns: u64) -> Html {
-    let title = format!("snapshot up to entry {}, term {}", row.base, row.base_term);
-    let word = if columns < 3 { "" } else { "snapshot " };
+    let title = tr!("snapshot up to entry {}, term {}", row.base, row.base_term);
+    let word = if columns < 3 { "" } else { translated("snapshot ") };
     html! { <span {title}>{ word }<b>{ "≤ " }{ row.base }</b>{ " t" }{ row.base_term }</span> }
 }
 
@@ -231,7 +231,7 @@ fn cell(row: &Row, first: u64, index: u64) -> Html {
         return html! { <td key={index} class={classes!("none", marks.to_vec())} {id} data-index={index.to_string()} /> };
     };
     let state = [
-        if MAX_CELL_CHARS < cell.label.chars().count() { "long" } else { "" },
+        if MAX_CELL_CHARS < language::width(&cell.label) { "long" } else { "" },
         committed_class(cell.committed),
         if cell.on_disk { "" } else { "unsynced" },
         if cell.changed { "changed" } else { "" },
@@ -247,12 +247,12 @@ fn cell(row: &Row, first: u64, index: u64) -> Html {
 /// A description of a cell for screen readers.
 fn label(Cell { term, command, committed, on_disk, .. }: &Cell, index: u64) -> String {
     let committed = match committed {
-        Some(true) => ", committed",
-        Some(false) => ", not committed",
+        Some(true) => translatable(", committed"),
+        Some(false) => translatable(", not committed"),
         None => "",
     };
-    let on_disk = if *on_disk { "" } else { ", not on disk yet" };
-    format!("entry {index}, term {term}, {command}{committed}{on_disk}")
+    let on_disk = if *on_disk { "" } else { translated(", not on disk yet") };
+    tr!("entry {index}, term {term}, {command}") + translated(committed) + on_disk
 }
 
 /// What a click selects: a cell, or a server by its name.

@@ -205,8 +205,8 @@ fn cells(player: &Player, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> 
 /// The label of a cell. There is no room for all members of a configuration.
 fn label(command: &Command) -> String {
     match command {
-        Command::Configure(membership) if membership.is_joint() => "⚙ joint".to_owned(),
-        Command::Configure(_) => "⚙ new".to_owned(),
+        Command::Configure(membership) if membership.is_joint() => tr!("⚙ joint"),
+        Command::Configure(_) => tr!("⚙ new"),
         // The command of a given entry means nothing.
         command if *command == Command::Unknown || World::is_filler(command) => String::new(),
         command => text::assignment(command),

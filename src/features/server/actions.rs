@@ -13,6 +13,7 @@ use crate::features::shared::request;
 use crate::features::{cluster, look, server};
 
 /// The groups behind *More*.
+// Translated where it is shown.
 const GROUPS: [&str; 5] = ["Leadership", "Network and clock", "Disk and log", "Other crashes", "Recovery"];
 
 /// The index of an action's group in [`GROUPS`].
@@ -122,7 +123,7 @@ pub(super) fn more(cx: &FeatureContext<State>, host: &Host, on: &Callback<Comman
     };
     html! {
         <More>
-            for (index, title) in GROUPS.into_iter().enumerate() {
+            for (index, title) in GROUPS.into_iter().map(translated).enumerate() {
                 if all.iter().any(|command| group(command) == index) {
                     <div class="acts" role="group" aria-label={title}>
                         <h3 aria-hidden="true">{ title }</h3>
@@ -142,7 +143,11 @@ fn value(
     on: &Callback<Command>,
 ) -> Html {
     let dial = setting.of(server);
-    let label = if setting == ServerSetting::Clock { "Clock speed" } else { "Disk latency" };
+    let label = if setting == ServerSetting::Clock {
+        translatable("Clock speed")
+    } else {
+        translatable("Disk latency")
+    };
     let (set, refusal) = cx.view.checked(server::Command::Set(setting));
     let typed = on.reform(move |text| server::Command::Type(setting, text).into());
     field(label, &cx.state.0.value_of(dial, cx.player), cx.state.0.wrong(dial), set, refusal, typed, on)
@@ -163,7 +168,7 @@ fn More(MoreProps { children }: &MoreProps) -> Html {
     };
     html! {
         <details class={classes!("more", opened)} {ontoggle}>
-            <summary>{ "More" }{ icon(icon::DOWN) }</summary>
+            <summary>{ translated("More") }{ icon(icon::DOWN) }</summary>
             { children.clone() }
         </details>
     }

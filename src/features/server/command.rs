@@ -7,7 +7,7 @@ use crate::control::{Control, button, icon};
 use crate::features::prelude::*;
 use crate::features::shared::dial::WorldSetting;
 
-const NOT_TYPED: &str = "Type a value first";
+const NOT_TYPED: &str = translatable("Type a value first");
 /// How far a clock jumps: longer than the usual election timeout.
 const CLOCK_JUMP: Duration = Duration::from_millis(500);
 

@@ -10,15 +10,15 @@ pub(super) fn table(leader: &Leader, local: Time) -> Html {
         <table class="followers">
             <thead>
                 <tr>
-                    <th scope="col"><span class="unseen">{ "Follower" }</span></th>
-                    <th scope="col" title="How the leader sends to it: a probe to find where the logs differ, a stream of \
-                         entries, or a snapshot">
-                        { "its log" }
+                    <th scope="col"><span class="unseen">{ translated("Follower") }</span></th>
+                    <th scope="col" title={translated("How the leader sends to it: a probe to find where the logs differ, a stream of \
+                         entries, or a snapshot")}>
+                        { translated("its log") }
                     </th>
-                    <th scope="col" title="nextIndex: the next entry to send">{ "next" }</th>
-                    <th scope="col" title="matchIndex: the highest entry that is known to match">{ "match" }</th>
-                    <th scope="col" title="Messages with entries and without a reply">{ "in flight" }</th>
-                    <th scope="col" title="The time since its latest reply">{ "heard" }</th>
+                    <th scope="col" title={translated("nextIndex: the next entry to send")}>{ translated("next") }</th>
+                    <th scope="col" title={translated("matchIndex: the highest entry that is known to match")}>{ translated("match") }</th>
+                    <th scope="col" title={translated("Messages with entries and without a reply")}>{ translated("in flight") }</th>
+                    <th scope="col" title={translated("The time since its latest reply")}>{ translated("heard") }</th>
                 </tr>
             </thead>
             <tbody>
@@ -32,14 +32,14 @@ pub(super) fn table(leader: &Leader, local: Time) -> Html {
 
 fn row(server: ServerId, progress: &Progress, local: Time) -> Html {
     let (pace, in_flight) = match &progress.pace {
-        Pace::Probe { awaiting } => ("unknown", u32::from(awaiting.is_some()).to_string()),
-        Pace::Replicate { in_flight } => ("matches", in_flight.len().to_string()),
-        Pace::Snapshot { index, offset, .. } => ("too old", format!("to {index}, has {offset} B")),
+        Pace::Probe { awaiting } => (translatable("unknown"), u32::from(awaiting.is_some()).to_string()),
+        Pace::Replicate { in_flight } => (translatable("matches"), in_flight.len().to_string()),
+        Pace::Snapshot { index, offset, .. } => (translatable("too old"), tr!("to {index}, has {offset} B")),
     };
     html! {
         <tr>
             <th scope="row">{ server.to_string() }</th>
-            <td>{ pace }</td>
+            <td>{ translated(pace) }</td>
             <td>{ progress.next_index.0 }</td>
             <td>{ progress.match_index.0 }</td>
             <td>{ in_flight }</td>

@@ -51,21 +51,21 @@ pub(crate) fn toolbar(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
 fn hint(tool: Tool) -> String {
     match tool {
         Tool::Part(chosen) if chosen.is_empty() => {
-            "Select the servers of one side: click them or press their numbers.".to_owned()
+            tr!("Select the servers of one side: click them or press their numbers.")
         }
-        Tool::Part(chosen) => format!("{} | all others", text::servers(chosen)),
-        Tool::Cut(None) => "Draw a line across links or around servers, or press two numbers.".to_owned(),
-        Tool::Cut(Some(first)) => format!("{first} and …"),
+        Tool::Part(chosen) => tr!("{} | all others", text::servers(chosen)),
+        Tool::Cut(None) => tr!("Draw a line across links or around servers, or press two numbers."),
+        Tool::Cut(Some(first)) => tr!("{first} and …"),
     }
 }
 
 fn draw((bar, on): &(Bar, Callback<Command>)) -> Html {
     html! {
         <div class="tools">
-            <div class="tool-row" role="group" aria-label="Tools">
+            <div class="tool-row" role="group" aria-label={translated("Tools")}>
                 { for bar.buttons.iter().map(|(command, refusal)| button(command, *refusal, on)) }
                 if bar.waiting != 0 {
-                    <small title="Each client sends one request at a time">{ format!("{} queued", bar.waiting) }</small>
+                    <small title={translated("Each client sends one request at a time")}>{ tr!("{} queued", bar.waiting) }</small>
                 }
             </div>
             if let Some(hint) = &bar.hint {
@@ -81,17 +81,18 @@ fn draw((bar, on): &(Bar, Callback<Command>)) -> Html {
 fn link_bar(directions: [(ServerId, ServerId, bool); 2], on: &Callback<Command>) -> Html {
     let [(low, high, _), _] = directions;
     let way = |command: stage::Command, (from, to, cut): (ServerId, ServerId, bool)| {
-        let sentence = if cut { "is cut. Heal it" } else { "is intact. Cut it" };
+        let label =
+            if cut { tr!("{from} to {to} is cut. Heal it") } else { tr!("{from} to {to} is intact. Cut it") };
         html! {
             <button type="button" data-control={command.control().id} aria-pressed={cut.to_string()}
-                title={command.control().name} aria-label={format!("{from} to {to} {sentence}")}
+                title={translated(command.control().name)} aria-label={label}
                 onclick={click(command, on)}>
                 { format!("{from} → {to}") }{ if cut { " ✕" } else { " ✓" } }
             </button>
         }
     };
     html! {
-        <div class="tool-row link-bar" role="group" aria-label={format!("Link {low}–{high}")}>
+        <div class="tool-row link-bar" role="group" aria-label={tr!("Link {low}–{high}")}>
             { way(stage::Command::ToggleForward, directions[0]) }
             { way(stage::Command::ToggleBackward, directions[1]) }
             { button(look::Command::Close, None, on) }

@@ -29,7 +29,7 @@ pub(crate) fn beside(cx: &ViewContext, on: &Callback<Command>) -> Html {
         size: cx.for_feature::<super::State>().state.size,
         ..StageInputs::at(cx.player)
     };
-    let end = (now < cx.player.world().now()).then(|| format!(" at its end ({} s)", text::seconds(now)));
+    let end = (now < cx.player.world().now()).then(|| tr!(" at its end ({} s)", text::seconds(now)));
     let name = name(cx.player, compare.branches[1]) + &end.unwrap_or_default();
     html! { <Beside view={view(background(inputs), inputs)} {name} {on} /> }
 }
@@ -55,7 +55,7 @@ fn Beside(BesideProps { view, name, on }: &BesideProps) -> Html {
         }
     });
     html! {
-        <div class="beside" role="group" aria-label={format!("Cluster on branch {name}")}>
+        <div class="beside" role="group" aria-label={tr!("Cluster on branch {name}")}>
             <p class="branch-name">{ name }</p>
             { memo(picture, (view.clone(), false, on)) }
         </div>

@@ -28,37 +28,39 @@ pub(super) fn draw_clients(operations: &Operations, ring: Ring) -> Html {
 /// A client beside the server that it talks to.
 fn client(asked: &Asked, server: ServerId, ring: Ring) -> Html {
     let asks = match asked.operation {
-        Operation::Set { key, value } => format!("set {key} to {value}"),
-        Operation::Get { key } => format!("what is {key}?"),
+        Operation::Set { key, value } => tr!("set {key} to {value}"),
+        Operation::Get { key } => tr!("what is {key}?"),
         operation => text::operation(operation),
     };
     let reads = matches!(asked.operation, Operation::Get { .. });
     let (answer, is_done) = match asked.end {
-        None => ("waiting".to_owned(), false),
-        Some((_, End::GaveUp)) => ("no answer".to_owned(), false),
+        None => (tr!("waiting"), false),
+        Some((_, End::GaveUp)) => (tr!("no answer"), false),
         Some((_, End::Answered(Answer::Done { value: Some(value) }))) if reads => (value.to_string(), true),
-        Some((_, End::Answered(Answer::Refused))) => ("no effect".to_owned(), false),
-        Some(_) => ("done ✓".to_owned(), true),
+        Some((_, End::Answered(Answer::Refused))) => (tr!("no effect"), false),
+        Some(_) => (tr!("done ✓"), true),
     };
+    // Han characters are wider than letters.
+    let half = HALF.x + 2.5 * (language::width(&asks) - asks.chars().count()) as f64;
     html! {
-        <g key={server.number()} class={classes!("asker", is_done.then_some("told"))} transform={translate(position(ring, server))}
-            role="img" aria-label={format!("A client asks {server}: {asks}. {answer}")}>
-            <rect x={px(-HALF.x)} y={px(-HALF.y)} width={px(2.0 * HALF.x)} height={px(2.0 * HALF.y)} rx="8" />
+        <g key={server.number()} class={classes!("asker", is_done.then_some("told"))} transform={translate(position(ring, server, half))}
+            role="img" aria-label={tr!("A client asks {server}: {asks}. {answer}")}>
+            <rect x={px(-half)} y={px(-HALF.y)} width={px(2.0 * half)} height={px(2.0 * HALF.y)} rx="8" />
             <text y="-4">{ asks }</text>
             <text class="answer-given" y="16">{ answer }</text>
         </g>
     }
 }
 
-/// Half the size of a client.
+/// Half the size of a client with a Latin label.
 const HALF: Vector = Vector { x: 58.0, y: 24.0 };
 
 /// Where there is room for a client: beside its server, or else on the side away from the server's name.
-fn position(ring: Ring, server: ServerId) -> Vector {
+fn position(ring: Ring, server: ServerId, half_width: f64) -> Vector {
     let at = ring.position(server);
     let [left, _, width, _] = ring.view_box();
-    let edge = left + width - HALF.x;
-    let beside = at.x + ring.side(server) * (BODY + 14.0 + HALF.x);
+    let edge = left + width - half_width;
+    let beside = at.x + ring.side(server) * (BODY + 14.0 + half_width);
     if beside.abs() <= edge {
         return Vector { x: beside, y: at.y };
     }

@@ -49,8 +49,12 @@ commands! {
 
 impl CommandHandler<State> for Command {
     fn availability(&self, cx: &FeatureContext<State>) -> Availability {
-        let alone =
-            || Availability::disabled_if(cx.player.world().hosts().len() < 2, "There is only one server");
+        let alone = || {
+            Availability::disabled_if(
+                cx.player.world().hosts().len() < 2,
+                translatable("There is only one server"),
+            )
+        };
         match (self, cx.state.tool) {
             (Command::Choose, Some(Tool::Part(_))) | (Command::Cut, Some(Tool::Cut(_))) => {
                 Availability::Hidden
@@ -58,14 +62,16 @@ impl CommandHandler<State> for Command {
             (Command::Choose | Command::Cut, _) => alone(),
             (Command::Part, Some(Tool::Part(chosen))) => {
                 let is_some = !chosen.is_empty() && chosen != all_servers(cx.player.world());
-                let how = "Select one or more servers, but not all. Click them or press their numbers";
+                let how = translatable(
+                    "Select one or more servers, but not all. Click them or press their numbers",
+                );
                 Availability::disabled_if(!is_some, how)
             }
             (Command::Part, _) => Availability::Hidden,
             (Command::Clear, tool) => Availability::visible_if(tool.is_some() || cx.state.link.is_some()),
             (Command::CancelTool | Command::Pick(_), tool) => Availability::visible_if(tool.is_some()),
             (Command::HealAll, _) => {
-                Availability::disabled_if(!is_any_cut(cx.player.world()), "No link is cut")
+                Availability::disabled_if(!is_any_cut(cx.player.world()), translatable("No link is cut"))
             }
             (Command::ToggleForward | Command::ToggleBackward, _) => {
                 Availability::visible_if(cx.state.link.is_some())

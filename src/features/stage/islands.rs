@@ -70,26 +70,26 @@ fn group(world: &World, servers: ServerSet) -> NetworkSide {
 impl NetworkSide {
     /// The number of voters in the group: *2 of 5*.
     fn share(&self) -> String {
-        format!("{} of {}", self.votes.0, self.votes.1)
+        tr!("{} of {}", self.votes.0, self.votes.1)
     }
 
     fn quorum(&self) -> String {
         match self.quorum {
-            QuorumStatus::Majority => "majority".to_owned(),
-            QuorumStatus::LeaderWithoutMajority(leader) => format!("{leader} can't commit"),
-            QuorumStatus::Flawed => "no majority".to_owned(),
-            QuorumStatus::NoLeader => "no leader".to_owned(),
+            QuorumStatus::Majority => tr!("majority"),
+            QuorumStatus::LeaderWithoutMajority(leader) => tr!("{leader} can't commit"),
+            QuorumStatus::Flawed => tr!("no majority"),
+            QuorumStatus::NoLeader => tr!("no leader"),
         }
     }
 
     /// A description of the group for screen readers, with what can be seen of it.
     pub(super) fn label(&self, seen: Labels) -> String {
         let servers = text::servers(self.servers);
-        let share = if self.servers.len() == 1 { format!("cut off: {}", self.share()) } else { self.share() };
+        let share = if self.servers.len() == 1 { tr!("cut off: {}", self.share()) } else { self.share() };
         match seen {
-            Labels::Servers => format!("{servers} can reach each other"),
-            Labels::Share => format!("{servers}: {share}"),
-            Labels::Everything => format!("{servers}: {share}, {}", self.quorum()),
+            Labels::Servers => tr!("{servers} can reach each other"),
+            Labels::Share => tr!("{servers}: {share}"),
+            Labels::Everything => tr!("{servers}: {share}, {}", self.quorum()),
         }
     }
 }
@@ -326,8 +326,10 @@ pub(super) fn draw_islands((groups, seen, ring): &(Vec<NetworkSide>, Labels, Rin
 
 fn draw(group: &NetworkSide, seen: Labels, island: &Island) -> Html {
     let class = if group.quorum == QuorumStatus::Majority { "island decides" } else { "island" };
+    // The attribute is English in every language.
+    let names: Vec<String> = group.servers.iter().map(|server| server.to_string()).collect();
     html! {
-        <g {class} role="img" aria-label={group.label(seen)} data-group={text::servers(group.servers)}>
+        <g {class} role="img" aria-label={group.label(seen)} data-group={formats::list(&names)}>
             { ground("shore", island, 1.5) }
             { ground("ground", island, 0.0) }
         </g>
@@ -381,13 +383,13 @@ pub(super) fn draw_gaps(
 
 fn heal(Gap { group, heal, .. }: &Gap, on: &Callback<Command>) -> Html {
     let (onclick, onkeydown) = press_handlers(on, stage::Command::Rejoin(*group).into(), false);
-    let label = format!("Heal all links between {} and the others", text::servers(*group));
+    let label = tr!("Heal all links between {} and the others", text::servers(*group));
     html! {
         <g class="heal" role="button" tabindex="0" aria-label={label} transform={translate(*heal)}
             {onclick} {onkeydown}>
             <rect class="hit" x="-34" y="-22" width="68" height="44" />
             <rect class="box" x="-30" y="-13" width="60" height="26" rx="13" />
-            <text y="5">{ "Heal" }</text>
+            <text y="5">{ translated("Heal") }</text>
         </g>
     }
 }

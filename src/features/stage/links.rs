@@ -94,7 +94,7 @@ fn take_shared_faults(links: &mut [LinkView]) -> Option<String> {
         return None;
     }
     let shared = faults().find(|one| all < 2 * count(one))?.clone();
-    let note = format!("{} links: {shared}", if count(&shared) == all { "All" } else { "Other" });
+    let note = if count(&shared) == all { tr!("All links: {shared}") } else { tr!("Other links: {shared}") };
     for way in links.iter_mut().flat_map(|link| &mut link.directions).filter(|way| way.faults == shared) {
         way.faults.clear();
     }
@@ -118,7 +118,7 @@ fn snapshot(from: &Host, to: &Host) -> Option<String> {
         return None;
     };
     let all = from.snapshot().map_or(1, |snapshot| snapshot.data.len() as u64).max(1);
-    Some(format!("snapshot {} %", (offset * 100 / all).min(100)))
+    Some(tr!("snapshot {} %", (offset * 100 / all).min(100)))
 }
 
 impl LinkView {
@@ -126,16 +126,16 @@ impl LinkView {
     pub(super) fn label(&self) -> String {
         let [DirectionView { from: low, to: high, cut, .. }, back] = &self.directions;
         let cut = match (cut, back.cut) {
-            (false, false) => "intact".to_owned(),
-            (true, true) => "cut in both directions".to_owned(),
-            (true, false) => format!("cut from {low} to {high}"),
-            (false, true) => format!("cut from {high} to {low}"),
+            (false, false) => tr!("intact"),
+            (true, true) => tr!("cut in both directions"),
+            (true, false) => tr!("cut from {low} to {high}"),
+            (false, true) => tr!("cut from {high} to {low}"),
         };
-        let mut label = format!("Link {low}–{high}: {cut}");
-        label.extend((!self.round_trip.is_empty()).then(|| format!("; round trip {}", self.round_trip)));
+        let mut label = tr!("Link {low}–{high}: {cut}");
+        label.extend((!self.round_trip.is_empty()).then(|| tr!("; round trip {}", self.round_trip)));
         for DirectionView { from, to, faults, snapshot, .. } in &self.directions {
-            label.extend((!faults.is_empty()).then(|| format!("; {from} to {to}: {faults}")));
-            label.extend(snapshot.as_ref().map(|snapshot| format!("; {snapshot} sent to {to}")));
+            label.extend((!faults.is_empty()).then(|| tr!("; {from} to {to}: {faults}")));
+            label.extend(snapshot.as_ref().map(|snapshot| tr!("; {snapshot} sent to {to}")));
         }
         label
     }
@@ -155,7 +155,7 @@ impl LinkView {
 /// The line between two servers. A click cuts or heals the link.
 pub(super) fn draw_links((view, ring, on): &(LinksView, Ring, Callback<Command>)) -> Html {
     html! {
-        <g role={view.are_buttons.then_some("group")} aria-label={view.are_buttons.then_some("Links")}>
+        <g role={view.are_buttons.then_some("group")} aria-label={view.are_buttons.then_some(translated("Links"))}>
             for link in view.links.iter() {
                 { draw(link, *ring, view, on) }
             }
@@ -183,7 +183,7 @@ fn draw(link: &LinkView, ring: Ring, view: &LinksView, on: &Callback<Command>) -
     html! {
         <g class={link.class()} role="button" tabindex={if view.reachable { "0" } else { "-1" }} aria-label={label.clone()}
             data-link={format!("{}-{}", low.number(), high.number())} {onclick} {onkeydown}>
-            <title>{ label }{ ". Click to cut or heal it" }</title>
+            <title>{ label }{ translated(". Click to cut or heal it") }</title>
             { line("wire") }
             { line("line") }
         </g>
@@ -247,7 +247,7 @@ fn one_way(way: &DirectionView, ring: Ring) -> Html {
 }
 
 fn words(class: &'static str, at: Vector, words: &str) -> Html {
-    let half = words.chars().count() as f64 * 3.3 + 8.0;
+    let half = language::width(words) as f64 * 3.3 + 8.0;
     html! {
         if !words.is_empty() {
             <g {class} transform={translate(at)}>

@@ -75,12 +75,12 @@ pub(super) fn draw_message((view, on): &(MessageView, Callback<Command>)) -> Htm
 
 fn label(flight: &Flight, is_twice: bool) -> String {
     let what = match () {
-        () if flight.held.is_some() => ", held",
-        () if flight.waits => ", waiting for the paused server",
-        () if is_twice => ", with a copy in flight",
+        () if flight.held.is_some() => translatable(", held"),
+        () if flight.waits => translatable(", waiting for the paused server"),
+        () if is_twice => translatable(", with a copy in flight"),
         () => "",
     };
-    text::message(flight) + what
+    text::message(flight) + translated(what)
 }
 
 /// A number in the highlighted chain of causes.

@@ -192,7 +192,7 @@ pub(super) fn picture((view, is_main, on): &(PictureView, bool, Callback<Command
             if !background.links.everywhere.is_empty() {
                 <p class="everywhere">{ background.links.everywhere.clone() }</p>
             }
-            <svg viewBox={view_box} role="group" aria-label="Cluster" aria-owns={is_main.then_some(LINKS)}>
+            <svg viewBox={view_box} role="group" aria-label={translated("Cluster")} aria-owns={is_main.then_some(LINKS)}>
                 { memo(below, (background.clone(), is_main, on.clone())) }
                 <path class="flow" d={view.flows.clone()} />
                 { arcs("deadline", &view.timers, BODY + 7.0) }

@@ -67,18 +67,18 @@ pub(super) fn timers(world: &World) -> impl Iterator<Item = (&Host, Remaining)> 
 /// A description of the server for screen readers.
 pub(super) fn label(host: &Host, values: &[StoredValue]) -> String {
     let role = match host.status() {
-        Status::Leader => ", leader",
-        Status::Candidate => ", asks for votes",
-        Status::Crashed => ", crashed",
+        Status::Leader => translatable(", leader"),
+        Status::Candidate => translatable(", asks for votes"),
+        Status::Crashed => translatable(", crashed"),
         Status::Follower => "",
     };
     let describe = |value: &StoredValue| match value.safe {
-        Some(false) => format!("{} (not safe yet)", value.text),
+        Some(false) => tr!("{} (not safe yet)", value.text),
         _ => value.text.clone(),
     };
     let stored: Vec<String> = values.iter().map(describe).collect();
-    let stored = if stored.is_empty() { "nothing stored".to_owned() } else { stored.join(", ") };
-    format!("{}{role}, {stored}", host.id())
+    let stored = if stored.is_empty() { tr!("nothing stored") } else { stored.join(translated(", ")) };
+    tr!("{}{}, {stored}", host.id(), translated(role))
 }
 
 /// What a question can depend on and only the picture shows, in words: the arcs, and the values that aren't safe yet.
@@ -86,15 +86,14 @@ pub(crate) fn drawn(player: &Player) -> String {
     let mut sentences = Vec::new();
     if player.reading.explains_timers() {
         let left = timers(player.world()).map(|(host, left)| format!("{} {} %", host.id(), left.part() / 10));
-        sentences.push(format!("Time left to wait: {}.", left.collect::<Vec<_>>().join(", ")));
+        sentences.push(tr!("Time left to wait: {}.", left.collect::<Vec<_>>().join(translated(", "))));
     }
     for host in player.world().hosts() {
         let values = values(player.world(), host, player.hides_commits()).into_iter();
         let unsafe_values = values.filter(|value| value.safe == Some(false));
-        sentences
-            .extend(unsafe_values.map(|value| format!("{} on {} isn't safe yet.", value.text, host.id())));
+        sentences.extend(unsafe_values.map(|value| tr!("{} on {} isn't safe yet.", value.text, host.id())));
     }
-    sentences.join(" ")
+    sentences.join(language::gap())
 }
 
 /// There is room for two values: the latest one, and the latest safe one before it.
@@ -109,7 +108,7 @@ pub(super) fn cells(server: ServerId, values: &[StoredValue], ring: Ring) -> Htm
     const CHAR_WIDTH: f64 = 12.6;
     const GAP: f64 = 5.0;
     let shown = shown(values);
-    let width = |text: &str| text.chars().count() as f64 * CHAR_WIDTH + 10.0;
+    let width = |text: &str| language::width(text) as f64 * CHAR_WIDTH + 10.0;
     let all = shown.iter().map(|value| width(&value.text) + GAP).sum::<f64>() - GAP;
     let y = if ring.label_above(server) { -BODY - 31.0 } else { BODY + 31.0 };
     let mut left = ring.shift_of(server, (all / 10.8) as usize) - all / 2.0;

@@ -59,7 +59,7 @@ pub(super) fn view(host: &Host, ring: Ring, inputs: StageInputs<'_>) -> ServerVi
             if let Some(values) = &values {
                 { plain::cells(id, values, ring) }
             } else {
-                <text class="term" y={px(raised + 18.0)}>{ if term.0 < 100 { "term " } else { "t" } }{ term.0 }</text>
+                <text class="term" y={px(raised + 18.0)}>{ if term.0 < 100 { tr!("term {term}") } else { format!("t{term}") } }</text>
                 { outer_label(id, &remarks(host, inputs), ring) }
             }
             <g>
@@ -84,12 +84,12 @@ pub(super) fn view(host: &Host, ring: Ring, inputs: StageInputs<'_>) -> ServerVi
 /// What its shape doesn't say: an unusual role, unusual settings, its lease and its region.
 pub(super) fn remarks(host: &Host, inputs: StageInputs<'_>) -> String {
     let world = inputs.run.world();
-    let role = role_text(host, membership_for(host, world)).trim_start_matches("crashed, ");
+    let role = role_text(host, membership_for(host, world));
     let mut remarks = Vec::from_iter(inputs.sites.get(usize::from(host.id().number()) - 1).cloned());
-    remarks.extend((role != host.status().name()).then(|| role.to_owned()));
+    remarks.extend((role != host.status().name()).then(|| translated(role).to_owned()));
     remarks.extend(notes(host, world));
-    remarks.extend(lease(world, host).map(|_| "lease".to_owned()));
-    remarks.join(", ")
+    remarks.extend(lease(world, host).map(|_| tr!("lease")));
+    remarks.join(translated(", "))
 }
 
 /// On the side away from the center of the ring, where no messages fly.
@@ -97,7 +97,7 @@ fn outer_label(id: ServerId, words: &str, ring: Ring) -> Html {
     let y = if ring.label_above(id) { -BODY - 22.0 } else { BODY + 33.0 };
     html! {
         if !words.is_empty() {
-            <text class="notes" x={px(ring.shift_of(id, words.len()))} y={px(y)}>{ words }</text>
+            <text class="notes" x={px(ring.shift_of(id, language::width(words)))} y={px(y)}>{ words }</text>
         }
     }
 }
@@ -111,13 +111,14 @@ fn is_pre_candidate(host: &Host) -> bool {
     matches!(role(host), Some(Role::Candidate(candidate)) if candidate.is_pre_vote())
 }
 
-/// Its role, or why it has none.
+/// Its role, or why it has none, or what is wrong with its disk after a crash.
+// Translated where it is shown.
 fn role_text(host: &Host, membership: Membership) -> &'static str {
     let held = host.disk().held();
     let is_blank = held.current_term == Term::ZERO && held.entries.is_empty() && held.snapshot.is_none();
     match host.status() {
-        Status::Crashed if is_blank => "crashed, disk empty",
-        Status::Crashed if host.disk().torn().is_some() => "crashed, torn write",
+        Status::Crashed if is_blank => "disk empty",
+        Status::Crashed if host.disk().torn().is_some() => "torn write",
         _ if host.is_paused() => "paused",
         Status::Candidate if is_pre_candidate(host) => "pre-candidate",
         Status::Follower if !membership.all().contains(host.id()) => "not a member",
@@ -131,25 +132,25 @@ fn role_text(host: &Host, membership: Membership) -> &'static str {
 fn notes(host: &Host, world: &World) -> Vec<String> {
     let (id, membership, mut notes) = (host.id(), membership_for(host, world), Vec::new());
     match (membership.outgoing.contains(id), membership.voters.contains(id)) {
-        (true, true) => notes.push("old + new".to_owned()),
-        (true, false) => notes.push("old".to_owned()),
-        (false, true) if membership.is_joint() => notes.push("new".to_owned()),
+        (true, true) => notes.push(tr!("old + new")),
+        (true, false) => notes.push(tr!("old")),
+        (false, true) if membership.is_joint() => notes.push(tr!("new")),
         (false, _) => {}
     }
     let is_apart = |other: &Host| other.server().is_some() && world.are_in_two_clusters(id, other.id());
     if Some(0) < host.cluster() && world.hosts().iter().any(is_apart) {
-        notes.push("new cluster".to_owned());
+        notes.push(tr!("new cluster"));
     }
     if host.clock_rate() != ClockRate::TRUE {
-        notes.push(format!("clock ×{}", text::decimal(host.clock_rate().get().into())));
+        notes.push(tr!("clock ×{}", text::decimal(host.clock_rate().get().into())));
     }
     if let Some(latency) = host.disk_latency() {
-        notes.push(format!("disk {}", text::millis(latency.max)));
+        notes.push(tr!("disk {}", text::millis(latency.max)));
     }
-    notes.extend(host.is_preferred().then(|| "preferred".to_owned()));
+    notes.extend(host.is_preferred().then(|| tr!("preferred")));
     notes.extend(host.disk().corrupt().map(|index| match host.disk().has_corrupt_snapshot() {
-        true => "snapshot corrupt".to_owned(),
-        false => format!("entry {index} corrupt"),
+        true => tr!("snapshot corrupt"),
+        false => tr!("entry {index} corrupt"),
     }));
     notes
 }
@@ -166,25 +167,32 @@ pub(super) fn lease(world: &World, host: &Host) -> Option<Remaining> {
 /// A description of the server for screen readers.
 fn label(world: &World, host: &Host, inputs: StageInputs<'_>, what: &str) -> String {
     let (id, numbers) = (host.id(), inputs.highlight.numbers_of(host.id()));
-    let mut parts = vec![format!("{id}, {what}")];
-    parts.extend(host.is_paused().then(|| host.status().name().to_owned()));
-    parts.push(format!("term {}", host.term()));
+    let (mut parts, status) = (vec![id.to_string()], host.status());
+    let name = || translated(status.name()).to_owned();
+    parts.extend((status == Status::Crashed && what != status.name()).then(name));
+    parts.push(translated(what).to_owned());
+    parts.extend(host.is_paused().then(name));
+    parts.push(tr!("term {}", host.term()));
     if let Some(Role::Candidate(candidate)) = role(host) {
-        let (one, many) = if candidate.is_pre_vote() { ("pre-vote", "pre-votes") } else { ("vote", "votes") };
-        parts.push(text::count(candidate.granted().len().into(), one, many));
+        parts.push(match (candidate.is_pre_vote(), candidate.granted().len()) {
+            (true, 1) => tr!("1 pre-vote"),
+            (true, votes) => tr!("{votes} pre-votes"),
+            (false, 1) => tr!("1 vote"),
+            (false, votes) => tr!("{votes} votes"),
+        });
     }
-    parts.extend(lease(world, host).map(|_| "has a lease".to_owned()));
-    parts.extend(is_cut_off(world, id).then(|| "cut off".to_owned()));
-    parts.extend((!numbers.is_empty()).then(|| format!("evidence {numbers}")));
+    parts.extend(lease(world, host).map(|_| tr!("has a lease")));
+    parts.extend(is_cut_off(world, id).then(|| tr!("cut off")));
+    parts.extend((!numbers.is_empty()).then(|| tr!("evidence {numbers}")));
     parts.extend(notes(host, world));
-    parts.push(format!("log {}", text::count(host.log().last_index().0, "entry", "entries")));
+    parts.push(tr!("log {}", text::entries(host.log().last_index().0)));
     let durable =
         host.server().map_or(host.log().last_index(), |server| server.state().log().durable_index());
     let unsynced = host.log().last_index().0.saturating_sub(durable.0);
-    parts.extend((unsynced != 0).then(|| format!("{unsynced} not on disk yet")));
+    parts.extend((unsynced != 0).then(|| tr!("{unsynced} not on disk yet")));
     let server = host.server().filter(|_| !inputs.player.hides_commits());
-    parts.extend(server.map(|server| format!("committed {}", server.state().commit_index())));
-    parts.join(", ")
+    parts.extend(server.map(|server| tr!("committed {}", server.state().commit_index())));
+    parts.join(translated(", "))
 }
 
 /// The class of each candidate's vote, for each half of the configuration that it uses; in a joint configuration the old

@@ -1,6 +1,7 @@
 //! The shapes of messages: a diamond for votes, a box for entries, a circle for their replies, and a pill
 //! for clients.
 
+use language::{tr, translated};
 use raft::{AppendEntries, AppendOutcome, Body, InstallOutcome};
 use sim::{Answer, Endpoint, Packet};
 use yew::prelude::*;
@@ -31,7 +32,7 @@ pub(super) fn of(packet: &Packet) -> Shape {
                 AppendOutcome::Matches { .. } => circle("ack yes", "✓"),
                 AppendOutcome::Mismatch { .. } | AppendOutcome::StaleTerm => circle("ack no", "✕"),
             },
-            Body::InstallSnapshot(_) => words("snapshot", 18.0, "3", "snap"),
+            Body::InstallSnapshot(_) => words("snapshot", 18.0, "3", translated("snap")),
             Body::InstallSnapshotReply(reply) => match reply.outcome {
                 InstallOutcome::StaleTerm => circle("ack no", "✕"),
                 InstallOutcome::Wants { .. } | InstallOutcome::Covers { .. } => circle("ack yes", "✓"),
@@ -54,7 +55,7 @@ fn circle(class: &'static str, symbol: &'static str) -> Shape {
 }
 
 fn client(class: &'static str, text: &str) -> Shape {
-    words(class, text.chars().count() as f64 * 3.8 + 8.0, "10", text)
+    words(class, language::width(text) as f64 * 3.8 + 8.0, "10", text)
 }
 
 /// A box with a text, given half its width and the radius of its corners.
@@ -96,11 +97,11 @@ fn rounded(half: f64, corner: &'static str) -> Html {
 /// The text of an answer to a client.
 fn answered(answer: Answer) -> String {
     match answer {
-        Answer::Done { .. } | Answer::Accepted => "✓ done".to_owned(),
-        Answer::Refused => "✕ no effect".to_owned(),
-        Answer::SessionOpened { .. } => "✓ session".to_owned(),
-        Answer::NoSession => "✕ no session".to_owned(),
-        Answer::NotLeader { leader } => leader.map_or("✕".to_owned(), |leader| format!("ask {leader}")),
+        Answer::Done { .. } | Answer::Accepted => tr!("✓ done"),
+        Answer::Refused => tr!("✕ no effect"),
+        Answer::SessionOpened { .. } => tr!("✓ session"),
+        Answer::NoSession => tr!("✕ no session"),
+        Answer::NotLeader { leader } => leader.map_or("✕".to_owned(), |leader| tr!("ask {leader}")),
     }
 }
 

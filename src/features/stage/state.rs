@@ -1,5 +1,6 @@
 //! The state of the cluster in one sentence, without technical words.
 
+use language::{gap, tr, translated};
 use player::servers::{all_servers, has_quorum, sides};
 use player::{Named, Player, Prompt};
 use raft::{Command, Entry, ServerSet};
@@ -17,49 +18,48 @@ pub(crate) fn sentence(world: &World) -> String {
     let asked = asked(world);
     if !has_quorum(world, all_servers(world)) {
         let only = match running {
-            _ if all / 2 < running => "Too few servers take part.".to_owned(),
-            0 => "All servers have crashed.".to_owned(),
-            1 => format!("Only one of the {} servers is running.", word(all)),
-            _ => format!("Only {} of the {} servers are running.", word(running), word(all)),
+            _ if all / 2 < running => tr!("Too few servers take part."),
+            0 => tr!("All servers have crashed."),
+            1 => tr!("Only one of the {} servers is running.", word(all)),
+            _ => tr!("Only {} of the {} servers are running.", word(running), word(all)),
         };
         return match (running, asked) {
             (_, Some((_, what))) => {
-                format!("{only} {what} has to wait until more than half are running again.")
+                tr!("{only} {what} has to wait until more than half are running again.")
             }
-            (0, None) => format!("{only} What they stored is still on their disks."),
-            (1, None) => format!("{only} It can't go on alone."),
-            (_, None) if all / 2 < running => format!("{only} Nothing new can be stored."),
-            (_, None) => format!("{only} That isn't more than half, so nothing new can be stored."),
+            (0, None) => tr!("{only} What they stored is still on their disks."),
+            (1, None) => tr!("{only} It can't go on alone."),
+            (_, None) if all / 2 < running => tr!("{only} Nothing new can be stored."),
+            (_, None) => tr!("{only} That isn't more than half, so nothing new can be stored."),
         };
     }
     let groups = sides(world);
     let is_split = !groups.is_empty();
     let Some(leader) = leader(world) else {
         let problem = match asked {
-            Some((_, what)) => format!("{what} has to wait for a new leader."),
-            None => format!("{}There is no leader.", crashed_prefix(world)),
+            Some((_, what)) => tr!("{what} has to wait for a new leader."),
+            None => crashed_prefix(world) + translated("There is no leader."),
         };
         return without_leader(world, &groups, &problem);
     };
-    let lead = if is_split { "The network is split. " } else { "" };
+    let lead = if is_split { translated("The network is split. ") } else { "" };
     if groups.iter().any(|group| group.contains(leader.id()) && !has_quorum(world, *group)) {
-        let so =
-            asked.map_or("it can't store anything new".to_owned(), |(_, what)| format!("{what} has to wait"));
-        return format!("{lead}{} leads only the smaller side, so {so}.", leader.id());
+        let so = asked.map_or(tr!("it can't store anything new"), |(_, what)| tr!("{what} has to wait"));
+        return tr!("{lead}{} leads only the smaller side, so {so}.", leader.id());
     }
     if let Some((client, what)) = asked
         && !has_request(leader, client)
     {
         return match client.asks() == leader.id() {
-            true => format!("{lead}{what} is on its way to {}, the leader.", leader.id()),
+            true => tr!("{lead}{what} is on its way to {}, the leader.", leader.id()),
             false => {
-                format!("{lead}{what} has to wait until its client finds the new leader, {}.", leader.id())
+                tr!("{lead}{what} has to wait until its client finds the new leader, {}.", leader.id())
             }
         };
     }
     let crashed = with(world, Status::Crashed);
     let Some(latest) = latest(world, leader) else {
-        return format!("{lead}{}{}, the leader, takes the requests.", crashed_prefix(world), leader.id());
+        return tr!("{lead}{}{}, the leader, takes the requests.", crashed_prefix(world), leader.id());
     };
     if latest.is_sent {
         return format!("{lead}{}", sends(leader, &latest, all));
@@ -67,38 +67,39 @@ pub(crate) fn sentence(world: &World) -> String {
     let Latest { what, holders, .. } = latest;
     let some = holders.len() as usize;
     match (crashed.is_empty(), some == all) {
-        _ if some <= all / 2 => format!("{lead}{} {} stored {what}.", number(some, all), has(holders)),
+        _ if some <= all / 2 && some == 1 => tr!("{lead}{} has stored {what}.", number(some, all)),
+        _ if some <= all / 2 => tr!("{lead}{} have stored {what}.", number(some, all)),
         _ if is_split => {
-            format!("{lead}{} can still reach more than half of the servers, so {what} is safe.", leader.id())
+            tr!("{lead}{} can still reach more than half of the servers, so {what} is safe.", leader.id())
         }
         (true, true) if !is_known_to_all(world) => {
-            format!(
+            tr!(
                 "{what} is safe: all {} servers have stored it. {} will tell the others.",
                 word(all),
                 leader.id()
             )
         }
         (true, true) => {
-            format!("All {} servers have {what}. {}, the leader, takes the requests.", word(all), leader.id())
+            tr!("All {} servers have {what}. {}, the leader, takes the requests.", word(all), leader.id())
         }
         (false, _) if up.difference(holders).is_empty() => {
-            format!("{}The other {} still have {what}.", crashed_prefix(world), word(running))
+            tr!("{}The other {} still have {what}.", crashed_prefix(world), word(running))
         }
-        _ => format!("{what} is safe: more than half of the servers have stored it."),
+        _ => tr!("{what} is safe: more than half of the servers have stored it."),
     }
 }
 
 /// Only what happens, for lessons: what follows from it answers their questions.
 pub(crate) fn event(world: &World) -> String {
-    let split = if sides(world).is_empty() { "" } else { "The network is split. " };
+    let split = if sides(world).is_empty() { "" } else { translated("The network is split. ") };
     let (leaders, candidates) = (with(world, Status::Leader), with(world, Status::Candidate));
     let sent = leader(world).and_then(|leader| Some((leader, latest(world, leader)?)));
     let what = match (candidates.iter().next(), sent.filter(|(_, latest)| latest.is_sent)) {
-        (Some(candidate), _) => format!("{candidate} asks the others for their votes."),
+        (Some(candidate), _) => tr!("{candidate} asks the others for their votes."),
         (None, Some((leader, latest))) => sends(leader, &latest, world.hosts().len()),
-        (None, None) if leaders.is_empty() => "There is no leader.".to_owned(),
-        (None, None) if leaders.len() == 1 => format!("{} is the leader.", text::servers(leaders)),
-        (None, None) => format!("{} are leaders.", text::servers(leaders)),
+        (None, None) if leaders.is_empty() => tr!("There is no leader."),
+        (None, None) if leaders.len() == 1 => tr!("{} is the leader.", text::servers(leaders)),
+        (None, None) => tr!("{} are leaders.", text::servers(leaders)),
     };
     format!("{}{split}{what}", crashed_prefix(world))
 }
@@ -117,23 +118,24 @@ pub(super) fn named(player: &Player) -> ServerSet {
 /// The beginning of a text, if servers have crashed: *S1 and S2 have crashed.*
 fn crashed_prefix(world: &World) -> String {
     let crashed = with(world, Status::Crashed);
-    if crashed.is_empty() {
-        String::new()
-    } else {
-        format!("{} {} crashed. ", text::servers(crashed), has(crashed))
+    let servers = text::servers(crashed);
+    match crashed.len() {
+        0 => String::new(),
+        1 => tr!("{servers} has crashed.") + gap(),
+        _ => tr!("{servers} have crashed.") + gap(),
     }
 }
 
 fn without_leader(world: &World, groups: &[ServerSet], problem: &str) -> String {
     match with(world, Status::Candidate).iter().next() {
-        Some(candidate) => format!("{problem} {candidate} asks the others to vote for it."),
+        Some(candidate) => tr!("{problem} {candidate} asks the others to vote for it."),
         None if groups.iter().any(|group| has_quorum(world, *group)) => {
-            format!("{problem} The network is split, and only the larger side can choose one.")
+            tr!("{problem} The network is split, and only the larger side can choose one.")
         }
         None if !groups.is_empty() => {
-            format!("{problem} The network is split, and no side has more than half of the servers.")
+            tr!("{problem} The network is split, and no side has more than half of the servers.")
         }
-        None => format!("{problem} The first server whose arc runs out asks the others for their votes."),
+        None => tr!("{problem} The first server whose arc runs out asks the others for their votes."),
     }
 }
 
@@ -161,14 +163,17 @@ fn has_request(host: &Host, client: &Client) -> bool {
 
 fn sends(leader: &Host, Latest { what, holders, .. }: &Latest, all: usize) -> String {
     let held = number(holders.len() as usize, all);
-    format!("{} sends {what} to the others. {held} {} stored it.", leader.id(), has(*holders))
+    let stored =
+        if holders.len() == 1 { tr!("{held} has stored it.") } else { tr!("{held} have stored it.") };
+    tr!("{} sends {what} to the others. {stored}", leader.id())
 }
 
 /// The beginning of a sentence about some of the servers: *Two of five servers*.
 fn number(some: usize, all: usize) -> String {
-    let some =
-        if some == all { format!("All {}", word(all)) } else { format!("{} of {}", word(some), word(all)) };
-    text::capitalize(&format!("{some} servers"))
+    if some == all {
+        return tr!("All {} servers", word(all));
+    }
+    text::capitalize(&tr!("{} of {} servers", word(some), word(all)))
 }
 
 /// Whether the servers agree on what is committed. Until then, some haven't applied the latest value.
@@ -207,14 +212,11 @@ fn latest(world: &World, leader: &Host) -> Option<Latest> {
     Some(Latest { what, holders, is_sent: !is_safe && term == leader.term() })
 }
 
-fn has(servers: ServerSet) -> &'static str {
-    if servers.len() == 1 { "has" } else { "have" }
-}
-
 fn word(number: usize) -> &'static str {
+    // Translated where it is shown.
     const WORDS: [&str; 10] =
         ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
-    WORDS.get(number).copied().unwrap_or("many")
+    WORDS.get(number).map_or(translated("many"), |word| translated(word))
 }
 
 #[cfg(test)]

@@ -74,20 +74,35 @@ const STEPS: &[(Step, Control)] = {
     let previous_step =
         button("to-previous-sentence", "", "Go to the previous step of the lesson").icon(icon::BACK).always();
     &[
-        step(Next(Change), "next-change", "Go to the next visible change", &["Shift+ArrowRight"]),
-        step(Previous(Change), "previous-change", "Go to the previous visible change", &["Shift+ArrowLeft"]),
-        step(Next(Election), "next-election", "Go to the next election", &["e"]),
-        step(Previous(Election), "previous-election", "Go to the previous election", &["E"]),
-        step(Next(Commit), "next-commit", "Go to the next commit", &["k"]),
-        step(Previous(Commit), "previous-commit", "Go to the previous commit", &["K"]),
-        step(Next(Term), "next-term", "Go to the next term", &["n"]),
-        step(Previous(Term), "previous-term", "Go to the previous term", &["N"]),
-        step(Next(Action), "next-action", "Go to your next action", &["a"]),
-        step(Previous(Action), "previous-action", "Go to your previous action", &["A"]),
-        step(Next(Violation), "next-violation", "Go to the next violation", &["v"]),
-        step(Previous(Violation), "previous-violation", "Go to the previous violation", &["V"]),
-        step(Next(Line), "next-line", "Go to the next line of the scenario", &["l"]),
-        step(Previous(Line), "previous-line", "Go to the previous line of the scenario", &["L"]),
+        step(
+            Next(Change),
+            "next-change",
+            translatable("Go to the next visible change"),
+            &["Shift+ArrowRight"],
+        ),
+        step(
+            Previous(Change),
+            "previous-change",
+            translatable("Go to the previous visible change"),
+            &["Shift+ArrowLeft"],
+        ),
+        step(Next(Election), "next-election", translatable("Go to the next election"), &["e"]),
+        step(Previous(Election), "previous-election", translatable("Go to the previous election"), &["E"]),
+        step(Next(Commit), "next-commit", translatable("Go to the next commit"), &["k"]),
+        step(Previous(Commit), "previous-commit", translatable("Go to the previous commit"), &["K"]),
+        step(Next(Term), "next-term", translatable("Go to the next term"), &["n"]),
+        step(Previous(Term), "previous-term", translatable("Go to the previous term"), &["N"]),
+        step(Next(Action), "next-action", translatable("Go to your next action"), &["a"]),
+        step(Previous(Action), "previous-action", translatable("Go to your previous action"), &["A"]),
+        step(Next(Violation), "next-violation", translatable("Go to the next violation"), &["v"]),
+        step(Previous(Violation), "previous-violation", translatable("Go to the previous violation"), &["V"]),
+        step(Next(Line), "next-line", translatable("Go to the next line of the scenario"), &["l"]),
+        step(
+            Previous(Line),
+            "previous-line",
+            translatable("Go to the previous line of the scenario"),
+            &["L"],
+        ),
         (Next(Sentence), next_step),
         (Previous(Sentence), previous_step),
     ]
@@ -143,16 +158,22 @@ impl CommandHandler<State> for Command {
                 Availability::Hidden
             }
             Command::PreviousEvent | Command::To(Step::Previous(_)) | Command::Beginning => {
-                Availability::disabled_if(!cx.player.has_past(), "This is the beginning")
+                Availability::disabled_if(!cx.player.has_past(), translatable("This is the beginning"))
             }
-            Command::Undo => Availability::disabled_if(!cx.player.can_undo(), "There is nothing to undo"),
-            Command::Redo => Availability::disabled_if(!cx.player.can_redo(), "There is nothing to redo"),
-            Command::Faster => {
-                Availability::disabled_if(cx.player.speed().faster().is_none(), "This is the highest speed")
+            Command::Undo => {
+                Availability::disabled_if(!cx.player.can_undo(), translatable("There is nothing to undo"))
             }
-            Command::Slower => {
-                Availability::disabled_if(cx.player.speed().slower().is_none(), "This is the lowest speed")
+            Command::Redo => {
+                Availability::disabled_if(!cx.player.can_redo(), translatable("There is nothing to redo"))
             }
+            Command::Faster => Availability::disabled_if(
+                cx.player.speed().faster().is_none(),
+                translatable("This is the highest speed"),
+            ),
+            Command::Slower => Availability::disabled_if(
+                cx.player.speed().slower().is_none(),
+                translatable("This is the lowest speed"),
+            ),
             _ => Availability::disabled_if(
                 self.advances(cx.player) && cx.player.waits_for_answer(),
                 ANSWER_FIRST,

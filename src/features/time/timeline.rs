@@ -68,8 +68,8 @@ fn description(player: &Player) -> String {
     let world = player.world();
     let [now, end] = [world.now(), player.run.end().at].map(text::seconds);
     let term = world.hosts().iter().map(sim::Host::term).max().unwrap_or_default();
-    let leader = world.leader().map_or("no leader".to_owned(), |leader| format!("{leader} leads"));
-    format!("{now} of {end} s, term {term}, {leader}")
+    let leader = world.leader().map_or(tr!("no leader"), |leader| tr!("{leader} leads"));
+    tr!("{now} of {end} s, term {term}, {leader}")
 }
 
 #[derive(PartialEq, Properties)]
@@ -95,12 +95,12 @@ pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &Timel
     // At the end it would be hidden.
     let ahead = if now < end { now } else { 100.0 };
     html! {
-        <div class={classes!("tape", is_branched.then_some("branched"))} role="group" aria-label="Timeline">
+        <div class={classes!("tape", is_branched.then_some("branched"))} role="group" aria-label={translated("Timeline")}>
             <div class="row shown" data-branch={shown.branch.0.to_string()}>
                 if is_branched {
                     <Label branch={shown.branch} name={shown.name.clone()} is_shown={true} {on} />
                 }
-                <div class="track" data-tape="" role="slider" tabindex="0" aria-label="Time" ref={track}
+                <div class="track" data-tape="" role="slider" tabindex="0" aria-label={translated("Time")} ref={track}
                     aria-valuemin={millis(timeline.scale.from)} aria-valuemax={&here.end_millis}
                     aria-valuenow={&here.now_millis} aria-valuetext={&here.description} aria-describedby="tape-summary"
                     onpointerdown={&pointer} onpointermove={&pointer} onpointerleave={&pointer}>
@@ -118,12 +118,12 @@ pub(crate) fn TimelinePanel(TimelineProps { timeline, cursor, here, on }: &Timel
                     }
                 </div>
                 if is_branched {
-                    <p class="lane-acts">{ "shown" }</p>
+                    <p class="lane-acts">{ translated("shown") }</p>
                 }
             </div>
             { memo(lanes, (timeline.clone(), width, on.clone())) }
             <p class="unseen" id="tape-summary">{ &timeline.summary }</p>
-            <ul class="unseen" aria-label="Your actions and violations">
+            <ul class="unseen" aria-label={translated("Your actions and violations")}>
                 for named in timeline.named.iter() {
                     <li>{ named }</li>
                 }
@@ -227,7 +227,7 @@ fn lanes((timeline, width, on): &(Rc<TimelineView>, u64, Callback<Command>)) -> 
     };
     html! {
         if 1 < timeline.rows.len() {
-            <div class="lanes" role="group" aria-label="Other branches">
+            <div class="lanes" role="group" aria-label={translated("Other branches")}>
                 { for timeline.rows.iter().skip(1).map(lane) }
             </div>
         }
@@ -269,7 +269,7 @@ fn draw_band(timeline: &TimelineView, band: &Band, end: Time, width: u64) -> Htm
     let in_sight = band.until.unwrap_or(end).min(end);
     let pixels = (timeline.scale.percent(in_sight) - from) * width as f64 / 100.0;
     let label = match pixels {
-        pixels if 64.0 < pixels => format!("term {}", band.term),
+        pixels if 64.0 < pixels => tr!("term {}", band.term),
         pixels if 14.0 < pixels => band.term.to_string(),
         _ => String::new(),
     };

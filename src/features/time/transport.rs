@@ -23,14 +23,14 @@ pub(crate) fn transport(cx: &FeatureContext<State>, on: &Callback<Command>) -> H
     let step_by = cx.state.step_by;
     html! {
         <>
-            <div class="transport playback" role="group" aria-label="Playback">
+            <div class="transport playback" role="group" aria-label={translated("Playback")}>
                 { cx.view.buttons([Beginning, time::Command::back(step_by)], on) }
                 { button(if cx.player.is_moving() { Pause } else { Play }, None, on) }
                 { button(time::Command::forward(step_by), None, on) }
                 { button(End, None, on) }
             </div>
             { steps(cx, on) }
-            <div class="transport undo" role="group" aria-label="Undo and redo">
+            <div class="transport undo" role="group" aria-label={translated("Undo and redo")}>
                 { cx.view.buttons([Undo, Redo], on) }
             </div>
             if cx.screen.allowed.allows("speed") {
@@ -43,10 +43,10 @@ pub(crate) fn transport(cx: &FeatureContext<State>, on: &Callback<Command>) -> H
 /// The current time, which changes with every frame.
 pub(crate) fn now(player: &Player) -> Html {
     html! {
-        <output class="now" data-show="now" aria-label="Virtual time" aria-live="off">
+        <output class="now" data-show="now" aria-label={translated("Virtual time")} aria-live="off">
             <div>
                 <span><b>{ text::seconds(player.world().now()) }</b>{ " s" }</span>
-                <small>{ "of " }{ text::seconds(player.run.end().at) }{ " s" }</small>
+                <small>{ tr!("of {} s", text::seconds(player.run.end().at)) }</small>
             </div>
         </output>
     }
@@ -60,11 +60,11 @@ fn steps(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     if sizes.is_empty() {
         return Html::default();
     }
-    let items = sizes.iter().map(|(size, control)| (control.label.to_owned(), step_by(*size)));
+    let items = sizes.iter().map(|(size, control)| (translated(control.label).to_owned(), step_by(*size)));
     html! {
-        <div class="steps" role="group" aria-label="Step size">
-            <span>{ "step by" }</span>
-            { menu("step-by", "Step size", items.collect(), step_by(cx.state.step_by), on) }
+        <div class="steps" role="group" aria-label={translated("Step size")}>
+            <span>{ translated("step by") }</span>
+            { menu("step-by", translatable("Step size"), items.collect(), step_by(cx.state.step_by), on) }
         </div>
     }
 }
@@ -74,7 +74,7 @@ fn speeds(chosen: Speed, on: &Callback<Command>) -> Html {
     let index = Speed::ALL.iter().position(|speed| *speed == chosen);
     let choose = on.reform(|index: usize| time::Command::SetSpeed(Speed::ALL[index]).into());
     html! {
-        <Select id="speed" label="Speed" help="Playback speed: virtual time relative to wall-clock time" {names} chosen={index.unwrap_or(0)}
+        <Select id="speed" label={translatable("Speed")} help={translatable("Playback speed: virtual time relative to wall-clock time")} {names} chosen={index.unwrap_or(0)}
             on={choose} />
     }
 }

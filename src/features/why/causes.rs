@@ -18,9 +18,9 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
     let now = all.position(|moment| moment == Some(player.run.moment())).map(|index| index + 1);
     let go_to = |step: &Cause| step.moment.map(|moment| click(time::Command::GoTo(moment), on));
     html! {
-        <div role="group" class="story" aria-label="Causes and effects">
+        <div role="group" class="story" aria-label={translated("Causes and effects")}>
             <div class="card-top">
-                <h2>{ if causes.is_empty() { "Not caused by a message" } else { "Causes" } }</h2>
+                <h2>{ if causes.is_empty() { translated("Not caused by a message") } else { translated("Causes") } }</h2>
                 { button(why::Command::CloseCauses, None, on) }
             </div>
             <ol class="follows">
@@ -30,13 +30,13 @@ pub(crate) fn causes(player: &Player, on: &Callback<Command>) -> Html {
                 }
                 <li class="here" aria-current={(now == Some(here)).then_some("step")}>
                     <i>{ here }</i>
-                    <b>{ story.sentence.as_ref().map_or("technical event".to_owned(), |sentence| sentence.headline.clone()) }</b>
+                    <b>{ story.sentence.as_ref().map_or(tr!("technical event"), |sentence| sentence.headline.clone()) }</b>
                 </li>
                 for (step, number) in effects.iter().zip(here + 1..) {
                     { line(step, number, now, follow(step, on)) }
                 }
                 if effects.is_empty() {
-                    <li class="nothing">{ "No effects so far." }</li>
+                    <li class="nothing">{ translated("No effects so far.") }</li>
                 }
             </ol>
         </div>
@@ -50,8 +50,7 @@ fn follow(step: &Cause, on: &Callback<Command>) -> Option<Callback<MouseEvent>> 
 }
 
 fn line(step: &Cause, number: usize, now: Option<usize>, onclick: Option<Callback<MouseEvent>>) -> Html {
-    let title =
-        step.moment.map_or("in flight".to_owned(), |moment| format!("{} s", text::seconds(moment.at)));
+    let title = step.moment.map_or(tr!("in flight"), |moment| format!("{} s", text::seconds(moment.at)));
     let class = step.moment.is_none().then_some("flying");
     html! {
         <li {class} aria-current={(now == Some(number)).then_some("step")}>

@@ -102,7 +102,7 @@ impl EventList {
 /// The panel.
 pub(super) fn why(cx: &FeatureContext<State>, on: &Callback<Command>) -> Html {
     html! {
-        <div role="group" class="why" aria-label="What happened, and why">
+        <div role="group" class="why" aria-label={translated("What happened, and why")}>
             { filters(&cx.view, on) }
             { causes(cx.player, on) }
             <Sentences listed={view(cx, cx.view.extent)} {on} />
@@ -116,26 +116,27 @@ fn filters(cx: &ViewContext, on: &Callback<Command>) -> Html {
     let onchange = on.reform(|_| why::Command::Routine.into());
     let about = |topic| why::Command::Filter(Filter { topic, ..filter });
     let topics = [None].into_iter().chain(Topic::ALL.map(Some));
-    let topics =
-        topics.map(|topic| (topic.map_or("everything", Topic::name).to_owned(), about(topic).into()));
+    let topics = topics.map(|topic| {
+        (translated(topic.map_or(translatable("everything"), Topic::name)).to_owned(), about(topic).into())
+    });
     let servers = [None].into_iter().chain(all_servers(cx.player.world()).iter().map(Some));
     html! {
-        <div class="heading filters" role="group" aria-label="Filters">
-            { menu("topic", "Topic", topics.collect(), about(filter.topic), on) }
-            <div class="chips" role="group" aria-label="Servers">
+        <div class="heading filters" role="group" aria-label={translated("Filters")}>
+            { menu("topic", translatable("Topic"), topics.collect(), about(filter.topic), on) }
+            <div class="chips" role="group" aria-label={translated("Servers")}>
                 for server in servers {
                     { chip(filter, server, on) }
                 }
                 if let Some(rule) = filter.rule {
-                    <button type="button" class="chip" data-chip="rule" title="Show decisions by all rules"
+                    <button type="button" class="chip" data-chip="rule" title={translated("Show decisions by all rules")}
                         onclick={click(why::Command::Filter(Filter { rule: None, ..filter }), on)}>
-                        { "only " }{ rule.name() }{ " ✕" }
+                        { tr!("only {}", translated(rule.name())) }{ " ✕" }
                     </button>
                 }
             </div>
-            <label title={description.help}>
+            <label title={translated(description.help)}>
                 <input type="checkbox" data-control={description.id} checked={filter.routine} {onchange} />
-                { description.name }
+                { translated(description.name) }
             </label>
         </div>
     }
@@ -143,10 +144,10 @@ fn filters(cx: &ViewContext, on: &Callback<Command>) -> Html {
 
 fn chip(filter: Filter, server: Option<ServerId>, on: &Callback<Command>) -> Html {
     let onclick = click(why::Command::Filter(Filter { server, ..filter }), on);
-    let name = server.map_or("all".to_owned(), |server| server.to_string());
+    let name = server.map_or(translatable("all").to_owned(), |server| server.to_string());
     html! {
         <button type="button" class="chip" data-chip={name.clone()} aria-pressed={(filter.server == server).to_string()} {onclick}>
-            { name }
+            { translated(&name) }
         </button>
     }
 }
@@ -208,10 +209,10 @@ fn Sentences(SentencesProps { listed, on }: &SentencesProps) -> Html {
         <div class="feed">
             if 0 < new {
                 <button type="button" class="new" data-do="show-new" onclick={show_new}>
-                    { "↑ " }{ new }{ if new == MAX_EVENTS { "+ new" } else { " new" } }
+                    { "↑ " }{ tr!("{new}{} new", if new == MAX_EVENTS { "+" } else { "" }) }
                 </button>
             }
-            <ol class="sentences" ref={node} aria-label="Events, newest first"
+            <ol class="sentences" ref={node} aria-label={translated("Events, newest first")}
                 {onfocusin} {onscroll} onkeydown={move_focus}>
                 if shown.items.is_empty() {
                     <li class="nothing" key=0>
@@ -235,9 +236,9 @@ fn Sentences(SentencesProps { listed, on }: &SentencesProps) -> Html {
 
 fn empty_text(filter: &Filter) -> &'static str {
     if filter.server.is_none() && filter.topic.is_none() && filter.rule.is_none() {
-        "Nothing has happened yet. Press play, or do something to a server."
+        translated("Nothing has happened yet. Press play, or do something to a server.")
     } else {
-        "The list has no events of this kind."
+        translated("The list has no events of this kind.")
     }
 }
 
@@ -318,7 +319,7 @@ fn entry(EntryProps { row, is_later, is_explained, is_focused, is_headline, on }
                     { &sentence.headline }
                 </button>
                 if *is_later {
-                    <span class="unseen">{ ", later than now" }</span>
+                    <span class="unseen">{ translated(", later than now") }</span>
                 }
                 if !sentence.detail.is_empty() && is_read {
                     <Explained><p>{ marked(&sentence.detail) }</p></Explained>

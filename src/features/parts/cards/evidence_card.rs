@@ -40,12 +40,12 @@ impl CommandHandler<State> for Command {
 /// when the guarantee still holds.
 fn headline(found: &Evidence, now: Moment) -> String {
     let sentence = narrate_verdict(&found.verdict);
-    let detail = sentence.detail.trim_end_matches('.');
+    let detail = sentence.detail.trim_end_matches(['.', '。']);
     if now < moment_of(&found.verdict) {
-        let (property, at) = (found.verdict.property.name(), text::seconds(found.verdict.at));
-        return format!("{property} will be broken at {at} s: {detail}");
+        let (property, at) = (translated(found.verdict.property.name()), text::seconds(found.verdict.at));
+        return tr!("{property} will be broken at {at} s: {detail}");
     }
-    format!("{}: {detail}", sentence.headline)
+    tr!("{}: {detail}", sentence.headline)
 }
 
 /// The command that goes to the decisive moment: a second vote in the same term, or else the violation.
@@ -65,7 +65,7 @@ fn card(cx: &ViewContext, on: &Callback<AnyCommand>) -> Option<Html> {
     let clients =
         (found.verdict.property == Property::Linearizability).then_some(look::Command::Open(Tab::Clients));
     Some(html! {
-        <div role="group" class="card evidence" aria-label="Evidence">
+        <div role="group" class="card evidence" aria-label={translated("Evidence")}>
             <div class="card-top">
                 <h2 role="status">{ "✕ " }{ headline(found, now) }</h2>
                 { button(evidence::Command::Close, None, on) }
@@ -76,7 +76,7 @@ fn card(cx: &ViewContext, on: &Callback<AnyCommand>) -> Option<Html> {
                 }
             </ol>
             if found.gave_up {
-                <p>{ "The other events are too far back. Use v and V to go there." }</p>
+                <p>{ translated("The other events are too far back. Use v and V to go there.") }</p>
             }
             { majorities(found) }
             <div class="acts">
@@ -111,9 +111,9 @@ fn majorities(found: &Evidence) -> Html {
         if 1 < found.majorities.len() {
             <p class="majorities">
                 for (leader, voters) in &found.majorities {
-                    <span>{ "voted for " }<b>{ leader.to_string() }</b>{ ": " }{ text::servers(*voters) }</span>
+                    <span>{ translated("voted for ") }<b>{ leader.to_string() }</b>{ translated(": ") }{ text::servers(*voters) }</span>
                 }
-                <span class="shared">{ "voted for both: " }<b>{ text::servers(found.shared()) }</b></span>
+                <span class="shared">{ translated("voted for both: ") }<b>{ text::servers(found.shared()) }</b></span>
             </p>
         }
     }

@@ -33,7 +33,7 @@ fn message_card(cx: &ViewContext, id: MessageId, flight: &Flight, on: &Callback<
         Packet::Request { .. } | Packet::Answer { .. } => Term::ZERO,
     };
     let mut facts = fields(packet);
-    facts.push(CardFact::new("sent", format!("{} s", text::seconds(flight.sent))));
+    facts.push(CardFact::new(translatable("sent"), format!("{} s", text::seconds(flight.sent))));
     facts.push(arrival(cx.player, flight, &to));
     let hold = if flight.held.is_some() { Release } else { Hold };
     let buttons = cx.buttons(
@@ -46,7 +46,7 @@ fn message_card(cx: &ViewContext, id: MessageId, flight: &Flight, on: &Callback<
     let prediction = scenario::foresee(cx.player.world(), id).filter(|_| !cx.player.waits_for_answer());
     let details = html! { <>{ prediction.as_ref().map(draw_prediction) }{ section("", &facts) }</> };
     card(
-        text::kind(packet),
+        translated(text::kind(packet)),
         &format!("{from} → {to}"),
         term,
         buttons,
@@ -58,9 +58,12 @@ fn message_card(cx: &ViewContext, id: MessageId, flight: &Flight, on: &Callback<
 
 fn arrival(player: &Player, flight: &Flight, to: &str) -> CardFact {
     match flight.held {
-        Some(since) => CardFact::new("held", format!("since {} s", text::seconds(since))),
-        None if flight.waits => CardFact::new("waits", format!("until {to} resumes")),
-        None => CardFact::new("arrives in", text::millis(flight.arrives.since(player.world().now()))),
+        Some(since) => CardFact::new(translatable("held"), tr!("since {} s", text::seconds(since))),
+        None if flight.waits => CardFact::new(translatable("waits"), tr!("until {to} resumes")),
+        None => CardFact::new(
+            translatable("arrives in"),
+            text::millis(flight.arrives.since(player.world().now())),
+        ),
     }
 }
 
@@ -68,10 +71,10 @@ fn arrival(player: &Player, flight: &Flight, to: &str) -> CardFact {
 fn draw_prediction(sentence: &Sentence) -> Html {
     html! {
         <p class="foreseen">
-            <span>{ "If it arrived now: " }</span>
+            <span>{ translated("If it arrived now: ") }</span>
             <strong>{ &sentence.headline }</strong>
             if !sentence.detail.is_empty() {
-                { ". " }{ &sentence.detail }
+                { translated(". ") }{ &sentence.detail }
             }
         </p>
     }
@@ -85,13 +88,16 @@ fn fields(packet: &Packet) -> Vec<CardFact> {
     match packet {
         Packet::Raft(message) => [vec![field("term", message.term)], body_fields(&message.body)].concat(),
         Packet::Request { ask, serial, session, .. } => {
-            let mut fields = vec![field("request", text::asked(*ask))];
-            fields.extend((*ask != Ask::Session).then(|| field("serial number", serial)));
-            fields.extend(session.map(|session| field("session", session.0)));
+            let mut fields = vec![field(translatable("request"), text::asked(*ask))];
+            fields.extend((*ask != Ask::Session).then(|| field(translatable("serial number"), serial)));
+            fields.extend(session.map(|session| field(translatable("session"), session.0)));
             fields
         }
         Packet::Answer { serial, answer, .. } => {
-            vec![field("serial number", serial), field("answer", describe_answer(answer))]
+            vec![
+                field(translatable("serial number"), serial),
+                field(translatable("answer"), describe_answer(answer)),
+            ]
         }
     }
 }
@@ -104,8 +110,10 @@ fn body_fields(body: &Body) -> Vec<CardFact> {
             let mut fields = vec![field("lastLogIndex", index), field("lastLogTerm", term)];
             match request.purpose {
                 VotePurpose::Elect => {}
-                VotePurpose::PreVote => fields.push(field("purpose", "pre-vote")),
-                VotePurpose::Transfer => fields.push(field("purpose", "leadership transfer")),
+                VotePurpose::PreVote => fields.push(field(translatable("purpose"), translated("pre-vote"))),
+                VotePurpose::Transfer => {
+                    fields.push(field(translatable("purpose"), translated("leadership transfer")))
+                }
             }
             fields
         }
@@ -123,7 +131,8 @@ fn body_fields(body: &Body) -> Vec<CardFact> {
             let mut fields = match reply.outcome {
                 AppendOutcome::Matches { match_index } => matched(match_index),
                 AppendOutcome::Mismatch { prev_log_index, conflict_term, conflict_index } => {
-                    let mut fields = vec![field("success", false), field("no match at", prev_log_index)];
+                    let mut fields =
+                        vec![field("success", false), field(translatable("no match at"), prev_log_index)];
                     fields.extend(conflict_term.map(|term| field("conflictTerm", term)));
                     fields.push(field("conflictIndex", conflict_index));
                     fields
@@ -137,7 +146,7 @@ fn body_fields(body: &Body) -> Vec<CardFact> {
             field("lastIncludedIndex", request.meta.last_included_index),
             field("lastIncludedTerm", request.meta.last_included_term),
             field("offset", request.offset),
-            field("data", text::count(request.data.len() as u64, "byte", "bytes")),
+            field("data", bytes(request.data.len() as u64)),
             field("done", request.done),
             field("round", request.round.0),
         ],
@@ -145,7 +154,10 @@ fn body_fields(body: &Body) -> Vec<CardFact> {
             let mut fields = match reply.outcome {
                 InstallOutcome::Covers { match_index } => matched(match_index),
                 InstallOutcome::Wants { last_included_index: index, next_offset } => {
-                    vec![field("lastIncludedIndex", index), field("bytes received", next_offset)]
+                    vec![
+                        field("lastIncludedIndex", index),
+                        field(translatable("bytes received"), next_offset),
+                    ]
                 }
                 InstallOutcome::StaleTerm => vec![field("success", false)],
             };
@@ -156,30 +168,34 @@ fn body_fields(body: &Body) -> Vec<CardFact> {
     }
 }
 
+fn bytes(count: u64) -> String {
+    if count == 1 { tr!("1 byte") } else { tr!("{} bytes", text::thousands(count)) }
+}
+
 fn entries(request: &AppendEntries) -> String {
     const MAX_SHOWN: usize = 4;
     if request.entries.is_empty() {
-        return "none (heartbeat)".to_owned();
+        return tr!("none (heartbeat)");
     }
     let one = |entry: &raft::Entry| {
-        format!("{}: {} (term {})", entry.index, text::assignment(&entry.command), entry.term)
+        tr!("{}: {} (term {})", entry.index, text::assignment(&entry.command), entry.term)
     };
     let mut parts: Vec<String> = request.entries.iter().take(MAX_SHOWN).map(one).collect();
     if MAX_SHOWN < request.entries.len() {
-        parts.push(format!("{} more", request.entries.len() - MAX_SHOWN));
+        parts.push(tr!("{} more", request.entries.len() - MAX_SHOWN));
     }
-    parts.join(", ")
+    parts.join(translated(", "))
 }
 
 fn describe_answer(answer: &Answer) -> String {
     match answer {
-        Answer::Accepted => "done".to_owned(),
-        Answer::Refused => "no effect".to_owned(),
-        Answer::Done { value: None } => "done, no value".to_owned(),
-        Answer::Done { value: Some(value) } => format!("done, value {value}"),
-        Answer::SessionOpened { .. } => "session opened".to_owned(),
-        Answer::NoSession => "no session, so this has no effect".to_owned(),
-        Answer::NotLeader { leader: None } => "not the leader, and no leader known".to_owned(),
-        Answer::NotLeader { leader: Some(leader) } => format!("not the leader, ask {leader}"),
+        Answer::Accepted => tr!("done"),
+        Answer::Refused => tr!("no effect"),
+        Answer::Done { value: None } => tr!("done, no value"),
+        Answer::Done { value: Some(value) } => tr!("done, value {value}"),
+        Answer::SessionOpened { .. } => tr!("session opened"),
+        Answer::NoSession => tr!("no session, so this has no effect"),
+        Answer::NotLeader { leader: None } => tr!("not the leader, and no leader known"),
+        Answer::NotLeader { leader: Some(leader) } => tr!("not the leader, ask {leader}"),
     }
 }

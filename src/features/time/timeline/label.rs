@@ -40,12 +40,12 @@ pub(super) fn Label(props: &LabelProps) -> Html {
     html! {
         <p class="label">
             <button type="button" class="plain" data-control={go_to.id()} title={full_name.clone()}
-                aria-label={format!("Switch to branch {full_name}")} aria-pressed={is_shown.to_string()}
+                aria-label={tr!("Switch to branch {full_name}")} aria-pressed={is_shown.to_string()}
                 onclick={click(&go_to, on)}>
                 { dot }<b>{ text::letter(*branch) }</b><span>{ name }</span>
             </button>
-            <button type="button" class="plain" data-control="rename-branch" title="Rename this branch"
-                aria-label="Rename this branch" onclick={move |_| is_edited.set(true)}>
+            <button type="button" class="plain" data-control="rename-branch" title={translated("Rename this branch")}
+                aria-label={translated("Rename this branch")} onclick={move |_| is_edited.set(true)}>
                 { draw::icon(icon::PENCIL) }
             </button>
         </p>
@@ -75,7 +75,7 @@ fn edit(props: &LabelProps, field: NodeRef, is_edited: UseStateSetter<bool>) -> 
     };
     html! {
         <form class="label" onsubmit={accept.reform(Event::from)}>
-            <input ref={field} aria-label="Branch name" value={name.clone()}
+            <input ref={field} aria-label={translated("Branch name")} value={name.clone()}
                 maxlength={sim::Branch::LONGEST_NAME.to_string()} {onkeydown} onblur={accept.reform(Event::from)} />
         </form>
     }

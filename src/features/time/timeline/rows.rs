@@ -74,14 +74,14 @@ pub(crate) enum MarkCategory {
 }
 
 impl MarkCategory {
-    /// Its class in the style sheet, its width in pixels, and its name for one and for several.
-    fn about(self) -> (&'static str, u64, &'static str, &'static str) {
+    /// Its class in the style sheet, its width in pixels, and the words for one of them.
+    fn about(self) -> (&'static str, u64, &'static str) {
         match self {
-            MarkCategory::Request => ("request-mark", 5, "request", "requests"),
-            MarkCategory::Commit => ("commit-mark", 5, "commit", "commits"),
-            MarkCategory::Line => ("line-mark", 6, "line of the scenario", "lines of the scenario"),
-            MarkCategory::Action => ("action-mark", 14, "manual action", "manual actions"),
-            MarkCategory::Violation => ("violation-mark", 14, "violation", "violations"),
+            MarkCategory::Request => ("request-mark", 5, translatable("1 request")),
+            MarkCategory::Commit => ("commit-mark", 5, translatable("1 commit")),
+            MarkCategory::Line => ("line-mark", 6, translatable("1 line of the scenario")),
+            MarkCategory::Action => ("action-mark", 14, translatable("1 manual action")),
+            MarkCategory::Violation => ("violation-mark", 14, translatable("1 violation")),
         }
     }
 
@@ -95,8 +95,15 @@ impl MarkCategory {
     }
 
     fn count(self, count: u32) -> String {
-        let (_, _, one, many) = self.about();
-        text::count(count.into(), one, many)
+        let number = text::thousands(count.into());
+        match self {
+            _ if count == 1 => translated(self.about().2).to_owned(),
+            MarkCategory::Request => tr!("{number} requests"),
+            MarkCategory::Commit => tr!("{number} commits"),
+            MarkCategory::Line => tr!("{number} lines of the scenario"),
+            MarkCategory::Action => tr!("{number} manual actions"),
+            MarkCategory::Violation => tr!("{number} violations"),
+        }
     }
 }
 
@@ -137,12 +144,14 @@ impl RowView {
             }
             // The bands show it.
             MarkKind::Term(_) => return,
-            MarkKind::Commit(index) => (MarkCategory::Commit, format!("entry {index} committed")),
+            MarkKind::Commit(index) => (MarkCategory::Commit, tr!("entry {index} committed")),
             MarkKind::Request => (MarkCategory::Request, String::new()),
             MarkKind::Action => (MarkCategory::Action, name(actions, mark.from.events)),
-            MarkKind::Violation(property) => (MarkCategory::Violation, format!("{} broken", property.name())),
-            MarkKind::Mistake(server, ..) => (MarkCategory::Violation, format!("{server}'s wrong decision")),
-            MarkKind::Line(number) => (MarkCategory::Line, format!("line {number}")),
+            MarkKind::Violation(property) => {
+                (MarkCategory::Violation, tr!("{} broken", translated(property.name())))
+            }
+            MarkKind::Mistake(server, ..) => (MarkCategory::Violation, tr!("{server}'s wrong decision")),
+            MarkKind::Line(number) => (MarkCategory::Line, tr!("line {number}")),
         };
         let what = if count == 1 { what } else { String::new() };
         // The last ones are drawn on top.
@@ -155,9 +164,9 @@ impl RowView {
     fn leader(&self, at: Time) -> String {
         let holds = |band: &&Band| band.from <= at && band.until.is_none_or(|until| at < until);
         match self.bands.iter().find(holds) {
-            None => "no leader".to_owned(),
-            Some(band) if band.count == 1 => format!("term {} · {} leads", band.term, band.leader),
-            Some(band) => format!("terms up to {} · {} leaders", band.term, band.count),
+            None => tr!("no leader"),
+            Some(band) if band.count == 1 => tr!("term {} · {} leads", band.term, band.leader),
+            Some(band) => tr!("terms up to {} · {} leaders", band.term, band.count),
         }
     }
 
@@ -178,7 +187,7 @@ impl RowView {
         let marks: Vec<&MarkView> = self.marks.iter().filter(|mark| mark.category.is_numbered()).collect();
         let order = sorted_places(marks.iter().map(|mark| mark.at.as_micros()));
         let last = order.skip(marks.len().saturating_sub(MAX_NAMED)).map(|index| marks[index]);
-        last.map(|mark| format!("{} s: {}", text::seconds(mark.at), mark.describe())).collect()
+        last.map(|mark| tr!("{} s: {}", text::seconds(mark.at), mark.describe())).collect()
     }
 }
 
@@ -198,7 +207,7 @@ impl MarkView {
     pub(crate) fn describe(&self) -> String {
         match (&*self.what, self.category) {
             ("", category) => category.count(self.count),
-            (what, MarkCategory::Action) => format!("you: {what}"),
+            (what, MarkCategory::Action) => tr!("you: {what}"),
             (what, _) => what.to_owned(),
         }
     }
@@ -274,7 +283,7 @@ fn summary(timeline: &Timeline) -> String {
     ];
     let counts =
         counts.into_iter().filter(|(_, count)| *count != 0).map(|(category, count)| category.count(count));
-    let all: Vec<String> =
-        std::iter::once(text::count(terms.into(), "term", "terms")).chain(counts).collect();
-    all.join(", ")
+    let terms = if terms == 1 { tr!("1 term") } else { tr!("{} terms", text::thousands(terms.into())) };
+    let all: Vec<String> = std::iter::once(terms).chain(counts).collect();
+    all.join(translated(", "))
 }

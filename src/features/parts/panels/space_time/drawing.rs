@@ -190,10 +190,16 @@ fn add_mark(lane_marks: &mut Vec<LaneMark>, x: f64, words: &str, class: &'static
     const MAX_LABEL_CHARS: usize = 22;
     let last = lane_marks.iter().rfind(|lane_mark| !lane_mark.words.is_empty());
     let has_room = last.is_none_or(|last| LABEL_WIDTH <= x - last.x);
-    let words = match words.chars().count() {
+    let words = match language::width(words) {
         _ if !has_room => String::new(),
         ..=MAX_LABEL_CHARS => words.to_owned(),
-        _ => words.chars().take(MAX_LABEL_CHARS - 1).chain(['…']).collect(),
+        _ => {
+            let mut start = words.to_owned();
+            while MAX_LABEL_CHARS <= language::width(&start) {
+                start.pop();
+            }
+            start + "…"
+        }
     };
     lane_marks.push(LaneMark { x, words, class });
 }
@@ -290,7 +296,7 @@ fn draw_bar(layout: Layout, LaneBar { x, width, lane, stretch }: &LaneBar) -> Ht
 
 fn draw_symbol(layout: Layout, Symbol { x, lane, class, words, term }: &Symbol) -> Html {
     let y = layout.y(*lane);
-    let half = 4.0 + 3.4 * words.chars().count() as f64;
+    let half = 4.0 + 3.4 * language::width(words) as f64;
     let shape = match *class {
         "election" => format!("M{} {}l12 -12l12 12l-12 12z", px(x - 12.0), px(y)),
         _ => format!("M{} {}h{w}v15h-{w}z", px(x - half), px(y - 7.5), w = px(2.0 * half)),
