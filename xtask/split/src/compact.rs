@@ -4,25 +4,27 @@ use std::convert::Infallible;
 use std::fmt::Write;
 
 use wasm_encoder::reencode::{Error, Reencode};
-use wasm_encoder::{CodeSection, FunctionSection, Module};
+use wasm_encoder::{CodeSection, FunctionSection, ImportSection, Module};
 use wasmparser::{
-    CodeSectionReader, CustomSectionReader, FunctionSectionReader, KnownCustom, Name, Parser, Payload,
-    TypeRef,
+    CodeSectionReader, CustomSectionReader, FunctionSectionReader, ImportSectionReader, KnownCustom, Name,
+    Parser, Payload, TypeRef,
 };
 
 use crate::Result;
 
 /// The module without its names, without the padding that the linker leaves in numbers, and with its functions sorted by their
-/// code. Similar ones are then neighbors, and compress better.
+/// type and code. Similar ones are then neighbors, and compress better. Each import from wasm-bindgen is named by its place in
+/// [`imports`], which saves 5 KB here and in the glue code.
 pub fn compact(program: &[u8]) -> Result<Module> {
     let bodies = bodies(program)?;
     let mut order: Vec<usize> = (0..bodies.len()).collect();
-    order.sort_by_key(|index| bodies[*index]);
+    let imported = bodies.iter().filter(|body| body.is_empty()).count();
+    let types = types(program)?;
+    order[imported..].sort_by_key(|index| (types[index - imported], bodies[*index]));
     let mut indexes = vec![0; order.len()];
     for (new, old) in (0..).zip(&order) {
         indexes[*old] = new;
     }
-    let imported = bodies.iter().filter(|body| body.is_empty()).count();
     let mut sorter =
         Sorter { indexes, order: order[imported..].iter().map(|index| index - imported).collect() };
     let mut module = Module::new();
@@ -46,7 +48,18 @@ pub fn listing(program: &[u8]) -> Result<String> {
     Ok(lines)
 }
 
-/// The code of each function. That of an imported one is empty, so it keeps its index.
+/// A line for each import, with its name. `xtask/pack.mjs` renames them in the glue code.
+pub fn imports(program: &[u8]) -> Result<String> {
+    let mut names = Vec::new();
+    for payload in Parser::new(0).parse_all(program) {
+        if let Payload::ImportSection(imports) = payload? {
+            names.extend(imports.into_imports().flatten().map(|import| import.name));
+        }
+    }
+    Ok(names.join("\n"))
+}
+
+/// The code of each function. That of an imported one is empty.
 fn bodies(program: &[u8]) -> Result<Vec<&[u8]>> {
     let mut bodies = Vec::new();
     for payload in Parser::new(0).parse_all(program) {
@@ -63,6 +76,16 @@ fn bodies(program: &[u8]) -> Result<Vec<&[u8]>> {
     Ok(bodies)
 }
 
+/// The type of each function that isn't imported.
+fn types(program: &[u8]) -> Result<Vec<u32>> {
+    for payload in Parser::new(0).parse_all(program) {
+        if let Payload::FunctionSection(types) = payload? {
+            return Ok(types.into_iter().collect::<wasmparser::Result<_>>()?);
+        }
+    }
+    Ok(Vec::new())
+}
+
 struct Sorter {
     /// The new index of each function.
     indexes: Vec<u32>,
@@ -77,6 +100,19 @@ impl Reencode for Sorter {
 
     fn function_index(&mut self, function: u32) -> Reencoded<u32> {
         Ok(self.indexes[function as usize])
+    }
+
+    fn parse_import_section(
+        &mut self,
+        imports: &mut ImportSection,
+        section: ImportSectionReader,
+    ) -> Reencoded<()> {
+        for (place, import) in section.into_imports().enumerate() {
+            let import = import?;
+            let name = if import.name.starts_with("__wb") { &place.to_string() } else { import.name };
+            imports.import(import.module, name, self.entity_type(import.ty)?);
+        }
+        Ok(())
     }
 
     fn parse_function_section(
