@@ -127,8 +127,9 @@ pub fn check_with(code: &Code, past: Past<'_>) -> Result<Checked, Problem> {
     if texts.is_empty() {
         return Err(Problem::NoText(name.clone()));
     }
-    let mut versions =
-        texts.into_iter().map(|text| (text, Variant::of_text(text, &code.lesson, &code.number)));
+    let mut versions = texts
+        .into_iter()
+        .flat_map(|text| Variant::accepted(text, name, &code.number).map(move |variant| (text, variant)));
     let (text, variant) = versions.find(|(_, variant)| code.is_for(variant)).ok_or(Problem::OtherVersion)?;
     let is_finished = code.answers.last().is_none_or(|last| last.as_deref() != Some(UNFINISHED));
     if variant.questions.len() + usize::from(!is_finished) != code.answers.len() {

@@ -9,6 +9,11 @@ use crate::own::{is_own, normalized, own_name};
 
 /// Not every lesson works with every seed: some need a certain server to time out first.
 const MAX_SEEDS: u64 = 40;
+/// What makes a range of two servers, such as “S2 to S7”. Own scenarios can have other languages.
+const RANGES: [&str; 10] =
+    [" to S", " through S", " bis S", "–S", "-S", " 到 S", "到S", " 至 S", "至S", "～S"];
+/// Students have codes of variants that were chosen with only this many of them.
+const FIRST_RANGES: usize = 5;
 
 /// A variant of a lesson, in which everything happens as the text says.
 #[derive(Clone, Debug)]
@@ -35,27 +40,40 @@ impl Variant {
     /// The variant for a student, if the lesson with this name has this text.
     #[must_use]
     pub fn of_text(text: &str, name: &str, number: &Number) -> Variant {
+        Variant::with_ranges(text, name, number, &RANGES)
+    }
+
+    /// The variants that a student's code can be for: the current one, and one whose Chinese range was renamed.
+    pub(crate) fn accepted(text: &str, name: &str, number: &Number) -> impl Iterator<Item = Variant> {
+        let earlier = has_range(text, &RANGES[FIRST_RANGES..]).then_some(&RANGES[..FIRST_RANGES]);
+        [&RANGES[..]]
+            .into_iter()
+            .chain(earlier)
+            .map(|ranges| Variant::with_ranges(text, name, number, ranges))
+    }
+
+    fn with_ranges(text: &str, name: &str, number: &Number, ranges: &[&str]) -> Variant {
         // With fewer bits, the seeds can't overflow.
         let round = lessons::hash(&format!("{name} {number}")) >> 24;
         if !is_own(name) {
-            return nth(text, round, works);
+            return nth(text, round, ranges, works);
         }
         let text = normalized(text);
         // The page runs own scenarios with warnings, too.
         let has_warning = outcome(&text).is_some_and(|outcome| outcome.has_misplaced_reply());
-        nth(&text, round, if has_warning { Outcome::is_success } else { works })
+        nth(&text, round, ranges, if has_warning { Outcome::is_success } else { works })
     }
 
     /// The variant with this number. If there is none, the lesson itself.
     #[must_use]
     pub fn nth(lesson: &Lesson, round: u64) -> Variant {
-        nth(lesson.text(), round, works)
+        nth(lesson.text(), round, &RANGES, works)
     }
 }
 
-fn nth(lesson: &str, round: u64, works: fn(&Outcome) -> bool) -> Variant {
+fn nth(lesson: &str, round: u64, ranges: &[&str], works: fn(&Outcome) -> bool) -> Variant {
     let seeds = (0..MAX_SEEDS).map(|attempt| round.wrapping_mul(MAX_SEEDS).wrapping_add(attempt) + 1);
-    let others = seeds.clone().map(|seed| with_seed(&renamed(lesson, seed), seed));
+    let others = seeds.clone().map(|seed| with_seed(&renamed(lesson, seed, ranges), seed));
     // Some lessons need the servers in their order.
     let mut texts = others.chain(seeds.map(|seed| with_seed(lesson, seed)));
     let found = texts.find_map(|text| outcome(&text).filter(works).map(|outcome| (text, outcome)));
@@ -74,10 +92,10 @@ fn works(outcome: &Outcome) -> bool {
 }
 
 /// Every server gets the name of another one, in statements and sentences alike.
-fn renamed(text: &str, by: u64) -> String {
+fn renamed(text: &str, by: u64, ranges: &[&str]) -> String {
     let number = |line: &str| line.strip_prefix("servers ")?.trim().parse::<u64>().ok();
     let servers = text.lines().find_map(number).unwrap_or(5);
-    if has_range(text) {
+    if has_range(text, ranges) {
         return text.to_owned();
     }
     let mut renamed = String::new();
@@ -94,11 +112,9 @@ fn renamed(text: &str, by: u64) -> String {
     renamed
 }
 
-/// Whether a sentence has a range such as “S2 to S7”, which needs the servers in their order. Own scenarios can have other
-/// languages.
-fn has_range(text: &str) -> bool {
-    let ranges = [" to S", " through S", " bis S", "–S", "-S"].into_iter();
-    ranges.flat_map(|range| text.match_indices(range)).any(|(at, _)| {
+/// Whether a sentence has a range such as “S2 to S7”, which needs the servers in their order.
+fn has_range(text: &str, ranges: &[&str]) -> bool {
+    ranges.iter().flat_map(|range| text.match_indices(range)).any(|(at, _)| {
         let before = text[..at].trim_end_matches(|c: char| c.is_ascii_digit());
         before.len() < at && before.ends_with('S')
     })
@@ -160,10 +176,27 @@ mod tests {
     }
 
     #[test]
+    fn a_chinese_range_stays_in_order_and_codes_of_its_renamed_variant_still_count() {
+        let text = "title 选举\nservers 4\nelect S1\nsay S2 到 S4 是跟随者。\nask 谁是领导者？\nchoice S1 leads：S1\n\
+            choice not S1 leads： 别人\nreply B：不对。\ndecide\n";
+        let number = Number::read("4711").unwrap();
+        let [now, earlier] = &Variant::accepted(text, &own_name(text), &number).collect::<Vec<_>>()[..]
+        else {
+            panic!("there are two");
+        };
+        assert_eq!(now.text, Variant::of_own(text, &number).text);
+        assert_eq!([now, earlier].map(|variant| variant.text.contains("S2 到 S4")), [true, false]);
+        assert_eq!(now.questions[0].choices[1].1.as_str(), "别人");
+    }
+
+    #[test]
     fn servers_are_renamed_in_sentences_and_answers_too() {
         let text = "servers 3\nelect S1\nsay S1's arc and C1\nreply S3: no";
-        assert_eq!(renamed(text, 2), "servers 3\nelect S2\nsay S2's arc and C1\nreply S1: no");
-        let range = "servers 3\nsay S1 leads S2 to S3";
-        assert_eq!(renamed(range, 2), range);
+        assert_eq!(renamed(text, 2, &RANGES), "servers 3\nelect S2\nsay S2's arc and C1\nreply S1: no");
+        for range in
+            ["servers 3\nsay S1 leads S2 to S3", "servers 3\nsay S1 领导 S2 到 S3", "servers 3\nsay S2至S3"]
+        {
+            assert_eq!(renamed(range, 2, &RANGES), range);
+        }
     }
 }

@@ -14,15 +14,20 @@ impl Words<'_> {
     /// The rest of a `choice` line: `S1 leads: some text`.
     pub(super) fn choice(&mut self) -> Parsed<QuizLine> {
         let condition = self.condition()?;
-        self.expect(":")?;
+        self.colon()?;
         Ok(QuizLine::Choice(condition, self.text()?))
     }
 
     /// The rest of a `reply` line: `no: some text`.
     pub(super) fn reply(&mut self) -> Parsed<QuizLine> {
         let answer = self.answer()?;
-        self.expect(":")?;
+        self.colon()?;
         Ok(QuizLine::Reply(answer, self.text()?))
+    }
+
+    /// The colon before a text, which is full-width in Chinese.
+    fn colon(&mut self) -> Parsed<()> {
+        self.take_if(|word| (word == "：").then_some(())).map_or_else(|| self.expect(":"), Ok)
     }
 
     /// An answer of any kind.
