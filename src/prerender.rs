@@ -6,14 +6,18 @@ mod lesson;
 mod lists;
 mod picture;
 
+use std::collections::BTreeMap;
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
+use std::thread;
 
+use language::translated;
 use serde::Serialize;
 use yew::prelude::*;
 
+use crate::features::shared::draw::translation;
 use crate::features::shared::library_page::LibraryPage;
-use crate::features::shared::route::{PAGES, Route};
+use crate::features::shared::route::{PAGES, Route, page_href};
 pub use lists::glossary;
 pub use picture::start_page;
 
@@ -30,6 +34,32 @@ pub struct Place {
     pub shapes: Vec<picture::Shape>,
     /// What can be read without the program, as HTML.
     pub text: String,
+}
+
+/// All that is drawn in one language.
+#[derive(Serialize)]
+pub struct Content {
+    /// The first picture of the start page.
+    start: String,
+    /// The glossary as Markdown.
+    glossary: String,
+    places: Vec<Place>,
+}
+
+/// The content in the language of each catalog, by its tag.
+pub fn contents(catalogs: Vec<String>) -> BTreeMap<&'static str, Content> {
+    let draw = |catalog| {
+        language::install(catalog);
+        let about = translated(
+            "The words of the Raft consensus algorithm, each explained in a plain sentence, with the lesson that shows it.",
+        );
+        let note = render(translation("../", ""));
+        let glossary = format!("# {}\n\n{about}\n\n{note}\n\n{}", translated("Glossary"), glossary());
+        (language::tag(), Content { start: start_page(), glossary, places: places() })
+    };
+    // Each thread has a language of its own.
+    let threads: Vec<_> = catalogs.into_iter().map(|catalog| thread::spawn(move || draw(catalog))).collect();
+    threads.into_iter().map(|thread| thread.join().expect("drawing doesn't panic")).collect()
 }
 
 /// The places that have something to read.
@@ -53,7 +83,7 @@ fn place(route: Route) -> Option<Place> {
         picture: picture::first_picture(&page, None),
         shapes: if kind == "lesson" { picture::shapes(&mut page) } else { Vec::new() },
         text: render(
-            html! { <section id="text" class={kind} data-path={route.path()} aria-label="As text" tabindex="-1">{ text }</section> },
+            html! { <section id="text" class={kind} data-path={route.path()} aria-label={translated("As text")} tabindex="-1">{ text }</section> },
         ),
     })
 }
@@ -77,8 +107,10 @@ impl Site {
     fn more(&self) -> Html {
         let lists = [LibraryPage::Map, LibraryPage::Questions]
             .map(|page| self.link(&Route::Library(page).path(), page.title()));
-        let pages = PAGES.map(|(path, title, _)| self.link(path, title));
-        html! { <nav class="more" aria-label="More to read">{ for lists }{ for pages }</nav> }
+        let pages = PAGES.map(
+            |(path, title, _)| html! { <a href={page_href(path, &self.root, "")}>{ translated(title) }</a> },
+        );
+        html! { <nav class="more" aria-label={translated("More to read")}>{ for lists }{ for pages }</nav> }
     }
 }
 

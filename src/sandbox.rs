@@ -13,13 +13,14 @@ pub struct Simulation(&'static SimulationCode);
 #[wasm_bindgen]
 pub struct JudgedRun(Box<dyn Judged>);
 
-/// The simulation.
+/// The simulation, whose verdicts are in the language of the catalog; an empty one means English.
 ///
 /// # Errors
 ///
 /// If its part is missing.
 #[wasm_bindgen]
-pub async fn open_simulation() -> Result<Simulation, JsValue> {
+pub async fn open_simulation(catalog: String) -> Result<Simulation, JsValue> {
+    language::install(catalog);
     Ok(Simulation(runs().await?))
 }
 

@@ -4,6 +4,7 @@
 pub(crate) mod glossary;
 mod placement;
 
+use language::{tr, translated};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -17,7 +18,7 @@ pub(crate) use crate::words::glossary::{GlossaryWord, WORDS};
 pub(crate) fn marked(sentence: &str) -> Html {
     let piece = |(text, word): glossary::Piece<'_>| match word {
         Some(GlossaryWord { name, meaning, .. }) => html! {
-            <span class="word" role="button" tabindex="0" data-word={*name} aria-description={*meaning}>{ text }</span>
+            <span class="word" role="button" tabindex="0" data-word={*name} aria-description={translated(meaning)}>{ text }</span>
         },
         None => html! { text },
     };
@@ -133,10 +134,16 @@ fn close_later(now: &OpenWord, open: &UseStateSetter<Option<OpenWord>>) -> Vec<L
     events.map(close).collect()
 }
 
+/// The name of a word, and after a translation also the English one, which engineers use.
+pub(crate) fn name_of(word: &GlossaryWord) -> String {
+    let (english, name) = (word.name, translated(word.name));
+    if name == english { name.to_owned() } else { tr!("{name} ({english})") }
+}
+
 fn explanation(word: &GlossaryWord) -> Html {
     html! {
         <div>
-            <p><b>{ word.name }</b>{ " " }{ word.meaning }</p>
+            <p><b>{ name_of(word) }</b>{ " " }{ translated(word.meaning) }</p>
             if word.name == "committed" {
                 <p class="legend"><span>{ entry_symbol(true) }</span><span>{ entry_symbol(false) }</span></p>
             }
@@ -146,6 +153,7 @@ fn explanation(word: &GlossaryWord) -> Html {
 
 /// How the logs show an entry that is committed, or not yet.
 pub(crate) fn entry_symbol(committed: bool) -> Html {
-    let (class, name) = if committed { ("done", "committed") } else { ("open", "not yet") };
+    let (class, name) =
+        if committed { ("done", translated("committed")) } else { ("open", translated("not yet")) };
     html! { <><i class={classes!("swatch", class)} />{ name }</> }
 }

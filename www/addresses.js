@@ -9,6 +9,7 @@ export const ADDRESSES = {
   "playground.css": new URL("./playground.css", import.meta.url),
   "panels.css": new URL("./panels.css", import.meta.url),
   "tools.css": new URL("./tools.css", import.meta.url),
+  "zh-Hans.txt": new URL("./zh-Hans.txt", import.meta.url),
 };
 
 /** The wasm files for the sandbox of Write Raft: the first file, and then those of its part. */

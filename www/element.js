@@ -12,6 +12,7 @@
 //   locks apply.
 
 import { holdEvents } from "./early.js";
+import { LANGUAGES, languageFor, WRITE_IN } from "./languages.js";
 import { giveBack, handOnWheel, isSecondClick, keepKey, outliveTranslation } from "./manners.js";
 import { baseSheet, button, choices, element, linkLine, loading, paragraph, poster, preformatted, save, screen, without } from "./screens.js";
 import { followRoutes, pathIn } from "./site.js";
@@ -57,7 +58,7 @@ const SETTINGS = [
  * Defines the element.
  *
  * @param {object} how
- * @param {(again: number) => Promise<object>} how.load loads the program; `again` is 0 at first, and higher when it
+ * @param {(again: number, language: string) => Promise<object>} how.load loads the program; `again` is 0 at first, and higher when it
  * is loaded again after a panic
  * @param {string | URL} how.style the address of the style sheet
  * @param {string | URL} how.panels the address of the style sheet for what the first picture doesn't show
@@ -67,12 +68,12 @@ const SETTINGS = [
  */
 export function define({ load, style, panels, tools, createWorker, name }) {
   if (customElements.get(name)) return;
-  const program = once(load);
+  const programs = LANGUAGES.map((language) => once((again) => load(again, language)));
   const sheets = [style, panels, tools].map((address) => once(() => (address ? fetchSheet(address) : new CSSStyleSheet())));
-  customElements.define(name, elementClass(program, createWorker, ...sheets));
+  customElements.define(name, elementClass(programs, createWorker, ...sheets));
 }
 
-function elementClass(program, createWorker, sheet, panels, tools) {
+function elementClass(programs, createWorker, sheet, panels, tools) {
   class RaftPlayground extends HTMLElement {
     static observedAttributes = ["loading"];
 
@@ -101,8 +102,10 @@ function elementClass(program, createWorker, sheet, panels, tools) {
     #stopWatching = null;
     #stopTranslating = null;
     #stopFollowing = null;
-    /** The top folder of the site, if each place has a folder in it (xtask/src/pages.rs). */
+    /** The top folder of the site in the page's language, if each place has a folder in it (xtask/src/pages.rs). */
     #folder;
+    /** The language of this run. */
+    #language = "en";
     /** The settings in the address when the playground started. The address changes with the place. */
     #search = "";
     /** Write Raft, if that is what the element shows: see write/view.js. */
@@ -321,6 +324,9 @@ function elementClass(program, createWorker, sheet, panels, tools) {
           type === "attributes" && target === this && this.getAttribute(name) !== oldValue &&
           !(name === "theme" && THEMES.includes(this.theme));
         const changed = changes.filter(isChanged).map(({ attributeName }) => attributeName);
+        // Another language continues the run.
+        const session = this.#isReady && String(changed) === "lang" && this.#playground.session();
+        if (session) return void this.#start(undefined, (playground) => playground.reopen(session, true));
         if (!changed.every((name) => !this.#writing && ADAPTABLE.includes(name)) || this.#readText() !== this.#text) return void this.#start();
         this.#wear();
         if (changed.length > 0) this.#adapt(changed, settings);
@@ -353,12 +359,24 @@ function elementClass(program, createWorker, sheet, panels, tools) {
     #start(seed, open) {
       this.#stop();
       this.#readAddress();
-      const task = new URLSearchParams(this.#query(["write"])).get("write");
+      const settings = new URLSearchParams(this.#query(["write", "lang"]));
+      const task = settings.get("write");
+      this.#language = languageFor(settings.get("lang"));
       const coming = task === null ? this.#begin(seed, open) : this.#beginWriting(task);
       this.#coming = coming;
       // Callers get the error from the promise. Without a caller, it is shown on the page.
       coming.catch(() => {});
       return coming;
+    }
+
+    /** Loads the instance of the program that speaks the language of this run. */
+    get #loader() {
+      return programs[LANGUAGES.indexOf(this.#language)];
+    }
+
+    /** The number by which that instance names itself in a panic. */
+    get #instanceNumber() {
+      return this.#instance * programs.length + programs.indexOf(this.#loader);
     }
 
     async #begin(seed, open) {
@@ -368,7 +386,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
       const { early } = this.#root;
       if (early?.picture.isConnected) this.#root.querySelector("slot")?.remove();
       else this.#showBefore(loading(this.#title));
-      const again = program.attempt;
+      const again = this.#loader.attempt;
       let held;
       try {
         if (!globalThis.WebAssembly) throw new Error("This browser does not support WebAssembly.");
@@ -415,14 +433,14 @@ function elementClass(program, createWorker, sheet, panels, tools) {
       this.#showBefore(loading("Write Raft"));
       const place = element("div", { className: "mount", dir: "ltr" });
       try {
-        const view = await import("./write/view.js");
+        const view = await WRITE_IN[this.#language]();
         const styles = await Promise.all([this.#style ?? sheet(), view.sheet(), parsed()]);
         if (run !== this.#run) return this.#instead();
         this.#root.adoptedStyleSheets = [baseSheet(), ...styles.slice(0, 2)];
         this.#show(place);
         this.#wear();
         this.#text = this.#readText();
-        this.#observe(SETTINGS);
+        this.#observe([...SETTINGS, "lang"]);
         const settings = new URLSearchParams(this.#query(SETTINGS));
         const writing = await view.mount(place, {
           asked,
@@ -431,8 +449,9 @@ function elementClass(program, createWorker, sheet, panels, tools) {
           theme: place.dataset.theme,
           page: this.#page,
           tag: this.localName,
+          language: this.#language,
           programOf: (servers) => servers.#wake(),
-          codeFor: async (...what) => (await program()).written_code(...what),
+          codeFor: async (...what) => (await this.#loader()).written_code(...what),
           tell: (type, detail) => run === this.#run && this.#tell(type, detail),
         });
         if (run !== this.#run) {
@@ -458,7 +477,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
     /** What comes before the path of a place in a link. Only the playground's own page in a window of its own is the site. */
     get #site() {
       if (!this.#ownsAddress || !this.hasAttribute("welcome") || window !== parent) return undefined;
-      return this.#folder ? this.#page : `${this.#page}?at=`;
+      return this.#folder || `${this.#page}?at=`;
     }
 
     #followRoutes() {
@@ -478,7 +497,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
 
     /** Loads the program, and what it needs for the first rendering: the text of the lesson, or the reader for logs. */
     async #load() {
-      const loaded = await program();
+      const loaded = await this.#loader();
       const isForGuests = this.getRootNode().host?.localName === this.localName && this.classList.contains("servers");
       await loaded.prepare(this.#query(SETTINGS), this.#readText(), isForGuests);
       return loaded;
@@ -517,7 +536,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
       this.#wear();
       this.#stopTranslating = outliveTranslation(place);
       this.#instance = again;
-      loaded.number_instance(again);
+      loaded.number_instance(this.#instanceNumber);
       loaded.set_worker(createWorker);
       const settings = loaded.settings();
       this.#text = this.#readText();
@@ -625,7 +644,9 @@ function elementClass(program, createWorker, sheet, panels, tools) {
 
     /** The page that links lead to: the author's choice, or this page if it opens links; empty if unknown. */
     get #page() {
-      const page = this.page ? element("a", { href: this.page }).href : this.#ownsAddress ? this.#folder || location.href : PAGE;
+      // Links are the same in all languages.
+      const top = this.#folder && new URL(this.dataset.top ?? "", this.#folder).href;
+      const page = this.page ? element("a", { href: this.page }).href : this.#ownsAddress ? top || location.href : PAGE;
       return page.split(/[?#]/, 1)[0];
     }
 
@@ -715,7 +736,8 @@ function elementClass(program, createWorker, sheet, panels, tools) {
     }
 
     #onPanic({ message, instance }) {
-      if (this.#instance !== instance) return;
+      if (this.#instanceNumber !== instance) return;
+      this.#loader.forget(this.#instance);
       const seed = this.#shownSeed();
       const hadFocus = this.#root.activeElement !== null;
       const session = this.#before?.settings === this.#described ? this.#before.session : undefined;
@@ -724,7 +746,6 @@ function elementClass(program, createWorker, sheet, panels, tools) {
       const earlier = wasReady ? session : undefined;
       this.#stop({ dead: true });
       this.#left = null;
-      program.forget(instance);
       if (earlier && this.#ownsAddress) storage((store) => store.setItem(keptAs(), earlier));
       else forgetKept();
       const goBack = async (playground) => {
@@ -761,7 +782,7 @@ function elementClass(program, createWorker, sheet, panels, tools) {
       renew();
       const message = String(error?.message ?? error);
       const again = button("Try again", () => {
-        program.forget(program.attempt);
+        this.#loader.forget(this.#loader.attempt);
         for (const style of [sheet, panels, tools]) style.forget(style.attempt);
         this.#start();
       });

@@ -12,23 +12,40 @@ export const tools = ADDRESSES["tools.css"];
 export const fetchFile = (name) => fetch(ADDRESSES[name]);
 
 /**
+ * The translations for the program (crates/language); empty for English.
+ *
+ * @param {string} language
+ */
+export async function fetchCatalog(language) {
+  if (language === "en") return "";
+  const answer = await fetchFile(`${language}.txt`);
+  if (!answer.ok) throw new Error(`${answer.url}: ${answer.status}`);
+  return answer.text();
+}
+
+/**
  * Loads the first file of the program, which downloads its other parts when it needs them.
  *
  * @param {number} again the number of panics so far
+ * @param {string} [language] its tag; each has an instance of its own
  * @returns {Promise<Record<string, Function>>} the exports of src/element.rs
  */
-export async function load(again = 0) {
+export async function load(again = 0, language = "en") {
   const { href } = ADDRESSES["playground.js"];
   // Another address gives another instance, with memory that no panic has damaged.
-  const address = again === 0 ? href : `${href}?again=${again}`;
+  const query = [again && `again=${again}`, language !== "en" && `lang=${language}`].filter(Boolean).join("&");
+  const address = href + (query && `?${query}`);
   // Both are downloaded at the same time. If the script fails, its error is reported, not this one.
   const first = fetchFile("playground_bg.wasm");
   first.catch(() => {});
+  const catalog = fetchCatalog(language);
+  catalog.catch(() => {});
   const program = await import(/* @vite-ignore */ /* webpackIgnore: true */ address);
   /** @param {string} name */
   const lesson = (name) => fetch(new URL(`lessons/${name}.raft`, href));
   // `cargo xtask serve` builds the program in one file.
   if (!program.start) await program.default({ module_or_path: first });
   else await program.start(first, { part: fetchFile, lesson: FOLDER ? lesson : undefined });
+  program.install_language(await catalog);
   return program;
 }

@@ -22,9 +22,13 @@ export async function fetchFile(name) {
   return new Response(body?.pipeThrough(new DecompressionStream("gzip")), { headers: { "content-type": "application/wasm" } });
 }
 
+/** @param {string} language */
+export const fetchCatalog = async (language) => (language === "en" ? "" : (await fetchFile(`${language}.txt`)).text());
+
 /** Each call creates another instance, with memory that no panic has damaged. */
-export async function load() {
+export async function load(_again = 0, language = "en") {
   const program = createProgram();
   await program.start(fetchFile("playground_bg.wasm"), { part: fetchFile });
+  program.install_language(await fetchCatalog(language));
   return program;
 }

@@ -65,11 +65,25 @@
     return early;
   };
 
+  /** Opens this page in the language that the address names or the visitor has chosen (www/languages.js), if it has another. */
+  const leaveForChosenLanguage = () => {
+    try {
+      const link = document.querySelector("#site [data-folder]");
+      const wanted = new URLSearchParams(location.search).get("lang") ?? localStorage["raft-playground language"];
+      if (window !== parent || !link.hreflang.startsWith(wanted.slice(0, 2) || "-")) return;
+      location.replace(link.href + location.search + location.hash);
+      return true;
+    } catch {
+      // Nothing was chosen, the page has no other language, or the storage is blocked.
+    }
+  };
+
   // This runs before the next frame, so the element is never visible without its picture.
   new MutationObserver((_, observer) => {
     const element = document.querySelector("raft-playground");
     if (!element) return;
     observer.disconnect();
+    if (leaveForChosenLanguage()) return;
     // The picture has arrived, so the program can have the line. On a fast network it waits until the picture is painted,
     // because its start would delay that.
     if (isSlow) document.querySelector("[as=fetch]")?.removeAttribute("media");

@@ -8,6 +8,7 @@
 
 import { define } from "./element.js";
 import { load, panels, style, tools } from "./files.js";
+import { followLanguage } from "./languages.js";
 
 export { forOthers } from "./element.js";
 
@@ -20,4 +21,5 @@ if (globalThis.customElements) {
   const own = document.querySelector("raft-playground[address]");
   if (!own) import("./prose.js").then(({ watch }) => watch(document));
   else if (window.parent !== window) import("./frame.js").then(({ listen }) => listen(own));
+  else followLanguage();
 }

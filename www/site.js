@@ -30,12 +30,13 @@ export function markSection(path) {
  */
 export function shareAddress(signal) {
   const button = header()?.querySelector(SHARE);
-  if (!button) return;
+  if (!(button instanceof HTMLElement)) return;
+  const label = button.textContent;
   const copy = async () => {
     try {
       await navigator.clipboard.writeText(location.href);
-      button.textContent = "Link copied";
-      setTimeout(() => button.replaceChildren("Share"), 2_000);
+      button.textContent = button.dataset.copied ?? "";
+      setTimeout(() => button.replaceChildren(label), 2_000);
     } catch {
       prompt("Copy this link:", location.href);
     }

@@ -6,6 +6,7 @@
 import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { OF_TWINS } from "./site/html.mjs";
 import { unversioned, versionOf } from "./version.mjs";
 
 /** What is added to the built page, and where it is in the repository. */
@@ -19,7 +20,7 @@ const OURS = {
   "LICENSE-APACHE": "LICENSE-APACHE",
 };
 /** The single file holds everything a second time, and the pages of text are for a website (xtask/site.mjs). */
-const LEFT_OUT = /^(npm|raft-playground\.html|\..*|site|manual|glossary|paxos|404\.html|sitemap\.xml|robots\.txt)$/;
+const LEFT_OUT = /^(npm|raft-playground\.html|\..*|site|zh|manual|glossary|paxos|404\.html|sitemap\.xml|robots\.txt)$/;
 
 const [dist, folder, lab] = process.argv.slice(2);
 const repository = fileURLToPath(new URL("..", import.meta.url));
@@ -58,7 +59,7 @@ function make() {
 
 /** The package has no folder for each place of the site (xtask/src/pages.rs), so its pages lead there with `?at=`. */
 function withoutPlaces(text) {
-  return text.replace(' data-root="./"', "").replace(/(\w+\/)" data-at="\1"/g, '?at=$1" data-at="$1"');
+  return text.replace(OF_TWINS, "").replace(' data-root="./"', "").replace(/(\w+\/)" data-at="\1"/g, '?at=$1" data-at="$1"');
 }
 
 /** That of the repository, which npm reads when it installs from git, seen from within the package. */

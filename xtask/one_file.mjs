@@ -3,7 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { asScript, bundle } from "./esbuild.mjs";
-import { digestOf, replace } from "./site/html.mjs";
+import { WRITE_FOLDERS } from "./language/po.mjs";
+import { digestOf, OF_TWINS, replace } from "./site/html.mjs";
 
 /** @param {string | Buffer} bytes */
 const packed = (bytes) => gzipSync(bytes, { level: 9 }).toString("base64");
@@ -16,6 +17,12 @@ const packed = (bytes) => gzipSync(bytes, { level: 9 }).toString("base64");
 export async function oneFile(dist, files, modules) {
   /** @param {string} name */
   const text = (name) => readFileSync(join(dist, name), "utf8");
+  /** @param {string} folder */
+  const withData = (folder) =>
+    text(`${folder}/files.js`).replace(
+      /new URL\("([^"]+)", import\.meta\.url\)/g,
+      (_, name) => `"data:application/gzip;base64,${packed(readFileSync(join(dist, folder, name)))}"`,
+    );
   const program = await bundle(dist, "playground.js", { modules, options: asScript("program") });
   const script = await bundle(dist, "raft-playground.js", {
     isWhole: true,
@@ -23,10 +30,7 @@ export async function oneFile(dist, files, modules) {
       ...modules,
       "files.js": 'export * from "./one-file.js";',
       "playground.js": `export default () => { ${program.code}; return program; };`,
-      "write/files.js": text("write/files.js").replace(
-        /new URL\("\.\/([^"]+)", import\.meta\.url\)/g,
-        (_, name) => `"data:application/gzip;base64,${packed(readFileSync(join(dist, "write", name)))}"`,
-      ),
+      ...Object.fromEntries(WRITE_FOLDERS.map((folder) => [`${folder}/files.js`, withData(folder)])),
     },
   });
   // At the end, so that the first picture does not wait for it.
@@ -35,7 +39,7 @@ export async function oneFile(dist, files, modules) {
     ...Object.entries(files).map(([name, bytes]) => scriptTag(`type="application/gzip;base64" id="${name}"`, packed(bytes))),
     scriptTag('type="module"', script.code),
   ];
-  let page = text("index.html");
+  let page = replace(text("index.html"), OF_TWINS, "");
   page = replace(page, /<link rel="(modulepreload|preload)"[^>]*>\s*/g, "");
   page = replace(page, /<script type="module" src="\.\/raft-playground\.js"><\/script>\s*/, "");
   page = replace(page, /(?<=<p class="late">)[^]*?(?=<\/p>)/, "The playground does not start: it needs a newer browser.");

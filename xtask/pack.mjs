@@ -8,6 +8,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { asScript, bundle, minifyScript, minifyStyle } from "./esbuild.mjs";
+import { TRANSLATED, WRITE_FOLDERS } from "./language/po.mjs";
 import { oneFile } from "./one_file.mjs";
 import { digestOf, write as writeFile } from "./site/html.mjs";
 
@@ -22,11 +23,11 @@ const ENTRIES = [
   "header.js",
   "homework.js",
   "check.js",
-  "write/view.js",
   "write/tasks.js",
   "write/grading.js",
-  "write/later.js",
+  ...WRITE_FOLDERS.flatMap((folder) => [`${folder}/view.js`, `${folder}/later.js`]),
 ];
+const CATALOGS = TRANSLATED.map((language) => `${language}.txt`);
 const STYLES = ["playground.css", "panels.css"];
 /** A style or a script in a page. */
 const INLINE = /<(style|script)>([^]*?)<\/\1>/g;
@@ -51,18 +52,13 @@ const digest = (contents) =>
     .slice(0, 12);
 
 /**
- * Each import's name ends in 16 random digits, which don't compress. A counter of the same length does, and saves 4 KB.
+ * The glue code with the names that xtask/split has given to the imports of the first file.
  *
- * @param {Buffer} wasm
  * @param {string} glue
- * @returns {[Buffer, string]}
  */
-function withPlainImports(wasm, glue) {
-  const HASHED = /(?<=__wbg_\w{1,80}_)[0-9a-f]{16}/g;
-  const hashes = [...new Set(glue.match(HASHED))];
-  /** @param {string} text */
-  const plain = (text) => text.replace(HASHED, (hash) => String(hashes.indexOf(hash)).padStart(16, "0"));
-  return [Buffer.from(plain(wasm.toString("latin1")), "latin1"), plain(glue)];
+function withShortImports(glue) {
+  const names = readFileSync(join(split, "imports.txt"), "utf8").split("\n");
+  return glue.replace(/\b__wb\w+(?=: )/g, (name) => (names.includes(name) ? String(names.indexOf(name)) : name));
 }
 
 /** The files of the program by their names, the modules that playground.js is made of, and the files for the sandbox. */
@@ -70,8 +66,8 @@ async function program() {
   /** @type {Record<string, string[]>} */
   const parts = JSON.parse(readFileSync(join(split, "parts.json"), "utf8"));
   const stems = [...new Set(Object.values(parts).flat())].sort();
-  const [bound, ...others] = ["playground_bg", ...stems].map((stem) => readFileSync(join(split, `${stem}.wasm`)));
-  const [first, glue] = withPlainImports(bound, readFileSync(join(split, "playground.js"), "utf8"));
+  const [first, ...others] = ["playground_bg", ...stems].map((stem) => readFileSync(join(split, `${stem}.wasm`)));
+  const glue = withShortImports(readFileSync(join(split, "playground.js"), "utf8"));
   // The npm package has no folder for its version, and a part must never meet the first file of another one.
   const version = digest([first, ...others]).slice(0, 6);
   /** @param {string} stem */
@@ -102,7 +98,7 @@ async function program() {
   const files = {
     "playground_bg.wasm": first,
     ...Object.fromEntries(stems.map((stem, index) => [nameOf(stem), others[index]])),
-    "tools.css": read("tools.css"),
+    ...Object.fromEntries(["tools.css", ...CATALOGS].map((name) => [name, read(name)])),
     "sandbox.js": `${sandbox.code}const { initSync, open_simulation } = glue;`,
   };
   return { files, modules, sandbox: `export const SANDBOX = ${JSON.stringify(["playground_bg.wasm", ...parts.sandbox.map(nameOf)])};` };
@@ -152,5 +148,8 @@ const addresses = writeVersion({ ...files, ...styles, "playground.js": script.co
 const how = { modules: { "addresses.js": addresses + sandbox }, options: { external: ["../files.js"] } };
 const entries = await Promise.all(ENTRIES.map((entry) => bundle(dist, entry, how)));
 const replaced = [script, ...entries].flatMap(({ inputs }) => inputs);
-for (const name of [...replaced, ...STYLES, "tools.css", "playground_bg.wasm", "one-file.js"]) rmSync(join(dist, name), { force: true });
+// Homework is graded in English.
+const unused = WRITE_FOLDERS.slice(1).map((folder) => `${folder}/grading.js`);
+for (const name of [...replaced, ...unused, ...STYLES, ...CATALOGS, "tools.css", "playground_bg.wasm", "one-file.js"])
+  rmSync(join(dist, name), { force: true });
 for (const [index, entry] of ENTRIES.entries()) write(entry, entries[index].code);

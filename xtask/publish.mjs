@@ -27,7 +27,9 @@ copyFileSync("docs/playground.png", join(dist, PICTURE));
 if (lessons.length) await takePictures();
 for (const path of pages) {
   const file = join(dist, path, "index.html");
-  write(file, replace(read(file), /(?=<\/head>)/, tags(read(file), path)));
+  // Search engines want the whole address of a twin in another language.
+  const page = read(file).replace(/(?<=rel="alternate" hreflang="[^"]+" href=")[^"]*/g, (href) => new URL(href, address + path).href);
+  write(file, replace(page, /(?=<\/head>)/, tags(page, path)));
 }
 const others = files.filter((file) => /^course(\/.*)?\.html$/.test(file));
 const urls = [...pages, ...others].sort().map((path) => `<url><loc>${address}${path}</loc></url>\n`);
@@ -62,14 +64,15 @@ async function takePictures() {
  * @param {string} path
  */
 function tags(page, path) {
-  const isLesson = lessons.includes(path);
+  // A translated lesson has the English one's picture, so that building needs no fonts.
+  const lesson = lessons.find((lesson) => path.endsWith(lesson));
   const properties = {
     type: "website",
     url: address + path,
     title: part(page, /(?<=<title>)[^<]+/).replaceAll('"', "&quot;"),
     description: part(page, /(?<=name="description"\s+content=")[^"]+/),
-    image: address + (isLesson ? path : "") + PICTURE,
-    "image:alt": isLesson ? "The first step of the lesson, beside its cluster" : "Five servers in a ring, and the messages between them",
+    image: address + (lesson ?? "") + PICTURE,
+    "image:alt": lesson ? "The first step of the lesson, beside its cluster" : "Five servers in a ring, and the messages between them",
   };
   return [
     `<link rel="canonical" href="${address}${path}">`,

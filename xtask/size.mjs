@@ -7,6 +7,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress } from "node:zlib";
+import { TRANSLATED } from "./language/po.mjs";
 import { versionOf } from "./version.mjs";
 
 const [dist, split] = process.argv.slice(2);
@@ -31,6 +32,7 @@ const rows = [
     [join(app, "playground-sandbox.js"), ...["view.js", "judge.js", "frame.html", "write.css"].map((name) => join(dist, "write", name))],
   ],
   ["+ its later tasks", ["later.js", "judge-beyond.js"].map((name) => join(dist, "write", name))],
+  ...TRANSLATED.map((tag) => /** @type {[string, string[]]} */ ([`+ ${tag}`, [join(app, `playground-${tag}.txt`)]])),
 ];
 const paths = [...new Set(rows.flatMap(([, files]) => files))];
 const sizes = new Map(

@@ -1,11 +1,16 @@
-//! Writes the content of the site's pages as JSON into a file, for `xtask/site.mjs`.
+//! Writes the content of the site's pages as JSON into a file, for `xtask/site.mjs`: in English, and in the language of each
+//! catalog that is named after that file.
 
 fn main() -> Result<(), String> {
     #[cfg(not(target_arch = "wasm32"))]
     {
-        let file = std::env::args().nth(1).ok_or("name the file to write")?;
-        let json =
-            serde_json::to_vec(&raft_playground::prerender::places()).map_err(|error| error.to_string())?;
+        let mut files = std::env::args().skip(1);
+        let file = files.next().ok_or("name the file to write")?;
+        let read =
+            |file| std::fs::read_to_string(&file).map_err(|error| format!("can't read {file}: {error}"));
+        let catalogs = [Ok(String::new())].into_iter().chain(files.map(read)).collect::<Result<_, _>>()?;
+        let json = serde_json::to_vec(&raft_playground::prerender::contents(catalogs))
+            .map_err(|error| error.to_string())?;
         std::fs::write(&file, json).map_err(|error| format!("can't write {file}: {error}"))?;
     }
     Ok(())

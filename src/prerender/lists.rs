@@ -10,7 +10,7 @@ use crate::features::shared::draw::translation;
 use crate::features::shared::library_page::LibraryPage;
 use crate::features::shared::route::Route;
 use crate::text::capitalize;
-use crate::words::WORDS;
+use crate::words::{WORDS, name_of};
 
 /// The description and the text of the map.
 pub(super) fn map(site: &Site) -> (String, Html) {
@@ -110,7 +110,7 @@ pub fn glossary() -> String {
         // Names from the paper keep their spelling.
         let name =
             if word.name.contains(char::is_uppercase) { word.name.to_owned() } else { capitalize(word.name) };
-        let name = if language::tag() == "en" { name } else { tr!("{} ({name})", translated(word.name)) };
+        let name = if translated(word.name) == word.name { name } else { name_of(word) };
         format!("## {name}\n\n{}{}\n\n", translated(word.meaning), lesson.unwrap_or_default())
     });
     entries.collect()

@@ -22,13 +22,25 @@ use crate::features::shared::route::Route;
 use crate::features::{Page, stage};
 use crate::page::{Drawings, PaneSlot, layout, shows_logs, summary};
 
-/// The start page for these settings.
-pub fn start_page(options: &Options, seed: u64) -> String {
-    let mut page = Page::new(options, seed, Vec::new());
+/// The seed of the first visit: S1 is elected in the first election, without a rival.
+const SEED: u64 = 198;
+
+/// The start page, with the settings that `index.html` has.
+pub fn start_page() -> String {
+    let element = include_str!("../../index.html")
+        .split_once("<raft-playground ")
+        .and_then(|(_, rest)| rest.split_once('>'));
+    let attributes = element.expect("index.html has a playground").0.replace('"', "");
+    let is_setting = |word: &&str| Options::names().contains(&word.split('=').next().unwrap_or_default());
+    let query: Vec<&str> = attributes.split_whitespace().filter(is_setting).collect();
+    let (options, problems) = Options::parse(&query.join("&"));
+    assert!(problems.is_empty(), "index.html has an invalid setting: {problems:?}");
+
+    let mut page = Page::new(&options, SEED, Vec::new());
     // These links work in every copy of the page, also before the program is there.
     page.screen.location.site = Some("?at=".to_owned());
     page.welcome();
-    first_picture(&page, Some(seed))
+    first_picture(&page, Some(SEED))
 }
 
 /// The playground as a first visit to a place finds it.

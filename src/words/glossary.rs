@@ -1,10 +1,12 @@
 //! The technical words of the page, each explained in one plain sentence.
 
+use language::{is_wide, translatable, translated};
+
 /// A technical word.
 #[derive(PartialEq, Debug)]
 pub(crate) struct GlossaryWord {
     pub(crate) name: &'static str,
-    /// How it appears in sentences besides its name.
+    /// How it appears in sentences besides its name. A translation of either counts, too.
     forms: &'static [&'static str],
     pub(crate) meaning: &'static str,
     /// The lesson that explains it: readers meet it there first.
@@ -38,7 +40,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     word("quorum", &["quorums"], None, "Enough servers to decide something: in Raft, a majority."),
     word(
         "election",
-        &["elections", "elect", "elects", "elected"],
+        &["elections", "elect", "elects", translatable("elected")],
         Some("basics-3-leader"),
         "The servers choose a leader. A majority must agree.",
     ),
@@ -56,7 +58,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     ),
     word(
         "vote",
-        &["votes", "voted", "voting"],
+        &["votes", "voted", translatable("voting")],
         Some("basics-3-leader"),
         "A server's yes to a candidate. It has only one in each term.",
     ),
@@ -68,7 +70,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     ),
     word(
         "election timeout",
-        &["election timeouts", "election timer", "election timers", "timer", "timers"],
+        &["election timeouts", "election timer", "election timers", translatable("timer"), "timers"],
         Some("basics-3-leader"),
         "How long a server waits to hear from a leader before it starts an election.",
     ),
@@ -93,7 +95,7 @@ pub(crate) const WORDS: &[GlossaryWord] = &[
     ),
     word(
         "committed",
-        &["commit", "commits"],
+        &[translatable("commit"), "commits"],
         Some("log-replication"),
         "A committed entry is final: a majority has stored it, and every later leader has it.",
     ),
@@ -185,11 +187,12 @@ pub(super) type Piece<'a> = (&'a str, Option<&'static GlossaryWord>);
 /// Splits a sentence at the technical words. Each word is found only where it first occurs.
 pub(super) fn pieces(sentence: &str) -> Vec<Piece<'_>> {
     let mut pieces: Vec<Piece<'_>> = Vec::new();
-    let (mut done, mut before) = (0, ' ');
+    let (forms, mut done, mut before) = (forms(), 0, ' ');
     for (at, character) in sentence.char_indices() {
-        let starts = done <= at && character.is_alphabetic() && !is_within_word(before);
+        let starts =
+            done <= at && character.is_alphabetic() && (is_wide(character) || !is_within_word(before));
         before = character;
-        let Some((word, length)) = starts.then(|| word_at(&sentence[at..])).flatten() else {
+        let Some((word, length)) = starts.then(|| word_at(&sentence[at..], &forms)).flatten() else {
             continue;
         };
         if pieces.iter().all(|(_, known)| *known != Some(word)) {
@@ -203,22 +206,33 @@ pub(super) fn pieces(sentence: &str) -> Vec<Piece<'_>> {
     pieces
 }
 
-/// The longest technical word at the beginning of a text, and its length there.
-fn word_at(text: &str) -> Option<(&'static GlossaryWord, usize)> {
-    let begins = |form: &str| {
-        let is_it = text.get(..form.len()).is_some_and(|start| start.eq_ignore_ascii_case(form));
-        is_it && !text[form.len()..].starts_with(is_within_word)
-    };
-    let forms = WORDS
-        .iter()
-        .flat_map(|word| std::iter::once(&word.name).chain(word.forms).map(move |form| (word, *form)));
-    let found = forms.filter(|(_, form)| begins(form)).max_by_key(|(_, form)| form.len());
-    found.map(|(word, form)| (word, form.len()))
+/// A way to write a technical word.
+type Form = (&'static GlossaryWord, &'static str);
+
+/// All ways to write the technical words in the installed language.
+fn forms() -> Vec<Form> {
+    let mut forms = Vec::new();
+    for word in WORDS {
+        for form in std::iter::once(&word.name).chain(word.forms) {
+            forms.push((word, translated(form)));
+        }
+    }
+    forms
 }
 
-/// Whether a word continues with this character.
+/// The longest technical word at the beginning of a text, and its length there.
+fn word_at(text: &str, forms: &[Form]) -> Option<(&'static GlossaryWord, usize)> {
+    let begins = |form: &str| {
+        let is_it = text.get(..form.len()).is_some_and(|start| start.eq_ignore_ascii_case(form));
+        is_it && (form.ends_with(is_wide) || !text[form.len()..].starts_with(is_within_word))
+    };
+    let found = forms.iter().filter(|(_, form)| begins(form)).max_by_key(|(_, form)| form.len());
+    found.map(|(word, form)| (*word, form.len()))
+}
+
+/// Whether a word continues with this character. Chinese shows no boundaries, so any character may begin a word.
 fn is_within_word(character: char) -> bool {
-    character.is_alphanumeric() || character == '-'
+    character.is_alphanumeric() && !is_wide(character) || character == '-'
 }
 
 #[cfg(test)]
@@ -258,7 +272,7 @@ mod tests {
                             .filter(|used| {
                                 !ordinary.contains(used) && !words(ORDINARY).any(|word| word == **used)
                             })
-                            .filter(|used| word_at(used).is_none())
+                            .filter(|used| word_at(used, &forms()).is_none())
                             .map(|used| format!("{}: {used}", word.name)),
                     ),
                 }
@@ -285,6 +299,24 @@ mod tests {
         assert_eq!(found("A Pre-Vote is not binding"), [("Pre-Vote", "pre-vote")]);
         assert_eq!(found("It is determined to catalog S1’s pre-leader, in terms1"), []);
         assert_eq!(found("§5.4 – élection, logé"), []);
+    }
+
+    #[test]
+    fn chinese_words_are_found_without_spaces() {
+        language::install_texts(&[
+            ("leader", "领导者"),
+            ("election", "选举"),
+            ("election timeout", "选举超时"),
+        ]);
+        assert_eq!(
+            found("新领导者在选举超时之前发送AppendEntries，于是没有选举。"),
+            [
+                ("领导者", "leader"),
+                ("选举超时", "election timeout"),
+                ("AppendEntries", "AppendEntries"),
+                ("选举", "election")
+            ]
+        );
     }
 
     #[test]

@@ -134,7 +134,7 @@ export function installRuler(least) {
     for (const [, number] of said.matchAll(/\bS(\d)\b/g)) {
       if (all(`:is([data-server="${number}"], [data-log="${number}"]):not(.named)`).length) faults.add(`not marked: S${number}`);
     }
-    for (const [, index] of said.matchAll(/\bentry (\d+)/gi)) {
+    for (const [, index] of said.matchAll(/(?:\bentry|条目)\s(\d+)/gi)) {
       const isThere = root.querySelector(`.logs td:not(.snapshot)[data-index="${index}"]`);
       if (isThere && !root.querySelector(`td.named:is(.snapshot, [data-index="${index}"])`)) faults.add(`not marked: entry ${index}`);
     }

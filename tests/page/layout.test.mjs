@@ -29,15 +29,17 @@ const SCREENS = [
   { name: "200 % zoom", viewport: { width: 640, height: 400 }, letters: 10, drawn: 7, target: 24 },
   { name: "a course page", viewport: { width: 640, height: 420 }, letters: 11, drawn: 8, target: 24, isEmbedded: true },
   { name: "a course page on a phone", viewport: { width: 360, height: 480 }, letters: 11, drawn: 7, target: 24, isEmbedded: true },
+  { name: "a phone in Chinese", viewport: { width: 390, height: 844 }, letters: 12, drawn: 11, target: 44, folder: "zh/" },
+  { name: "a low laptop in Chinese", viewport: { width: 1366, height: 650 }, letters: 12, target: 24, folder: "zh/" },
   { name: "a projector", viewport: { width: 1920, height: 1080 }, letters: 20, target: 24, presents: true },
 ].filter(({ name }) => name.match(process.env.SCREENS ?? ""));
 
 const EMBEDDED = `<style>body { margin: 0 }</style><raft-playground scenario="basics-1-crash" style="height: 100vh"></raft-playground>`;
 
-for (const { name, viewport, presents = false, isEmbedded, hasTools, ...least } of SCREENS) {
+for (const { name, viewport, presents = false, isEmbedded, hasTools, folder = "", ...least } of SCREENS) {
   test(`every step of every lesson fits ${name}`, async (t) => {
     const how = { viewport, firstVisit: true };
-    const { page, errors, close } = await (isEmbedded ? openPage(EMBEDDED, how) : open("learn/basics-1-crash/", how));
+    const { page, errors, close } = await (isEmbedded ? openPage(EMBEDDED, how) : open(`${folder}learn/basics-1-crash/`, how));
     await ready(page);
     await page.evaluate(installRuler, least);
     if (hasTools) await control(page, "all-tools").click();
@@ -54,9 +56,9 @@ for (const { name, viewport, presents = false, isEmbedded, hasTools, ...least } 
   });
 }
 
-for (const { name, viewport, ...least } of SCREENS.slice(0, 2)) {
+for (const { name, viewport, folder = "", ...least } of SCREENS.filter(({ name }) => /^a (phone|laptop)/.test(name))) {
   test(`the start page, the pages for audiences and the list of finished lessons fit ${name}`, async () => {
-    const { page, close } = await open("", { viewport, firstVisit: true });
+    const { page, close } = await open(folder, { viewport, firstVisit: true });
     const done = LESSONS.slice(0, 5)
       .map((lesson) => `done ${lesson}\n`)
       .join("");

@@ -20,6 +20,7 @@ const LONG = [
   "write",
   "write_mutants_beyond",
   "write_mutants",
+  "pseudo_language",
   "npm",
   "recipes",
   "axe",

@@ -1,5 +1,6 @@
 // Searches the manual, the glossary and Raft and Paxos. xtask/site/manual.mjs lists their sections.
 import MiniSearch from "minisearch";
+import { tr } from "../tr.js";
 
 /** @typedef {{ id: string, page: string, heading: string, text: string }} Section its id is its address */
 
@@ -15,14 +16,25 @@ let index;
 
 /** @param {string} word */
 const termOf = (word) => (STOP_WORDS.has(word.toLowerCase()) ? null : word.toLowerCase());
+/** @param {string} text Chinese has no spaces, and most of its words have two characters. */
+const tokenize = (text) =>
+  text.replace(/\p{sc=Han}(?=(\p{sc=Han})?)/gu, (one, next) => (next ? ` ${one}${next} ` : " ")).split(/[\n\r\p{Z}\p{P}]+/u);
 /** @param {string} text */
-const termsOf = (text) => [...new Set(text.split(/[^\p{L}\p{N}]+/u).map(termOf))].filter(Boolean);
+const termsOf = (text) =>
+  [
+    ...new Set(
+      tokenize(text)
+        .flatMap((word) => word.split(/[^\p{L}\p{N}]+/u))
+        .map(termOf),
+    ),
+  ].filter(Boolean);
 
 /** @param {URL} root */
 async function load(root) {
   const search = new MiniSearch({
     fields: ["page", "heading", "text"],
     storeFields: ["page", "heading", "text"],
+    tokenize,
     processTerm: termOf,
     // The beginning of a page is the best place to start.
     searchOptions: { boost: { page: 3, heading: 4 }, boostDocument: (id) => (id.includes("#") ? 1 : 2) },
@@ -62,7 +74,7 @@ export async function results(words, root) {
   );
   // A section that is named after the words answers better than any lesson: www/tools.css puts it first.
   if (found.length && isNamed(found[0])) items[0].className = "named";
-  return items.length ? [element("h3", {}, ["To read"]), element("ul", { className: "lessons" }, items)] : [];
+  return items.length ? [element("h3", {}, [tr("To read")]), element("ul", { className: "lessons" }, items)] : [];
 }
 
 /**

@@ -1,5 +1,6 @@
 // What the site has besides the program: the text below a lesson, and the manual in the results of a search. www/site.js
 // loads this at the first place that has either.
+import { tr } from "../tr.js";
 
 /** The places with a text, in a file of its own (xtask/site/places.mjs). */
 const WITH_TEXT = /^(learn|chapter)\/[^/]+\/$/;
@@ -11,7 +12,7 @@ const root = new URL("../", import.meta.url);
 let wanted = document.getElementById("text")?.dataset.path;
 
 // The playground fills the window, so nothing else shows that there is a text below it.
-const down = Object.assign(document.createElement("button"), { type: "button", className: "down", textContent: "Read as text ↓" });
+const down = Object.assign(document.createElement("button"), { type: "button", className: "down", textContent: tr("Read as text ↓") });
 down.addEventListener("click", () => {
   const menu = down.closest("nav");
   if (menu?.matches(":popover-open")) menu.hidePopover();

@@ -1,6 +1,6 @@
 // All of Raft: the empty file, and the mistakes that a run shows.
 import { ALL_FAULTS } from "./exercises.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 /** @import { Mistake, Task } from "./types.js" */
 
 const EMPTY = `\

@@ -1,6 +1,6 @@
 // On a phone, code is hard to type. So the lines of the solution stand there to choose from, mixed with wrong ones.
 import { button, fill, make } from "./dom.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 /** @import { Exercise } from "./types.js" */
 
 const linesOf = (/** @type {string} */ text) =>

@@ -1,5 +1,5 @@
 // What the editor offers while the learner types: the names in scope, and the fields of messages and entries.
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 import { syntaxTree } from "./libraries.js";
 import { Outline } from "./syntax.js";
 /** @import { Completion, CompletionSource } from "@codemirror/autocomplete" */

@@ -1,6 +1,6 @@
 // The run in the picture from within: what the code has printed, and each server's variables at the picture's moment.
 import { button, factList, fill, make, paragraph, sentences } from "./dom.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 /** @import { Fact, Moment } from "./types.js" */
 /** @import { Picture } from "./picture.js" */
 

@@ -1,5 +1,5 @@
 // Makes elements. Text never becomes HTML.
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 
 /** @typedef {Node | string | false | null | undefined} Part What is false is left out. */
 /** @typedef {Part | Part[]} Content */

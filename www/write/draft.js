@@ -1,6 +1,6 @@
 // The text of one task in this tab. Other tabs may change it, and no version of it is lost.
 import { button, copying, make } from "./dom.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 import { MAX_CODE, linkTo } from "./link.js";
 /** @import { Store } from "./store.js" */
 

@@ -2,7 +2,7 @@
 import { colored, highlighter } from "./colors.js";
 import { completionsBetween } from "./completion.js";
 import { make } from "./dom.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 import {
   acceptCompletion,
   autocompletion,

@@ -1,5 +1,5 @@
 // The exercises, in the order in which Raft can be built. raft.js has the rest of the file, and tasks.js the titles.
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 /** @import { Exercise } from "./types.js" */
 
 const NETWORK = "partitions messages";

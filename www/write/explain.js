@@ -1,6 +1,6 @@
 // What went wrong, in the words of the learner's code: its function, its variable and its line.
 import { sentences } from "./dom.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 import { Outline } from "./syntax.js";
 /** @import { DescribedCall, Fact, Piece, Seen, Task, Wrong } from "./types.js" */
 

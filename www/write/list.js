@@ -1,6 +1,6 @@
 // The groups of tasks with their progress, and the tasks of the group that is open.
 import { make } from "./dom.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 import { GROUPS, titleOf } from "./tasks.js";
 /** @import { Content } from "./dom.js" */
 

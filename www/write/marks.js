@@ -1,5 +1,5 @@
 // What the editor marks in place: syntax errors while the learner types, and the lines of a result.
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 import { Decoration, EditorView, StateEffect, StateField, syntaxTree } from "./libraries.js";
 import { Outline } from "./syntax.js";
 /** @import { EditorState, StateEffectType } from "@codemirror/state" */

@@ -1,7 +1,7 @@
 // The tabs beside the code: the result, the console, and the variables.
 import { Debugger } from "./debugger.js";
 import { button, fill, make } from "./dom.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 /** @import { Content } from "./dom.js" */
 /** @import { Picture } from "./picture.js" */
 

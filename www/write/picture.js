@@ -22,6 +22,7 @@ const isFilm = (film) =>
  * @typedef {object} PictureOptions
  * @property {string} tag of the playground's element
  * @property {string} theme
+ * @property {string} language
  * @property {(element: HTMLElement) => Promise<{ show_guests: Function }>} programOf
  * @property {(film: Film) => Promise<News | null>} play simulates a run
  * @property {(news: News | null) => void} changed hears of the run after a click
@@ -59,6 +60,7 @@ export class Picture {
       speed: "1/5",
       autoplay: "false",
       theme: options.theme,
+      lang: options.language,
     };
     for (const [name, value] of Object.entries(settings)) this.element.setAttribute(name, value);
     this.element.addEventListener("change", () => this.#move());

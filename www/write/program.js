@@ -6,10 +6,11 @@ import { Outline } from "./syntax.js";
  * A worker in a frame without an origin can only be a script, but `cargo xtask serve` has the module that wasm-bindgen writes.
  *
  * @param {string} glue
+ * @param {string} [catalog]
  */
-export const asScript = (glue) => `(() => {
+export const asScript = (glue, catalog = "") => `(() => {
 ${glue.replace(/^export (\{.*\};)?/gm, "").replace(/import\.meta\.url/g, '""')}
-return { initSync, open_simulation }; })()`;
+return { initSync, open_simulation: () => open_simulation(${JSON.stringify(catalog)}) }; })()`;
 
 /**
  * The name of the function that a piece of a file is in, if any.
@@ -42,12 +43,12 @@ export function asFunction(file) {
 export const topicOf = (file) => file.find(({ isOpen }) => isOpen)?.topic;
 
 /**
- * @param {string[]} ours the glue code of the program, and the judge
+ * @param {string[]} ours the glue code of the program, the judge, and the catalog of the language
  * @param {Piece[]} file
  * @returns the script, and the number of lines before the learner's first one
  */
-export function programOf([glue, judge], file) {
+export function programOf([glue, judge, catalog], file) {
   const start = `judge.start(program, file, ${JSON.stringify(topicOf(file))})`;
-  const before = `(() => { "use strict";\n${judge}\nconst program = ${asScript(glue)};\nreturn (file) => ${start}; })()(`;
+  const before = `(() => { "use strict";\n${judge}\nconst program = ${asScript(glue, catalog)};\nreturn (file) => ${start}; })()(`;
   return { program: `${before}${asFunction(file)});`, offset: before.split("\n").length };
 }

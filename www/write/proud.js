@@ -1,6 +1,6 @@
 // The result for a summit that has survived. Its picture has a dot for each run, in the colors of the terms.
 import { button, copying, fill, make, paragraph, title } from "./dom.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 /** @import { Part } from "./dom.js" */
 /** @import { Counts } from "./types.js" */
 

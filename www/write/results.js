@@ -1,7 +1,7 @@
 // What the tab Result shows after a run.
 import { colored } from "./colors.js";
 import { factList, make, paragraph, title } from "./dom.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 /** @import { GoTo, Part } from "./dom.js" */
 /** @import { Explanation } from "./explain.js" */
 /** @import { Exercise } from "./types.js" */

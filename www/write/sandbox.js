@@ -1,6 +1,7 @@
 // Runs a learner's code without any rights: in a worker, in a frame without an origin whose policy allows no request. Whatever
 // comes back is text from a stranger.
-import { SANDBOX, fetchFile } from "../files.js";
+import { SANDBOX, fetchCatalog, fetchFile } from "../files.js";
+import { tr } from "../tr.js";
 import * as files from "./files.js";
 import { programOf, topicOf } from "./program.js";
 import { joined } from "./raft.js";
@@ -26,8 +27,9 @@ const TICK_MS = 250;
 const GREETING_MS = 1_500;
 const MAX_NEWS = 20_000_000;
 
-const NO_FRAME =
-  "The sandbox for your code can't start, because this page doesn't allow its frame. The author of the page can allow it with frame-src in its Content Security Policy.";
+const NO_FRAME = tr(
+  "The sandbox for your code can't start, because this page doesn't allow its frame. The author of the page can allow it with frame-src in its Content Security Policy.",
+);
 
 /** @param {Response} answer */
 function checked(answer) {
@@ -58,7 +60,8 @@ function linesIn(stack, offset, file) {
 
 export class Sandbox {
   #parent;
-  /** @type {Promise<[string, ArrayBuffer[]]> | null} The glue code and the files of the program. */
+  #language;
+  /** @type {Promise<[string, ArrayBuffer[], string]> | null} The glue code, the files of the program, and its catalog. */
   #ours = null;
   /** @type {Map<URL, Promise<string>>} */
   #judges = new Map();
@@ -69,8 +72,9 @@ export class Sandbox {
   #jobs = 0;
 
   /** The frame becomes a child of `parent`. @param {Element} parent */
-  constructor(parent) {
+  constructor(parent, language = "en") {
     this.#parent = parent;
+    this.#language = language;
   }
 
   /** Starts a worker with this file, instead of the one before. @param {Piece[]} file */
@@ -83,7 +87,7 @@ export class Sandbox {
     const fail = (/** @type {Wrong} */ wrong) => this.#fail(worker, wrong);
     work.port1.onmessage = ({ data }) => this.#hear(worker, data);
     control.port1.onmessage = ({ data: { message, line } }) => {
-      const headline = String(message || "This browser can't start a worker in the sandbox.").replace(/^Uncaught /, "");
+      const headline = String(message || tr("This browser can't start a worker in the sandbox.")).replace(/^Uncaught /, "");
       fail({ sign: worker.offset < line ? "Syntax" : "Broken", headline, lines: [line - worker.offset] });
     };
     worker.started = this.#prepare(topicOf(file) ? files.judgeBeyond : files.judge).then(
@@ -190,7 +194,7 @@ export class Sandbox {
     const fail = (/** @type {Error} */ { message }) => {
       this.#ours = null;
       this.#judges.clear();
-      throw new Error(`The simulation could not be loaded (${message}). Check your connection, and run the code again.`);
+      throw new Error(tr(`The simulation could not be loaded (${message}). Check your connection, and run the code again.`));
     };
     const judge =
       this.#judges.get(address) ??
@@ -202,6 +206,7 @@ export class Sandbox {
     this.#ours ??= Promise.all([
       fetchFile("sandbox.js").then((answer) => checked(answer).text()),
       Promise.all(SANDBOX.map(async (name) => checked(await fetchFile(name)).arrayBuffer())),
+      fetchCatalog(this.#language),
     ]).catch(fail);
     this.#frame ??= Promise.all([this.#open(), this.#ours]).then(
       ([frame, [, bytes]]) => {
@@ -214,7 +219,7 @@ export class Sandbox {
         throw error;
       },
     );
-    return Promise.all([Promise.all([this.#ours.then(([glue]) => glue), judge]), this.#frame]);
+    return Promise.all([Promise.all([this.#ours, judge]).then(([[glue, , catalog], judge]) => [glue, judge, catalog]), this.#frame]);
   }
 
   /** @returns {Promise<HTMLIFrameElement>} */

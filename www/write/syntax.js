@@ -1,5 +1,5 @@
 // What a parser can tell about a file: its names with their scopes, its brackets, and what can't work in the sandbox.
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 import { parser } from "./libraries.js";
 /** @import { SyntaxNode, Tree } from "@lezer/common" */
 

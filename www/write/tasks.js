@@ -1,6 +1,6 @@
 // What a learner can work on: an exercise by its number, or a summit, which is a whole file. Each knows its file, and how it is checked.
 import { EXERCISES } from "./exercises.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 import { pieces } from "./raft.js";
 /** @import { Check, Exercise, Piece, Task } from "./types.js" */
 

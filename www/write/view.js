@@ -13,7 +13,7 @@ import { markSection, shareAddress } from "../site.js";
 import { dividerOf } from "./divider.js";
 import { button, fill, make, paragraph } from "./dom.js";
 import { style } from "./files.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 import { codeIn } from "./link.js";
 import { listOf } from "./list.js";
 import { Pane } from "./pane.js";
@@ -38,12 +38,12 @@ export const sheet = async () => new CSSStyleSheet().replace(await (await fetche
  * Shows the view in `place`.
  *
  * @param {HTMLElement} place
- * @param {Place & Pick<Surroundings, "student" | "page" | "codeFor" | "tell"> & Pick<PictureOptions, "tag" | "theme" | "programOf">} how
+ * @param {Place & Pick<Surroundings, "student" | "page" | "codeFor" | "tell"> & Pick<PictureOptions, "tag" | "theme" | "language" | "programOf">} how
  * @returns the playground with the learner's servers, and a function that cleans up
  */
-export async function mount(place, { asked, ownsAddress, student, theme, page, tag, programOf, codeFor, tell }) {
+export async function mount(place, { asked, ownsAddress, student, theme, page, tag, language, programOf, codeFor, tell }) {
   const store = storeOf(student);
-  const sandbox = new Sandbox(place);
+  const sandbox = new Sandbox(place, language);
   const isSolved = (/** @type {string} */ name) => store.solved(name) !== undefined;
   /** @type {Work | undefined} */
   let work;
@@ -52,6 +52,7 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
   const picture = new Picture({
     tag,
     theme,
+    language,
     programOf,
     play: async (film) => (await work?.play(film)) ?? null,
     changed: (news) => work?.changed(news),
@@ -139,7 +140,7 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
     await open(NAMES.find((name) => name === asked) ?? NAMES.find((name) => !isSolved(name)) ?? "store", linked);
   }
 
-  place.append(make("div", { className: "writing", role: "group", "aria-label": tr("Write Raft"), lang: tr("en") }, notice, main));
+  place.append(make("div", { className: "writing", role: "group", "aria-label": tr("Write Raft"), lang: language }, notice, main));
   const listening = new AbortController();
   const { signal } = listening;
   // A phone freezes hidden tabs, so they miss what happens in the storage.

@@ -5,7 +5,7 @@ import { Draft } from "./draft.js";
 import { Editor } from "./editor.js";
 import { atLine, ERRORS, explain, unsupportedIn } from "./explain.js";
 import { passes } from "./grading.js";
-import { tr } from "./language.js";
+import { tr } from "../tr.js";
 import { joined } from "./raft.js";
 import { followed, passedResult, solutionOf, wrongResult } from "./results.js";
 import { Outline } from "./syntax.js";

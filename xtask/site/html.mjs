@@ -3,6 +3,13 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
+/** What a page says about itself to search engines. */
+export const DESCRIPTION = /(?<=name="description"\s+content=")[^"]*/;
+/** What leads to a page in another language, which only the whole site has. */
+export const OF_TWINS = /<a data-control="language".*?<\/a>|<link rel="alternate"[^>]*>/g;
+/** The first picture in a page. */
+export const PICTURE = /<div class="mount"[^]*(?=<p class="unseen" role="status">)/;
+
 /** @param {string} path */
 export const read = (path) => readFileSync(path, "utf8");
 

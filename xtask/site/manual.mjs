@@ -1,7 +1,8 @@
 // Makes a page of each file in docs/. The table of documents in README.md is the manual's table of contents.
 import { copyFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { escaped, part, plainPage, read, rootOf, write } from "./html.mjs";
+import { DESCRIPTION, escaped, part, plainPage, read, replace, rootOf, write } from "./html.mjs";
+import { twinOf } from "./languages.mjs";
 import { pathOf, render, sectionsOf, textOf } from "./markdown.mjs";
 
 /** A shorter page is its own overview. */
@@ -18,6 +19,26 @@ export function addManual(dist) {
   for (const [path, markdown] of all) write(join(dist, path, "index.html"), page(dist, path, markdown, groups));
   for (const file of files.filter((file) => file.endsWith(".png"))) copyFileSync(`docs/${file}`, join(dist, "manual", file));
   write(join(dist, "site/sections.json"), JSON.stringify(all.flatMap(([path, markdown]) => searchable(path, markdown))));
+}
+
+/**
+ * Adds the glossary in another language, and lets that language's search find it before the English manual.
+ *
+ * @param {string} dist
+ * @param {import("./languages.mjs").Language} language
+ * @param {string} markdown
+ */
+export function addGlossary(dist, language, markdown) {
+  const [path, top] = ["glossary/", join(dist, language.folder)];
+  const main = `<main class="manual">\n<article id="text">${render(markdown, rootOf(path))}</article>\n</main>`;
+  const page = twinOf(read(join(dist, path, "index.html")), path, language);
+  const [{ heading, body }] = sectionsOf(render(markdown, "./"));
+  const named = replace(replace(page, /(?<=<title>)[^<]*(?= · )/, heading), DESCRIPTION, escaped(textOf(part(body, /<p>[^]*?<\/p>/))));
+  write(join(top, path, "index.html"), replace(named, /<main[^]*<\/main>/, main));
+  /** @type {ReturnType<typeof searchable>} */
+  const english = JSON.parse(read(join(dist, "site/sections.json")));
+  const manual = english.filter(({ id }) => !id.startsWith(path)).map((section) => ({ ...section, id: `../${section.id}` }));
+  write(join(top, "site/sections.json"), JSON.stringify([...searchable(path, markdown), ...manual]));
 }
 
 /** @typedef {{ name: string, documents: { title: string, file: string, about: string }[] }} Group */

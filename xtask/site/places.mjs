@@ -1,7 +1,7 @@
 // Fills the page of each lesson and list (xtask/src/pages.rs) with its first picture and its text (src/prerender.rs).
 import { join } from "node:path";
 import { minifyStyle } from "../esbuild.mjs";
-import { escaped, part, read, replace, rootOf, write } from "./html.mjs";
+import { DESCRIPTION, escaped, PICTURE, part, read, replace, rootOf, write } from "./html.mjs";
 
 /**
  * @typedef {object} Place
@@ -16,7 +16,7 @@ import { escaped, part, read, replace, rootOf, write } from "./html.mjs";
 const style = (name) => minifyStyle(read(`www/${name}.css`));
 
 /**
- * @param {string} dist
+ * @param {string} dist the top folder in their language
  * @param {Place[]} places
  */
 export function fillPlaces(dist, places) {
@@ -28,12 +28,12 @@ export function fillPlaces(dist, places) {
   const template = part(read(join(dist, "index.html")), /<template id="poster">[^]*?(?=<\/template>)/);
   for (const { path, description, picture, shapes, text } of places) {
     const poster = [
-      replace(template, /<div class="mount"[^]*(?=<p class="unseen" role="status">)/, picture),
+      replace(template, PICTURE, picture),
       `<style>${panels}${shapes.length ? rulesFor(picture) : tools}</style>`,
       ...shapes.map(({ width, height, html }) => `<template data-size="${width} ${height}">${html}</template>`),
     ];
     const file = join(dist, path, "index.html");
-    let page = replace(read(file), /(?<=name="description"\s+content=")[^"]*/, escaped(description));
+    let page = replace(read(file), DESCRIPTION, escaped(description));
     page = replace(page, /(?<=<noscript>\s*<p>)[^<]*/, "Without JavaScript you can read the lessons, but not run their clusters.");
     page = replace(page, /(?= data-for="learn )/, ' aria-current="true"');
     page = replace(page, /(?=<\/head>)/, `${poster.join("")}</template>\n`);

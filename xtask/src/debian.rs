@@ -38,6 +38,21 @@ fn chromium() -> Option<String> {
     env::var("CHROMIUM").ok().or_else(|| Some(found()?.to_string_lossy().into_owned()))
 }
 
+/// Installs the font that Linux and Android use for Chinese.
+pub fn ensure_chinese_font(tools: &Toolbox) -> Result<()> {
+    if has_chinese_font() {
+        Ok(())
+    } else {
+        install(tools, &["fonts-noto-cjk", "fontconfig"], "a Chinese font")
+    }
+}
+
+/// Whether a font has Han characters. Other systems than Linux always have one.
+pub fn has_chinese_font() -> bool {
+    let fonts = || run::output_of(Command::new("fc-list").arg(":lang=zh"));
+    !cfg!(target_os = "linux") || fonts().is_some_and(|fonts| !fonts.is_empty())
+}
+
 /// Installs Hugo, which builds a site with a playground in it for the page tests.
 pub fn ensure_hugo(tools: &Toolbox) -> Result<()> {
     if has_hugo() { Ok(()) } else { install(tools, &["hugo"], "Hugo") }

@@ -14,7 +14,7 @@
 //! the page that the site was updated.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::Result;
@@ -122,10 +122,11 @@ fn build_for(tools: &mut Toolbox, url: Option<&str>) -> Result<()> {
         run::pass_through(tools.command("node").args(["xtask/address.mjs", FOLDER, url]))?;
     }
     split(tools)?;
+    background.map(|mut build| build.wait());
+    let prerendered = prerender(tools)?;
     run::pass_through(tools.command("node").args(["xtask/pack.mjs", FOLDER]).arg(parts()))?;
     pages::add_places(FOLDER.as_ref())?;
-    background.map(|mut build| build.wait());
-    run::pass_through(tools.command("node").args(["xtask/site.mjs", FOLDER]).arg(prerender(tools)?))?;
+    run::pass_through(tools.command("node").args(["xtask/site.mjs", FOLDER]).arg(prerendered))?;
     url.map_or(Ok(()), |url| publish(tools, url))
 }
 
@@ -136,10 +137,12 @@ fn prerender_command(tools: &Toolbox, command: &str) -> Command {
     cargo
 }
 
-/// Draws the pages of the site, and returns the file with the result.
+/// Draws the pages of the site in each language, and returns the file with the result. Packing moves the catalogs that it reads.
 fn prerender(tools: &Toolbox) -> Result<PathBuf> {
     let file = run::target_directory().join("prerendered.json");
-    run::pass_through(prerender_command(tools, "run").arg(&file))?;
+    let languages = fs::read_dir("po").map_err(|error| format!("can't read po/: {error}."))?.flatten();
+    let catalogs = languages.map(|po| Path::new(FOLDER).join(po.file_name()).with_extension("txt"));
+    run::pass_through(prerender_command(tools, "run").arg(&file).args(catalogs))?;
     Ok(file)
 }
 

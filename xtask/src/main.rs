@@ -68,6 +68,7 @@ Serve, test, measure and release Raft Playground
   cargo xtask test PART…   run only these parts (listed below)
   cargo xtask test FILE…   run only these files of page tests; after `shipped`, in the page as it ships
   cargo xtask fmt          format Rust, JavaScript, Python and Go
+  cargo xtask translate    update po/ from the English texts, and list what is left to translate
   cargo xtask dist [--url URL] [--npm] [--scorm[=LESSON,…]]
                            build the page for release into dist/ and print its size
                              --url  the address where you will host it, for links and previews
@@ -121,6 +122,7 @@ fn dispatch(args: &[&str], caller: &Path) -> Result<ExitCode> {
         ] => lab::forward(&Toolbox::new(), caller, args),
         ["test", parts @ ..] => test::test(parts),
         ["fmt"] => exit_code(lint::format(&mut Toolbox::new())),
+        ["translate"] => exit_code(translate(&mut Toolbox::new())),
         ["dist", options @ ..] => exit_code(dist::dist(&mut Toolbox::new(), &dist::Options::parse(options)?)),
         ["measure", parts @ ..] => exit_code(measure(&mut Toolbox::new(), parts)),
         ["browsers", options @ ..] => exit_code(browsers(&mut Toolbox::new(), options)),
@@ -172,6 +174,12 @@ fn after_build() -> Result<()> {
     }
     pages::add_places(&folder)?;
     run::pass_through(Toolbox::new().command("node").arg("xtask/site.mjs").arg(&folder))
+}
+
+/// Brings the translations up to date with the English texts.
+fn translate(tools: &mut Toolbox) -> Result<()> {
+    needs::install_missing(tools, &[needs::Need::NodePackages])?;
+    run::pass_through(tools.command("node").arg("xtask/translate.mjs"))
 }
 
 /// Measures the built page in a browser.

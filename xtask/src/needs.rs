@@ -36,6 +36,8 @@ pub enum Need {
     Hugo,
     /// The browser for the tests.
     Chromium,
+    /// A font with Han characters, without which the layout can't be measured in Chinese.
+    ChineseFont,
     /// Firefox and WebKit, with their drivers.
     OtherBrowsers,
     /// The npm packages: the editor of *Write Raft*, and tools for the build, the page tests and the lints.
@@ -91,7 +93,7 @@ impl Need {
     fn install_time(self) -> Duration {
         Duration::from_secs(match self {
             Need::Target | Need::Crates => 5,
-            Need::Hugo => 10,
+            Need::Hugo | Need::ChineseFont => 10,
             Need::NodePackages => 15,
             Need::Go | Need::Java => 20,
             Need::Chromium | Need::OtherBrowsers => 35,
@@ -118,6 +120,7 @@ impl Need {
             Need::Go => go::has_go(tools),
             Need::Java => Ok(debian::has_java()),
             Need::Hugo => Ok(debian::has_hugo()),
+            Need::ChineseFont => Ok(debian::has_chinese_font()),
             Need::Chromium => Ok(debian::has_chromium()),
             Need::OtherBrowsers => {
                 Ok(debian::has_other_browsers() && setup::geckodriver().is_installed(tools)?)
@@ -140,6 +143,7 @@ impl Need {
             Need::Go => go::ensure_go(tools),
             Need::Java => debian::ensure_java(tools),
             Need::Hugo => debian::ensure_hugo(tools),
+            Need::ChineseFont => debian::ensure_chinese_font(tools),
             Need::Chromium => debian::ensure_chromium(tools),
             Need::OtherBrowsers => debian::ensure_other_browsers(tools),
             Need::NodePackages => node::ensure_packages(tools),

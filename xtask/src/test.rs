@@ -169,6 +169,7 @@ const RELEASE: [TestPart; 8] = [
         typical_seconds: 1_200,
         needs: &[
             Need::Chromium,
+            Need::ChineseFont,
             Need::NodePackages,
             Need::Trunk,
             Need::WasmBindgen,

@@ -1,6 +1,7 @@
 //! Judges a log: the first decision that Raft doesn't allow, or the first broken guarantee.
 
 use check::{Exchange, Judges, Verdict};
+use language::{tr, translated};
 use raft::{ServerId, Time};
 use scenario::Sentence;
 use sim::{Answer, EventKind, Mistake, Operation, World};
@@ -133,7 +134,7 @@ fn with_success(verdict: &Verdict, detail: String) -> String {
         Some((Operation::Swap { expected, .. }, Answer::Done { value: Some(value) }))
             if value == expected =>
         {
-            detail.replace(&format!("got the answer “{value}”"), "was told that this succeeded")
+            detail.replace(&tr!("got the answer “{value}”"), translated("was told that this succeeded"))
         }
         _ => detail,
     }

@@ -27,6 +27,15 @@ pub fn install(catalog: String) {
     INSTALLED.set((!texts.is_empty()).then(|| &*Box::leak(Box::new(Catalog { tag, texts }))));
 }
 
+/// Installs a few Chinese texts by their keys, for a test. Each test has a thread, and with it a language, of its own.
+#[doc(hidden)]
+pub fn install_texts(texts: &[(&str, &str)]) {
+    let mut lines: Vec<String> =
+        texts.iter().map(|(key, text)| format!("{:08x}{text}\n", hash(key))).collect();
+    lines.sort();
+    install(format!("zh-Hans\n{}", lines.concat()));
+}
+
 /// The installed language, as the attribute `lang` names it.
 #[must_use]
 pub fn tag() -> &'static str {
@@ -39,6 +48,6 @@ pub(crate) fn find(key: &str) -> Option<&'static str> {
 }
 
 /// FNV-1a.
-pub(crate) fn hash(key: &str) -> u32 {
+fn hash(key: &str) -> u32 {
     key.bytes().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x100_0193))
 }

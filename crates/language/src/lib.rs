@@ -22,7 +22,7 @@ mod script;
 
 use std::fmt::{Display, Write};
 
-pub use catalog::{install, tag};
+pub use catalog::{install, install_texts, tag};
 pub use script::{is_wide, width, words};
 pub use tr::tr;
 
@@ -69,15 +69,20 @@ pub fn lesson_line(line: &str) -> String {
             if !servers.contains(&character) {
                 servers.push(character);
             }
-            key.extend(HOLES.zip(&servers).find(|(_, known)| **known == character).map(|(hole, _)| char::from(hole)));
+            key.extend(
+                HOLES.zip(&servers).find(|(_, known)| **known == character).map(|(hole, _)| char::from(hole)),
+            );
         } else {
             key.push(character);
         }
         before = character;
     }
-    let server = |character: char| servers.get((character as usize).wrapping_sub(HOLES.start.into())).copied();
+    let server =
+        |character: char| servers.get((character as usize).wrapping_sub(HOLES.start.into())).copied();
     match catalog::find(&key) {
-        Some(translation) => translation.chars().map(|character| server(character).unwrap_or(character)).collect(),
+        Some(translation) => {
+            translation.chars().map(|character| server(character).unwrap_or(character)).collect()
+        }
         None => line.to_owned(),
     }
 }
@@ -106,25 +111,32 @@ pub fn gap() -> &'static str {
 mod tests {
     use super::*;
 
-    /// Each test has a thread, and with it a language, of its own.
-    fn speak(texts: &[(&str, &str)]) {
-        let lines = texts.iter().map(|(key, text)| format!("{:08x}{text}\n", catalog::hash(key)));
-        let mut lines: Vec<String> = lines.collect();
-        lines.sort();
-        install(format!("zh-Hans\n{}", lines.concat()));
-    }
-
     #[test]
     fn without_a_language_tr_is_format() {
         let (s, term) = ("S1", 4);
-        assert_eq!(tr!("{s} leads term {term}, \
-            \"{s}\"\u{a0}{} and {}", 1 + 1, list(&["a", "b", "c"]),), "S1 leads term 4, \"S1\"\u{a0}2 and a, b and c");
-        assert_eq!((tag(), gap(), translated("Next"), &*lesson_line("S2 leads")), ("en", " ", "Next", "S2 leads"));
+        assert_eq!(
+            tr!(
+                "{s} leads term {term}, \
+            \"{s}\"\u{a0}{} and {}",
+                1 + 1,
+                list(&["a", "b", "c"]),
+            ),
+            "S1 leads term 4, \"S1\"\u{a0}2 and a, b and c"
+        );
+        assert_eq!(
+            (tag(), gap(), translated("Next"), &*lesson_line("S2 leads")),
+            ("en", " ", "Next", "S2 leads")
+        );
     }
 
     #[test]
     fn a_translation_orders_the_holes_and_gets_spaces_only_beside_latin() {
-        speak(&[("\x10 votes for \x11", "\x11得到\x10 的选票"), ("\x10 and \x11", "\x10和\x11"), (", ", "、"), ("\x10.", "\x10。")]);
+        install_texts(&[
+            ("\x10 votes for \x11", "\x11得到\x10 的选票"),
+            ("\x10 and \x11", "\x10和\x11"),
+            (", ", "、"),
+            ("\x10.", "\x10。"),
+        ]);
         let votes = |voter, candidate| tr!("{voter} votes for {candidate}");
         assert_eq!(votes("S1", "S2"), "S2 得到 S1 的选票");
         assert_eq!(votes("它", "（S2）"), "（S2）得到它的选票");
@@ -134,13 +146,19 @@ mod tests {
 
     #[test]
     fn a_changed_text_shows_in_english() {
-        speak(&[("Next", "下一步")]);
-        assert_eq!([translated("Next"), translated("Next step"), translated("")], ["下一步", "Next step", ""]);
+        install_texts(&[("Next", "下一步")]);
+        assert_eq!(
+            [translated("Next"), translated("Next step"), translated("")],
+            ["下一步", "Next step", ""]
+        );
     }
 
     #[test]
     fn a_line_of_a_lesson_is_found_with_any_servers_and_is_no_label() {
-        speak(&[("#S\x10 asks S\x11, and S\x10 wins", "S\x11 收到请求，S\x10 获胜"), ("Back", "上一步")]);
+        install_texts(&[
+            ("#S\x10 asks S\x11, and S\x10 wins", "S\x11 收到请求，S\x10 获胜"),
+            ("Back", "上一步"),
+        ]);
         assert_eq!(lesson_line("S3 asks S1, and S3 wins"), "S1 收到请求，S3 获胜");
         for own in ["S3 asks S1, and S2 wins", "Back"] {
             assert_eq!(lesson_line(own), own);

@@ -51,6 +51,9 @@ mod tests {
     #[test]
     fn han_characters_are_twice_as_wide_and_are_read_without_spaces() {
         assert_eq!(["set x to 7", "把 x 设为 7", "é，"].map(width), [10, 11, 3]);
-        assert_eq!(["S1 is the leader.", "S1 是领导者。", "", "领导者崩溃了，谁来接替？"].map(words), [4, 4, 0, 7]);
+        assert_eq!(
+            ["S1 is the leader.", "S1 是领导者。", "", "领导者崩溃了，谁来接替？"].map(words),
+            [4, 4, 0, 7]
+        );
     }
 }

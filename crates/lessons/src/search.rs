@@ -1,5 +1,7 @@
 //! Finds lessons by the words of people who have a question.
 
+use language::{is_wide, lesson_line, translated};
+
 use crate::{Chapter, LESSONS, Lesson};
 
 /// A question that people have asked in public.
@@ -9,7 +11,7 @@ pub struct AskedQuestion {
     pub text: &'static str,
     /// The name of the lesson that answers it.
     pub lesson: &'static str,
-    /// Other words that people use for it.
+    /// Other words that people use for it. A translation begins with a slash, which frees it from our terms.
     words: &'static str,
 }
 
@@ -77,13 +79,19 @@ const SYNONYMS: [(&str, &str); 9] = [
     ("lost", "los"),
 ];
 
+/// Other words for a term, which a translator fills with those of books and projects: `/theirs→ours` for each.
+// Translated where it is shown.
+const OTHER_WORDS: &str = "/master→leader";
+
 /// The lessons that contain this phrase, after those whose title has all of its words in any form. If there is none, those
 /// that have the most of its words, and at least half.
 #[must_use]
 pub fn search(phrase: &str) -> Vec<&'static Lesson> {
+    let pairs = translated(OTHER_WORDS).split('/').filter_map(|pair| pair.split_once('→'));
+    let phrase = &pairs.fold(phrase.to_owned(), |phrase, (theirs, ours)| phrase.replace(theirs, ours));
     let wanted = stems(phrase);
     let is_title = |lesson: &&Lesson| {
-        let title = stems(lesson.title());
+        let title = stems(&lesson_line(lesson.title()));
         // One stem says too little: “§7” isn't Figure 7.
         1 < wanted.len() && wanted.iter().all(|word| title.contains(word))
     };
@@ -106,7 +114,7 @@ pub fn search(phrase: &str) -> Vec<&'static Lesson> {
 /// The stems of a text's words, without stop words: *crash* stands for *crashes* and *crashed*.
 fn stems(text: &str) -> Vec<String> {
     let text = text.to_ascii_lowercase().replace('’', "'");
-    let words = text.split(|c: char| !c.is_alphanumeric() && c != '\'');
+    let words = text.split(|c: char| !c.is_alphanumeric() && c != '\'' || is_wide(c));
     let words =
         words.filter(|word| !word.is_empty() && !STOP_WORDS.split(' ').any(|stop_word| stop_word == *word));
     let stem = |word: &str| {
@@ -115,14 +123,19 @@ fn stems(text: &str) -> Vec<String> {
         let stem = cut.unwrap_or(word);
         SYNONYMS.iter().find(|(theirs, _)| *theirs == stem).map_or(stem, |(_, ours)| ours).to_owned()
     };
-    words.map(stem).collect()
+    // Chinese has no spaces, and most of its words have two characters.
+    let characters: Vec<char> = text.chars().collect();
+    let pairs = characters.windows(2).filter(|pair| pair.iter().all(|c| is_wide(*c) && c.is_alphanumeric()));
+    words.map(stem).chain(pairs.map(String::from_iter)).collect()
 }
 
 impl Lesson {
     /// Whether it contains a phrase.
     #[must_use]
     pub fn fits(&self, words: &str) -> bool {
-        format!("{}\n{}\n{}", self.searchable(), self.topic, self.chapter().map_or("", Chapter::about))
+        let [chapter, about] = [Chapter::title, Chapter::about].map(|text| self.chapter().map_or("", text));
+        [&self.searchable(), self.topic, translated(chapter), about, translated(about)]
+            .join("\n")
             .to_ascii_lowercase()
             .contains(&words.trim().to_ascii_lowercase())
     }
@@ -134,8 +147,14 @@ impl Lesson {
 
     fn searchable(&self) -> String {
         let name = self.name.replace('-', " ");
-        let own = [self.title(), self.about(), self.name, &name].into_iter();
-        own.chain(self.answers().flat_map(|asked| [asked.text, asked.words])).collect::<Vec<_>>().join("\n")
+        let [title, about] = [self.title(), self.about()].map(lesson_line);
+        let own = [self.title(), self.about(), self.name, &name, &title, &about].into_iter();
+        own.chain(
+            self.answers()
+                .flat_map(|asked| [asked.text, asked.words, translated(asked.text), translated(asked.words)]),
+        )
+        .collect::<Vec<_>>()
+        .join("\n")
     }
 }
 
@@ -161,6 +180,18 @@ mod tests {
         assert_eq!(found(" ").len(), LESSONS.len());
         assert_eq!(found("paxos"), [""; 0]);
         assert_eq!(found("what is the price of paxos leaders"), [""; 0]);
+    }
+
+    #[test]
+    fn chinese_is_found_without_spaces_and_by_the_words_of_other_books() {
+        language::install_texts(&[
+            ("#The first election", "第一次选举"),
+            (OTHER_WORDS, "选主→选举/宕机→崩溃"),
+        ]);
+        for words in ["第一次选举", "选主", "第一次怎样选举", "first election"] {
+            assert!(found(words).contains(&"election-first"), "{words}");
+        }
+        assert_eq!(found("拜占庭将军"), [""; 0]);
     }
 
     #[test]

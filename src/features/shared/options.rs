@@ -236,11 +236,12 @@ pub const ATTRIBUTES: [Attribute; 20] = [
         .help("The theme; auto is the theme of the host page.")
         .read(|options, value| set(&mut options.theme, Theme::named(value).ok_or(None))),
     attribute("lang", "language", "en")
-        .allowed("en, the only language so far")
-        .help("The language of the playground.")
+        .allowed("en or zh")
+        .help("The language of the lessons, the cluster and Write Raft: English or Simplified Chinese. The tools stay English.")
         .read(|_, value| {
-            let language = value.split('-').next().unwrap_or_default();
-            if language.eq_ignore_ascii_case("en") { Ok(()) } else { Err(None) }
+            // The element chooses the instance of the program by it (www/languages.js).
+            let language = value.split('-').next().unwrap_or_default().to_ascii_lowercase();
+            if matches!(&*language, "en" | "zh") { Ok(()) } else { Err(None) }
         }),
 ];
 
@@ -474,6 +475,7 @@ mod tests {
         check("theme=auto", default());
         check("lang=en", default());
         check("lang=en-GB", default());
+        check("lang=zh-CN", default());
         check("start=2.4s", Options { start: Some(Place::At(Time::from_micros(2_400_000))), ..default() });
         check("start=line+12", Options { start: Some(Place::Line(12)), ..default() });
         let pin = "1-000000000000001f-S3-t2-c5-e120";

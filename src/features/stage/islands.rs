@@ -326,10 +326,8 @@ pub(super) fn draw_islands((groups, seen, ring): &(Vec<NetworkSide>, Labels, Rin
 
 fn draw(group: &NetworkSide, seen: Labels, island: &Island) -> Html {
     let class = if group.quorum == QuorumStatus::Majority { "island decides" } else { "island" };
-    // The attribute is English in every language.
-    let names: Vec<String> = group.servers.iter().map(|server| server.to_string()).collect();
     html! {
-        <g {class} role="img" aria-label={group.label(seen)} data-group={formats::list(&names)}>
+        <g {class} role="img" aria-label={group.label(seen)}>
             { ground("shore", island, 1.5) }
             { ground("ground", island, 0.0) }
         </g>

@@ -1,7 +1,7 @@
 // The clients above the picture: their latest operations, each as a bar from its request to its answer, with the servers that it
 // has asked. After an answer that isn't linearizable, only the operations that contradict each other.
 import { button, fill, make } from "../dom.js";
-import { tr } from "../language.js";
+import { tr } from "../../tr.js";
 /** @import { Chart } from "../types.js" */
 
 /**

@@ -1,6 +1,6 @@
 // The exercises beyond Figure 2. raft.js has the rest of their files, and ../tasks.js the titles.
 import { ALL_FAULTS } from "../exercises.js";
-import { tr } from "../language.js";
+import { tr } from "../../tr.js";
 import { chartOf } from "./chart.js";
 import { WITH_HINTS, WITH_PRE_VOTE, WITH_READS, WITH_STORE } from "./raft.js";
 /** @import { Exercise, Mistake } from "../types.js" */

@@ -1,7 +1,7 @@
 // The second summit: a key–value store on top of a whole Raft.
 import { ALL_OF_RAFT } from "../all.js";
 import { ALL_FAULTS } from "../exercises.js";
-import { tr } from "../language.js";
+import { tr } from "../../tr.js";
 import { chartOf } from "./chart.js";
 import { OPERATE, OUR_RAFT } from "./raft.js";
 /** @import { Mistake, Task } from "../types.js" */

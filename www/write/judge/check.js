@@ -1,5 +1,5 @@
 // Chooses the runs in which the learner's servers are tried, and plays single runs for the picture.
-import { tr } from "../language.js";
+import { tr } from "../../tr.js";
 import { momentsOf, wrongIn } from "./report.js";
 import { remarkOnWaste, symptom } from "./symptoms.js";
 /** @import { Failure, Run, Simulation, Verdict } from "./types.js" */

@@ -4,6 +4,7 @@ use player::Audience;
 
 use crate::features::prelude::*;
 use crate::features::shared::draw::labeled_button;
+use crate::features::shared::route::page_href;
 use crate::features::{Command as AnyCommand, incidents, opening};
 
 /// The pages for audiences. They have no state: the scene decides which one is shown.
@@ -125,7 +126,7 @@ fn page(audience: Audience, cx: &ViewContext, on: &Callback<AnyCommand>) -> Html
                 }
                 if let Some(root) = cx.screen.root() {
                     <ul><li>
-                        <a href={format!("{root}manual/")}>{ "The manual" }</a>
+                        <a href={page_href("manual/", root, &cx.screen.location.address)}>{ "The manual" }</a>
                         <p>{ "All of this in detail." }{ handouts }</p>
                     </li></ul>
                 }

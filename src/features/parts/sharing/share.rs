@@ -61,7 +61,13 @@ fn place(player: &Player, screen: &Screen) -> Option<String> {
                 && setup.servers == Setup::default().servers
         }
     };
-    (is_same && screen.location.site.is_some()).then(|| screen.href(route))
+    // Links are the same in all languages, so this one doesn't lead into the folder of the visitor's.
+    let link = || {
+        screen
+            .root()
+            .map_or_else(|| screen.href(route), |_| format!("{}{}", screen.location.address, route.path()))
+    };
+    (is_same && screen.location.site.is_some()).then(link)
 }
 
 impl State {

@@ -1,5 +1,5 @@
 // A leader that goes back a term at a time, and not an entry (§5.3).
-import { tr } from "../../language.js";
+import { tr } from "../../../tr.js";
 import { Fault } from "../fault.js";
 import { Server } from "../server.js";
 /** @import { FinishedCall } from "../types.js" */

@@ -1,5 +1,5 @@
 // The check of a task beyond Figure 2: its scenes come first, and a wrong answer is shown with those that it contradicts.
-import { tr } from "../../language.js";
+import { tr } from "../../../tr.js";
 import { AFTERWARDS, Judge, SECOND, using } from "../check.js";
 import { described, fromError, momentsOf } from "../report.js";
 import { symptom } from "../symptoms.js";

@@ -1,5 +1,5 @@
 // A server that asks for pre-votes before it raises its term (thesis 9.6).
-import { tr } from "../../language.js";
+import { tr } from "../../../tr.js";
 import { MIN_TIMEOUT_US } from "../rules.js";
 import { isUpToDate, Server } from "../server.js";
 /** @import { FinishedCall } from "../types.js" */

@@ -1,5 +1,5 @@
 // Looks into the variables and functions of the given file, so that a mistake is named in the call that makes it.
-import { tr } from "../../language.js";
+import { tr } from "../../../tr.js";
 import { Fault } from "../fault.js";
 import { isSame, quoted } from "../values.js";
 import { broken } from "./snapshot_rules.js";

@@ -1,5 +1,5 @@
 // The rules of §7 and Figure 13. Each function throws if a call breaks one.
-import { tr } from "../../language.js";
+import { tr } from "../../../tr.js";
 import { Fault } from "../fault.js";
 /** @import { Anything, FinishedCall, Message, RecordedCall } from "../types.js" */
 /** @import { Seen } from "../../types.js" */

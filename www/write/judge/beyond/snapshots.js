@@ -1,6 +1,6 @@
 // A server with snapshots (§7). The judge in crates/sim gets its whole log, with the ledger's entries in place of the snapshot, and
 // an InstallSnapshot as an AppendEntries with those entries. So all rules of Figure 2 are checked as without snapshots.
-import { tr } from "../../language.js";
+import { tr } from "../../../tr.js";
 import { Fault } from "../fault.js";
 import { Server } from "../server.js";
 import { isIndex, quoted } from "../values.js";

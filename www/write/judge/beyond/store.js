@@ -1,6 +1,6 @@
 // A server whose own code applies entries and answers clients (§8). Whether the answers are linearizable is decided in crates/check.
 // The notes here say which call is to blame.
-import { tr } from "../../language.js";
+import { tr } from "../../../tr.js";
 import { Fault } from "../fault.js";
 import { answer } from "../server.js";
 import { isSame, quoted } from "../values.js";

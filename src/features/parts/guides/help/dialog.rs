@@ -9,6 +9,7 @@ use crate::features::shared::context::Slot;
 use crate::features::shared::draw::{menu, switch};
 use crate::features::shared::keys::{HelpLine, shortcuts};
 use crate::features::shared::route::PAGES;
+use crate::features::shared::route::page_href;
 use crate::features::{help, lesson, look};
 use crate::words::glossary::{GlossaryWord, WORDS};
 
@@ -40,7 +41,7 @@ pub(crate) fn help(cx: &ViewContext, on: &Callback<Command>) -> Html {
         <dialog class="help" aria-labelledby="help-title" {onclose}>
             <div class="card-top"><h2 id="help-title">{ "Help" }</h2>{ button(look::Command::Close, None, on) }</div>
             if let Some(root) = cx.screen.root() {
-                <p class="also">{ for PAGES.map(|(path, title, _)| html! { <a href={format!("{root}{path}")}>{ title }</a> }) }</p>
+                <p class="also">{ for PAGES.map(|(path, title, _)| html! { <a href={page_href(path, root, &cx.screen.location.address)}>{ title }</a> }) }</p>
             }
             <h3>{ "Symbols" }</h3>
             <ul class="symbols">

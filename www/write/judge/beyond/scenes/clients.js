@@ -1,5 +1,5 @@
 // Scenes about what clients are told (§8).
-import { tr } from "../../../language.js";
+import { tr } from "../../../../tr.js";
 import { MAX_APPLIED } from "../snapshot_rules.js";
 /** @import { Director } from "../director.js" */
 /** @import { Scene, Steps } from "../types.js" */

@@ -1,5 +1,5 @@
 // Scenes about what happens around an election: finding the place in a follower's log (§5.3), and Pre-Vote (thesis 9.6).
-import { tr } from "../../../language.js";
+import { tr } from "../../../../tr.js";
 /** @import { Director } from "../director.js" */
 /** @import { Scene, Steps } from "../types.js" */
 

@@ -1,5 +1,5 @@
 // Scenes about snapshots (§7, Figure 13).
-import { tr } from "../../../language.js";
+import { tr } from "../../../../tr.js";
 import { MAX_APPLIED } from "../snapshot_rules.js";
 /** @import { Director } from "../director.js" */
 /** @import { Scene, Steps } from "../types.js" */

@@ -1,0 +1,157 @@
+// A visitor reads in Chinese, and nothing that is stored or shared depends on it.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { installRuler } from "./layout.mjs";
+import { DIST } from "./serve.mjs";
+import { allThere, axeFindings, control, look, newPage, ready, shows, start, state, until } from "./visit.mjs";
+
+const { site, browser, open, openPage, stop } = await start();
+after(stop);
+
+const FIRST = { firstVisit: true };
+const pathOf = (page) => page.url().slice(site.url.length);
+const sentence = (page) => look(page, (root) => root.querySelector(".sentence").textContent);
+const says = (page, words) => shows(page, (root, words) => root.querySelector(".app")?.textContent.includes(words), words);
+
+async function switchTo(page, language) {
+  await Promise.all([page.waitForEvent("load"), page.getByRole("link", { name: language }).press("Enter")]);
+  await ready(page);
+}
+
+test("choosing a language keeps the place and the step, and is remembered", async () => {
+  const { page, errors, close } = await open("learn/basics-4-vote/", FIRST);
+  await page.evaluate(installRuler, {});
+  await page.evaluate(() => window.ruler.open("log-figure-8").then(window.ruler.step));
+  await says(page, "S5 is down");
+  const { now_us, servers } = await state(page);
+  await switchTo(page, "中文");
+  await says(page, "S5 已崩溃");
+  assert.equal(pathOf(page), "zh/learn/log-figure-8/");
+  assert.deepEqual([(await state(page)).now_us, (await state(page)).servers], [now_us, servers]);
+  assert.match(await page.title(), /^图\s8/);
+  assert.deepEqual(await axeFindings(page), []);
+  await page.goBack();
+  await until(page, () => location.pathname.endsWith("/zh/learn/basics-4-vote/"));
+
+  await page.goto(`${site.url}learn/election-first/`, { waitUntil: "commit" });
+  await says(page, "第一次选举");
+  assert.equal(pathOf(page), "zh/learn/election-first/");
+  await switchTo(page, "English");
+  await page.goto(`${site.url}zh/learn/`, { waitUntil: "commit" });
+  await says(page, "Learn Raft");
+  assert.equal(pathOf(page), "learn/");
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("a browser that prefers Chinese is offered it, and downloads none of it", async () => {
+  for (const [locale, offers] of Object.entries({ "zh-CN": 1, "en-GB": 0 })) {
+    const { page, close } = await newPage(browser, { ...FIRST, locale });
+    const asked = [];
+    page.on("request", (request) => asked.push(request.url()));
+    await page.goto(site.url);
+    await ready(page);
+    assert.equal(await page.locator("#site .offered").count(), offers);
+    assert.deepEqual(
+      asked.filter((url) => /\bzh\b/.test(url)),
+      [],
+    );
+    await close();
+  }
+});
+
+test("each lesson has a Chinese page that can be read without scripts, linked with the English one", async () => {
+  for (const path of readFileSync("www/routes.txt", "utf8").match(/^learn\/\S+/gm)) {
+    for (const [folder, language] of Object.entries({ "": "en", "zh/": "zh-Hans" })) {
+      const html = readFileSync(`${DIST}${folder}${path}index.html`, "utf8");
+      const twins = [...html.matchAll(/rel="alternate" hreflang="(.*?)" href="(.*?)"/g)];
+      const found = twins.map(([, tag, href]) => `${tag} ${new URL(href, `https://a.example/${folder}${path}`).pathname}`);
+      assert.deepEqual(found, [`en /${path}`, `zh-Hans /zh/${path}`]);
+      assert.ok(html.includes(`<html lang="${language}"`), path);
+      assert.equal(/<title>[^<]*\p{sc=Han}/u.test(html), language !== "en", path);
+    }
+  }
+  const { page, close } = await newPage(browser, { ...FIRST, realTime: true, javaScriptEnabled: false });
+  await page.goto(`${site.url}zh/learn/log-figure-8/`);
+  assert.match(await page.locator("#text").innerText(), /S5 已崩溃[^]*由模型生成，尚未经母语读者校对/);
+  await page.locator("#text .translation a").click();
+  assert.equal(pathOf(page), "manual/translating/");
+  await close();
+});
+
+test("two languages share a host page, and an element changes its language without losing its run", async () => {
+  const both = ["", 'lang="zh-CN"'].map((lang) => `<raft-playground ${lang} loading="eager" scenario="basics-4-vote"></raft-playground>`);
+  const { page, errors, close } = await openPage(both.join(""));
+  await allThere(page);
+  const apps = page.locator("raft-playground .app");
+  assert.deepEqual(await apps.evaluateAll((apps) => apps.map(({ lang }) => lang)), ["en", "zh-Hans"]);
+  assert.match(await apps.nth(0).innerText(), /S1 wants to be the leader/);
+  assert.match(await apps.nth(1).innerText(), /S1 想/);
+  await page.evaluate(() => document.querySelector("raft-playground").run("crash S3"));
+  await page.evaluate(() => document.querySelector("raft-playground").setAttribute("lang", "zh"));
+  await shows(page, (root) => root.querySelector(".app")?.lang === "zh-Hans");
+  await ready(page);
+  assert.equal(await page.evaluate(() => document.querySelector("raft-playground").holds("S3 is crashed")), true);
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("a student's variant is translated, and its code, the link, the state and the progress are the same in both languages", async () => {
+  const seen = [];
+  for (const folder of ["", "zh/"]) {
+    const { page, close } = await open(`${folder}?scenario=basics-4-vote&for=4711`, FIRST);
+    await page.evaluate(installRuler, {});
+    const first = await sentence(page);
+    assert.equal(/\p{sc=Han}/u.test(first), folder !== "");
+    const stored = await page.evaluate(async () => {
+      while (!window.ruler.isOver()) await window.ruler.step();
+      const playground = document.querySelector("raft-playground");
+      const code = playground.shadowRoot.querySelector(".app").innerHTML.match(/raft1\.[\w.-]+/)[0];
+      return { code, link: await playground.link, state: playground.state, progress: localStorage["raft-playground progress"] };
+    });
+    seen.push({ ...stored, servers: [...new Set(first.match(/S\d/g))].sort() });
+    await close();
+  }
+  assert.deepEqual(seen[1], seen[0]);
+});
+
+test("the search and the links to the glossary need no spaces, and the search knows the words of other books", async () => {
+  const { page, close } = await open("zh/search/", FIRST);
+  for (const [words, lesson] of Object.entries({
+    领导人宕机了怎么办: "election-leader-crash",
+    拜占庭: "bug-lying-server",
+    日志压缩: "snapshot-lagging-server",
+  })) {
+    await page.getByRole("searchbox").fill(words);
+    await shows(page, (root, lesson) => root.querySelector(`a[href$="/zh/learn/${lesson}/"]`), lesson);
+  }
+  await page.getByRole("searchbox").fill("心跳");
+  await page.getByRole("link", { name: "心跳（heartbeat）" }).waitFor();
+  await page.goto(`${site.url}zh/learn/log-figure-8/`);
+  await ready(page);
+  await page.locator('.word[data-word="term"]').first().focus();
+  assert.match(await page.getByRole("tooltip").innerText(), /^任期（term）/);
+  await close();
+});
+
+test("Write Raft words its task and its verdict in Chinese, and leaves the learner's file as it is", async () => {
+  const { page, errors, close } = await newPage(browser, { ...FIRST, realTime: true });
+  await page.goto(`${site.url}zh/?write=1`);
+  await page.locator(".servers.there").waitFor();
+  assert.match(await page.locator(".pane").innerText(), /在任期\s1 投票给 S\d/);
+  assert.match(await page.locator(".servers .app").innerText(), /任期/);
+  assert.doesNotMatch(await page.locator(".cm-content").innerText(), /\p{sc=Han}/u);
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("the single file speaks Chinese, too", async () => {
+  const { page, errors, close } = await newPage(browser, { ...FIRST, offline: true });
+  await page.goto(`${pathToFileURL(`${DIST}raft-playground.html`)}?lang=zh&scenario=election-first`);
+  await says(page, "第一次选举");
+  assert.equal(await control(page, "language").count(), 0);
+  assert.deepEqual(errors, []);
+  await close();
+});

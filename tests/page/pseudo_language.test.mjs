@@ -1,0 +1,92 @@
+// In a language that turns every marked text into 口, a walk through all lessons shows no English word. So no text that a
+// learner meets is missing from po/.
+import assert from "node:assert/strict";
+import { readdir } from "node:fs/promises";
+import { after, test } from "node:test";
+import { catalogOf, isOfProgram } from "../../xtask/language/catalog.mjs";
+import { extract } from "../../xtask/language/extract.mjs";
+import { installRuler } from "./layout.mjs";
+import { inHeader, newPage, ready, shows, start } from "./visit.mjs";
+
+const { site, browser, stop } = await start();
+after(stop);
+
+const files = (await readdir("scenarios")).filter((file) => file.endsWith(".raft"));
+const LESSONS = files.map((file) => file.slice(0, -5)).filter((name) => name.match(process.env.LESSONS ?? ""));
+/** What stays as it is in every language: names, the paper's identifiers, keys and values, units, and the names of keys. */
+const NAMES =
+  /^([a-z]|[A-Z]|[a-z]+[A-Z]\w+|ms|Raft|Playground|(RequestVote|AppendEntries|InstallSnapshot)(Reply)?|TimeoutNow|Ctrl|Shift|Esc|Enter|Space|Page|Up|Down|Home|End)$/;
+
+/** The page in the pseudo-language, without the texts that `isLeftOut` chooses. */
+async function open(path, isLeftOut = () => false) {
+  const visit = await newPage(browser, { firstVisit: true });
+  const hidden = (text) => text.replace(/\{\w*\}|S\d|[a-z]+/gi, (found) => (/[{\d]/.test(found) ? found : "口"));
+  const numbered = (text, unnamed = 0) => text.replaceAll("{}", () => `{${unnamed++}}`);
+  const texts = extract().filter((entry) => isOfProgram(entry) && !isLeftOut(entry.text));
+  const entries = texts.map((entry) => ({ ...entry, translation: numbered(hidden(entry.text)) }));
+  await visit.context.route(/zh-Hans\.txt$/, (route) => route.fulfill({ body: catalogOf("zh-Hans", entries) }));
+  await visit.page.goto(`${site.url}zh/${path}`);
+  await ready(visit.page);
+  await visit.page.evaluate(installRuler, {});
+  await visit.page.evaluate(installReader);
+  return visit;
+}
+
+/** In the page: collects what can be seen or heard, outside the parts that say that they are English. */
+function installReader() {
+  const root = document.querySelector("raft-playground").shadowRoot;
+  const texts = new Set();
+  const read = () => {
+    for (const element of root.querySelectorAll(".app, .app :not([lang=en], [lang=en] *)")) {
+      for (const name of ["title", "aria-label", "aria-description", "aria-valuetext", "placeholder"])
+        texts.add(element.getAttribute(name) ?? "");
+      for (const node of element.childNodes) if (node.nodeType === Node.TEXT_NODE) texts.add(node.data);
+    }
+  };
+  const press = async (selector) => {
+    root.querySelector(selector)?.dispatchEvent(new MouseEvent("click", { bubbles: true, composed: true }));
+    do await window.testClock.pass(1, 1);
+    while (root.querySelector(".coming") && !(await new Promise((resolve) => setTimeout(resolve))));
+    read();
+  };
+  /** Reads each step, and at the end a server's menu, the cards of an entry and a message, and the events. */
+  const walk = async (lesson) => {
+    await window.ruler.open(lesson);
+    for (read(); !window.ruler.isOver(); read()) await window.ruler.step();
+    for (const selector of ["[data-control=hint]", ".server", "[data-control=all-tools]", "td.cell", ".msg", "[data-control=all-tools]"])
+      await press(selector);
+  };
+  window.reader = { read, walk, texts: () => [...texts] };
+}
+
+async function englishIn(page) {
+  const texts = await page.evaluate(() => window.reader.texts());
+  return texts.filter((text) => text.match(/[a-z]+/gi)?.some((word) => !NAMES.test(word)));
+}
+
+test("no step of any lesson, and no list of lessons, shows an untranslated word", async () => {
+  const { page, errors, close } = await open("");
+  const read = () => page.evaluate(() => window.reader.read());
+  await read();
+  for (const [place, drawn] of [
+    ["lessons", ".chapters"],
+    ["search", "input"],
+    ["playground", ".server"],
+  ]) {
+    await inHeader(page, place);
+    await shows(page, (root, selector) => root.querySelector(selector), drawn);
+    await read();
+  }
+  for (const lesson of LESSONS) await page.evaluate((lesson) => window.reader.walk(lesson), lesson);
+  assert.deepEqual(await englishIn(page), []);
+  assert.deepEqual(errors, []);
+  await close();
+});
+
+test("a label or a line that isn't translated is found", async () => {
+  const planted = ["Next", "A lost vote request"];
+  const { page, close } = await open("learn/basics-1-crash/", (text) => planted.includes(text));
+  await page.evaluate(() => window.reader.walk("basics-4-vote"));
+  assert.deepEqual((await englishIn(page)).sort(), planted.sort());
+  await close();
+});

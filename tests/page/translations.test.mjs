@@ -1,0 +1,67 @@
+// The translations in po/ are whole, and true to their originals. `cargo xtask translate` lists the same.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { extract, textsInRust } from "../../xtask/language/extract.mjs";
+import { entriesOf, TRANSLATED } from "../../xtask/language/po.mjs";
+import { problemsOf } from "../../xtask/language/rules.mjs";
+import { callsIn, translateScript } from "../../xtask/language/scripts.mjs";
+
+for (const language of TRANSLATED) {
+  const { missing, faults } = problemsOf(language, extract(), entriesOf(language));
+  test(`every text is translated into ${language}`, () => assert.deepEqual(missing, []));
+  test(`each translation into ${language} has the holes, servers, numbers, code and terms of its original`, () =>
+    assert.deepEqual(faults, []));
+}
+
+test("each planted fault of a translation is found, and so is a changed sentence", () => {
+  const text = "The leader S1 sends {} to {peer} in term 4: call `vote`.";
+  const right = "领导者 S1 在任期\u00a04 把{0}发给 {peer}：调用 `vote`。";
+  const problems = (translation, now = text) =>
+    problemsOf("zh-Hans", [{ text: now, context: "", file: "a.rs" }], [{ text, context: "", translation }]);
+  assert.deepEqual(problems(right), { missing: [], faults: [] });
+  assert.deepEqual(problems(right, `${text} Or not.`).missing, [`a.rs: ${text} Or not.`]);
+  for (const [from, to] of [
+    ["{0}", ""],
+    ["{peer}", "{pear}"],
+    ["S1", "S2"],
+    ["4", "5"],
+    ["`vote`", "`投票`"],
+    ["领导者", "主节点"],
+    ["领导者", "领导人"],
+    [" S1", "S1"],
+    ["\u00a0", " "],
+    ["发给", "发给,"],
+    ["：", "： "],
+  ]) {
+    assert.notDeepEqual(problems(right.replace(from, to)).faults, [], `${from} → ${to}`);
+  }
+});
+
+test("texts that differ only in their holes can't have two translations", () => {
+  const texts = ["{a} votes", "{b} votes"].map((text) => ({ text, context: "", file: "a.rs" }));
+  const entries = ["{a} 票", "{b} 投票"].map((translation, at) => ({ ...texts[at], translation }));
+  assert.match(problemsOf("zh-Hans", texts, entries).faults.join(), /same text with other holes/);
+});
+
+test("only marked texts are taken from Rust, and none from its comments and tests", () => {
+  const source = `// tr!("comment")
+    const A: Control = button("id", "Label", "Name").help("Help").keys(&["x"]);
+    // Translated where it is shown.
+    fn name(self) -> &str { match self { One => "one", Other => { "other" } } }
+    fn f() { format!("plain {}", tr!("a \\"{s}\\" \\
+        {}", g('"', "id"))) }
+mod tests { tr!("test") }`;
+  assert.deepEqual(textsInRust(source, "src/a.rs"), ["Label", "Name", "Help", "one", "other", 'a "{s}" {}']);
+});
+
+test("a translated script keeps its holes, also those with texts of their own, and an English one has no calls", () => {
+  const source = "tr(`#{one} has { #{n ? tr('a `b`') : 0} }`)".replaceAll("#", "$");
+  assert.deepEqual(
+    callsIn(source).map(({ text }) => text),
+    ["{one} has {{ {} }}", "a `b`"],
+  );
+  const run = (translations, tr) =>
+    new Function("tr", "one", "n", `return ${translateScript(source, (text) => translations[text])}`)(tr, "S1", 1);
+  assert.equal(run({ "{one} has {{ {} }}": "{{ {0} }} 属于 {one}", "a `b`": "一个 `b`" }, String), "{ 一个 `b` } 属于 S1");
+  assert.equal(run({}, null), "S1 has { a `b` }");
+});

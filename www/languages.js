@@ -1,0 +1,60 @@
+// The languages of the playground (docs/translating.md), and the link in the header that leads from one to the other.
+
+/** Each language by its tag, with its copy of Write Raft (xtask/write.mjs). Written like this, bundlers find them, too. */
+export const WRITE_IN = {
+  en: () => import("./write/view.js"),
+  // @ts-expect-error: the build makes this folder.
+  "zh-Hans": () => import("./write-zh-Hans/view.js"),
+};
+export const LANGUAGES = Object.keys(WRITE_IN);
+
+/** Where the visitor's choice is stored. www/poster.js follows it before anything is shown. */
+const CHOSEN = "raft-playground language";
+
+/**
+ * Our language for a value of `lang`, such as `zh` or `zh-CN`.
+ *
+ * @param {string | null} asked
+ */
+export const languageFor = (asked) => LANGUAGES.find((tag) => tag.split("-")[0] === asked?.split("-")[0].toLowerCase()) ?? "en";
+
+/**
+ * Stores the choice, or without an argument reads it. A browser may block both.
+ *
+ * @param {string} [language]
+ */
+function choose(language) {
+  try {
+    return language ? localStorage.setItem(CHOSEN, language) : localStorage.getItem(CHOSEN);
+  } catch {
+    return null;
+  }
+}
+
+/** Lets the header's link lead to the same place in the other language, and offers that to a browser that prefers it. */
+export function followLanguage() {
+  const [home, link] = /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll("#site > a"));
+  if (!link || window !== parent) return;
+  const { lang } = document.documentElement;
+  // Whoever comes to a translated page stays in its language, also through links that are the same in all.
+  if (!choose() && lang !== "en") choose(lang);
+  link.classList.toggle("offered", !choose() && languageFor(navigator.language) === link.hreflang);
+  // Only a page that exists in both languages knows the other's top folder.
+  const [own, other] = [home.href, new URL(link.dataset.folder ?? "", home.href).href];
+  link.addEventListener("click", (event) => {
+    choose(link.hreflang);
+    if (own === other) return;
+    event.preventDefault();
+    const address = new URL(other + location.href.slice(own.length));
+    if (address.searchParams.has("lang")) address.searchParams.delete("lang");
+    // A reload continues the run.
+    history.replaceState(history.state, "", address);
+    location.reload();
+  });
+  // Earlier entries of the history are still in the language from before.
+  addEventListener("popstate", () => {
+    const { href } = location;
+    const isOther = other.length > own.length ? href.startsWith(other) : !href.startsWith(own);
+    if (isOther) history.replaceState(history.state, "", own + href.slice(other.length));
+  });
+}

@@ -1,0 +1,69 @@
+// Reads and writes the translations in po/, one file for each language, named after its tag.
+import { readdirSync } from "node:fs";
+import { createRequire } from "node:module";
+import { pathToFileURL } from "node:url";
+import { read, write } from "../site/html.mjs";
+/** @import { GetTextTranslation } from "gettext-parser" */
+/** @import { Text } from "./extract.mjs" */
+
+const { resolve } = createRequire(new URL("../../tests/page/", import.meta.url));
+/** @type {typeof import("gettext-parser")} */
+const { po } = (await import(pathToFileURL(resolve("gettext-parser")).href)).default;
+
+/** @typedef {{ text: string, context: string, translation: string }} Entry */
+
+export const TRANSLATED = readdirSync("po").flatMap((file) => file.match(/.*(?=\.po$)/) ?? []);
+/** The copies of Write Raft in a built page, the English one first. */
+export const WRITE_FOLDERS = ["write", ...TRANSLATED.map((language) => `write-${language}`)];
+
+/** @param {string} language */
+const parse = (language) => po.parse(read(`po/${language}.po`));
+
+/**
+ * The translations that ship. A fuzzy one was made for another English text.
+ *
+ * @param {string} language
+ * @returns {Entry[]}
+ */
+export const entriesOf = (language) =>
+  Object.values(parse(language).translations)
+    .flatMap((context) => Object.values(context))
+    .filter(({ msgid, msgstr, comments }) => msgid && msgstr[0] && !comments?.flag?.includes("fuzzy"))
+    .map(({ msgid, msgctxt = "", msgstr }) => ({ text: msgid, context: msgctxt, translation: msgstr[0] }));
+
+/**
+ * A function that finds the translation of a text.
+ *
+ * @param {string} language
+ */
+export function translatorFor(language) {
+  const all = new Map(entriesOf(language).map(({ text, context, translation }) => [`${context}#${text}`, translation]));
+  return (/** @type {string} */ text, context = "") => all.get(`${context}#${text}`);
+}
+
+/**
+ * Makes a file list these texts. The translation of a text that is gone stays as an obsolete entry, to start from, until all are
+ * translated again.
+ *
+ * @param {string} language
+ * @param {Text[]} texts
+ */
+export function update(language, texts) {
+  const file = parse(language);
+  const gone = { ...file.obsolete };
+  for (const [context, entries] of Object.entries(file.translations)) gone[context] = { ...gone[context], ...entries };
+  /** @type {Record<string, Record<string, GetTextTranslation>>} */
+  const translations = { "": { "": gone[""][""] }, lesson: {} };
+  for (const { text, context, file } of texts) {
+    const known = gone[context]?.[text];
+    translations[context][text] ??= {
+      msgid: text,
+      msgctxt: context || undefined,
+      msgstr: known?.msgstr ?? [""],
+      comments: { ...known?.comments, reference: file },
+    };
+  }
+  for (const [context, entries] of Object.entries(translations)) for (const text of Object.keys(entries)) delete gone[context]?.[text];
+  const isWhole = texts.every(({ text, context }) => translations[context][text].msgstr[0]);
+  write(`po/${language}.po`, po.compile({ ...file, translations, obsolete: isWhole ? {} : gone }, { foldLength: 0 }));
+}
