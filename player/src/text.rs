@@ -163,11 +163,21 @@ pub fn operation(operation: Operation) -> String {
     }
 }
 
-/// An entry as it appears in a log: *x←3*.
+/// An entry as it appears in a log, in the reader's language.
+pub fn entry_label(command: &Command) -> String {
+    match command {
+        Command::Noop => tr!("no-op"),
+        Command::Unknown => tr!("command"),
+        Command::OpenSession(client) => tr!("open {}", client.0),
+        command => assignment(command),
+    }
+}
+
+/// An entry as host pages get it: *x←3*.
 pub fn assignment(command: &Command) -> String {
     match command {
-        Command::Noop => translatable("no-op").to_owned(),
-        Command::Unknown => translatable("command").to_owned(),
+        Command::Noop => "no-op".to_owned(),
+        Command::Unknown => "command".to_owned(),
         Command::Client(command) => Operation::from_bytes(&command.bytes).map_or("?".to_owned(), operation),
         Command::OpenSession(client) => format!("open {}", client.0),
         Command::Configure(membership) => names(membership.all()),

@@ -13,7 +13,8 @@ after(stop);
 const FIRST = { firstVisit: true };
 const pathOf = (page) => page.url().slice(site.url.length);
 const sentence = (page) => look(page, (root) => root.querySelector(".sentence").textContent);
-const says = (page, words) => shows(page, (root, words) => root.querySelector(".app")?.textContent.includes(words), words);
+const says = (page, words) =>
+  until(page, (words) => document.querySelector("raft-playground")?.shadowRoot?.querySelector(".app")?.textContent.includes(words), words);
 
 async function switchTo(page, language) {
   await Promise.all([page.waitForEvent("load"), page.getByRole("link", { name: language }).press("Enter")]);
@@ -36,12 +37,13 @@ test("choosing a language keeps the place and the step, and is remembered", asyn
   await until(page, () => location.pathname.endsWith("/zh/learn/basics-4-vote/"));
 
   await page.goto(`${site.url}learn/election-first/`, { waitUntil: "commit" });
+  await page.waitForURL(`${site.url}zh/learn/election-first/`);
   await says(page, "第一次选举");
-  assert.equal(pathOf(page), "zh/learn/election-first/");
+  await ready(page);
   await switchTo(page, "English");
   await page.goto(`${site.url}zh/learn/`, { waitUntil: "commit" });
+  await page.waitForURL(`${site.url}learn/`);
   await says(page, "Learn Raft");
-  assert.equal(pathOf(page), "learn/");
   assert.deepEqual(errors, []);
   await close();
 });
@@ -109,7 +111,12 @@ test("a student's variant is translated, and its code, the link, the state and t
       while (!window.ruler.isOver()) await window.ruler.step();
       const playground = document.querySelector("raft-playground");
       const code = playground.shadowRoot.querySelector(".app").innerHTML.match(/raft1\.[\w.-]+/)[0];
-      return { code, link: await playground.link, state: playground.state, progress: localStorage["raft-playground progress"] };
+      return {
+        code,
+        link: await playground.link,
+        state: { ...playground.state, caption: "" },
+        progress: localStorage["raft-playground progress"],
+      };
     });
     seen.push({ ...stored, servers: [...new Set(first.match(/S\d/g))].sort() });
     await close();

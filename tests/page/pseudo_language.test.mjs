@@ -1,7 +1,7 @@
 // In a language that turns every marked text into 口, a walk through all lessons shows no English word. So no text that a
 // learner meets is missing from po/.
 import assert from "node:assert/strict";
-import { readdir } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 import { catalogOf, isOfProgram } from "../../xtask/language/catalog.mjs";
 import { extract } from "../../xtask/language/extract.mjs";
@@ -15,7 +15,13 @@ const files = (await readdir("scenarios")).filter((file) => file.endsWith(".raft
 const LESSONS = files.map((file) => file.slice(0, -5)).filter((name) => name.match(process.env.LESSONS ?? ""));
 /** What stays as it is in every language: names, the paper's identifiers, keys and values, units, and the names of keys. */
 const NAMES =
-  /^([a-z]|[A-Z]|[a-z]+[A-Z]\w+|ms|Raft|Playground|(RequestVote|AppendEntries|InstallSnapshot)(Reply)?|TimeoutNow|Ctrl|Shift|Esc|Enter|Space|Page|Up|Down|Home|End)$/;
+  /^([a-z]|[A-Z]|[a-z]+[A-Z]\w+|ms|Raft|Playground|(RequestVote|AppendEntries|InstallSnapshot)(Reply)?|TimeoutNow|success|true|false|Ctrl|Shift|Esc|Enter|Space|Page|Up|Down|Home|End)$/;
+const sources = await Promise.all(files.map((file) => readFile(`scenarios/${file}`, "utf8")));
+const FLAWS = sources.join("").match(/(?<=^flaw (S\d )?)[a-z-]+/gm);
+/** The scenario language stays English, too: a flaw's name, a statement that has no sentence, and the messages that a rule selects. */
+const STATEMENT = new RegExp(
+  `^(${FLAWS.join("|")}|(option|flaw|disk|clock|latency|give-up) [^口]+)$|(?<=口.*: )((from|to) [SC]\\d|[SC]\\d->[SC]\\d)( [A-Z]\\w+)?$`,
+);
 
 /** The page in the pseudo-language, without the texts that `isLeftOut` chooses. */
 async function open(path, isLeftOut = () => false) {
@@ -61,7 +67,12 @@ function installReader() {
 
 async function englishIn(page) {
   const texts = await page.evaluate(() => window.reader.texts());
-  return texts.filter((text) => text.match(/[a-z]+/gi)?.some((word) => !NAMES.test(word)));
+  return texts.filter((text) =>
+    text
+      .replace(STATEMENT, "")
+      .match(/[a-z]+/gi)
+      ?.some((word) => !NAMES.test(word)),
+  );
 }
 
 test("no step of any lesson, and no list of lessons, shows an untranslated word", async () => {

@@ -51,7 +51,7 @@ pub(crate) fn entry(player: &Player, on: &Callback<Command>) -> Html {
 
 fn content(host: &Host, index: LogIndex) -> String {
     match (host.log().entry(index), host.log().term_at(index)) {
-        (Some(entry), _) => tr!("term {} · {}", entry.term, text::assignment(&entry.command)),
+        (Some(entry), _) => tr!("term {} · {}", entry.term, text::entry_label(&entry.command)),
         (None, Some(term)) => tr!("term {term} · in the snapshot"),
         (None, None) if index <= host.log().base_index() => tr!("in the snapshot"),
         (None, None) => tr!("no entry"),

@@ -194,7 +194,7 @@ fn cells(player: &Player, host: &Host, drawn: std::ops::RangeInclusive<u64>) -> 
     let cell = |entry: &Entry| Cell {
         term: entry.term.0,
         label: label(&entry.command),
-        command: text::assignment(&entry.command),
+        command: text::entry_label(&entry.command),
         committed: (!hides_commits).then(|| is_committed(entry)),
         on_disk: on_disk(entry),
         changed: player.changed.entry(host, entry.index),
@@ -209,7 +209,7 @@ fn label(command: &Command) -> String {
         Command::Configure(_) => tr!("⚙ new"),
         // The command of a given entry means nothing.
         command if *command == Command::Unknown || World::is_filler(command) => String::new(),
-        command => text::assignment(command),
+        command => text::entry_label(command),
     }
 }
 
@@ -283,7 +283,7 @@ mod tests {
         assert_eq!(cells(&table), Some(11 + 2 * OVERSCAN as usize));
         let row = &table.rows[0];
         let entry = page.world().hosts()[0].log().entry(LogIndex(60)).unwrap();
-        assert_eq!(row.cell(table.columns.first, 60).unwrap().command, text::assignment(&entry.command));
+        assert_eq!(row.cell(table.columns.first, 60).unwrap().command, text::entry_label(&entry.command));
         let table = look(&mut page, logs::Command::Scroll(LogView { from: Some(u64::MAX), capacity: 10 }));
         assert_eq!(table.columns.until, table.columns.last, "past the end is the end");
     }

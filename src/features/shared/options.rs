@@ -540,7 +540,7 @@ mod tests {
         check("paused=maybe", &["paused=maybe: choose true or false; using false"]);
         check("paused=autoplay", &["paused=autoplay: choose true or false; using false"]);
         check("theme=Dark", &["theme=Dark: choose auto, light or dark; using auto"]);
-        check("lang=de", &["lang=de: choose en, the only language so far; using en"]);
+        check("lang=de", &["lang=de: choose en or zh; using en"]);
         check(
             "start=soon",
             &["start=soon: choose a moment such as 2.4s or 2400ms, a line of the scenario such as \

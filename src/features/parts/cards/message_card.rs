@@ -125,7 +125,7 @@ fn body_fields(body: &Body) -> Vec<CardFact> {
             field("prevLogTerm", request.prev_log_term),
             field("entries", entries(request)),
             field("leaderCommit", request.leader_commit),
-            field("round", request.round.0),
+            field(translatable("round"), request.round.0),
         ],
         Body::AppendEntriesReply(reply) => {
             let mut fields = match reply.outcome {
@@ -139,7 +139,7 @@ fn body_fields(body: &Body) -> Vec<CardFact> {
                 }
                 AppendOutcome::StaleTerm => vec![field("success", false)],
             };
-            fields.push(field("round", reply.round.0));
+            fields.push(field(translatable("round"), reply.round.0));
             fields
         }
         Body::InstallSnapshot(request) => vec![
@@ -148,7 +148,7 @@ fn body_fields(body: &Body) -> Vec<CardFact> {
             field("offset", request.offset),
             field("data", bytes(request.data.len() as u64)),
             field("done", request.done),
-            field("round", request.round.0),
+            field(translatable("round"), request.round.0),
         ],
         Body::InstallSnapshotReply(reply) => {
             let mut fields = match reply.outcome {
@@ -161,7 +161,7 @@ fn body_fields(body: &Body) -> Vec<CardFact> {
                 }
                 InstallOutcome::StaleTerm => vec![field("success", false)],
             };
-            fields.push(field("round", reply.round.0));
+            fields.push(field(translatable("round"), reply.round.0));
             fields
         }
         Body::TimeoutNow => Vec::new(),
@@ -178,7 +178,7 @@ fn entries(request: &AppendEntries) -> String {
         return tr!("none (heartbeat)");
     }
     let one = |entry: &raft::Entry| {
-        tr!("{}: {} (term {})", entry.index, text::assignment(&entry.command), entry.term)
+        tr!("{}: {} (term {})", entry.index, text::entry_label(&entry.command), entry.term)
     };
     let mut parts: Vec<String> = request.entries.iter().take(MAX_SHOWN).map(one).collect();
     if MAX_SHOWN < request.entries.len() {

@@ -7,6 +7,7 @@ use experiment::SessionError;
 use sim::Setup;
 
 use crate::features::prelude::*;
+use crate::features::shared::route::page_href;
 
 pub use command::Command;
 
@@ -63,9 +64,10 @@ fn place(player: &Player, screen: &Screen) -> Option<String> {
     };
     // Links are the same in all languages, so this one doesn't lead into the folder of the visitor's.
     let link = || {
-        screen
-            .root()
-            .map_or_else(|| screen.href(route), |_| format!("{}{}", screen.location.address, route.path()))
+        screen.root().map_or_else(
+            || screen.href(route),
+            |root| page_href(&route.path(), root, &screen.location.address),
+        )
     };
     (is_same && screen.location.site.is_some()).then(link)
 }
