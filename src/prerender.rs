@@ -53,7 +53,7 @@ pub fn contents(catalogs: Vec<String>) -> BTreeMap<&'static str, Content> {
         let about = translated(
             "The words of the Raft consensus algorithm, each explained in a plain sentence, with the lesson that shows it.",
         );
-        let note = render(translation("../", ""));
+        let note = render(translation("../"));
         let glossary = format!("# {}\n\n{about}\n\n{note}\n\n{}", translated("Glossary"), glossary());
         (language::tag(), Content { start: start_page(), glossary, places: places() })
     };

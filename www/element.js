@@ -68,10 +68,19 @@ const SETTINGS = [
  */
 export function define({ load, style, panels, tools, createWorker, name }) {
   if (customElements.get(name)) return;
-  const programs = LANGUAGES.map((language) => once((again) => load(again, language)));
+  const programs = LANGUAGES.map((language) =>
+    once(async (again) => {
+      const loaded = await load(again, language);
+      loaded.number_instance(instanceNumber(again, language));
+      return loaded;
+    }),
+  );
   const sheets = [style, panels, tools].map((address) => once(() => (address ? fetchSheet(address) : new CSSStyleSheet())));
   customElements.define(name, elementClass(programs, createWorker, ...sheets));
 }
+
+/** The number by which an instance of the program names itself in a panic. */
+const instanceNumber = (again, language) => again * LANGUAGES.length + LANGUAGES.indexOf(language);
 
 function elementClass(programs, createWorker, sheet, panels, tools) {
   class RaftPlayground extends HTMLElement {
@@ -325,7 +334,7 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
           !(name === "theme" && THEMES.includes(this.theme));
         const changed = changes.filter(isChanged).map(({ attributeName }) => attributeName);
         // Another language continues the run.
-        const session = this.#isReady && String(changed) === "lang" && this.#playground.session();
+        const session = this.#isReady && String(changed) === "lang" && this.#readText() === this.#text && this.#playground.session();
         if (session) return void this.#start(undefined, (playground) => playground.reopen(session, true));
         if (!changed.every((name) => !this.#writing && ADAPTABLE.includes(name)) || this.#readText() !== this.#text) return void this.#start();
         this.#wear();
@@ -372,11 +381,6 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
     /** Loads the instance of the program that speaks the language of this run. */
     get #loader() {
       return programs[LANGUAGES.indexOf(this.#language)];
-    }
-
-    /** The number by which that instance names itself in a panic. */
-    get #instanceNumber() {
-      return this.#instance * programs.length + programs.indexOf(this.#loader);
     }
 
     async #begin(seed, open) {
@@ -536,7 +540,6 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
       this.#wear();
       this.#stopTranslating = outliveTranslation(place);
       this.#instance = again;
-      loaded.number_instance(this.#instanceNumber);
       loaded.set_worker(createWorker);
       const settings = loaded.settings();
       this.#text = this.#readText();
@@ -736,7 +739,7 @@ function elementClass(programs, createWorker, sheet, panels, tools) {
     }
 
     #onPanic({ message, instance }) {
-      if (this.#instanceNumber !== instance) return;
+      if (instanceNumber(this.#instance, this.#language) !== instance) return;
       this.#loader.forget(this.#instance);
       const seed = this.#shownSeed();
       const hadFocus = this.#root.activeElement !== null;

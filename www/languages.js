@@ -41,14 +41,20 @@ export function followLanguage() {
   link.classList.toggle("offered", !choose() && languageFor(navigator.language) === link.hreflang);
   // Only a page that exists in both languages knows the other's top folder.
   const [own, other] = [home.href, new URL(link.dataset.folder ?? "", home.href).href];
-  link.addEventListener("click", (event) => {
-    choose(link.hreflang);
-    if (own === other) return;
-    event.preventDefault();
+  const leadHere = () => {
     const address = new URL(other + location.href.slice(own.length));
     if (address.searchParams.has("lang")) address.searchParams.delete("lang");
+    if (own !== other) link.href = address.href;
+  };
+  link.addEventListener("pointerdown", leadHere);
+  link.addEventListener("auxclick", () => choose(link.hreflang));
+  link.addEventListener("click", (event) => {
+    choose(link.hreflang);
+    leadHere();
+    if (own === other || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
     // A reload continues the run.
-    history.replaceState(history.state, "", address);
+    history.replaceState(history.state, "", link.href);
     location.reload();
   });
   // Earlier entries of the history are still in the language from before.

@@ -9,6 +9,8 @@
   const isNewEnough = CSS.supports("selector(&:has(a))");
   const TOO_OLD = "This browser is too old for Raft Playground. Use Chrome 123, Firefox 121, Safari 17.5, or newer.";
 
+  const isAgain = () => ["reload", "back_forward"].includes(performance.getEntriesByType("navigation")[0]?.type);
+
   const show = (element, { content }) => {
     const root = element.attachShadow({ mode: "open" });
     // A style element would be blocked by a strict Content Security Policy.
@@ -20,9 +22,7 @@
     const [picture, ...rest] = [...content.children].filter((child) => !child.matches("style, template"));
     root.append(...rest);
     // Settings, links and reloads lead to another picture than the prepared one.
-    const [{ type } = {}] = performance.getEntriesByType("navigation");
-    const isAgain = ["reload", "back_forward"].includes(type);
-    if (location.search.length > 1 || /^#r\d/.test(location.hash) || isAgain || window !== parent) return;
+    if (location.search.length > 1 || /^#r\d/.test(location.hash) || isAgain() || window !== parent) return;
     root.prepend(picture);
     root.early = live(root, picture);
     root.early.painted = new Promise((resolve) => {
@@ -70,11 +70,12 @@
     try {
       const link = document.querySelector("#site [data-folder]");
       const wanted = new URLSearchParams(location.search).get("lang") ?? localStorage["raft-playground language"];
-      if (window !== parent || !link.hreflang.startsWith(wanted.slice(0, 2) || "-")) return;
+      // A reload keeps its run, which belongs to this address.
+      if (isAgain() || window !== parent || !wanted || /^zh/i.test(wanted) !== /^zh/.test(link.hreflang)) return;
       location.replace(link.href + location.search + location.hash);
       return true;
     } catch {
-      // Nothing was chosen, the page has no other language, or the storage is blocked.
+      // The page has no other language, or the storage is blocked.
     }
   };
 

@@ -8,7 +8,7 @@ const PLAYGROUND = /^(playground|tools)\//;
 /** The places with a text below the playground, or with a field for the search. */
 const WITH_TEXTS = /^(learn|chapter|practice|questions|study|search)\//;
 /** These settings stay in the address, because they aren't about one run. */
-const LASTING = ["theme", "for", "speed", "panels", "controls"];
+const LASTING = ["theme", "for", "speed", "panels", "controls", "lang"];
 
 const header = () => document.getElementById("site");
 

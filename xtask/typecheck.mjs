@@ -26,7 +26,7 @@ const options = {
   target: ts.ScriptTarget.ES2023,
   module: ts.ModuleKind.ESNext,
   moduleResolution: ts.ModuleResolutionKind.Bundler,
-  paths: { "*": [`${PACKAGES}*`] },
+  paths: { "*": [`${PACKAGES}@types/*`, `${PACKAGES}*`] },
   ...GLOBALS[platform],
 };
 const host = ts.createCompilerHost(options);

@@ -37,6 +37,10 @@ pub fn sentence(item: &Item) -> Option<Sentence> {
 
 /// The text with a capital first letter.
 pub fn capitalize(text: &str) -> String {
+    // A Chinese sentence only begins with a letter if that is a name, such as the key x.
+    if text.contains(language::is_wide) {
+        return text.to_owned();
+    }
     let mut chars = text.chars();
     // Without `to_uppercase`, which would add tables for all scripts to the download.
     chars
@@ -265,4 +269,12 @@ pub fn says_nothing(text: &str) -> bool {
 pub fn first_error(ScenarioErrors(errors): &ScenarioErrors) -> String {
     let first = errors.first().map_or(String::new(), ToString::to_string);
     if errors.len() < 2 { first } else { format!("{first} (the first of {} errors)", errors.len()) }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_key_at_the_beginning_of_a_chinese_sentence_stays_small() {
+        assert_eq!(["no answer", "x 是 7"].map(super::capitalize), ["No answer", "x 是 7"]);
+    }
 }

@@ -118,7 +118,10 @@ pub(super) fn known(cx: &ViewContext, on: &Callback<Command>) -> Html {
             if let Some(related) = task::related(cx, on) {
                 <p class="related">{ related }</p>
             }
-            { cx.translation() }
+            // The site says it on its start page, on the map, and below each lesson.
+            if cx.screen.location.site.is_none() {
+                { cx.translation() }
+            }
         </>
     }
 }

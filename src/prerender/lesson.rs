@@ -57,7 +57,7 @@ pub(super) fn page(lesson: &'static Lesson, site: &Site) -> (String, Html) {
                 { lesson.next().map(|lesson| neighbor(translated("Next lesson"), lesson)) }
             </nav>
             { site.more() }
-            { translation(&site.root, "") }
+            { translation(&site.root) }
         </>
     };
     (

@@ -28,7 +28,7 @@ pub(super) fn map(site: &Site) -> (String, Html) {
                 { lessons(chapter, site) }
             }
             { site.more() }
-            { translation(&site.root, "") }
+            { translation(&site.root) }
         </>
     };
     (description, text)
@@ -55,7 +55,7 @@ pub(super) fn chapter(chapter: Chapter, site: &Site) -> (String, Html) {
             { lessons(chapter, site) }
             <div class="handout">{ for tasks }<h2 class="answers">{ translated("Answers") }</h2>{ for answers }</div>
             { site.more() }
-            { translation(&site.root, "") }
+            { translation(&site.root) }
         </>
     };
     (
@@ -81,7 +81,7 @@ pub(super) fn questions(site: &Site) -> (String, Html) {
                 }
             </ul>
             { site.more() }
-            { translation(&site.root, "") }
+            { translation(&site.root) }
         </>
     };
     (tr!("Questions about Raft. {}", page.about()), text)

@@ -209,11 +209,12 @@ pub(super) fn pieces(sentence: &str) -> Vec<Piece<'_>> {
 /// A way to write a technical word.
 type Form = (&'static GlossaryWord, &'static str);
 
-/// All ways to write the technical words in the installed language.
+/// All ways to write the technical words, in English and in the installed language.
 fn forms() -> Vec<Form> {
     let mut forms = Vec::new();
     for word in WORDS {
         for form in std::iter::once(&word.name).chain(word.forms) {
+            forms.push((word, *form));
             forms.push((word, translated(form)));
         }
     }

@@ -48,6 +48,18 @@ test("choosing a language keeps the place and the step, and is remembered", asyn
   await close();
 });
 
+test("a choice in another tab doesn't take the run of one that is reloaded", async () => {
+  const { page, close } = await open("playground/", FIRST);
+  await page.evaluate(async () => {
+    await document.querySelector("raft-playground").run("crash S3");
+    localStorage["raft-playground language"] = "zh-Hans";
+  });
+  await page.reload();
+  await ready(page);
+  assert.equal(await page.evaluate(() => document.querySelector("raft-playground").holds("S3 is crashed")), true);
+  await close();
+});
+
 test("a browser that prefers Chinese is offered it, and downloads none of it", async () => {
   for (const [locale, offers] of Object.entries({ "zh-CN": 1, "en-GB": 0 })) {
     const { page, close } = await newPage(browser, { ...FIRST, locale });

@@ -43,7 +43,7 @@ test("every page has the same header, which marks where you are and leads home",
     if (toText.length) await page.locator("#site .down").waitFor();
     assert.deepEqual(await page.locator("#site nav > *").allTextContents(), [...SECTIONS, ...toText, "Search", "Share", "Help"], path);
     assert.deepEqual(await marked(page), [section], path);
-    assert.equal(await page.locator("#site > a").evaluate(({ href }) => href), site.url, path);
+    assert.equal(await page.locator("#site > a").first().evaluate(({ href }) => href), site.url, path);
   }
   assert.deepEqual(errors, []);
   await close();
@@ -51,7 +51,7 @@ test("every page has the same header, which marks where you are and leads home",
 
 test("on a phone the header is one line and a menu", async () => {
   const { page, close } = await open("learn/log-figure-8/", { ...FIRST, viewport: { width: 360, height: 640 } });
-  assert.deepEqual(await page.locator("#site :is(a, button):visible").allTextContents(), ["Raft Playground", "Menu"]);
+  assert.deepEqual(await page.locator("#site :is(a, button):visible").allTextContents(), ["Raft Playground", "中文", "Menu"]);
   await inHeader(page, "search");
   await shows(page, (root) => root.activeElement?.type === "search");
   assert.equal(await page.locator("#site nav").isVisible(), false);

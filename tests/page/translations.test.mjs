@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { extract, textsInRust } from "../../xtask/language/extract.mjs";
-import { entriesOf, TRANSLATED } from "../../xtask/language/po.mjs";
+import { entriesOf, TRANSLATED, translatorFor } from "../../xtask/language/po.mjs";
 import { problemsOf } from "../../xtask/language/rules.mjs";
 import { callsIn, translateScript } from "../../xtask/language/scripts.mjs";
 
@@ -11,6 +11,12 @@ for (const language of TRANSLATED) {
   test(`every text is translated into ${language}`, () => assert.deepEqual(missing, []));
   test(`each translation into ${language} has the holes, servers, numbers, code and terms of its original`, () =>
     assert.deepEqual(faults, []));
+
+  test(`in ${language}, crates/guests finds the clause that it replaces`, () => {
+    const translationOf = translatorFor(language);
+    const sentence = translationOf("{client} asked to {} (request {serial}) and got the answer “{answer_text}”");
+    assert.ok(sentence.replace("answer_text", "value").includes(translationOf("got the answer “{value}”")));
+  });
 }
 
 test("each planted fault of a translation is found, and so is a changed sentence", () => {

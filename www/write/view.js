@@ -122,7 +122,8 @@ export async function mount(place, { asked, ownsAddress, student, theme, page, t
 
   /** @param {string} name */
   async function go(name) {
-    history.pushState(null, "", `?write=${name}`);
+    // A page without a folder for the language names it in its address.
+    history.pushState(null, "", `?write=${name}${location.search.match(/[?&]lang=[\w-]+/)?.[0].replace("?", "&") ?? ""}`);
     fill(notice);
     await open(name);
     work?.heading.focus({ preventScroll: true });

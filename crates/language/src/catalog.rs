@@ -36,6 +36,14 @@ pub fn install_texts(texts: &[(&str, &str)]) {
     install(format!("zh-Hans\n{}", lines.concat()));
 }
 
+/// Makes a part of a sentence that stays English, with code that would translate it.
+pub fn in_english(make: impl FnOnce() -> String) -> String {
+    let installed = INSTALLED.take();
+    let text = make();
+    INSTALLED.set(installed);
+    text
+}
+
 /// The installed language, as the attribute `lang` names it.
 #[must_use]
 pub fn tag() -> &'static str {

@@ -22,7 +22,7 @@ mod script;
 
 use std::fmt::{Display, Write};
 
-pub use catalog::{install, install_texts, tag};
+pub use catalog::{in_english, install, install_texts, tag};
 pub use script::{is_wide, width, words};
 pub use tr::tr;
 
@@ -140,6 +140,7 @@ mod tests {
         let votes = |voter, candidate| tr!("{voter} votes for {candidate}");
         assert_eq!(votes("S1", "S2"), "S2 得到 S1 的选票");
         assert_eq!(votes("它", "（S2）"), "（S2）得到它的选票");
+        assert_eq!(in_english(|| list(&["S1", "S2"])), "S1 and S2");
         assert_eq!(list(&["S1", "S2", "S3"]), "S1、S2 和 S3");
         assert_eq!((tag(), gap()), ("zh-Hans", ""));
     }

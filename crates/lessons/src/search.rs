@@ -2,7 +2,7 @@
 
 use language::{is_wide, lesson_line, translated};
 
-use crate::{Chapter, LESSONS, Lesson};
+use crate::{Chapter, LESSONS, Lesson, translated_known};
 
 /// A question that people have asked in public.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -79,9 +79,9 @@ const SYNONYMS: [(&str, &str); 9] = [
     ("lost", "los"),
 ];
 
-/// Other words for a term, which a translator fills with those of books and projects: `/theirs→ours` for each.
+/// English needs none of these, but a translation lists the words of other books, and those to ignore: `/theirs→ours` for each.
 // Translated where it is shown.
-const OTHER_WORDS: &str = "/master→leader";
+const OTHER_WORDS: &str = "/other words";
 
 /// The lessons that contain this phrase, after those whose title has all of its words in any form. If there is none, those
 /// that have the most of its words, and at least half.
@@ -101,7 +101,10 @@ pub fn search(phrase: &str) -> Vec<&'static Lesson> {
         return found;
     }
     let hits = |lesson: &Lesson| {
-        let (searchable, known) = (stems(&lesson.searchable()), stems(&lesson.known()));
+        let (searchable, known) = (
+            stems(&lesson.searchable()),
+            stems(&[lesson.known(), translated_known(lesson.text())].join(" ")),
+        );
         let found = wanted.iter().filter(|word| searchable.contains(word) || known.contains(word));
         // Matches in the title or description break a tie.
         (found.count(), wanted.iter().filter(|word| searchable.contains(word)).count())

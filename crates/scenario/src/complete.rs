@@ -94,7 +94,7 @@ fn suggestions(expectations: &[Expected], world: Option<&World>) -> impl Iterato
 
 /// Where the last word of a text starts: after a space, or after an operator that is its own word.
 fn last_word_start(text: &str) -> usize {
-    if text.ends_with("->") || text.ends_with(['|', ':']) {
+    if text.ends_with("->") || text.ends_with(['|', ':', '：']) {
         return text.len();
     }
     // Some other operators are prefixes of longer ones.

@@ -10,9 +10,11 @@ use crate::features::shared::route::page_href;
 use crate::ui::{Select, input_value};
 
 impl ViewContext<'_> {
-    /// See [`translation`].
+    /// Says who made the translation. The single file, the npm package's page and a bundled playground have no manual to link to.
     pub(crate) fn translation(&self) -> Html {
-        translation(self.screen.root().unwrap_or_default(), &self.screen.location.address)
+        let (root, location) = (self.screen.root(), &self.screen.location);
+        let has_manual = root.is_some() || location.site.is_some() == location.address.is_empty();
+        note(has_manual.then(|| page_href(TRANSLATING, root.unwrap_or_default(), &location.address)))
     }
 
     /// The button of a command, if it isn't locked.
@@ -202,13 +204,23 @@ pub(crate) fn switch(
     }
 }
 
-/// Says who made the translation, unless the page is English. The arguments are those of [`page_href`].
-pub(crate) fn translation(root: &str, address: &str) -> Html {
+/// The page of the manual that says how to correct a translation.
+const TRANSLATING: &str = "manual/translating/";
+
+/// Says who made the translation, unless the page is English. `root` is the way to the top folder in its language.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn translation(root: &str) -> Html {
+    note(Some(page_href(TRANSLATING, root, "")))
+}
+
+fn note(manual: Option<String>) -> Html {
     html! {
         if language::tag() != "en" {
             <p class="translation">
                 { translated("This translation is model-made, and no native reader has checked it.") }{ language::gap() }
-                <a href={page_href("manual/translating/", root, address)}>{ translated("Help to correct it") }</a>
+                if let Some(href) = manual {
+                    <a {href}>{ translated("Help to correct it") }</a>
+                }
             </p>
         }
     }

@@ -85,8 +85,8 @@ fn exploration_summary(cx: &FeatureContext<State>) -> String {
     let states = text::count(*states, "state", "states");
     let leaders = match elected.len() {
         0 => "No server can be elected".to_owned(),
-        1 => format!("Only {} can be elected", text::servers(*elected)),
-        _ => format!("{} can be elected", text::servers(*elected)),
+        1 => format!("Only {} can be elected", language::in_english(|| text::servers(*elected))),
+        _ => format!("{} can be elected", language::in_english(|| text::servers(*elected))),
     };
     here + &match end {
         None => format!("{states} so far, and no property breaks."),

@@ -100,7 +100,7 @@ fn label(asked: &Asked) -> String {
 }
 
 fn description(asked: &Asked, witness: Option<usize>) -> String {
-    let client = scenario::client_name(asked.client);
+    let client = language::in_english(|| scenario::client_name(asked.client));
     let mut description = match asked.end {
         None => format!("{client} is waiting: {}", asked.operation),
         Some((_, End::GaveUp)) => format!("{client} gave up: {}", asked.operation),

@@ -19,7 +19,9 @@ pub(super) fn numbers(s: ServerId, rule: Rule, reason: &Reason) -> String {
             ElectionCause::NoLeader { timeout } | ElectionCause::NoWinner { timeout } => {
                 format!("waited {}", text::millis(timeout))
             }
-            ElectionCause::WouldBeElected { by } => format!("would vote for it: {}", text::servers(by)),
+            ElectionCause::WouldBeElected { by } => {
+                format!("would vote for it: {}", language::in_english(|| text::servers(by)))
+            }
             ElectionCause::Transfer { from } => format!("asked by {from}"),
             ElectionCause::MadeToTimeOut | ElectionCause::Asked => String::new(),
         },
@@ -102,5 +104,5 @@ fn share(servers: ServerSet, membership: Membership) -> String {
     let new = of(membership.voters);
     let count =
         if membership.is_joint() { format!("{} old, {new} new", of(membership.outgoing)) } else { new };
-    format!("{}: {count}", text::servers(servers))
+    format!("{}: {count}", language::in_english(|| text::servers(servers)))
 }

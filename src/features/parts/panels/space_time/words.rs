@@ -102,7 +102,10 @@ fn describe_mark(mark: &SpaceTimeMark) -> String {
 
 /// A message in words: *S3 → S2: 1 entry, term 3; it arrives at 12.412 s*.
 fn describe_message(message: &Passage) -> String {
-    let (from, to) = (text::endpoint(message.from), text::endpoint(message.to));
+    let (from, to) = (
+        language::in_english(|| text::endpoint(message.from)),
+        language::in_english(|| text::endpoint(message.to)),
+    );
     let what = what(message);
     let term =
         if message.term == raft::Term::ZERO { String::new() } else { format!(", term {}", message.term) };

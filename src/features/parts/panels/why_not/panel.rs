@@ -20,7 +20,9 @@ pub(super) fn why_not(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
     let (question, is_asked) = (question(cx.player), cx.player.asked.is_some());
     let subjects = subjects(cx.player.world());
     let chosen = subjects.iter().copied().find(|known| subject(*known) == subject(question));
-    let who = subjects.into_iter().map(|known| (text::endpoint(subject(known)), Ask(known).into()));
+    let who = subjects
+        .into_iter()
+        .map(|known| (language::in_english(|| text::endpoint(subject(known))), Ask(known).into()));
     let what = questions_about_same_subject(cx.player.world(), question)
         .into_iter()
         .map(|known| (predicate(known), Ask(known).into()));
@@ -35,10 +37,10 @@ pub(super) fn why_not(cx: &FeatureContext<State>, on: &Callback<Command>) -> Htm
                     { button(AskOfChoice, None, on) }
                 }
             </div>
-            <ol class="answer">
+            <ol class="answer" lang={language::tag()}>
                 for sentence in answer(cx) {
                     <li>
-                        <strong>{ &sentence.headline }{ "." }</strong>
+                        <strong>{ tr!("{}.", sentence.headline) }</strong>
                         if !sentence.detail.is_empty() {
                             <p>{ &sentence.detail }</p>
                         }
