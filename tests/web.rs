@@ -11,8 +11,9 @@ use web_sys::{Document, Element, HtmlElement};
 wasm_bindgen_test_configure!(run_in_browser);
 
 /// The modules that `www/element.js` imports.
-const IMPORTED: [(&str, &str); 5] = [
+const IMPORTED: [(&str, &str); 6] = [
     ("early", include_str!("../www/early.js")),
+    ("languages", include_str!("../www/languages.js")),
     ("manners", include_str!("../www/manners.js")),
     ("screens", include_str!("../www/screens.js")),
     ("sight", include_str!("../www/sight.js")),

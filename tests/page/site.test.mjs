@@ -43,7 +43,7 @@ test("every page has the same header, which marks where you are and leads home",
     if (toText.length) await page.locator("#site .down").waitFor();
     assert.deepEqual(await page.locator("#site nav > *").allTextContents(), [...SECTIONS, ...toText, "Search", "Share", "Help"], path);
     assert.deepEqual(await marked(page), [section], path);
-    assert.equal(await page.locator("#site > a").first().evaluate(({ href }) => href), site.url, path);
+    assert.equal(await control(page, "welcome").evaluate(({ href }) => href), site.url, path);
   }
   assert.deepEqual(errors, []);
   await close();
