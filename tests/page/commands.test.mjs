@@ -7,8 +7,8 @@ import { test } from "node:test";
 import { launch } from "./serve.mjs";
 import { aLeader, newPage } from "./visit.mjs";
 
-/** `cargo xtask test release` builds dist/, `serve` has a test of its own, and `fmt` would change files. */
-const NOT_RUN_HERE = ["test", "dist", "serve", "fmt"];
+/** `cargo xtask test release` builds dist/, `serve` and `translate` have tests of their own, and `fmt` would change files. */
+const NOT_RUN_HERE = ["test", "dist", "serve", "translate", "fmt"];
 
 /** What `-` reads. */
 const INPUT = "title Votes survive a crash\nservers 3\nelect S1\ncrash S2\nexpect S2 vote S1\n";

@@ -1,5 +1,9 @@
 // The translations in po/ are whole, and true to their originals. `cargo xtask translate` lists the same.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { extract, textsInRust } from "../../xtask/language/extract.mjs";
 import { entriesOf, TRANSLATED, translatorFor } from "../../xtask/language/po.mjs";
@@ -41,6 +45,17 @@ test("each planted fault of a translation is found, and so is a changed sentence
   ]) {
     assert.notDeepEqual(problems(right.replace(from, to)).faults, [], `${from} → ${to}`);
   }
+});
+
+test("updating the file lists a changed text, and keeps its old translation to start from", (t) => {
+  const cwd = mkdtempSync(join(tmpdir(), "translate-"));
+  t.after(() => rmSync(cwd, { recursive: true }));
+  for (const name of ["crates", "index.html", "player", "scenarios", "src", "www"]) symlinkSync(resolve(name), join(cwd, name));
+  mkdirSync(join(cwd, "po"));
+  const file = join(cwd, "po/zh-Hans.po");
+  writeFileSync(file, readFileSync("po/zh-Hans.po", "utf8").replace('msgid "Menu"', 'msgid "Old menu"'));
+  assert.match(String(execFileSync(process.execPath, [resolve("xtask/translate.mjs")], { cwd })), /^www\/header.html: Menu$/m);
+  assert.match(readFileSync(file, "utf8"), /^msgid "Menu"\nmsgstr ""$[^]*^msgstr "下一步"$[^]*^#~ msgid "Old menu"\n#~ msgstr "菜单"/m);
 });
 
 test("texts that differ only in their holes can't have two translations", () => {
