@@ -49,6 +49,7 @@ export function followLanguage() {
   link.addEventListener("pointerdown", leadHere);
   link.addEventListener("auxclick", () => choose(link.hreflang));
   link.addEventListener("click", (event) => {
+    if (event.defaultPrevented) return;
     choose(link.hreflang);
     leadHere();
     if (own === other || event.ctrlKey || event.metaKey || event.shiftKey) return;
