@@ -1,4 +1,5 @@
 // Compiles translations into the catalog that the program reads (crates/language/src/catalog.rs).
+/** @import { Text } from "./extract.mjs" */
 /** @import { Entry } from "./po.mjs" */
 
 /** The character for the first hole, as in crates/tr. */
@@ -10,6 +11,17 @@ const FIRST_HOLE = 0x10;
  * @param {{ file: string }} text
  */
 export const isOfProgram = ({ file }) => /\.(rs|raft)$/.test(file);
+
+/**
+ * The translations that belong into the program's catalog.
+ *
+ * @param {Entry[]} entries
+ * @param {Text[]} texts
+ */
+export function ofProgram(entries, texts) {
+  const shown = new Set(texts.filter(isOfProgram).map(({ text }) => text));
+  return entries.filter(({ text }) => shown.has(text));
+}
 
 /**
  * A text and its translation, with a character for each hole. In a lesson, the number of each server is a hole.

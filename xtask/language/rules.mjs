@@ -1,5 +1,5 @@
 // What every translation must have in common with its original, and how Chinese is typeset (docs/translating.md).
-import { compile, hashOf, isOfProgram } from "./catalog.mjs";
+import { compile, hashOf, ofProgram } from "./catalog.mjs";
 /** @import { Text } from "./extract.mjs" */
 /** @import { Entry } from "./po.mjs" */
 
@@ -60,7 +60,7 @@ function factsOf(text) {
  * @param {string} english
  * @param {string} translation
  */
-export function faultsOf(english, translation) {
+function faultsOf(english, translation) {
   const [own, theirs] = [english, translation].map(factsOf);
   return [
     ...[...own].filter((fact) => !theirs.has(fact)).map((fact) => `lacks ${fact}`),
@@ -74,7 +74,7 @@ export function faultsOf(english, translation) {
  * @param {string} english
  * @param {string} translation
  */
-export function faultsInChinese(english, translation) {
+function faultsInChinese(english, translation) {
   const [words, prose] = [english, translation].map((text) =>
     text.replace(/`[^`]+`|"\w+"|\{\{.*\}\}|\{[a-z_]+\}/gi, (code) => (/^\{\w/.test(code) ? "{}" : "`")),
   );
@@ -95,7 +95,7 @@ export function faultsInChinese(english, translation) {
 export function problemsOf(language, texts, entries) {
   const known = new Set(entries.map(({ text, context }) => `${context}#${text}`));
   const missing = texts.filter(({ text, context }) => !known.has(`${context}#${text}`)).map(({ file, text }) => `${file}: ${text}`);
-  const ofProgram = new Set(texts.filter(isOfProgram).map(({ text }) => text));
+  const inCatalog = new Set(ofProgram(entries, texts));
   /** @type {Map<string, string[]>} */
   const compiled = new Map();
   const faults = entries.flatMap((entry) => {
@@ -105,10 +105,11 @@ export function problemsOf(language, texts, entries) {
     const found = faultsOf(text, translation);
     if (language.startsWith("zh")) found.push(...faultsInChinese(text, translation));
     // The program can't tell texts apart that differ only in their holes.
-    if (ofProgram.has(text)) {
+    if (inCatalog.has(entry)) {
       const [key, result] = compile(entry);
-      const [otherKey, other] = compiled.get(hashOf(key)) ?? [key, result];
-      compiled.set(hashOf(key), [otherKey, other]);
+      const hash = hashOf(key);
+      const [otherKey, other] = compiled.get(hash) ?? [key, result];
+      compiled.set(hash, [otherKey, other]);
       if (otherKey !== key) found.push("has the hash of another text: reword the English");
       else if (other !== result) found.push("differs from that of the same text with other holes");
     }

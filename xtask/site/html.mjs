@@ -5,6 +5,8 @@ import { dirname, join } from "node:path";
 
 /** What a page says about itself to search engines. */
 export const DESCRIPTION = /(?<=name="description"\s+content=")[^"]*/;
+/** The title of a page, without the name of the site. */
+export const TITLE = /(?<=<title>)[^<]*(?= · )/;
 /** What leads to a page in another language, which only the whole site has. */
 export const OF_TWINS = /<a data-control="language".*?<\/a>|<link rel="alternate"[^>]*>/g;
 /** The first picture in a page. */

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { IN_HTML } from "../language/extract.mjs";
 import { translatorFor } from "../language/po.mjs";
-import { DESCRIPTION, escaped, PICTURE, part, read, replace, rootOf, write } from "./html.mjs";
+import { DESCRIPTION, escaped, PICTURE, part, read, replace, rootOf, TITLE, write } from "./html.mjs";
 
 /**
  * @typedef {object} Language
@@ -47,7 +47,7 @@ export function twinOf(page, path, { tag, translationOf }) {
     .replace(/(?<=rel="modulepreload" href="[^"]*\bplayground\.js)(?<!raft-playground\.js)/, `?lang=${tag}`)
     .replace('<html lang="en"', `<html lang="${tag}"`)
     .replace("<raft-playground address", `$& lang="${tag}" data-top="../"`)
-    .replace(/(?<=<title>)[^<]*(?= · )/, translated)
+    .replace(TITLE, translated)
     .replace(DESCRIPTION, translated);
 }
 

@@ -1,7 +1,7 @@
 // Makes a page of each file in docs/. The table of documents in README.md is the manual's table of contents.
 import { copyFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { DESCRIPTION, escaped, part, plainPage, read, replace, rootOf, write } from "./html.mjs";
+import { DESCRIPTION, escaped, part, plainPage, read, replace, rootOf, TITLE, write } from "./html.mjs";
 import { twinOf } from "./languages.mjs";
 import { pathOf, render, sectionsOf, textOf } from "./markdown.mjs";
 
@@ -30,10 +30,11 @@ export function addManual(dist) {
  */
 export function addGlossary(dist, language, markdown) {
   const [path, top] = ["glossary/", join(dist, language.folder)];
-  const main = `<main class="manual">\n<article id="text">${render(markdown, rootOf(path))}</article>\n</main>`;
+  const html = render(markdown, rootOf(path));
+  const main = `<main class="manual">\n<article id="text">${html}</article>\n</main>`;
   const page = twinOf(read(join(dist, path, "index.html")), path, language);
-  const [{ heading, body }] = sectionsOf(render(markdown, "./"));
-  const named = replace(replace(page, /(?<=<title>)[^<]*(?= · )/, heading), DESCRIPTION, escaped(textOf(part(body, /<p>[^]*?<\/p>/))));
+  const [{ heading, body }] = sectionsOf(html);
+  const named = replace(replace(page, TITLE, heading), DESCRIPTION, escaped(textOf(part(body, /<p>[^]*?<\/p>/))));
   write(join(top, path, "index.html"), replace(named, /<main[^]*<\/main>/, main));
   /** @type {ReturnType<typeof searchable>} */
   const english = JSON.parse(read(join(dist, "site/sections.json")));
