@@ -140,7 +140,9 @@ fn prerender_command(tools: &Toolbox, command: &str) -> Command {
 /// Draws the pages of the site in each language, and returns the file with the result. Packing moves the catalogs that it reads.
 fn prerender(tools: &Toolbox) -> Result<PathBuf> {
     let file = run::target_directory().join("prerendered.json");
-    let languages = fs::read_dir("po").map_err(|error| format!("can't read po/: {error}."))?.flatten();
+    let files = fs::read_dir("po").map_err(|error| format!("can't read po/: {error}."))?.flatten();
+    // Editors leave files of their own there.
+    let languages = files.filter(|file| file.path().extension().is_some_and(|ending| ending == "po"));
     let catalogs = languages.map(|po| Path::new(FOLDER).join(po.file_name()).with_extension("txt"));
     run::pass_through(prerender_command(tools, "run").arg(&file).args(catalogs))?;
     Ok(file)
