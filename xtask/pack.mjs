@@ -31,8 +31,6 @@ const CATALOGS = TRANSLATED.map((language) => `${language}.txt`);
 const STYLES = ["playground.css", "panels.css"];
 /** A style or a script in a page. */
 const INLINE = /<(style|script)>([^]*?)<\/\1>/g;
-/** A comment with lines of its own in a page. */
-const COMMENT = /^ *<!-- [^]*?-->\n/gm;
 
 const [dist, split] = process.argv.slice(2);
 /** @param {string} name */
@@ -51,23 +49,13 @@ const digest = (contents) =>
     .digest("hex")
     .slice(0, 12);
 
-/**
- * The glue code with the names that xtask/split has given to the imports of the first file.
- *
- * @param {string} glue
- */
-function withShortImports(glue) {
-  const names = readFileSync(join(split, "imports.txt"), "utf8").split("\n");
-  return glue.replace(/\b__wb\w+(?=: )/g, (name) => (names.includes(name) ? String(names.indexOf(name)) : name));
-}
-
 /** The files of the program by their names, the modules that playground.js is made of, and the files for the sandbox. */
 async function program() {
   /** @type {Record<string, string[]>} */
   const parts = JSON.parse(readFileSync(join(split, "parts.json"), "utf8"));
   const stems = [...new Set(Object.values(parts).flat())].sort();
   const [first, ...others] = ["playground_bg", ...stems].map((stem) => readFileSync(join(split, `${stem}.wasm`)));
-  const glue = withShortImports(readFileSync(join(split, "playground.js"), "utf8"));
+  const glue = readFileSync(join(split, "playground.js"), "utf8");
   // The npm package has no folder for its version, and a part must never meet the first file of another one.
   const version = digest([first, ...others]).slice(0, 6);
   /** @param {string} stem */
@@ -136,7 +124,6 @@ function withShortInlines(page) {
 }
 
 for (const name of [...STYLES, "tools.css", "header.css", "homework.css", "write/write.css"]) write(name, minifyStyle(read(name)));
-for (const name of ["index.html", "write/frame.html"]) write(name, read(name).replace(COMMENT, ""));
 write("index.html", withShortInlines(read("index.html")).replace(/\n\s+/g, "\n"));
 const { files, modules, sandbox } = await program();
 write("raft-playground.html", await oneFile(dist, files, { ...modules, "addresses.js": sandbox }));

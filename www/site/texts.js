@@ -4,8 +4,6 @@ import { tr } from "../tr.js";
 
 /** The places with a text, in a file of its own (xtask/site/places.mjs). */
 const WITH_TEXT = /^(learn|chapter)\/[^/]+\/$/;
-/** Until then the line is free for the lesson. */
-const PAUSE_MS = 1_000;
 
 const root = new URL("../", import.meta.url);
 /** @type {string | null | undefined} */
@@ -33,12 +31,8 @@ export async function show(path) {
   document.getElementById("text")?.remove();
   down.remove();
   if (!path || !WITH_TEXT.test(path)) return;
-  if (path.startsWith("learn/")) {
-    // The visitor has the lesson in the playground, so its text is a download in advance.
-    if (/** @type {{ connection?: { saveData: boolean } }} */ (navigator).connection?.saveData) return;
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
-    if (path !== wanted) return;
-  }
+  // The visitor has the lesson in the playground, so its text is a download in advance.
+  if (path.startsWith("learn/") && /** @type {{ connection?: { saveData: boolean } }} */ (navigator).connection?.saveData) return;
   // The program is all that a visitor needs, so a failure needs no message.
   const answer = await fetch(new URL(`${path}text.html`, root)).catch(() => null);
   const html = answer?.ok ? await answer.text().catch(() => "") : "";

@@ -4,17 +4,16 @@ use std::convert::Infallible;
 use std::fmt::Write;
 
 use wasm_encoder::reencode::{Error, Reencode};
-use wasm_encoder::{CodeSection, FunctionSection, ImportSection, Module};
+use wasm_encoder::{CodeSection, FunctionSection, Module};
 use wasmparser::{
-    CodeSectionReader, CustomSectionReader, FunctionSectionReader, ImportSectionReader, KnownCustom, Name,
-    Parser, Payload, TypeRef,
+    CodeSectionReader, CustomSectionReader, FunctionSectionReader, KnownCustom, Name, Parser, Payload,
+    TypeRef,
 };
 
 use crate::Result;
 
 /// The module without its names, without the padding that the linker leaves in numbers, and with its functions sorted by their
-/// type and code. Similar ones are then neighbors, and compress better. Each import from wasm-bindgen is named by its place in
-/// [`imports`], which saves 5 KB here and in the glue code.
+/// type and code. Similar ones are then neighbors, and compress better.
 pub fn compact(program: &[u8]) -> Result<Module> {
     let bodies = bodies(program)?;
     let mut order: Vec<usize> = (0..bodies.len()).collect();
@@ -46,17 +45,6 @@ pub fn listing(program: &[u8]) -> Result<String> {
         }
     }
     Ok(lines)
-}
-
-/// A line for each import, with its name. `xtask/pack.mjs` renames them in the glue code.
-pub fn imports(program: &[u8]) -> Result<String> {
-    let mut names = Vec::new();
-    for payload in Parser::new(0).parse_all(program) {
-        if let Payload::ImportSection(imports) = payload? {
-            names.extend(imports.into_imports().flatten().map(|import| import.name));
-        }
-    }
-    Ok(names.join("\n"))
 }
 
 /// The code of each function. That of an imported one is empty.
@@ -100,19 +88,6 @@ impl Reencode for Sorter {
 
     fn function_index(&mut self, function: u32) -> Reencoded<u32> {
         Ok(self.indexes[function as usize])
-    }
-
-    fn parse_import_section(
-        &mut self,
-        imports: &mut ImportSection,
-        section: ImportSectionReader,
-    ) -> Reencoded<()> {
-        for (place, import) in section.into_imports().enumerate() {
-            let import = import?;
-            let name = if import.name.starts_with("__wb") { &place.to_string() } else { import.name };
-            imports.import(import.module, name, self.entity_type(import.ty)?);
-        }
-        Ok(())
     }
 
     fn parse_function_section(

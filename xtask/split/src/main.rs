@@ -1,8 +1,7 @@
 //! Makes the files of the page's program, for `cargo xtask dist`.
 //!
 //! * `split parts FILE DIRECTORY` splits it into the first file and the parts.
-//! * `split finish FILE LISTING` compacts the first file after wasm-bindgen, and lists its functions for a test. Beside it,
-//!   `imports.txt` gets the names that its imports had.
+//! * `split finish FILE LISTING` compacts the first file after wasm-bindgen, and lists its functions for a test.
 
 mod compact;
 mod parts;
@@ -19,7 +18,6 @@ fn main() -> Result<()> {
         [step, file, listing] if step == "finish" => {
             let program = fs::read(file)?;
             fs::write(listing, compact::listing(&program)?)?;
-            fs::write(Path::new(file).with_file_name("imports.txt"), compact::imports(&program)?)?;
             Ok(fs::write(file, compact::compact(&program)?.finish())?)
         }
         _ => Err("usage: split parts FILE DIRECTORY, or split finish FILE LISTING".into()),

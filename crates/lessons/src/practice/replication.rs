@@ -32,9 +32,8 @@ fn write_to(text: &mut Script, leader: usize, reached: &[usize], before: &[usize
         add!(text, "cut S{} -> S{}", leader + 1, lost + 1);
     }
     add!(text, "request C{entry} S{} set x {value}", leader + 1);
-    // They are in order. A sort would add 1 KB to the download.
-    let mut have = reached.to_vec();
-    have.insert(reached.partition_point(|server| *server < leader), leader);
+    let mut have = [reached, &[leader]].concat();
+    have.sort_unstable();
     add!(text, "until {} log {entry}", names(&have));
 }
 

@@ -1,7 +1,7 @@
 //! Finds out where a run begins if no line says so: all servers start in term 0 again.
 
 use raft::{ServerId, ServerSet, Term, Time};
-use sim::{Report, Told, sorted_places};
+use sim::{Report, Told};
 
 use crate::order::joined_files::{NO_TIME, by_time};
 use crate::order::merge::index;
@@ -114,7 +114,7 @@ fn is_fresh(report: &Report) -> bool {
 
 /// The positions of the reports, by time.
 fn in_order(reports: &[Report]) -> Vec<u32> {
-    let order = by_time(reports).unwrap_or_else(|| (0..reports.len() as u32).collect());
+    let mut order = by_time(reports).unwrap_or_else(|| (0..reports.len() as u32).collect());
     // A clock that goes back doesn't change the order of its server's events.
     let mut now = vec![Time::ZERO; usize::from(ServerId::MAX)];
     let mut times = vec![Time::ZERO; reports.len()];
@@ -124,9 +124,8 @@ fn in_order(reports: &[Report]) -> Vec<u32> {
         *now = (*now).max(*at);
         times[*position as usize] = *now;
     }
-    sorted_places(order.iter().map(|position| times[*position as usize].as_micros()))
-        .map(|number| order[number])
-        .collect()
+    order.sort_by_key(|position| times[*position as usize]);
+    order
 }
 
 /// For each start in term 0, last one first, the servers that do something else next.

@@ -101,16 +101,14 @@ fn match_rest(
     order: impl Fn(ServerId) -> Option<ServerId>,
 ) {
     let known: ServerSet = owners.iter().filter_map(|(_, server)| *server).collect();
-    let mut rest: Vec<(ServerId, _)> = logs.difference(known).iter().map(|server| (server, None)).collect();
+    let mut rest: Vec<ServerId> = logs.difference(known).iter().collect();
     let unknown = owners.iter().filter(|(_, server)| server.is_none()).count();
     if known.is_empty() || unknown != rest.len() {
         return;
     }
-    // The same type for both, because each sort adds 1 KB to the download.
-    let sort = |list: &mut Vec<(ServerId, Option<ServerId>)>| list.sort_by_key(|(server, _)| order(*server));
-    sort(&mut rest);
-    sort(owners);
-    let mut rest = rest.into_iter().map(|(server, _)| server);
+    rest.sort_by_key(|server| order(*server));
+    owners.sort_by_key(|(second, _)| order(*second));
+    let mut rest = rest.into_iter();
     let all: Vec<_> =
         owners.iter().map(|(second, server)| (*second, server.or_else(|| rest.next()))).collect();
     if unknown == 1 || all.is_sorted_by_key(|(_, server)| server.and_then(&order)) {

@@ -58,17 +58,12 @@ fn by_line(reports: &[Report]) -> Vec<u32> {
 /// A part of a server's events with its number.
 type FileEvents<'a> = (usize, &'a [u32]);
 
-/// One sort for both keys, because each adds 1 KB to the download.
-fn sort(files: &mut [FileEvents<'_>], key: &dyn Fn(&FileEvents<'_>) -> u64) {
-    files.sort_by_key(key);
-}
-
 /// The events of a server, in order. Where time goes back, another file may begin.
 fn sort_files(reports: &[Report], positions: &[u32]) -> Vec<u32> {
     let time = |position: u32| reports[position as usize].at;
     let mut files: Vec<FileEvents<'_>> =
         positions.chunk_by(|one, other| time(*one) <= time(*other)).enumerate().collect();
-    sort(&mut files, &|(_, file)| time(file[0]).as_micros());
+    files.sort_by_key(|(_, file)| time(file[0]));
     // Files don't overlap.
     let mut end = Time::ZERO;
     let mut sorted = Vec::new();
@@ -81,7 +76,7 @@ fn sort_files(reports: &[Report], positions: &[u32]) -> Vec<u32> {
         sorted.last_mut().expect("it has one").push((position, file));
     }
     for parts in &mut sorted {
-        sort(parts, &|(position, _)| *position as u64);
+        parts.sort_by_key(|(position, _)| *position);
     }
     let sorted: Vec<u32> = sorted.into_iter().flatten().flat_map(|(_, part)| part).copied().collect();
     // Only the clock went back if the term would otherwise do so.

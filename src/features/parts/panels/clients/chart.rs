@@ -3,6 +3,7 @@
 //! Only the order matters, not the duration: an answer takes milliseconds, and a retry seconds. So each
 //! event has a column, and all columns have the same width.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use experiment::{Asked, Contradiction, End};
@@ -21,7 +22,7 @@ pub(super) struct Chart<'a> {
     /// When something happened. Each moment has a column.
     moments: Vec<Moment>,
     /// The operations of each client, in the order of its requests.
-    lanes: Vec<(ClientId, Vec<&'a Asked>)>,
+    lanes: BTreeMap<ClientId, Vec<&'a Asked>>,
     contradictions: Vec<&'a Arc<Contradiction>>,
 }
 
@@ -31,22 +32,13 @@ const LABEL_SPACING: usize = 5;
 /// The current chart.
 pub(super) fn view<'a>(cx: &'a FeatureContext<State>) -> Chart<'a> {
     let mut shown = cx.state.shown_operations(cx.player);
-    shown.reverse();
-    // Sorted by insertion, because a tree or a sort would make the download larger.
-    let mut moments = Vec::new();
-    for moment in shown.iter().flat_map(|asked| self::moments(asked)) {
-        if let Err(index) = moments.binary_search(&moment) {
-            moments.insert(index, moment);
-        }
-    }
-    let mut lanes: Vec<(ClientId, Vec<&Asked>)> = Vec::new();
+    shown.sort_by_key(|asked| asked.number);
+    let mut moments: Vec<Moment> = shown.iter().flat_map(|asked| moments(asked)).collect();
+    moments.sort_unstable();
+    moments.dedup();
+    let mut lanes = BTreeMap::<_, Vec<&Asked>>::new();
     for asked in shown {
-        let index = lanes.partition_point(|(client, _)| *client < asked.client);
-        if lanes.get(index).is_none_or(|(client, _)| *client != asked.client) {
-            lanes.insert(index, (asked.client, Vec::new()));
-        }
-        let (_, lane) = &mut lanes[index];
-        lane.insert(lane.partition_point(|other| other.number < asked.number), asked);
+        lanes.entry(asked.client).or_default().push(asked);
     }
     Chart { moments, lanes, contradictions: cx.state.contradictions(cx.player) }
 }

@@ -1,7 +1,8 @@
 //! The diagram in words.
 
 use experiment::{Passage, SpaceTime, SpaceTimeMark, SpaceTimeMarkKind, Stretch, What};
-use sim::{LossCause, Status, sorted_places};
+use raft::Time;
+use sim::{LossCause, Status};
 
 use super::State;
 use super::state::Layout;
@@ -50,14 +51,13 @@ pub(super) fn list(cx: &FeatureContext<State>) -> Vec<String> {
     let free = MAX_LINES - lines.len();
     lines.extend(messages.by_ref().take(free).map(|message| (message.sent, describe_message(message))));
     let left = messages.count();
-    let order = sorted_places(lines.iter().map(|(at, _)| at.as_micros()));
+    lines.sort_by_key(|(at, _)| *at);
     let now = cx.player.world().now();
-    let line = |index: usize| {
-        let (at, words) = &lines[index];
+    let line = |(at, words): &(Time, String)| {
         let ahead = if now < *at { ", after the cursor" } else { "" };
         format!("{} s: {words}{ahead}", text::seconds(*at))
     };
-    let mut descriptions: Vec<String> = order.map(line).collect();
+    let mut descriptions: Vec<String> = lines.iter().map(line).collect();
     if left != 0 {
         descriptions.push(format!("and {}", text::count(left as u64, "more message", "more messages")));
     }

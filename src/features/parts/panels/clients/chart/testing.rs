@@ -8,7 +8,7 @@ impl Chart<'_> {
             let witness = self.witness(asked).map_or(String::new(), |(number, _)| format!("({number}) "));
             format!("{witness}{}", label(asked))
         };
-        let lane = |(client, lane): &(ClientId, Vec<&Asked>)| {
+        let lane = |(client, lane): (&ClientId, &Vec<&Asked>)| {
             let bars: Vec<String> = lane.iter().map(bar).collect();
             format!("{}: {}", short_name(*client), bars.join(", "))
         };
@@ -17,7 +17,7 @@ impl Chart<'_> {
 
     /// The columns of the calls, first effects and answers.
     pub(crate) fn spans(&self) -> Vec<(usize, usize, usize)> {
-        let operations = self.lanes.iter().flat_map(|(_, lane)| lane);
+        let operations = self.lanes.values().flatten();
         let spans = operations.map(|asked| (self.span(asked), self.column(asked.effects[0].moment)));
         spans.map(|((from, until), effect)| (from, effect, until)).collect()
     }
