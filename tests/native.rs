@@ -1,4 +1,5 @@
-//! The native tests. They are one program, because that compiles faster than one for each file.
+//! The tests of the core, the simulation and the language. They are a package of their own, so that they run without
+//! compiling the page: `cargo test -p raft-tests`. `tests/app` has those that need the page's crate.
 //!
 //! | modules | what they test |
 //! | --- | --- |
@@ -10,25 +11,17 @@
 //! | `random_walk`, `properties` | random inputs, compared with simple models |
 //! | `reasons`, `sentences`, `why_not` | real servers give every reason and reach every `Corner`; sentences are true |
 //! | `scenarios`, `answers` | the lessons and their questions, and regression tests for fixed bugs |
-//! | `language`, `session`, `released` | the scenario language, saved sessions, and what users made with released versions |
-//! | `readers` | damaged tables, workbooks, links, logs and flags cause no panic |
-//! | `reference`, `declarations` | generated tables and the TypeScript declarations match the code |
-//! | `imports`, `architecture` | modules depend on each other in one direction, and features not at all |
-//!
-//! `web.rs` is a program of its own, which tests the page in a browser. So is `determinism.rs`, which also runs in wasm.
+//! | `language`, `session` | the scenario language, and saved sessions |
 #![cfg(not(target_arch = "wasm32"))]
 
 mod answers;
-mod architecture;
 mod candidate_server;
 mod common;
-mod declarations;
 mod experiment;
 mod faults;
 mod flaws;
 mod follower_server;
 mod history;
-mod imports;
 #[path = "language/main.rs"]
 mod language;
 mod leader_election;
@@ -37,10 +30,7 @@ mod log_replication;
 mod paper;
 mod properties;
 mod random_walk;
-mod readers;
 mod reasons;
-mod reference;
-mod released;
 mod scenarios;
 mod sentences;
 mod session;

@@ -362,7 +362,7 @@ fn every_corner_has_a_test_that_reaches_it() {
     let _complete: fn(&Corner) -> &'static str = corner_name;
     let mut tests = String::new();
     for folder in ["", "follower_server", "candidate_server", "leader_server"] {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(folder);
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
         for file in folder.read_dir().expect("a folder").map(|file| file.expect("a file").path()) {
             if file.extension().is_some_and(|extension| extension == "rs") {
                 tests += &fs::read_to_string(file).expect("a text");
@@ -384,7 +384,7 @@ fn a_reason_is_small() {
 #[test]
 #[ignore = "prints all sentences for a review by hand"]
 #[allow(clippy::print_stdout, reason = "printing is its purpose")]
-fn print_all_sentences() {
+fn by_hand_print_all_sentences() {
     let mut seen = BTreeSet::new();
     for (server, reason) in all_reasons() {
         let kind = EventKind::Explained { server, reason };

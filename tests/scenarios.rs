@@ -138,7 +138,7 @@ const MAX_LINES: usize = 60;
 
 /// The names and texts of all scenarios in a folder, by name.
 fn scenarios(folder: &str) -> Vec<(String, String)> {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(folder);
+    let path = PathBuf::from("..").join(folder);
     let files = fs::read_dir(path).expect("the folder is there");
     let mut scenarios: Vec<(String, String)> = files
         .map(|file| file.expect("a file has a name").path())

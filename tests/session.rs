@@ -121,7 +121,7 @@ fn text(experiment: &Experiment) -> String {
 }
 
 fn library() -> Vec<Scenario> {
-    let mut paths: Vec<_> = fs::read_dir("scenarios")
+    let mut paths: Vec<_> = fs::read_dir("../scenarios")
         .expect("there are some")
         .map(|file| file.expect("it is there").path())
         .collect();
@@ -395,7 +395,7 @@ fn traced(log: &str) -> Scenario {
 
 #[test]
 fn a_session_contains_the_trace_and_the_branch_on_which_raft_has_taken_over() {
-    let log = fs::read_to_string("tests/trace/correct-1.jsonl").expect("the file is there");
+    let log = fs::read_to_string("trace/correct-1.jsonl").expect("the file is there");
     let mut experiment = Experiment::new(traced(&log)).expect("it can work");
     experiment.go(Destination::End).expect("there is an end");
     while experiment.step() {}

@@ -21,7 +21,7 @@ export function files(dist, lessons = []) {
   };
 }
 
-/** The topics with the names of their lessons, from the table that tests/reference.rs generates and keeps up to date. */
+/** The topics with the names of their lessons, from the table that tests/app/reference.rs generates and keeps up to date. */
 function topics() {
   const docs = readFileSync(join(repository, "docs/embedding.md"), "utf8");
   const table = docs.match(/<!-- scenarios:.*<!-- \/scenarios -->/s);

@@ -1,8 +1,6 @@
 //! Tries small servers in Python, Java and JavaScript with `raft-lab try`.
 
-#[path = "own/examples.rs"]
 mod examples;
-#[path = "own/fields.rs"]
 mod fields;
 
 use std::path::{Path, PathBuf};
@@ -151,7 +149,7 @@ fn every_mistake_and_habit_fits_its_example() {
     }
 }
 
-/// `cargo test --release -p raft-lab --test own by_hand -- --ignored --nocapture`
+/// `cargo test --release -p raft-lab --test native own::by_hand -- --ignored --nocapture`
 #[test]
 #[ignore = "takes minutes"]
 #[expect(clippy::print_stdout, reason = "it measures")]

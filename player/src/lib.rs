@@ -22,7 +22,7 @@
 //!
 //! A player has an [`Experiment`], the state of playback, undo, the position in a lesson, queued statements, and what a
 //! session keeps. Each module adds its own methods to it. None calls a module above it in this table, and
-//! `tests/architecture.rs` checks that there are no cycles.
+//! `tests/app/architecture.rs` checks that there are no cycles.
 //!
 //! | module | content |
 //! | --- | --- |

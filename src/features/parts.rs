@@ -18,7 +18,7 @@
 //!
 //! # Invariants
 //!
-//! - The first file names nothing of a part but its commands and entries (`tests/architecture.rs`), and has none of its code
+//! - The first file names nothing of a part but its commands and entries (`tests/app/architecture.rs`), and has none of its code
 //!   (`tests/page/sizes.test.mjs`). So a new tool adds only its buttons to the download for a lesson.
 //! - The name of each file has the version in it, because a part fits only the first file that it was built with. A 404 then
 //!   shows that the site was updated.

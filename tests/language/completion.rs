@@ -16,7 +16,7 @@ fn lines() -> &'static [String] {
 }
 
 fn read_lines() -> Vec<String> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = Path::new("..");
     let mut texts = Vec::new();
     for folder in ["scenarios", "scenarios/regressions"] {
         let files =

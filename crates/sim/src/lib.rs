@@ -34,7 +34,7 @@
 //!
 //! # Invariants
 //!
-//! - The same setup and actions give the same record, natively and in wasm (`tests/determinism.rs`), because seeking, links
+//! - The same setup and actions give the same record, natively and in wasm (`tests/app/determinism.rs`), because seeking, links
 //!   and tests depend on replays.
 //! - [`World::digest`] covers only what can be observed, and its encoding is written out by hand. Links contain it, so a
 //!   new reason, field or variant must not change it.

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::{File, folder, try_in, words};
+use super::{File, folder, try_in, words};
 
 /// A language with its example.
 pub(crate) struct Language {

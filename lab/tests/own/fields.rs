@@ -7,8 +7,8 @@ use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 
-use crate::examples::{JAVA, Language, PYTHON};
-use crate::words;
+use super::examples::{JAVA, Language, PYTHON};
+use super::words;
 
 /// A program that is ready to run as n2.
 struct Server(&'static Language, PathBuf);

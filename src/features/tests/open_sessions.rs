@@ -1,5 +1,7 @@
+use std::collections::BTreeSet;
+
 use player::{FileChunk, LogCell, SessionSource};
-use raft::LogIndex;
+use raft::{Dice, LogIndex};
 use scenario::Question;
 use sim::ServerAction;
 
@@ -158,6 +160,36 @@ fn an_invalid_session_is_reported_and_changes_nothing() {
         []
     );
     assert_eq!(page.notices.list().len(), notices, "other fragments are ignored");
+}
+
+#[test]
+fn a_hundred_damaged_links_and_files_are_rejected_with_a_short_message() {
+    const MARKUP: &str = r#"<img src=x onerror="window.hacked=1">"#;
+    let mut page = played();
+    let (before, text) = (position(&page), page.session().expect("it can be told"));
+    let (mut dice, mut messages) = (Dice::new(11), BTreeSet::new());
+    for number in 0..120 {
+        // After the first line, or a file would be of no known kind.
+        let at = text.floor_char_boundary(20 + dice.below(text.len() as u64 - 30) as usize);
+        let (head, tail) = text.split_at(at);
+        let mut letter = || char::from_u32(128 + dice.below(50_000) as u32).expect("no surrogate");
+        let damaged = match number % 7 {
+            0 => head.to_owned(),
+            1 => format!("{head}{MARKUP}{tail}"),
+            2 => format!("{head}{}{tail}", letter()),
+            3 => format!("{tail}{head}"),
+            4 => (0..at).map(|_| letter()).collect(),
+            5 => changed(&text, "[scenario]", &format!("[{MARKUP}]")),
+            _ => changed(&text, "digest ", "digest x"),
+        };
+        open(&mut page, [SessionSource::Link, SessionSource::File][number % 2], &damaged);
+        assert_eq!(position(&page), before, "{damaged}");
+        let told = &page.notices.list().last().expect("it is said").text;
+        assert!(told.starts_with(["Can't open this link: ", "Can't open this file: "][number % 2]), "{told}");
+        assert!(told.len() < 600, "{told}");
+        messages.insert(told.replace(char::is_numeric, ""));
+    }
+    assert!(5 <= messages.len(), "{messages:?}");
 }
 
 fn open_file(page: &mut Page, name: &str, bytes: &[u8]) -> Vec<SideEffect> {

@@ -6,8 +6,8 @@ use std::ops::Range;
 use raft::{Dice, Flaw, Refusal, Term};
 use sim::{EventKind, Mistake, World};
 
-use crate::damage::{self, without_field};
-use crate::scribe::{self, Kind, Numbers};
+use super::damage::{self, without_field};
+use super::scribe::{self, Kind, Numbers};
 
 /// The flaws that short random runs show. The others concern clients, timers, snapshots, members or a slow disk, or are rare.
 const FLAWS: [Flaw; 11] = [
@@ -160,7 +160,7 @@ fn check_flaws(flaws: &[Flaw], runs: usize) {
 fn check_correct(seeds: Range<u64>) {
     let (mut found, count) = ([Vec::new(), Vec::new()], seeds.end - seeds.start);
     for seed in seeds {
-        let mut lines = scribe::run(seed, crate::kind(seed));
+        let mut lines = scribe::run(seed, super::kind(seed));
         assert!(matches!(verdict(&lines), Verdict::Right | Verdict::Unclear), "seed {seed}");
         let omission = OMISSIONS[(seed / 12) as usize % OMISSIONS.len()];
         let shorter = without(omission, &lines, &lines[0]);
@@ -190,14 +190,14 @@ fn a_correct_run_is_suspicious_only_if_its_log_is_damaged_and_then_rarely() {
     check_correct(0..120);
 }
 
-/// `cargo test --release -p raft-trace --test law by_hand_flaws -- --ignored --nocapture`
+/// `cargo test --release -p raft-trace --test native by_hand_flaws -- --ignored --nocapture`
 #[test]
 #[ignore = "takes minutes"]
 fn by_hand_flaws_are_wrong_or_suspicious() {
     check_flaws(&Flaw::ALL, 30);
 }
 
-/// `cargo test --release -p raft-trace --test law by_hand_correct -- --ignored --nocapture`
+/// `cargo test --release -p raft-trace --test native by_hand_correct -- --ignored --nocapture`
 #[test]
 #[ignore = "takes a minute"]
 fn by_hand_correct_runs_are_rarely_suspicious() {

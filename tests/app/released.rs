@@ -1,5 +1,6 @@
 //! Everything that users made with a released version must keep working: tests/released has examples.
 
+#[path = "../released/program.rs"]
 mod program;
 
 use homework::{Class, Code, Past, Reply};
@@ -54,7 +55,7 @@ fn differences(then: &Value, now: &Value) -> Vec<String> {
 
 #[test]
 fn each_released_link_opens_in_the_same_state_except_for_listed_corrections() {
-    let links: Vec<Value> = serde_json::from_str(include_str!("released/links.json")).expect("a list");
+    let links: Vec<Value> = serde_json::from_str(include_str!("../released/links.json")).expect("a list");
     assert_eq!(links.len(), 10);
     for then in links {
         let name = then["name"].as_str().expect("a name");
@@ -74,7 +75,7 @@ fn each_released_link_opens_in_the_same_state_except_for_listed_corrections() {
 
 #[test]
 fn every_statement_of_a_released_manual_still_works() {
-    let scenarios: Vec<&str> = include_str!("released/statements.raft").split("# ---\n").collect();
+    let scenarios: Vec<&str> = include_str!("../released/statements.raft").split("# ---\n").collect();
     assert_eq!(scenarios.len(), 20);
     for text in scenarios {
         let scenario = Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors}\n{text}"));
@@ -90,8 +91,8 @@ fn a_released_program_that_uses_the_crates_still_runs() {
 
 #[test]
 fn completion_codes_stay_valid_when_their_lesson_changes() {
-    let past = Past::new(include_str!("../crates/homework/past-lessons.txt"));
-    for text in include_str!("released/codes.txt").lines() {
+    let past = Past::new(include_str!("../../crates/homework/past-lessons.txt"));
+    for text in include_str!("../released/codes.txt").lines() {
         let code: Code = text.parse().expect(text);
         let checked = homework::check_with(&code, past).unwrap_or_else(|problem| {
             panic!("{text}: {problem}. Add the lesson's earlier text to crates/homework/past-lessons.txt")
@@ -101,7 +102,7 @@ fn completion_codes_stay_valid_when_their_lesson_changes() {
         assert!(checked.replies.iter().all(is_kept), "{text}: all answers were right, or Show answer");
     }
     // Codes of one lesson can come from several versions of it.
-    let class = Class::check_with(include_bytes!("released/codes.txt"), past);
+    let class = Class::check_with(include_bytes!("../released/codes.txt"), past);
     assert!(class.is_valid(), "{}", class.summary());
     assert!(class.summary().contains("What is the last entry that no future leader can replace?"));
 }

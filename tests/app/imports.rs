@@ -245,25 +245,23 @@ pub(crate) fn crates() -> Vec<PathBuf> {
     roots
 }
 
-/// A forgotten file would never run.
+/// Each further program would be compiled and linked on its own, and a forgotten file would never run.
 #[test]
-fn every_test_file_is_part_of_the_test_program() {
-    for tests in
-        ["tests", "crates/experiment/tests"].map(|folder| Path::new(env!("CARGO_MANIFEST_DIR")).join(folder))
-    {
-        let program = fs::read_to_string(tests.join("native.rs")).expect("the program is there");
-        for file in
-            fs::read_dir(&tests).expect("the folder is there").map(|file| file.expect("a file").path())
-        {
-            let name = file.file_stem().expect("a name").to_string_lossy().into_owned();
-            let is_file = file.extension().is_some_and(|extension| extension == "rs");
-            if is_file && !["native", "determinism", "web"].contains(&&*name) {
-                assert!(
-                    program.contains(&format!("mod {name};")),
-                    "{name} is missing in {}",
-                    tests.display()
-                );
-            }
+fn a_package_has_one_test_program_and_every_test_file_is_part_of_it() {
+    let of_crates = crates().into_iter().filter_map(|root| Some(root.ancestors().nth(2)?.join("tests")));
+    for tests in of_crates.chain([PathBuf::from("tests/app")]).filter(|tests| tests.exists()) {
+        let files = fs::read_dir(&tests).expect("a folder").map(|file| file.expect("a file").path());
+        let mut files: Vec<_> =
+            files.filter(|file| file.extension().is_some_and(|end| end == "rs")).collect();
+        let Some(program) =
+            files.extract_if(.., |file| file.ends_with("native.rs") || file.ends_with("main.rs")).next()
+        else {
+            assert!(files.len() <= 1, "{} needs a native.rs with its files as modules", tests.display());
+            continue;
+        };
+        let modules = fs::read_to_string(&program).expect("a text");
+        for name in files.iter().filter_map(|file| file.file_stem()?.to_str()) {
+            assert!(modules.contains(&format!("mod {name};")), "{name} is missing in {}", program.display());
         }
     }
 }

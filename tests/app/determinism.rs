@@ -4,9 +4,6 @@ use raft::{Duration, ServerId};
 use sim::{Action, ClusterAction, MessageAction, Operation, ServerAction, Setup, World};
 use swarm::Plan;
 
-#[cfg(target_arch = "wasm32")]
-wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
-
 /// The digest of the history below. If it changes, find out what changed in the history before you update it
 /// here.
 const DIGEST: u64 = 0x9c26_9dc1_f25d_381d;

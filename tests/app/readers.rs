@@ -1,6 +1,6 @@
 //! No file that people bring makes a reader panic. Each reader gets valid input with seeded damage.
 //!
-//! `MINUTES=10 cargo test --test native by_hand_fuzz_logs -- --ignored --nocapture` does that for longer, and so for the others.
+//! `MINUTES=10 cargo test --test app by_hand_fuzz_logs -- --ignored --nocapture` does that for longer, and so for the others.
 
 use std::panic::catch_unwind;
 use std::time::{Duration, Instant};
@@ -123,7 +123,7 @@ fn links(dice: &mut Dice) {
         .with(FormField::Members, "eastus,westus,westeurope")
         .with(FormField::Ping, "1 20 70.5");
     let _ = PlanForm::from_line(&damaged_text(&plan.line(), dice)).map(|form| form.read());
-    let mut released = include_str!("released/codes.txt").lines().filter(|line| line.contains("raft1."));
+    let mut released = include_str!("../released/codes.txt").lines().filter(|line| line.contains("raft1."));
     let text = damaged_text(released.nth(dice.below(8) as usize).unwrap_or(CODE), dice);
     for code in codes_in(&text).into_iter().flatten() {
         let _ = homework::check(&code);
@@ -132,9 +132,9 @@ fn links(dice: &mut Dice) {
 
 fn logs(dice: &mut Dice) {
     let traces = [
-        include_str!("trace/correct-1.jsonl"),
-        include_str!("trace/vote-cleared.jsonl"),
-        include_str!("trace/etcd/members.ndjson"),
+        include_str!("../trace/correct-1.jsonl"),
+        include_str!("../trace/vote-cleared.jsonl"),
+        include_str!("../trace/etcd/members.ndjson"),
     ];
     let lines: Vec<&str> = pick(dice, &traces).lines().take(60).collect();
     for run in trace::read(&damaged(lines.join("\n"), dice)).map(|file| file.runs).unwrap_or_default() {
@@ -147,9 +147,9 @@ fn logs(dice: &mut Dice) {
         }
     }
     let ordinary = [
-        include_str!("../crates/incident/tests/logs/etcd-json-quorum-lost/node-1.log"),
-        include_str!("../crates/incident/tests/logs/etcd-text-killed/node-1.log"),
-        include_str!("../crates/incident/tests/logs/consul-killed/server-b.log"),
+        include_str!("../../crates/incident/tests/logs/etcd-json-quorum-lost/node-1.log"),
+        include_str!("../../crates/incident/tests/logs/etcd-text-killed/node-1.log"),
+        include_str!("../../crates/incident/tests/logs/consul-killed/server-b.log"),
     ];
     let bytes = damaged(pick(dice, &ordinary), dice);
     let mut logs = incident::ClusterLogs::default();

@@ -156,14 +156,14 @@ fn a_correct_run_is_never_accused_in_several_files() {
     check_files(0..60);
 }
 
-/// `cargo test --release -p raft-trace --test law by_hand -- --ignored`
+/// `cargo test --release -p raft-trace --test native by_hand -- --ignored`
 #[test]
 #[ignore = "takes hours"]
 fn by_hand_millions_of_damaged_logs_are_never_accused() {
     check_damaged(1_000..10_000_000);
 }
 
-/// `cargo test --release -p raft-trace --test law by_hand -- --ignored`
+/// `cargo test --release -p raft-trace --test native by_hand -- --ignored`
 #[test]
 #[ignore = "takes hours"]
 fn by_hand_many_names_and_files_are_never_accused() {

@@ -1,5 +1,5 @@
 //! The tables in docs/ and the first picture of the page match the code. After a change, regenerate them with
-//! `RENEW=1 cargo test --test native reference`.
+//! `RENEW=1 cargo test --test app reference`.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -74,7 +74,7 @@ fn renew(file: &str, wanted: String) {
     } else {
         assert!(
             fs::read_to_string(path(file)).is_ok_and(|text| text == wanted),
-            "{file} does not match the code; regenerate it with RENEW=1 cargo test --test native reference"
+            "{file} does not match the code; regenerate it with RENEW=1 cargo test --test app reference"
         );
     }
 }

@@ -1,23 +1,20 @@
 //! The page in a real browser: a visitor's clicks, and their effects on the cluster.
-#![cfg(target_arch = "wasm32")]
 
 use js_sys::{Function, JSON, Object, Promise, Reflect};
 use serde_json::Value;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
-use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
+use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Document, Element, HtmlElement};
-
-wasm_bindgen_test_configure!(run_in_browser);
 
 /// The modules that `www/element.js` imports.
 const IMPORTED: [(&str, &str); 6] = [
-    ("early", include_str!("../www/early.js")),
-    ("languages", include_str!("../www/languages.js")),
-    ("manners", include_str!("../www/manners.js")),
-    ("screens", include_str!("../www/screens.js")),
-    ("sight", include_str!("../www/sight.js")),
-    ("site", include_str!("../www/site.js")),
+    ("early", include_str!("../../www/early.js")),
+    ("languages", include_str!("../../www/languages.js")),
+    ("manners", include_str!("../../www/manners.js")),
+    ("screens", include_str!("../../www/screens.js")),
+    ("sight", include_str!("../../www/sight.js")),
+    ("site", include_str!("../../www/site.js")),
 ];
 const NAME: &str = "raft-playground";
 
@@ -292,7 +289,7 @@ async fn define_once() {
 /// answer if more than four arrive at once (`TaskPool::spawn` in tiny_http 0.12), and then no test runs.
 async fn element_module() -> JsValue {
     let address = |source: &str| format!("data:text/javascript,{}", js_sys::encode_uri_component(source));
-    let mut element = include_str!("../www/element.js").to_owned();
+    let mut element = include_str!("../../www/element.js").to_owned();
     for (name, source) in IMPORTED {
         element = element.replace(&format!("\"./{name}.js\""), &format!("\"{}\"", address(source)));
     }

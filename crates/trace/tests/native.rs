@@ -1,0 +1,6 @@
+//! The tests of this crate, in one program, because that compiles faster than one for each file.
+
+mod kinds;
+mod law;
+mod mistakes;
+mod take_over;

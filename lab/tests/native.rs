@@ -1,0 +1,12 @@
+//! The tests of this crate, in one program, because that compiles faster than one for each file.
+
+mod catch;
+mod codes;
+mod cost;
+mod go;
+mod incident;
+mod lab;
+mod own;
+mod plan;
+mod runs;
+mod trace;
